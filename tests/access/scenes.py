@@ -29,7 +29,7 @@ from tests.access.callers import (
     STRANGER,
     UNRELATED_ROLES,
 )
-from tests.journeys.evaluation.test_evaluation import open_evaluation
+from tests.journeys.evaluations import open_evaluation
 from tests.journeys.installation import Installation
 from tests.support.agencies import add_agency
 

@@ -3,9 +3,8 @@
 import pytest
 
 from tests.browser.visitors import DisplaySettings, Visitors
-from tests.journeys.disputes.test_successor import PROVIDER, REFUSAL
 from tests.journeys.installation import Installation
-from tests.journeys.successors import begin_hardship
+from tests.journeys.successors import PROVIDER, REFUSAL, begin_hardship
 
 PHONE, REASON = DisplaySettings("kk", 360), "Табыс екі рет есептелген."
 

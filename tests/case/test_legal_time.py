@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 
 from shared.case.refusals import StepTimeBeforePrerequisite, StepTimeLimitNotStarted
-from tests.case.deadlines.test_deadline import build_assigned_case
+from tests.case.histories import build_assigned_case
 
 
 class TestLegalTimeAfterAssignment:

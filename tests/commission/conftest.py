@@ -1,5 +1,6 @@
 """Fixtures that run the commission service."""
 
+import json
 from collections.abc import AsyncIterator
 from datetime import timedelta
 
@@ -8,7 +9,14 @@ import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from services.commission.main import app, build
-from tests.commission.office import RECEIVED_AT, SECRET, TOKEN_SIGNING_KEY, CommissionDriver
+from tests.commission.office import (
+    RECEIVED_AT,
+    SECRET,
+    TOKEN_SIGNING_KEY,
+    CommissionDriver,
+    load_test_edition,
+)
+from tests.commission.regions import Region, open_region
 from tests.support.stores import FixedClock, open_empty_store, open_empty_vault
 
 
@@ -35,3 +43,8 @@ async def office(shared_office: CommissionDriver) -> CommissionDriver:
     shared_office.grants.clear()
     await shared_office.form_body()
     return shared_office
+
+
+@pytest.fixture
+async def region(office: CommissionDriver) -> Region:
+    return await open_region(office, json.loads(load_test_edition().text))

@@ -27,6 +27,7 @@ from tests.commission.lists import (
     build_memorial_days_edition,
 )
 from tests.commission.office import EXECUTOR, HEAD, SECRET, CommissionDriver
+from tests.support.waiting import eventually
 
 IINS = sorted({make_valid_iin_or_bin(f"900101{place:05d}") for place in range(40_000, 40_400)})
 
@@ -198,3 +199,13 @@ class District:
 def _build_person_fields(person_index: int, person: UUID) -> dict[str, Any]:
     number, name = (Personal(person=person, text=text) for text in (IINS[person_index], "Айгүл Серікқызы Омарова"))
     return {"mark": compute_person_pseudonym(SECRET, IINS[person_index]), "number": number, "name": name}
+
+
+async def wait_for_last_batch(office: CommissionDriver, listed: UUID, event_name: str) -> None:
+    """Wait until the chain of reactions has reached the third batch."""
+
+    async def is_reached() -> bool:
+        return any(row.type == event_name for row in await office.store.read_stream(f"commission:{listed}:3"))
+
+    await eventually(is_reached)
+    await office.wait_until_processed()

@@ -19,7 +19,7 @@ from deploy.postgres.embedded import EmbeddedPostgres
 from services.intake.main import app, build, publish_editions
 from shared.kernel.subscriptions.notify import send_and_receive_commit_notifications
 from shared.procedure.editions import load_all_editions
-from tests.intake.agencies.test_webhooks import read_feed, register_and_withdraw
+from tests.intake.agencies.deliveries import read_feed, register_and_withdraw
 from tests.intake.intake_client import MONDAY, SECRET, IntakeClient
 from tests.support.agencies import add_agency
 from tests.support.stores import ROOT, FixedClock, get_dsn, open_empty_store, open_empty_vault

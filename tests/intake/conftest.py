@@ -1,9 +1,10 @@
 """Fixtures that run intake on a fresh event store per test, with all procedures published and a shared key vault."""
 
 from collections.abc import AsyncIterator
+from datetime import UTC, datetime
+from typing import Any
 
 import pytest
-from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.demo.certificate_authority import DemoCertificateAuthority
@@ -12,13 +13,12 @@ from shared.eds.notary import SignatureVerifier
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.vault import KeyVault
 from shared.procedure.editions import PublishedEdition, load_all_editions
-from tests.intake.intake_client import MONDAY, SECRET, IntakeClient
+from tests.intake.cases.sample_requests import HARDSHIP_PROCEDURE
+from tests.intake.intake_client import MONDAY, SECRET, SIGNING_KEY, IntakeClient, applicant_body, package_body
 from tests.intake.online_applicant import OnlineApplicant
 from tests.support.apis import reuse_routes
 from tests.support.stores import FixedClock, open_empty_vault
 from tests.support.warm_stores import WarmStores
-
-SIGNING_KEY = Ed25519PrivateKey.generate()
 
 
 @pytest.fixture(scope="session")
@@ -58,3 +58,18 @@ def visitor(counter: IntakeClient) -> OnlineApplicant:
     authority = DemoCertificateAuthority(SECRET, counter.node.clock)
     counter.app.state.notary = SignatureVerifier(authority.trust_configuration)
     return OnlineApplicant(counter, authority)
+
+
+@pytest.fixture
+def hardship_body(counter: IntakeClient, procedures: dict[str, PublishedEdition]) -> dict[str, Any]:
+    """A request body for social assistance, with the clock set to a day on which the act was in force."""
+    counter.node.clock = FixedClock(datetime(2015, 11, 23, 4, 30, tzinfo=UTC))
+    required_documents = procedures[HARDSHIP_PROCEDURE].edition.procedure.documents
+    return package_body(
+        procedure=HARDSHIP_PROCEDURE,
+        receipt="2015-11-23T10:10:00+06:00",
+        unit="taukent",
+        applicant=applicant_body(kind="citizen"),
+        project={"title": "Үйдегі өрттің зардабы"},
+        documents=[{"code": document.code, "sheets": 1, "compared": True} for document in required_documents],
+    )

@@ -37,6 +37,7 @@ IIN = "900101300017"
 OTHER_IIN = "900101800019"
 BIN = "100140000003"
 SAMPLE_PDF = make_sample_scan_pdf("a business plan")
+SIGNING_KEY = Ed25519PrivateKey.generate()
 
 
 def package_body(**overrides: Any) -> dict[str, Any]:
@@ -174,3 +175,7 @@ class IntakeClient:
         response = await self.get(f"/applications/{application}/facts", Role.AUDITOR, provider=None)
         data: list[dict[str, Any]] = response.json()
         return data
+
+
+async def count_events(counter: IntakeClient, event_type: str) -> int:
+    return int(await counter.node.store.pool.fetchval("select count(*) from events where type = $1", event_type))

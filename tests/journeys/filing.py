@@ -33,6 +33,7 @@ PAPER_DOCUMENTS = (
     {"code": "business-plan", "sheets": 12},
     {"code": "no-tax-arrears", "sheets": 1},
 )
+POWER_OF_ATTORNEY_DOCUMENTS = [{"code": "power-of-attorney", "sheets": 1}]
 
 
 def build_registration_request(number: str, **overrides: Any) -> Json:

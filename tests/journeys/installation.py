@@ -35,6 +35,7 @@ SUBJECT_EVENTS_SQL = """select e.id, not exists(
 UNPROCESSED_EVENTS_SQL = """select exists(select from cursors c join events e on (e.tx, e.position) > (c.tx, c.position)
   where c.name = any($1::text[]) and e.subject is not null)"""
 Json = dict[str, Any]
+DRY_RUN_HEADERS = {"Reglament-Trial": "1"}
 
 
 @dataclass

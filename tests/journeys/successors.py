@@ -11,6 +11,8 @@ from tests.support.law_today import HARDSHIP_ACTS, build_hardship, local_time, p
 
 INTAKE = "/api/intake/v1"
 COMMISSION = "/api/commission/v1"
+PROVIDER = "successor"
+REFUSAL = {"do": "determine", "at": "2026-03-11 10:00", "outcome": "refused", "ground": "unreliable-data"}
 
 
 def build_hardship_acts(day: str, what: str, count: str | None = None) -> list[dict[str, Any]]:

@@ -1,91 +1,19 @@
 """Fixtures that run the notification service on real PostgreSQL, with a legal clock that tests can move."""
 
-import json
 from collections.abc import AsyncIterator
-from dataclasses import dataclass
-from datetime import datetime, timedelta
-from typing import Any
-from uuid import UUID, uuid4
 
 import pytest
-from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from services.notification.cabinet import projections
-from services.notification.cabinet.schemas import render_application_state
 from services.notification.main import build
-from shared.identity.roles import AccountRoleGrant, Role
-from shared.identity.tokens import issue_token
-from shared.kernel.node import ServiceNode
-from shared.kernel.store.event_store import EventRow, EventStore
+from shared.contracts.intake import ContactGiven, Office, OfficialNamed
+from shared.contracts.personal import Personal
 from shared.kernel.store.vault import KeyVault
-from shared.kernel.subscriptions.subscription import get_or_create_checkpoint
-from shared.texts.languages import Language
+from tests.notification.fake_smtp import FakeSmtpServer
+from tests.notification.harness import NotificationHarness
 from tests.notification.story import PROVIDER, CaseStory, utc
 from tests.support.stores import FixedClock, open_empty_vault
-from tests.support.waiting import eventually
 from tests.support.warm_stores import WarmStores
-
-SELECT_NEWEST_POSITION_SQL = (
-    "select tx, position from events where subject is not null order by tx desc, position desc limit 1"
-)
-SIGNING_KEY = Ed25519PrivateKey.generate()
-SECRET = b"secret of the tests"
-
-
-@dataclass
-class NotificationHarness:
-    """A running notification node. Its escalation and reminder loops are off, so that tests can run them explicitly."""
-
-    store: EventStore
-    vault: KeyVault
-    clock: FixedClock
-    node: ServiceNode
-
-    async def new_story(self, account: UUID | None = None) -> CaseStory:
-        return CaseStory(self.store, self.vault, uuid4(), account or uuid4())
-
-    async def wait_until_idle(self) -> None:
-        """Wait until all projections and reactions have processed every event."""
-        readers = [*(v.name for v in self.node.projections), self.node.event_handler_runner.name]
-
-        async def is_idle() -> bool:
-            checkpoints = [await get_or_create_checkpoint(self.store, name) for name in readers]
-            # Read this last: a subscriber commits its events with its checkpoint.
-            newest = await self.store.pool.fetchrow(SELECT_NEWEST_POSITION_SQL)
-            return newest is None or min(checkpoints) >= newest.global_position
-
-        await eventually(is_idle)
-
-    async def advance_to_approval(self, story: CaseStory, outcome: str = "granted") -> None:
-        """Play a case from its admission on 26 November to its approval on Monday 9 December 10:00. The clock then
-        reads 15:00.
-        """
-        self.clock.at = utc(11, 26, 9, 5)
-        await story.register()
-        await story.admit()
-        await self.wait_until_idle()
-        self.clock.at = utc(12, 9, 9)
-        await story.play_sitting_and_approval(outcome)
-        await self.wait_until_idle()
-
-    async def cabinet_row(self, story: CaseStory) -> EventRow | None:
-        await self.wait_until_idle()
-        return await self.store.pool.fetchrow("select * from views.cabinet where subject = $1", story.subject)
-
-    async def cabinet_state(
-        self, story: CaseStory, language: Language = "en", now: datetime | None = None
-    ) -> dict[str, Any]:
-        """Return the application's state as the cabinet API renders it."""
-        await self.wait_until_idle()
-        row = await projections.find_application(self.store, story.application)
-        assert row is not None
-        state: dict[str, Any] = json.loads(render_application_state(row, language, now or self.clock.at))
-        return state
-
-    async def published_events(self, story: CaseStory) -> list[EventRow]:
-        await self.wait_until_idle()
-        return await self.store.read_stream(f"notification:{story.subject}")
 
 
 @pytest.fixture(scope="session")
@@ -113,10 +41,28 @@ async def story(harness: NotificationHarness) -> CaseStory:
     return new_story
 
 
-def make_token(
-    account: UUID, *roles: Role, provider: str | None = PROVIDER, language: Language = "en", seconds: float = 600
-) -> str:
-    grants = tuple(AccountRoleGrant(role=r, provider=None if r == Role.APPLICANT else provider) for r in roles)
-    return issue_token(
-        SIGNING_KEY, account=account, grants=grants, language=language, lifetime=timedelta(seconds=seconds)
-    )
+@pytest.fixture
+async def smtp():
+    async with FakeSmtpServer().open() as server:
+        yield server
+
+
+@pytest.fixture
+async def add_official(harness, story):
+    async def add(account, role, language="ru", email=True, also=()):
+        await harness.vault.create_key(account)
+        keys, at = await harness.vault.load_keys([account]), utc(11, 25, 3)
+        official_named = OfficialNamed(
+            happened_at=at,
+            called=Personal(person=account, text="–"),
+            offices=tuple(Office(role=r, provider=PROVIDER) for r in (role, *also)),
+        )
+        contact_given = ContactGiven(
+            happened_at=at, email=Personal(person=account, text=f"{role}@example.kz"), language=language
+        )
+        events = [official_named, *([contact_given] if email else [])]
+        await story.deliver(
+            *(story._build_row("intake", str(account), n, event, keys) for n, event in enumerate(events, 1))
+        )
+
+    return add

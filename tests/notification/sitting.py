@@ -11,8 +11,8 @@ from shared.contracts.common import PublicFact
 from shared.contracts.intake import ContactGiven
 from shared.contracts.personal import Personal
 from shared.texts.languages import Language
-from tests.notification.conftest import NotificationHarness
 from tests.notification.fake_smtp import FakeSmtpServer
+from tests.notification.harness import NotificationHarness
 from tests.notification.story import BODY, CaseStory, utc
 
 CONVENED_AT = utc(11, 27, 4)

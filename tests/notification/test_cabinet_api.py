@@ -16,7 +16,7 @@ from shared.refusal import InvalidAfterQueryParameter
 from shared.web.access import find_routes_without_access_rule
 from shared.web.idempotency import find_routes_without_idempotency_key
 from shared.web.read_your_writes import wait_for_consistency_token
-from tests.notification.conftest import SECRET, SIGNING_KEY, NotificationHarness, make_token
+from tests.notification.harness import SECRET, SIGNING_KEY, NotificationHarness, make_token
 from tests.notification.story import CaseStory
 from tests.support.apis import reuse_routes
 from tests.support.waiting import eventually

@@ -21,7 +21,7 @@ from shared.procedure.messages import MessageText
 from shared.procedure.messages import load_built_in_messages as said_by_house
 from shared.texts.languages import LANGUAGES, Language
 from shared.web.commands import ActorContext
-from tests.notification.conftest import NotificationHarness
+from tests.notification.harness import NotificationHarness
 from tests.notification.story import DOCUMENT_ISSUER, ON_PAPER, CaseStory, official_caller, utc
 
 NOW = utc(12, 9, 9)

@@ -21,8 +21,8 @@ from shared.procedure.act import RegulationEdition
 from shared.procedure.basics import TrilingualName
 from shared.procedure.editions import to_published_edition
 from shared.procedure.messages import MessageText
-from tests.notification.conftest import SECRET, SIGNING_KEY, NotificationHarness, make_token
 from tests.notification.fake_smtp import FakeSmtpServer
+from tests.notification.harness import SECRET, SIGNING_KEY, NotificationHarness, make_token
 from tests.notification.sitting import CONVENED_AT, STARTS_AT, SittingScenario
 from tests.notification.story import CaseStory, utc
 from tests.support.apis import reuse_routes

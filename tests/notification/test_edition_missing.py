@@ -10,7 +10,7 @@ from services.notification.main import create_notification_app
 from shared.identity.roles import Role
 from shared.procedure.act import RegulationEdition
 from shared.procedure.editions import to_published_edition
-from tests.notification.conftest import SECRET, SIGNING_KEY, NotificationHarness, make_token
+from tests.notification.harness import SECRET, SIGNING_KEY, NotificationHarness, make_token
 from tests.notification.story import PROVIDER, CaseStory
 
 SELECT_AWAITED_SQL = "select awaits from held where reader = 'cabinet' and subject = $1"

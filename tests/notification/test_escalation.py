@@ -13,7 +13,7 @@ from shared.contracts.case import CaseSuspended
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
 from shared.kernel.store.event_store import EventAppendBatch, EventRow
 from shared.web.commands import ActorContext
-from tests.notification.conftest import NotificationHarness
+from tests.notification.harness import NotificationHarness
 from tests.notification.story import DOCUMENT_ISSUER, ON_PAPER, CaseStory, advance_watermarks, official_caller, utc
 
 # The check is due on Wednesday 27 November 18:30: 2 working days from Monday 10:10.

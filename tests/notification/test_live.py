@@ -25,7 +25,7 @@ from shared.kernel.projections.rebuild import rebuild_read_model
 from shared.kernel.store.event_store import EventStore, EventStorePosition
 from shared.texts.languages import Language
 from shared.web.live_socket import WebSocketTimingSettings
-from tests.notification.conftest import SECRET, SIGNING_KEY, NotificationHarness, make_token
+from tests.notification.harness import SECRET, SIGNING_KEY, NotificationHarness, make_token
 from tests.notification.story import CaseStory
 from tests.support.apis import reuse_routes
 from tests.support.sockets import receive_frame, record_socket_expiries, renew_token, wait_for_close

@@ -9,7 +9,7 @@ from services.notification.main import create_notification_app
 from services.notification.queues import live, my_work
 from shared.identity.roles import Role
 from shared.web.live_socket import WebSocketTimingSettings
-from tests.notification.conftest import SECRET, SIGNING_KEY, make_token
+from tests.notification.harness import SECRET, SIGNING_KEY, make_token
 from tests.support.apis import reuse_routes
 from tests.support.sockets import open_live_socket, receive_frame, wait_for_close
 from tests.support.waiting import eventually

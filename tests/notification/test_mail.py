@@ -2,7 +2,6 @@
 
 import asyncio
 import json
-from collections.abc import AsyncIterator
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from uuid import UUID, uuid4
@@ -23,17 +22,11 @@ from shared.environment import ConfigurationError
 from shared.kernel.projections.projection import Projector
 from shared.kernel.projections.rebuild import rebuild_read_model
 from shared.texts.languages import Language
-from tests.notification.conftest import NotificationHarness
 from tests.notification.fake_smtp import FakeSmtpServer
+from tests.notification.harness import NotificationHarness
 from tests.notification.story import CaseStory, utc
 
 FIRST_ATTEMPT_AT = datetime(2030, 1, 7, 4, tzinfo=UTC)
-
-
-@pytest.fixture
-async def smtp() -> AsyncIterator[FakeSmtpServer]:
-    async with FakeSmtpServer().open() as opened:
-        yield opened
 
 
 async def run_mail_round(

@@ -12,7 +12,7 @@ from services.notification.queues.sweep import escalate_overdue_actions
 from shared.contracts.intake import Absence, AbsencesRecorded, ExecutorAssigned, OfficialNamed
 from shared.contracts.personal import Personal
 from shared.identity.roles import Role
-from tests.notification.conftest import SECRET, SIGNING_KEY, make_token
+from tests.notification.harness import SECRET, SIGNING_KEY, make_token
 from tests.notification.story import PROVIDER, advance_watermarks, utc
 from tests.support.apis import reuse_routes
 

@@ -1,7 +1,6 @@
 """Tests of the e-mail that tells officials about new tasks: once a day, in their language, with links."""
 
 from datetime import UTC, date, datetime, timedelta
-from uuid import UUID
 
 import pytest
 
@@ -12,14 +11,12 @@ from services.notification.new_work.rules import load_new_tasks_email_settings
 from services.notification.queues.sweep import escalate_overdue_actions
 from services.notification.settings import MailSettings
 from shared.calendar.today import DEFAULT_TIME_ZONE
-from shared.contracts.intake import Absence, AbsencesRecorded, ContactGiven, ExecutorAssigned, Office, OfficialNamed
-from shared.contracts.personal import Personal
+from shared.contracts.intake import Absence, AbsencesRecorded, ExecutorAssigned
 from shared.kernel.projections.projection import Projector
 from shared.kernel.projections.rebuild import rebuild_read_model
-from tests.notification.fake_smtp import FakeSmtpServer
+from tests.notification.harness import DANA, ERLAN, GULNAR
 from tests.notification.story import PROVIDER, advance_watermarks, utc
 
-ERLAN, DANA, GULNAR = (UUID(int=n) for n in (93, 94, 95))
 ONE_DAY = timedelta(days=1)
 
 
@@ -33,33 +30,6 @@ def midday_without_propagation_delay(monkeypatch):
             "load_new_tasks_email_settings",
             lambda: load_new_tasks_email_settings().model_copy(update={"day_begins": begins}),
         )
-
-
-@pytest.fixture
-async def smtp():
-    async with FakeSmtpServer().open() as server:
-        yield server
-
-
-@pytest.fixture
-async def add_official(harness, story):
-    async def add(account, role, language="ru", email=True, also=()):
-        await harness.vault.create_key(account)
-        keys, at = await harness.vault.load_keys([account]), utc(11, 25, 3)
-        official_named = OfficialNamed(
-            happened_at=at,
-            called=Personal(person=account, text="–"),
-            offices=tuple(Office(role=r, provider=PROVIDER) for r in (role, *also)),
-        )
-        contact_given = ContactGiven(
-            happened_at=at, email=Personal(person=account, text=f"{role}@example.kz"), language=language
-        )
-        events = [official_named, *([contact_given] if email else [])]
-        await story.deliver(
-            *(story._build_row("intake", str(account), n, event, keys) for n, event in enumerate(events, 1))
-        )
-
-    return add
 
 
 @pytest.fixture

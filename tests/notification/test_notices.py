@@ -12,7 +12,7 @@ from shared.identity.tokens import Caller, CallerLacksRoleInGovernmentOffice
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
 from shared.kernel.node import CommandFunction
 from shared.web.commands import ActorContext
-from tests.notification.conftest import NotificationHarness
+from tests.notification.harness import NotificationHarness
 from tests.notification.story import DOCUMENT_ISSUER, PROVIDER, CaseStory, official_caller, utc
 
 

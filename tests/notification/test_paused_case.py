@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 from shared.contracts.common import Because
 from shared.contracts.intake import CorrectionsAsked, Document, PackageCorrected
 from shared.kernel.store.event_store import NewEventRow
-from tests.notification.conftest import NotificationHarness
+from tests.notification.harness import NotificationHarness
 from tests.notification.story import CaseStory, utc
 
 

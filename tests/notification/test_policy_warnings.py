@@ -7,11 +7,11 @@ from services.notification.policy_warnings import mails
 from services.notification.settings import MailSettings
 from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
 from shared.contracts.intake import PolicySet
+from tests.notification.harness import DANA, ERLAN, GULNAR
 from tests.notification.story import PROVIDER, utc
-from tests.notification.test_new_work import DANA, ERLAN, GULNAR, add_official, smtp  # noqa: F401 - fixtures
 
 
-async def test_each_named_official_with_an_address_is_told_once(harness, story, add_official, smtp):  # noqa: F811
+async def test_each_named_official_with_an_address_is_told_once(harness, story, add_official, smtp):
     await add_official(ERLAN, "head", language="en")
     await add_official(DANA, "auditor", email=False)
     await add_official(GULNAR, "executor")

@@ -18,7 +18,7 @@ from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
 from shared.procedure.format import ProcedureStep
 from shared.web.commands import ActorContext
-from tests.notification.conftest import SECRET, SIGNING_KEY, NotificationHarness, make_token
+from tests.notification.harness import SECRET, SIGNING_KEY, NotificationHarness, make_token
 from tests.notification.story import (
     ASEL,
     BOLAT,

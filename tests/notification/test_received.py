@@ -16,7 +16,7 @@ from shared.contracts.personal import Personal
 from shared.identity.roles import Role
 from shared.kernel.store.event_store import NewEventRow
 from shared.transport.inbox_insert import insert_events_from_other_services
-from tests.notification.conftest import SECRET, SIGNING_KEY, NotificationHarness, make_token
+from tests.notification.harness import SECRET, SIGNING_KEY, NotificationHarness, make_token
 from tests.support.apis import reuse_routes
 
 EVENT_TIME = datetime(2016, 4, 20, 5, tzinfo=UTC)

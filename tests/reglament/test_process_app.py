@@ -6,7 +6,7 @@ from reglament.process_app import build_health_and_demo_app
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.web.access import find_routes_without_access_rule
 from shared.web.idempotency import find_routes_without_idempotency_key
-from tests.notification.conftest import SIGNING_KEY
+from tests.notification.harness import SIGNING_KEY
 
 
 class FakeKeys:

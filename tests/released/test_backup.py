@@ -23,7 +23,7 @@ from reglament.storage.restore import restore_full_backup
 from shared.contracts.payment_orders import ORDERS_PATH
 from tests.access.scenes import IBAN
 from tests.faults.process import SystemProcess
-from tests.intake.agencies.feed.conftest import KARAGANDA, read_to_the_end
+from tests.intake.agencies.feed.reading import KARAGANDA, read_to_the_end
 from tests.released.answers import UNCOMPARED_MEDIA_TYPES, find_differences
 from tests.released.corrections import assert_only_corrections_differ
 from tests.released.releases import RELEASES_WITH_BACKUP, optional_list

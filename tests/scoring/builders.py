@@ -7,6 +7,7 @@ from typing import Any
 
 from services.scoring.sheet.facts import OrganisationWithReportedData, StateBodyReportedData
 from shared.identity.number import compute_check_digit
+from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR
 
 PERIOD = 2022
 KIND_BY_PART = {
@@ -32,6 +33,7 @@ PASSING_FACTS: tuple[dict[str, Any], ...] = (
     {"fact": "indicators", "indicators": [{"name": "output", "planned": "100", "reached": "100", "better": "more"}]},
     {"fact": "solvency", "solvent": True},
 )
+EVALUATION_ACT_DIR = BUILT_IN_LEGAL_ACTS_DIR / "evaluation-2022"
 
 
 def make_bins(count: int) -> list[str]:

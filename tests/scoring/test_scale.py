@@ -16,10 +16,10 @@ from services.scoring.sheet.edition import (
     load_scoring_rules_from_folder,
     parse_scoring_rules_edition,
 )
-from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR, InvalidRegulation, load_all_editions
+from shared.procedure.editions import InvalidRegulation, load_all_editions
+from tests.scoring.builders import EVALUATION_ACT_DIR
 
-FOLDER = BUILT_IN_LEGAL_ACTS_DIR / "evaluation-2022"
-EDITION = load_scoring_rules_from_folder(FOLDER)
+EDITION = load_scoring_rules_from_folder(EVALUATION_ACT_DIR)
 SCALE = EDITION.evaluation.scale
 
 
@@ -87,7 +87,7 @@ class TestScaleEdition:
     def test_later_edition_added_by_an_operator_takes_over(
         self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        later = Path(shutil.copytree(FOLDER, tmp_path / "evaluation-2030"))
+        later = Path(shutil.copytree(EVALUATION_ACT_DIR, tmp_path / "evaluation-2030"))
         act_text = (later / "act.yaml").read_text()
         act_text = act_text.replace("code: evaluation-2022", "code: evaluation-2030").replace(
             "2022-07-06", "2030-01-01"
@@ -160,7 +160,7 @@ INVALID_EDITS = {
 def test_inconsistent_rules_are_rejected_with_file_line_and_fix(
     change: Callable[[Path], Path], expected_message: str, tmp_path: Path
 ) -> None:
-    folder = Path(shutil.copytree(FOLDER, tmp_path / "evaluation-2022"))
+    folder = Path(shutil.copytree(EVALUATION_ACT_DIR, tmp_path / "evaluation-2022"))
     path = change(folder)
     with pytest.raises(InvalidRegulation, match=expected_message) as refused:
         load_scoring_rules_from_folder(folder)

@@ -15,9 +15,8 @@ from services.scoring.sheet.edition import (
 )
 from services.scoring.sheet.result import ComputedSheetPart
 from services.scoring.table.form_row import parse_organisation_form
-from tests.scoring.builders import REPORT_METADATA, build_organisation_json, nth_bin, parse_facts
+from tests.scoring.builders import EVALUATION_ACT_DIR, REPORT_METADATA, build_organisation_json, nth_bin, parse_facts
 from tests.scoring.harness import complete_facts, make_fact, net_result_fact, start_scoring
-from tests.scoring.test_scale import FOLDER
 from tests.support.warm_stores import WarmStores
 
 PART = "joint-stock-companies"
@@ -35,8 +34,8 @@ def score_beside_a_loss_maker(*facts: dict[str, Any], part: str = PART) -> Compu
 
 @pytest.fixture
 def first_edition(tmp_path: Path) -> ScoringRulesEdition:
-    shutil.copytree(FOLDER, tmp_path / FOLDER.name, ignore=shutil.ignore_patterns("scope.yaml"))
-    return load_scoring_rules_from_folder(tmp_path / FOLDER.name)
+    shutil.copytree(EVALUATION_ACT_DIR, tmp_path / EVALUATION_ACT_DIR.name, ignore=shutil.ignore_patterns("scope.yaml"))
+    return load_scoring_rules_from_folder(tmp_path / EVALUATION_ACT_DIR.name)
 
 
 def test_first_edition_keeps_its_digest(first_edition: ScoringRulesEdition) -> None:

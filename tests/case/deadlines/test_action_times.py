@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from shared.calendar.deadline import TimeLimitPause, measure_working_time
 from shared.case.deadlines.action_times import list_action_durations
-from tests.case.deadlines.test_limits import History, at, visit_home
+from tests.case.histories import History, at, visit_home
 
 
 def get_hours_by_action(history: History) -> dict[str, float]:

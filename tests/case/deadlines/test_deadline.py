@@ -1,25 +1,8 @@
 """A time limit that the act sets for only one outcome of a step."""
 
-from typing import cast
 from uuid import UUID
 
-from shared.case.case import Case
-from shared.contracts.intake import ApplicationRegistered
-from shared.procedure.editions import load_all_editions
-from tests.procedure.builders import EventBuilder
-
-
-def build_assigned_case() -> Case:
-    """Build a Shymkent case that is registered and assigned.
-
-    Its next step, the check, has a time limit only for a refusal.
-    """
-    history = EventBuilder()
-    registered = history.complete_step("intake", "register")
-    history.complete_step("intake", "assign", rests_on=[registered])
-    published = load_all_editions()["shymkent-2019/innovation-projects"]
-    registration = cast("ApplicationRegistered", None)  # the deadline does not use the registration
-    return Case("intake", str(UUID(int=1)), history.events, registration, published)
+from tests.case.histories import build_assigned_case
 
 
 class TestTimeLimitForRefusalOnly:

@@ -6,7 +6,7 @@ import pytest
 
 from shared.case.disputes.complaint_period import ContestableDecision, calculate_complaint_deadline
 from shared.case.disputes.remedies import Refusal, describe_remedies_against_refusal
-from tests.case.deadlines.test_limits import ALMATY, GRANT, History
+from tests.case.histories import ALMATY, GRANT, History
 
 
 def noon(day: str) -> datetime:

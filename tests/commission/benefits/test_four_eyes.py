@@ -6,11 +6,10 @@ from uuid import uuid4
 import pytest
 
 from reglament.demo.environment import make_fictional_iban
-from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
-from shared.contracts.intake import PolicySet
 from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.identity.roles import AccountRoleGrant, Role
+from tests.commission.confirmations import get_waiting_paths, set_policy
 from tests.commission.district import IINS, District
 from tests.commission.lists import RECEIVED_AT
 from tests.commission.office import CLERK, EXECUTOR, HEAD, CommissionDriver
@@ -25,16 +24,6 @@ async def district(shared_office: CommissionDriver) -> District:
     await shared_office.vault.create_key(derive_provider_encryption_key_id(district.code))
     await set_policy(district, "four-eyes", on=True)
     return district
-
-
-async def set_policy(district: District, name: str, *, on: bool) -> None:
-    policy = PolicySet(happened_at=RECEIVED_AT, provider=district.code, policy=name, on=on)
-    await district.office.deliver_event("intake", SUBJECT_ID_OF_POLICY_EVENTS, policy)
-
-
-async def get_waiting_paths(district: District) -> list[str]:
-    queue = await district.office.get_json(HEAD, f"{district.payments_path}/confirmations")
-    return [f"/confirmations/{request['id']}" for request in queue["waiting"]]
 
 
 async def confirm_only_request(district: District, **body: Any) -> dict[str, Any]:

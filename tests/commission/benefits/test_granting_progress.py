@@ -6,9 +6,8 @@ from typing import Any
 import pytest
 
 from services.commission.benefits.recipient_list import granting
-from tests.commission.district import District
+from tests.commission.district import District, wait_for_last_batch
 from tests.commission.office import HEAD, CommissionDriver
-from tests.commission.payments.test_payment_details import wait_for_last_batch
 
 
 async def test_progress_counts_the_people_of_the_granted_batches(

@@ -16,11 +16,11 @@ from shared.case.successors import calculate_increase_over_earlier_grants
 from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails
 from shared.contracts.personal import Personal
 from shared.contracts.successors import Predecessor
-from tests.commission.benefits.test_four_eyes import get_waiting_paths, set_policy
+from tests.commission.confirmations import get_waiting_paths, set_policy
 from tests.commission.district import District
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
-from tests.commission.payments.test_orders import IBAN, Treasury, name_pay_list
 from tests.commission.successors import create_successor, load_current_case
+from tests.commission.treasury import IBAN, Treasury, name_pay_list
 
 TITLE = {"title": {"kk": "Көмек", "ru": "Помощь", "en": "Help"}, "assumed": True}
 BENEFITS = [

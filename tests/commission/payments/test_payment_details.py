@@ -1,6 +1,6 @@
 """People who cannot be paid stay due, and the head sees accounts that several recipients share."""
 
-from uuid import UUID, uuid4
+from uuid import uuid4
 
 import pytest
 
@@ -11,26 +11,15 @@ from services.commission.benefits.recipient_list import pay_list
 from services.commission.payments.payment.confirming import parse_queued_command
 from shared.contracts.personal import Personal
 from shared.identity.roles import AccountRoleGrant, Role
-from tests.commission.district import IINS, District
+from tests.commission.district import IINS, District, wait_for_last_batch
 from tests.commission.lists import RECEIVED_AT
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
-from tests.support.waiting import eventually
 
 
 @pytest.fixture
 async def district(shared_office: CommissionDriver) -> District:
     shared_office.grants.clear()
     return await District(shared_office).set_up()
-
-
-async def wait_for_last_batch(office: CommissionDriver, listed: UUID, event_name: str) -> None:
-    """Wait until the chain of reactions has reached the third batch."""
-
-    async def is_reached() -> bool:
-        return any(row.type == event_name for row in await office.store.read_stream(f"commission:{listed}:3"))
-
-    await eventually(is_reached)
-    await office.wait_until_processed()
 
 
 async def test_unbanked_people_of_every_batch_stay_due_and_go_on_a_later_pay_list(district: District) -> None:

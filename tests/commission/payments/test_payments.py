@@ -18,10 +18,9 @@ from services.commission.benefits.entitlement.claim import YearlyBenefitClaim
 from services.commission.benefits.entitlement.recipient import BenefitRecipient
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from tests.commission.district import IINS, District
+from tests.commission.district import IINS, District, wait_for_last_batch
 from tests.commission.lists import RECEIVED_AT
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
-from tests.commission.payments.test_payment_details import wait_for_last_batch
 
 IBAN = "KZ86125KZT5004100100"
 

@@ -4,99 +4,32 @@ All days are in March 2026. The 23rd to the 25th are days off.
 """
 
 import json
-from dataclasses import dataclass
 from typing import Any
 from uuid import UUID, uuid4
 
 import pytest
 
-from shared.case.disputes.hearing import Hearing, find_latest_hearing, list_refusal_announcements
+from shared.case.disputes.hearing import find_latest_hearing, list_refusal_announcements
 from shared.case.disputes.hearing_guard import build_intended_refusal_event
 from shared.case.disputes.remedies import describe_remedies_against_refusal, find_refusal
 from shared.case.loading import load_case
-from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
 from shared.contracts.hearing import ApplicantObjected, HearingWaived
-from shared.contracts.intake import PolicySet
-from shared.contracts.personal import Personal
 from shared.documents.decisions import build_refusal_document
 from shared.documents.sample_scan import make_sample_scan_pdf
-from tests.commission.benefits.test_grant_budget import Region, open_region
 from tests.commission.office import (
     ASEL,
     BOLAT,
     CHINGIZ,
     DANA,
     ERLAN,
-    EXECUTOR,
     FARIDA,
     HEAD,
     MEMBERS,
     CommissionDriver,
     load_test_edition,
 )
+from tests.commission.sitting.held_sitting import GROUND, HeldSitting, hold_sitting
 from tests.support.law_today import local_time
-
-GROUND = "conditions-not-met"
-
-
-@dataclass
-class HeldSitting:
-    """A sitting of 19 March at 12:00, with one application that wins and one that is refused."""
-
-    region: Region
-    office: CommissionDriver
-    id: str
-    winner: UUID
-    loser: UUID
-
-    @property
-    def path(self) -> str:
-        return f"/sittings/{self.id}"
-
-    def move_clock(self, moment: str) -> None:
-        self.office.clock.at = local_time(f"2026-03-{moment}")
-
-    async def switch_policy_on(self) -> None:
-        event = PolicySet(happened_at=self.office.clock.at, provider=self.region.code, policy="hearing", on=True)
-        await self.office.deliver_event("intake", SUBJECT_ID_OF_POLICY_EVENTS, event)
-
-    async def record_votes(self, **refusal: Any) -> None:
-        refusal = {"application": self.loser, "votes": "against", "reasons": "No premises.", "ground": GROUND} | refusal
-        rows = [{"application": self.winner, "votes": "for"}, refusal]
-        await self.office.post_ok(FARIDA, f"{self.path}/results", present=MEMBERS, items=rows)
-
-    async def approve(self, digest: str) -> dict[str, Any]:
-        body: dict[str, Any] = (await self.office.post(ASEL, f"{self.path}/protocol/approval", digest=digest)).json()
-        return body
-
-    async def load_hearing(self) -> Hearing:
-        hearing = find_latest_hearing(await self.office.load_case(self.loser))
-        assert hearing
-        return hearing
-
-    async def reply(self, event_class: type[ApplicantObjected | HearingWaived], **fields: Any) -> None:
-        fields |= {"announcement": (await self.load_hearing()).announcement.id, "handed_in_through": "cabinet"}
-        await self.office.deliver_event(
-            "intake", str(self.loser), event_class(happened_at=self.office.clock.at, **fields)
-        )
-
-    async def object(self) -> UUID:
-        await self.reply(ApplicantObjected, text=Personal(person=self.loser, text="I have rented a workshop."))
-        return (await self.load_hearing()).objections[-1].id
-
-    async def list_commands(self) -> dict[str, Any]:
-        return {c["name"]: c for c in await self.office.get_json(FARIDA, f"{self.path}/commands?item={self.loser}")}
-
-
-async def hold_sitting(office: CommissionDriver, edition: dict[str, Any]) -> HeldSitting:
-    region = await open_region(office, edition)
-    winner, loser = await region.admit("1000000.00"), await region.admit("2000000.00")
-    office.clock.at, starts_at = local_time("2026-03-18 10:00"), local_time("2026-03-19 11:00")
-    sitting = await office.post_ok(
-        EXECUTOR, "/sittings", body=office.body, starts_at=starts_at, place="3", agenda=[winner, loser]
-    )
-    office.clock.at = local_time("2026-03-19 12:00")
-    return HeldSitting(region, office, sitting, winner, loser)
 
 
 @pytest.fixture

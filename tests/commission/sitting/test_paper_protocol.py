@@ -32,7 +32,7 @@ from tests.commission.office import (
     CommissionDriver,
     load_test_edition,
 )
-from tests.commission.sitting.test_hearings import hold_sitting
+from tests.commission.sitting.held_sitting import hold_sitting
 
 CHAIR_IIN, MEMBER_IIN = "800101300006", "800101400002"
 LATER_IIN = make_valid_iin_or_bin("80010140001")

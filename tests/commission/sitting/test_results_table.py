@@ -7,10 +7,8 @@ from shared.contracts.intake import Representative, RepresentativeNamed
 from shared.contracts.personal import Personal
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
-from tests.commission.benefits.test_grant_budget import Region, region
 from tests.commission.office import ASEL, BOLAT, CHINGIZ, FARIDA, HEAD, MEMBERS, STARTS_AT, CommissionDriver
-
-__all__ = ["region"]
+from tests.commission.regions import Region
 
 
 async def test_rows_share_the_budget_and_a_revote_frees_its_sum(region: Region) -> None:

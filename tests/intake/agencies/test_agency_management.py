@@ -11,7 +11,6 @@ from pathlib import Path
 from typing import Any
 from uuid import UUID
 
-import httpx
 import pytest
 from typer.testing import CliRunner, Result
 
@@ -21,11 +20,11 @@ from reglament.foreground import bind_port
 from reglament.http_server import serve_app
 from services.intake.agencies.agency.queries import load_agency
 from services.portal.agencies.form import AGENCY_PERMISSIONS_BY_GROUP, AGENCY_QUESTION_CODES
-from services.portal.main import create_portal_app
 from shared.identity.agencies import AgencyRight, RegisterQuestion
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
-from tests.intake.agencies.test_agency_rules import HOOK, PUBLIC_JWK
+from tests.intake.agencies.operator_pages import open_browser
+from tests.intake.agencies.sample_settings import HOOK, PUBLIC_JWK
 from tests.intake.intake_client import IDEAS_PROCEDURE, IIN, PREFIX, IntakeClient
 from tests.support.agencies import MANAGEMENT_API, AddedAgency, add_agency
 
@@ -117,16 +116,6 @@ class TestCommandLine:
             r"[\w-]+", CliRunner().invoke(app, ["agency", "add", "--help"], env={"COLUMNS": "200"}).stdout
         )
         assert {*AgencyRight, *RegisterQuestion} <= set(words)
-
-
-def open_browser(counter: IntakeClient, role: Role) -> httpx.AsyncClient:
-    token = counter.auth_headers(role, None)["Authorization"].removeprefix("Bearer ")
-    return httpx.AsyncClient(
-        transport=httpx.ASGITransport(create_portal_app(counter.client, b"the portal's key")),
-        base_url="http://portal",
-        cookies={"session": token, "lang": "en"},
-        follow_redirects=True,
-    )
 
 
 def read_hidden_inputs(page: str) -> dict[str, str]:

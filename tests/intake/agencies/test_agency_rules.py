@@ -5,7 +5,7 @@ from functools import partial
 from typing import Any
 
 import pytest
-from cryptography.hazmat.primitives.asymmetric import ec, rsa
+from cryptography.hazmat.primitives.asymmetric import rsa
 from jwt.algorithms import ECAlgorithm, RSAAlgorithm
 from pydantic import ValidationError
 
@@ -13,12 +13,10 @@ from services.intake.agencies.agency import refusals
 from services.intake.agencies.agency.commands import AddAgency, ChangeAgency
 from services.intake.agencies.agency.credentials import derive_client_secret, is_valid_client_secret
 from services.intake.agencies.agency.domain import Agency, validate_agency_settings
+from tests.intake.agencies.sample_settings import HOOK, PRIVATE_KEY, PUBLIC_JWK, SECRET
 from tests.support.agencies import DEFAULT_SETTINGS
 
 NOW = datetime(2026, 3, 2, 9, tzinfo=UTC)
-SECRET, HOOK = b"a secret", "https://treasury.example.kz/events"
-PRIVATE_KEY = ec.generate_private_key(ec.SECP256R1())
-PUBLIC_JWK = ECAlgorithm.to_jwk(PRIVATE_KEY.public_key(), as_dict=True)
 PORTAL = {"rights": ["portal"], "issuer": "https://id.example.kz", "audience": "egov", "keys": {"keys": [PUBLIC_JWK]}}
 
 

@@ -14,11 +14,13 @@ from services.intake.agencies.delivery import supervisor
 from services.intake.agencies.delivery.kafka import KafkaTransport
 from shared.identity.roles import Role
 from shared.transport.cluster import KafkaCluster, open_admin_client
-from tests.intake.agencies.test_agency_management import open_browser
-from tests.intake.agencies.test_webhooks import read_feed, register_and_withdraw, short_waits, wait_for_state  # noqa: F401
+from tests.intake.agencies.deliveries import read_feed, register_and_withdraw, wait_for_state
+from tests.intake.agencies.operator_pages import open_browser
 from tests.intake.intake_client import IntakeClient
 from tests.support.agencies import AddedAgency, add_agency
 from tests.support.waiting import TEST_TIMEOUT_SECONDS, eventually, run_in_background
+
+pytestmark = pytest.mark.usefixtures("short_waits")
 
 
 @pytest.fixture

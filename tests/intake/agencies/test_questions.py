@@ -1,9 +1,7 @@
 """Tests of questions to registers, of the fee, and of the demonstration's register."""
 
 import asyncio
-import json
 from datetime import timedelta
-from functools import cache
 from pathlib import Path
 from typing import Any
 from uuid import uuid4
@@ -17,35 +15,22 @@ from services.intake.offices.register.rows import get_case_status_for_register
 from services.notification.cabinet.documents import describe_how_to_complain_or_reapply
 from services.notification.cabinet.messages import build_messages_with_trigger_events
 from services.portal.offices.selection.actions import select_commands_allowed_in_bulk
-from shared.case.case import Case
-from shared.case.loading import load_case
 from shared.case.questions import build_url_path_for_agency_answer
-from shared.contracts.canonical import canonical
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
-from shared.procedure.editions import PublishedEdition, load_all_editions, parse_edition
+from shared.procedure.editions import PublishedEdition, load_all_editions
 from shared.texts.paragraphs import format_paragraph_reference
 from tests.documents.pdf_text import extract_pdf_text
+from tests.intake.agencies.registers import PAID_PROCEDURE, add_fee, add_register, read_case
 from tests.intake.intake_client import BIN, IDEAS_PROCEDURE, IIN, OTHER_IIN, IntakeClient, applicant_body
 from tests.intake.online_applicant import OnlineApplicant
-from tests.support.agencies import AGENCIES_API, AddedAgency, add_agency
+from tests.support.agencies import AGENCIES_API, AddedAgency
 from tests.support.examples import run_example
 from tests.support.waiting import eventually
 
-PAID_PROCEDURE = "karaganda-2019/paid-ideas"
 PORTAL_ONLY_PROCEDURE = "karaganda-2019/paid-online"
 FEE = "5050.00"
 """2 × 2,525 tenge, the MCI of 2019."""
-
-
-@cache
-def add_fee(procedure: str, *refuses: str) -> PublishedEdition:
-    edition = json.loads(load_all_editions()[IDEAS_PROCEDURE].text)
-    title = {"kk": "Төленбеген", "ru": "Не оплачено", "en": "Not paid"}
-    edition["procedure"]["refusal_grounds"].append({"code": "unpaid", "title": title, "paragraph": "annex 2 §9.8"})
-    fee = {"mci": "2", "ground": "unpaid", "paragraph": "annex 2 §9.6"} | ({"refuses": refuses} if refuses else {})
-    edition["procedure"] |= {"code": procedure.partition("/")[2], "fee": fee}
-    return parse_edition(canonical(edition))
 
 
 @pytest.fixture
@@ -55,10 +40,6 @@ def procedures() -> dict[str, PublishedEdition]:
         PAID_PROCEDURE: add_fee(PAID_PROCEDURE),
         PORTAL_ONLY_PROCEDURE: add_fee(PORTAL_ONLY_PROCEDURE, "portal"),
     }
-
-
-async def add_register(counter: IntakeClient, *questions: str, procedure: str = IDEAS_PROCEDURE) -> AddedAgency:
-    return await add_agency(counter.operator, "answers", questions=questions, procedures=[procedure], title="KGD")
 
 
 async def ask(counter: IntakeClient, application: str, question: str) -> Response:
@@ -84,10 +65,6 @@ async def list_offered_questions(counter: IntakeClient, application: str) -> lis
     commands = (await counter.get(f"/applications/{application}/commands", Role.EXECUTOR)).json()
     fields = [command["form"]["properties"]["question"] for command in commands if command["name"] == "ask-question"]
     return [option["const"] for field in fields for option in field.get("oneOf", [field])]
-
-
-async def read_case(counter: IntakeClient, application: str) -> Case:
-    return await load_case(await counter.node.begin_unit_of_work(), application)
 
 
 def describe(response: Response) -> tuple[int, str | None]:

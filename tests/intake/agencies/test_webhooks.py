@@ -6,30 +6,31 @@ import random
 from collections.abc import AsyncIterator
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from datetime import timedelta
-from typing import Any, cast
+from typing import cast
 
 import pytest
 from prometheus_client import generate_latest
 from standardwebhooks import Webhook
 
-from services.intake.agencies.delivery import retry_schedule, supervisor, webhook
+from services.intake.agencies.delivery import retry_schedule, supervisor
 from services.intake.agencies.delivery.webhook import WebhookTransport
-from services.intake.agencies.feed import subscription as feed
 from shared.identity.roles import Role
 from shared.kernel.runtime.cancellation import cancel_and_wait
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.subscriptions.notify import send_and_receive_commit_notifications
 from shared.telemetry.exporting import export_spans
 from shared.telemetry.metrics import METRICS_REGISTRY
-from tests.intake.agencies.feed.conftest import read_to_the_end
-from tests.intake.agencies.test_agency_management import open_browser
+from tests.intake.agencies.deliveries import read_feed, register_and_withdraw, wait_for_state
+from tests.intake.agencies.operator_pages import open_browser
 from tests.intake.intake_client import OTHER_IIN, SECRET, IntakeClient, applicant_body
-from tests.support.agencies import AddedAgency, add_agency
+from tests.support.agencies import add_agency
 from tests.support.stores import FixedClock
 from tests.support.waiting import eventually, run_in_background
 from tests.support.webhooks import WebhookReceiver, build_response, hang, run_receiver
 from tests.telemetry.collector import run_collector
 from tests.telemetry.queries import list_agency_queries, parse_selectors, parse_series
+
+pytestmark = pytest.mark.usefixtures("short_waits")
 
 LOCK_HOLDER_SQL = (
     "from pg_locks where locktype = 'advisory' and objid = 7162020"
@@ -37,45 +38,10 @@ LOCK_HOLDER_SQL = (
 )
 
 
-@pytest.fixture(autouse=True)
-def short_waits(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Shorten the pauses. The fallback poll and the timeout get longer than any test, so that none relies on them."""
-    monkeypatch.setattr(feed, "PAUSE_BETWEEN_BATCHES_SECONDS", 0)
-    monkeypatch.setattr(feed, "IDLE_POLL_SECONDS", 0.05)
-    monkeypatch.setattr(retry_schedule, "RETRY_DELAYS_SECONDS", (0.01,))
-    monkeypatch.setattr(supervisor, "MIN_SECONDS_BETWEEN_PROGRESS_SAVES", 0.01)
-    monkeypatch.setattr(supervisor, "LOCK_RETRY_SECONDS", 0.01)
-    monkeypatch.setattr(supervisor, "AGENCY_POLL_SECONDS", 3600)
-    monkeypatch.setattr(webhook, "WEBHOOK_TIMEOUT_SECONDS", 3600)
-
-
 def run_worker(counter: IntakeClient) -> AbstractAsyncContextManager[None]:
     return run_in_background(
         supervisor.run_event_deliveries_to_agencies(counter.node, [WebhookTransport(counter.node, SECRET)])
     )
-
-
-async def register_and_withdraw(counter: IntakeClient) -> None:
-    """Cause two events: the registration of a case, and its end."""
-    response = await counter.post(f"/applications/{await counter.register_application()}/withdrawal")
-    assert response.is_success, response.text
-
-
-async def read_feed(agency: AddedAgency) -> list[dict[str, Any]]:
-    events, _ = await read_to_the_end(await agency.log_in())
-    return events
-
-
-async def wait_for_state(agency: AddedAgency, reason: str | None) -> dict[str, Any]:
-    """Wait until the hook's stored state has this reason, or a success for None. Return the state."""
-    state: dict[str, Any] = {}
-
-    async def has_reason() -> bool:
-        state.update((await agency.operator.get(agency.management_path))["deliveries"][0])
-        return bool(state["reason"] == reason and (reason or state["delivered_at"]))
-
-    await eventually(has_reason)
-    return state
 
 
 async def test_failed_events_come_again_in_order_and_410_pauses_until_resumed(counter: IntakeClient) -> None:

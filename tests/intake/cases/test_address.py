@@ -4,8 +4,7 @@ from typing import Any
 
 import pytest
 
-from tests.intake.cases.test_counters import HARDSHIP_PROCEDURE
-from tests.intake.cases.test_counters import hardship_body as hardship_body
+from tests.intake.cases.sample_requests import HARDSHIP_PROCEDURE
 from tests.intake.intake_client import IDEAS_PROCEDURE, MONDAY, IntakeClient
 from tests.intake.online_applicant import OnlineApplicant
 from tests.support.stores import FixedClock

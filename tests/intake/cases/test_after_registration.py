@@ -12,10 +12,8 @@ from services.intake.identity.account import accounts
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.store.event_store import Conflict
+from tests.intake.cases.sample_requests import INNOVATION_PROCEDURE, REFUSAL_BODY
 from tests.intake.intake_client import BIN, IIN, OTHER_IIN, PROVIDER, SAMPLE_PDF, SECRET, IntakeClient, package_body
-
-REFUSAL_BODY = {"ground": "incomplete-package", "reasons": "Бизнес-жоспарда бюджет жоқ: Асқар Бейсенов"}
-INNOVATION_PROCEDURE = "shymkent-2019/innovation-projects"
 
 
 class TestAdmissionAndRefusal:

@@ -1,6 +1,5 @@
 """Tests of a procedure with several counters, where each clerk registers applications at their own counter."""
 
-from datetime import UTC, datetime
 from typing import Any
 
 import pytest
@@ -8,27 +7,9 @@ import pytest
 from services.intake.offices.search import projections
 from services.intake.offices.search.commands import ApplicationFilters
 from shared.identity.roles import Role
-from shared.procedure.editions import PublishedEdition
-from tests.intake.intake_client import IntakeClient, applicant_body, package_body
-from tests.intake.offices.test_search import list_titles, search_titles, wait_for_register
-from tests.support.stores import FixedClock
-
-HARDSHIP_PROCEDURE = "sozak-2015/hardship"
-
-
-@pytest.fixture
-def hardship_body(counter: IntakeClient, procedures: dict[str, PublishedEdition]) -> dict[str, Any]:
-    """A request body for social assistance, with the clock set to a day on which the act was in force."""
-    counter.node.clock = FixedClock(datetime(2015, 11, 23, 4, 30, tzinfo=UTC))
-    required_documents = procedures[HARDSHIP_PROCEDURE].edition.procedure.documents
-    return package_body(
-        procedure=HARDSHIP_PROCEDURE,
-        receipt="2015-11-23T10:10:00+06:00",
-        unit="taukent",
-        applicant=applicant_body(kind="citizen"),
-        project={"title": "Үйдегі өрттің зардабы"},
-        documents=[{"code": document.code, "sheets": 1, "compared": True} for document in required_documents],
-    )
+from tests.intake.cases.sample_requests import HARDSHIP_PROCEDURE
+from tests.intake.intake_client import IntakeClient
+from tests.intake.offices.searching import list_titles, search_titles, wait_for_register
 
 
 async def test_akims_clerk_can_register_and_read_the_receipt(

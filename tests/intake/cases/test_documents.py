@@ -10,7 +10,7 @@ from shared.documents.codes import derive_document_lookup_code
 from shared.documents.seal import verify_pdf_system_signature
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.documents.pdf_text import extract_pdf_text
-from tests.intake.cases.test_after_registration import REFUSAL_BODY
+from tests.intake.cases.sample_requests import REFUSAL_BODY
 from tests.intake.intake_client import OTHER_IIN, PREFIX, PROVIDER, SECRET, IntakeClient
 
 

@@ -35,7 +35,7 @@ from tests.documents.pdf_text import extract_pdf_text
 from tests.eds.keys import OCSP_GOOD, OCSP_REVOKED, build_list_entries, build_revocation_list, write_list_sources
 from tests.intake.intake_client import IIN, OTHER_IIN, SECRET, package_body
 from tests.intake.online_applicant import APPLICANT_DETAILS, PROJECT, REQUIRED_DOCUMENTS, OnlineApplicant
-from tests.intake.regulations.test_calls_announced import announce_call
+from tests.intake.regulations.publishing import announce_call
 
 WEDNESDAY = datetime(2019, 11, 27, 12, 40, tzinfo=UTC)
 """27 November 2019, 18:40 in Almaty."""

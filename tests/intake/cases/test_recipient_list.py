@@ -1,52 +1,32 @@
 """Tests of parsing tables of proposed people, in the forms in which organisations write them."""
 
-from collections.abc import Sequence
-from decimal import Decimal
 from pathlib import Path
 
 import pytest
-from openpyxl import Workbook, load_workbook
+from openpyxl import load_workbook
 from openpyxl.styles import Font
 
-from services.intake.cases.recipient_list.check import read_validated_people, validate_recipient_spreadsheet
 from services.intake.cases.recipient_list.rows import ImportedPersonRow
 from services.intake.cases.recipient_list.template import build_recipient_xlsx_template
 from shared.tables.columns import normalize_heading
 from shared.tables.people import load_people_table_definition
 from shared.texts.languages import LANGUAGES
+from tests.intake.cases.recipient_tables import (
+    ALIYA_IIN,
+    EXAMPLE_IBAN,
+    SERIK_IIN,
+    UMIT_IIN,
+    CheckedFile,
+    write_workbook,
+)
 from tests.tables.files import RowCells, write_csv, write_xlsx
 
-ACT_SUM = Decimal("10605.00")
-"""5 MCI of 2016: 5 × 2 121."""
 # Check digits, with weights 1 to 11: 9+4+6+21+11 = 51 = 4·11 + 7; 2+8+18+35 = 63 = 5·11 + 8; 6+4+6+28 = 44 = 4·11.
-SERIK_IIN = "900101300017"
-UMIT_IIN = "010203500008"
-ALIYA_IIN = "600101400000"
-EXAMPLE_IBAN = "KZ86125KZT5004100100"
-"""The example for Kazakhstan in the IBAN registry."""
 
 
 def make_row(**cells: object) -> dict[str, object]:
     """Return a valid row, with `cells` changed or added."""
     return {"iin": SERIK_IIN, "name": "Оразұлы Серік", "address": "Созақ", "account": EXAMPLE_IBAN} | cells
-
-
-class CheckedFile:
-    """The result of validating one file of people."""
-
-    def __init__(self, file: Path) -> None:
-        self.output_path = file.with_suffix(".kept")
-        self.checked = validate_recipient_spreadsheet(file, ACT_SUM, self.output_path, act_mci=Decimal(5))
-
-    @property
-    def errors(self) -> list[tuple[str | None, str]]:
-        """The cell and error code of each problem."""
-        return [(problem.cell, problem.code) for problem in self.checked.problems]
-
-    @property
-    def people(self) -> list[ImportedPersonRow]:
-        assert self.checked.problems == ()
-        return list(read_validated_people(self.output_path))
 
 
 @pytest.fixture
@@ -56,17 +36,6 @@ def file(tmp_path: Path) -> Path:
 
 def parse_csv_rows(file: Path, *rows: RowCells) -> list[ImportedPersonRow]:
     return CheckedFile(write_csv(file, rows)).people
-
-
-def write_workbook(file: Path, **sheets: Sequence[Sequence[object]]) -> Path:
-    xlsx = Workbook()
-    xlsx.remove(xlsx.worksheets[0])
-    for name, lines in sheets.items():
-        sheet = xlsx.create_sheet(name)
-        for line in lines:
-            sheet.append(line)
-    xlsx.save(file.with_suffix(".xlsx"))
-    return file.with_suffix(".xlsx")
 
 
 class TestParsingAPerson:

@@ -11,7 +11,7 @@ from services.intake.cases.recipient_list.settlements import choose_settlement_s
 from shared.identity.number import find_iin_or_bin_warning
 from shared.tables import people
 from shared.tables.placeholders import means_same_as_above
-from tests.intake.cases.test_recipient_list import (
+from tests.intake.cases.recipient_tables import (
     ALIYA_IIN,
     EXAMPLE_IBAN,
     SERIK_IIN,

@@ -8,7 +8,7 @@ from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.checks.signed_documents import find_documents_with_missing_file
 from tests.documents.pdf_text import extract_pdf_text
-from tests.intake.cases.test_after_registration import INNOVATION_PROCEDURE
+from tests.intake.cases.sample_requests import INNOVATION_PROCEDURE
 from tests.intake.intake_client import OTHER_IIN, IntakeClient, package_body
 from tests.intake.online_applicant import OnlineApplicant
 

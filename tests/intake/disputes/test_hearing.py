@@ -17,7 +17,7 @@ from shared.contracts.hearing import ApplicantObjected
 from shared.identity.roles import Role
 from shared.procedure.editions import PublishedEdition, parse_edition
 from tests.documents.pdf_text import extract_pdf_text
-from tests.intake.agencies.test_questions import add_register, read_case
+from tests.intake.agencies.registers import add_register, read_case
 from tests.intake.intake_client import IntakeClient, package_body
 from tests.support.law_today import build_grant, local_time
 

@@ -22,15 +22,8 @@ from shared.kernel.store.event_store import EventRow
 from shared.web.access import find_routes_without_access_rule
 from shared.web.commands import ActorContext
 from shared.web.idempotency import find_routes_without_idempotency_key
+from tests.intake.identity.logins import EXECUTOR_GRANT, PASSWORD, log_in
 from tests.intake.intake_client import BIN, IIN, OTHER_IIN, PREFIX, PROVIDER, SECRET, IntakeClient
-
-PASSWORD = "қысқа емес құпиясөз"
-EXECUTOR_GRANT = {"role": "executor", "provider": "karaganda-region"}
-
-
-async def log_in(counter: IntakeClient, number: str = IIN, password: str = PASSWORD) -> Response:
-    body = {"number": number, "password": password}
-    return await counter.client.post(f"{PREFIX}/sessions", json=body, headers={"Accept-Language": "en"})
 
 
 async def claim_account(counter: IntakeClient, application_id: str, **overrides: Any) -> Response:

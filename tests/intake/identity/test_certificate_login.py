@@ -10,7 +10,7 @@ from shared.eds.notary import SignatureVerifier
 from shared.eds.trust import EMPTY_TRUST_CONFIG
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import Caller
-from tests.intake.identity.test_accounts_api import EXECUTOR_GRANT, log_in
+from tests.intake.identity.logins import EXECUTOR_GRANT, log_in
 from tests.intake.intake_client import BIN, IIN, OTHER_IIN, PREFIX, PROVIDER, IntakeClient
 from tests.intake.online_applicant import OnlineApplicant
 

@@ -12,7 +12,7 @@ from services.intake.identity.account.handlers import open_account_by_certificat
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import verify_token
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
-from tests.intake.identity.test_accounts_api import EXECUTOR_GRANT, log_in
+from tests.intake.identity.logins import EXECUTOR_GRANT, log_in
 from tests.intake.intake_client import IDEAS_PROCEDURE, IIN, OTHER_IIN, PREFIX, PROVIDER, SECRET, IntakeClient
 from tests.intake.online_applicant import OnlineApplicant
 

@@ -13,8 +13,8 @@ from services.intake.identity.policy import queries
 from shared.contracts.intake import PolicySet
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.intake.archives import copy_act, zip_act
-from tests.intake.intake_client import IDEAS_PROCEDURE, IIN, OTHER_IIN, PREFIX, PROVIDER, IntakeClient
-from tests.intake.regulations.test_regional_copy import REGION_DETAILS
+from tests.intake.intake_client import IDEAS_PROCEDURE, IIN, OTHER_IIN, PREFIX, PROVIDER, IntakeClient, count_events
+from tests.intake.regulations.publishing import REGION_DETAILS
 
 ALL_POLICIES = ["four-eyes", "separate-duties", "strong-login", "complete-contracts", "hearing"]
 
@@ -34,10 +34,6 @@ async def switch(
 async def list_policies_that_are_on(counter: IntakeClient) -> list[tuple[str, str]]:
     policies = (await counter.get("/policies", Role.OPERATOR, provider=None)).json()
     return [(policy["provider"], policy["name"]) for policy in policies if policy["on"]]
-
-
-async def count_events(counter: IntakeClient, event_type: str) -> int:
-    return int(await counter.node.store.pool.fetchval("select count(*) from events where type = $1", event_type))
 
 
 async def test_policy_is_switched_for_one_provider_and_changes_no_edition(counter: IntakeClient) -> None:

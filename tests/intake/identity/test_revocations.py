@@ -12,15 +12,8 @@ from shared.identity.tokens import Caller, TokenRevoked
 from shared.kernel.postgres.pool import DatabaseConnectionPool
 from shared.kernel.store.revocations import RevocationList
 from shared.refusal import DatabaseUnavailable
-from tests.intake.identity.test_sessions import (
-    EXECUTOR_GRANT,
-    HEAD_GRANT,
-    IIN,
-    NEW_PASSWORD,
-    create_official,
-    log_in_new_device,
-)
-from tests.intake.intake_client import IntakeClient
+from tests.intake.identity.logins import EXECUTOR_GRANT, HEAD_GRANT, NEW_PASSWORD, create_official, log_in_new_device
+from tests.intake.intake_client import IIN, IntakeClient
 
 
 @pytest.fixture

@@ -24,7 +24,7 @@ from shared.kernel.store.security_log import (
 from shared.refusal import NotFound
 from shared.texts.texts import load_display_names
 from shared.web import refusal_log
-from tests.intake.identity.test_sessions import EXECUTOR_GRANT, create_official
+from tests.intake.identity.logins import EXECUTOR_GRANT, create_official
 from tests.intake.intake_client import PREFIX, IntakeClient
 
 

@@ -4,7 +4,15 @@ from typing import Any
 
 from shared.identity.roles import Role
 from tests.intake.intake_client import IntakeClient
-from tests.intake.offices.test_report import HARDSHIP, SOZAK, TOMORROW, YESTERDAY, build_row, fetch_as_head, insert_rows
+from tests.intake.offices.register_rows import (
+    HARDSHIP,
+    SOZAK,
+    TOMORROW,
+    YESTERDAY,
+    build_row,
+    fetch_as_head,
+    insert_rows,
+)
 
 REPORT_PATH = f"/register/report/actions/{HARDSHIP}"
 

@@ -6,8 +6,7 @@ from uuid import uuid4
 from httpx import Response
 
 from shared.identity.roles import Role
-from tests.intake.identity.test_policies import count_events
-from tests.intake.intake_client import PREFIX, IntakeClient
+from tests.intake.intake_client import PREFIX, IntakeClient, count_events
 
 DETAILS = {
     "address": {"kk": "Абай көшесі, 12", "ru": "ул. Абая, 12"},

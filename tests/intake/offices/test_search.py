@@ -1,6 +1,5 @@
 """Tests of how officials find applications: by state, executor, deadline, or what a visitor says at the counter."""
 
-import asyncio
 from datetime import UTC, datetime, timedelta
 from uuid import UUID, uuid4
 
@@ -23,6 +22,7 @@ from tests.intake.intake_client import (
     applicant_body,
     package_body,
 )
+from tests.intake.offices.searching import list_titles, search_titles, wait_for_register
 
 BAKERY = "Наубайхана"
 SMITHY = "Ұста шеберханасы"
@@ -57,27 +57,6 @@ async def sample_applications(counter):
     await counter.post(f"/applications/{ids_by_title[SMITHY]}/withdrawal")
     await wait_for_register(counter, ids_by_title[SMITHY])
     return ids_by_title
-
-
-async def wait_for_register(counter, application):
-    """Wait until the register's read model has processed all events of the application."""
-    last = len(await counter.node.store.read_stream(f"intake:{application}"))
-    response = await counter.get("/applications", after=f"intake:{application}@{last}")
-    async with asyncio.timeout(60):
-        while "reglament-behind" in response.headers:
-            response = await counter.get("/applications", after=f"intake:{application}@{last}")
-
-
-async def list_titles(counter, role=Role.CHANCELLERY, provider=PROVIDER, **params):
-    response = await counter.get("/applications", role, provider=provider, **params)
-    assert response.status_code == 200, response.text
-    return [line["about"] for line in response.json()["items"]]
-
-
-async def search_titles(counter, search_text, role=Role.CHANCELLERY, **params):
-    response = await counter.post("/applications/searches", {"sought": search_text, **params}, role)
-    assert response.status_code == 200, response.text
-    return [line["about"] for line in response.json()["items"]]
 
 
 class TestRegister:

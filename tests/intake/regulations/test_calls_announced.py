@@ -22,18 +22,9 @@ from shared.procedure.editions import (
 )
 from tests.intake.archives import copy_act, replace_in_file, zip_act
 from tests.intake.intake_client import IDEAS_PROCEDURE, PREFIX, IntakeClient, package_body
-from tests.intake.regulations.test_publishing_acts import upload_act
+from tests.intake.regulations.publishing import GRANTS_PROCEDURE, NEW_CALL, announce_call, upload_act
 
-GRANTS_PROCEDURE = "shymkent-2019/new-business-ideas"
-"""A procedure with calls from 4 to 15 November 2019 and from 3 February 2020."""
 PROVIDER = "shymkent-entrepreneurship"
-NEW_CALL = {"opens": "2019-11-25T09:00:00+06:00", "closes": "2019-12-06T18:00:00+06:00"}
-
-
-async def announce_call(counter: IntakeClient, procedure: str = GRANTS_PROCEDURE, **call: str) -> tuple[int, str]:
-    """Announce a call and return the HTTP status and the error code, if any."""
-    response = await counter.post(f"/procedures/{procedure}/calls", NEW_CALL | call, Role.OPERATOR, provider=None)
-    return response.status_code, response.json().get("code", "")
 
 
 async def get_call_periods(counter: IntakeClient, procedure: str = GRANTS_PROCEDURE) -> list[tuple[str, str]]:

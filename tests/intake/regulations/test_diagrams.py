@@ -10,7 +10,7 @@ from shared.diagrams.model import Diagram
 from shared.procedure.editions import load_all_editions
 from tests.intake.archives import copy_act, replace_in_file, zip_act
 from tests.intake.intake_client import PREFIX, IntakeClient
-from tests.intake.regulations.test_publishing_acts import upload_act
+from tests.intake.regulations.publishing import upload_act
 
 HARDSHIP = "sozak-2015/hardship"
 

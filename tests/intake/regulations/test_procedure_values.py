@@ -22,8 +22,7 @@ from shared.procedure.editions import PublishedEdition
 from shared.texts.strict_yaml import load_yaml
 from tests.intake.archives import copy_act, zip_act
 from tests.intake.intake_client import BIN, IDEAS_PROCEDURE, IntakeClient, package_body
-from tests.intake.regulations.test_publishing_acts import count_published_events, upload_act
-from tests.intake.regulations.test_regional_copy import REGION_DETAILS, get_as_operator
+from tests.intake.regulations.publishing import REGION_DETAILS, count_published_events, get_as_operator, upload_act
 
 HARDSHIP = "sozak-2015/hardship"
 TITLE = {"kk": "Көмір", "ru": "Уголь", "en": "Coal"}

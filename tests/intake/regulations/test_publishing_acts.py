@@ -8,11 +8,9 @@ import shutil
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
-from uuid import uuid4
 from zipfile import ZIP_DEFLATED, ZipFile
 
 import pytest
-from httpx import Response
 
 from services.intake.regulations.act import parsing
 from services.intake.regulations.edition.editions import load_edition_in_force
@@ -21,23 +19,10 @@ from shared.identity.roles import Role
 from shared.kernel.runtime.limited_subprocess import ResourceLimits
 from tests.intake.archives import copy_act, replace_in_file, zip_act, zip_act_like_windows
 from tests.intake.intake_client import PREFIX, IntakeClient
+from tests.intake.regulations.publishing import count_published_events, upload_act
 from tests.support.variations import variations
 
 PROCEDURE_CODE = "tobyl-2021/startups"
-COUNT_PUBLISHED_SQL = "select count(*) from events where type in ('EditionPublished', 'ActPapersPublished')"
-
-
-async def upload_act(
-    counter: IntakeClient, archive: bytes, route: str = "/acts", role: Role = Role.OPERATOR, language: str = "en"
-) -> Response:
-    headers = counter.auth_headers(role, None) | {"Accept-Language": language}
-    headers |= {} if route.endswith("checks") else {"Idempotency-Key": str(uuid4())}
-    files = {"file": ("act.zip", archive, "application/zip")}
-    return await counter.client.post(PREFIX + route, files=files, headers=headers)
-
-
-async def count_published_events(counter: IntakeClient) -> int:
-    return int(await counter.node.store.pool.fetchval(COUNT_PUBLISHED_SQL))
 
 
 @pytest.fixture

@@ -2,7 +2,6 @@
 
 import io
 from pathlib import Path
-from typing import Any
 from uuid import uuid4
 from zipfile import ZipFile
 
@@ -11,18 +10,7 @@ import pytest
 from shared.identity.roles import Role
 from tests.intake.archives import replace_in_file, zip_act
 from tests.intake.intake_client import IDEAS_PROCEDURE, PREFIX, IntakeClient, package_body
-from tests.intake.regulations.test_publishing_acts import upload_act
-
-REGION_DETAILS = {
-    "code": "abai-2019",
-    "name": {"kk": "Абай басқармасы", "ru": "Управление Абая", "en": "Department of Abai"},
-    "prefix": "ABA",
-    "number": "12/3",
-    "adopted": "2019-10-01",
-    "registered": "2019-10-08",
-    "registered_as": "7001",
-    "since": "2019-11-01",
-}
+from tests.intake.regulations.publishing import REGION_DETAILS, get_as_operator, upload_act
 
 
 async def copy_procedure(counter: IntakeClient, key: str = "", **overrides: object) -> tuple[int, str]:
@@ -78,10 +66,6 @@ class TestCopyingAProcedure:
         }
         names = {role: [command["name"] for command in response.json()] for role, response in offered.items()}
         assert names == {Role.OPERATOR: ["take-over-act"], Role.HEAD: []}
-
-
-async def get_as_operator(counter: IntakeClient, path: str) -> Any:
-    return (await counter.get(path, Role.OPERATOR, provider=None)).json()
 
 
 async def copy_assistance_act(counter: IntakeClient) -> None:

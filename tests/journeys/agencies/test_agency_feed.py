@@ -5,7 +5,7 @@ import pytest
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.examples.format import parse_local_time
 from reglament.examples.loading import load_example_case
-from tests.intake.agencies.feed.conftest import SOZAK, list_names, read_to_the_end
+from tests.intake.agencies.feed.reading import SOZAK, list_names, read_to_the_end
 from tests.journeys.filing import SIGNER_BY_PARTY, convene_sitting, create_registered_application
 from tests.journeys.installation import Installation, Json
 from tests.support.agencies import AGENCIES_API, add_agency

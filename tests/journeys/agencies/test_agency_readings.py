@@ -2,7 +2,6 @@
 
 import json
 from functools import partial
-from typing import Any
 from uuid import UUID, uuid4
 
 import pytest
@@ -12,31 +11,29 @@ from reglament.demo.driver import ExampleCaseDriver
 from reglament.examples.loading import load_example_case
 from services.intake.agencies.disclosure import grants
 from services.intake.agencies.disclosure.reactions import SELECT_EVENTS_DISCLOSING_PERSON_SQL
-from services.intake.identity.account.accounts import find_account_by_iin_or_bin
 from shared.case.questions import build_url_path_for_agency_answer, list_questions_to_agencies
 from shared.contracts.disclosures import DisclosedPerson
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
 from shared.web.agency_readings import record_names_disclosed_to_agency
-from tests.intake.agencies.feed.conftest import read_to_the_end
-from tests.journeys.cases.test_representative import POWER_OF_ATTORNEY_DOCUMENTS
-from tests.journeys.filing import INTAKE, ApplicationDriver, create_registered_application
-from tests.journeys.identity.test_sensitive_data import PAYMENTS, erase_applicant, open_path
+from tests.journeys.erasure import erase_applicant, open_path
+from tests.journeys.filing import INTAKE, POWER_OF_ATTORNEY_DOCUMENTS, ApplicationDriver, create_registered_application
 from tests.journeys.installation import Installation, Json
-from tests.journeys.payments.test_recipient_lists import MEMORIAL_DAYS_PROCEDURE, approve_list, pay_list, propose_list
-from tests.journeys.payments.test_social_assistance import HARDSHIP_PROCEDURE, play_acts, prepare_hardship_case
-from tests.support.agencies import AGENCIES_API, AddedAgency, add_agency
+from tests.journeys.outside_agencies import DISCLOSURES_SQL, SOZAK, connect_agency, find_account, read_feed
+from tests.journeys.social_assistance import (
+    MEMORIAL_DAYS_PROCEDURE,
+    PAYMENTS,
+    approve_list,
+    pay_list,
+    play_acts,
+    prepare_hardship_case,
+    propose_list,
+)
+from tests.support.agencies import AGENCIES_API, AddedAgency
 from tests.support.identity_provider import add_portal
 from tests.support.whole_system import PROCEDURE
 
-SOZAK = [HARDSHIP_PROCEDURE, MEMORIAL_DAYS_PROCEDURE]
 CASES = f"{AGENCIES_API}/cases"
-DISCLOSURES_SQL = "select data from events where type = 'NamesDisclosed' and data::json ->> 'agency' = $1"
-
-
-async def connect_agency(installation: Installation, *rights: str, **settings: Any) -> tuple[AddedAgency, Client]:
-    agency = await add_agency(installation.operator, *rights, **settings)
-    return agency, await agency.log_in()
 
 
 async def get_status(client: Client, path: str) -> int:
@@ -48,22 +45,9 @@ async def look_up(agency: Client, number: str, year: int) -> list[tuple[str, str
     return [(period["since"], period["until"], period["stopped"]) for period in found["items"]]
 
 
-async def find_account(installation: Installation, number: str) -> str:
-    work = await installation.system.nodes["intake"].begin_unit_of_work()
-    account = await find_account_by_iin_or_bin(work, installation.home.secret, number)
-    assert account
-    return str(account.account)
-
-
 async def list_agency_readings(installation: Installation, account: str) -> list[Json]:
     page = await installation.make_applicant_client(account).get(f"{INTAKE}/accounts/me/disclosures")
     return [item for item in page["items"] if item["agency"]]
-
-
-async def read_feed(installation: Installation, agency: AddedAgency) -> tuple[list[Json], str]:
-    """Return all of the agency's events, and the cursor after them."""
-    await installation.wait_for_feed()
-    return await read_to_the_end(await agency.log_in())
 
 
 async def list_told_erasures(installation: Installation, *agencies: AddedAgency) -> list[list[str]]:

@@ -11,7 +11,7 @@ import pytest_asyncio
 from reglament.demo.people import DEMO_PASSWORD, DEMO_USERS
 from reglament.demo.register import add_simulated_state_register
 from services.intake.main import publish_editions
-from tests.intake.agencies.test_questions import PAID_PROCEDURE, add_fee
+from tests.intake.agencies.registers import PAID_PROCEDURE, add_fee
 from tests.journeys.filing import CABINET, INTAKE, REGISTERED_AT, build_registration_request
 from tests.journeys.installation import Installation
 from tests.support.agencies import AGENCIES_API, add_agency

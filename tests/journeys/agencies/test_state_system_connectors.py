@@ -3,11 +3,10 @@
 import json
 from pathlib import Path
 
-from tests.journeys.agencies.test_agency_readings import SOZAK, find_account, read_feed
-from tests.journeys.identity.test_sensitive_data import PAYMENTS, erase_applicant
+from tests.journeys.erasure import erase_applicant
 from tests.journeys.installation import Installation
-from tests.journeys.payments.test_recipient_lists import approve_list, pay_list, propose_list
-from tests.journeys.payments.test_social_assistance import prepare_hardship_case
+from tests.journeys.outside_agencies import SOZAK, find_account, read_feed
+from tests.journeys.social_assistance import PAYMENTS, approve_list, pay_list, prepare_hardship_case, propose_list
 from tests.support.agencies import AddedAgency, add_agency
 from tests.support.examples import run_example
 

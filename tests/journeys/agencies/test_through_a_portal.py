@@ -6,9 +6,9 @@ from reglament.client.client import Client
 from reglament.demo.certificate_authority import DemoCertificateAuthority
 from tests.intake.intake_client import PREFIX, IntakeClient
 from tests.intake.online_applicant import OnlineApplicant
-from tests.journeys.agencies.test_agency_readings import DISCLOSURES_SQL
 from tests.journeys.installation import Installation
 from tests.journeys.live import watch_cabinet
+from tests.journeys.outside_agencies import DISCLOSURES_SQL
 from tests.support.identity_provider import add_portal
 
 PORTAL_EVENTS_SQL = "select type, meta from events where subject = $1 and type = any($2::text[]) order by version"

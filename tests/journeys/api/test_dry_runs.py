@@ -11,10 +11,9 @@ from reglament.demo.people import DEMO_USERNAME_BY_ROLE
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.journeys.available_commands import fetch_available_commands
 from tests.journeys.filing import REGISTERED_AT, ApplicationDriver, build_registration_request
-from tests.journeys.installation import Installation
+from tests.journeys.installation import DRY_RUN_HEADERS, Installation
 from tests.support.service_apps import APPS
 
-DRY_RUN_HEADERS = {"Reglament-Trial": "1"}
 APPLICATIONS = "/api/intake/v1/applications"
 LIST_TABLES_SQL = (
     "select relname from pg_class c join pg_namespace n on n.oid = relnamespace"

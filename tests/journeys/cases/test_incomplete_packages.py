@@ -4,7 +4,7 @@ import pytest
 
 from services.intake.identity.account.refusals import NameDiffersInForm
 from tests.documents.pdf_text import extract_pdf_text
-from tests.journeys.cases.test_result_by_email import download
+from tests.journeys.downloads import download
 from tests.journeys.filing import INTAKE, REGISTERED_AT, create_registered_application
 from tests.journeys.installation import Installation, Json
 from tests.support.whole_system import PROCEDURE

@@ -6,10 +6,8 @@ import pytest
 
 from reglament.demo.people import DEMO_PASSWORD
 from tests.documents.pdf_text import extract_pdf_text
-from tests.journeys.filing import CABINET, ApplicationDriver, take_granted_application
+from tests.journeys.filing import CABINET, POWER_OF_ATTORNEY_DOCUMENTS, ApplicationDriver, take_granted_application
 from tests.journeys.installation import Installation
-
-POWER_OF_ATTORNEY_DOCUMENTS = [{"code": "power-of-attorney", "sheets": 1}]
 
 
 async def create_represented_application(installation: Installation, *, signs: bool) -> tuple[ApplicationDriver, str]:

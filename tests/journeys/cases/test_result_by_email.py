@@ -6,15 +6,13 @@ from email.message import EmailMessage
 
 import pytest
 
-from reglament.client.client import Client
 from services.notification.mail.notices import compose_email_to_applicant
 from services.notification.mail.result_rules import get_result_mail_state, list_case_events_of_type
 from services.notification.settings import MailSettings
 from shared.contracts.result_mail import ResultCopyOrdered
 from shared.documents import result_copies
 from shared.kernel.subscriptions.subscription import EventDependencyMissing
-from tests.journeys.available_commands import build_headers
-from tests.journeys.disputes.test_successor import REFUSAL
+from tests.journeys.downloads import download
 from tests.journeys.filing import (
     CABINET,
     COMMISSION,
@@ -26,7 +24,7 @@ from tests.journeys.filing import (
 )
 from tests.journeys.installation import Installation, parse_karaganda_time
 from tests.journeys.other_procedures import EXTRACT_ACTS, EXTRACT_PROCEDURE, prepare_case
-from tests.journeys.successors import begin_hardship
+from tests.journeys.successors import REFUSAL, begin_hardship
 from tests.journeys.transports import ALSO_OVER_KAFKA
 from tests.support.waiting import eventually
 
@@ -63,12 +61,6 @@ async def compose_result_email(installation: Installation, application: str) -> 
 
 def list_attachments(mail: EmailMessage) -> dict[str, bytes]:
     return {(file.get_filename() or "").partition("-KRG")[0]: file.get_content() for file in mail.iter_attachments()}
-
-
-async def download(reader: Client, path: str) -> bytes:
-    response = await reader.http.get(path, headers=build_headers(reader))
-    assert response.content.startswith(b"%PDF")
-    return response.content
 
 
 @ALSO_OVER_KAFKA

@@ -13,7 +13,7 @@ from shared.contracts.intake import RepresentativeNamed
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.complaints import REFUSED_ACTS, ContestedCase
-from tests.journeys.disputes.test_general_law import download_case_file
+from tests.journeys.downloads import download_case_file
 from tests.journeys.filing import CABINET, INTAKE
 from tests.journeys.installation import Installation
 from tests.support.hearing import REASONS, HeardCase, prepare_heard_case

@@ -4,10 +4,8 @@ import json
 import re
 from datetime import date
 from functools import partial
-from io import BytesIO
 from typing import Any
 from uuid import UUID, uuid4
-from zipfile import ZipFile
 
 import pytest
 
@@ -22,6 +20,7 @@ from shared.documents.templates import BUILT_IN_TEMPLATES_DIR
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.procedure.editions import PublishedEdition
 from tests.documents.pdf_text import extract_pdf_text
+from tests.journeys.downloads import download_case_file
 from tests.journeys.installation import Installation
 from tests.journeys.other_procedures import EXTRACT_ACTS, StepwiseDriver
 from tests.support.law_today import HARDSHIP_ACTS, build_grant, build_hardship, prepare_case
@@ -68,14 +67,6 @@ async def read_pdf(installation: Installation, reader: Client, href: str) -> str
     response = await installation.send(reader, href, method="GET")
     assert response.status_code == 200, response.text
     return extract_pdf_text(response.content)
-
-
-async def download_case_file(installation: Installation, reader: Client, case: StepwiseDriver) -> dict[str, bytes]:
-    headers = {"Cookie": f"session={reader.token}; language=en", "Accept-Language": "en"}
-    response = await installation.http.get(f"/cases/{case.application}/file.zip", headers=headers)
-    assert response.status_code == 200, response.text
-    with ZipFile(BytesIO(response.content)) as archive:
-        return {name: archive.read(name) for name in archive.namelist()}
 
 
 async def test_refusal_names_its_ground_and_says_where_and_by_when_to_complain(installation: Installation) -> None:

@@ -10,12 +10,18 @@ import pytest
 from reglament.examples.loading import load_example_case
 from shared.case.money.payment_orders import find_payment_order_of_case
 from tests.journeys.installation import Installation
-from tests.journeys.successors import COMMISSION, INTAKE, Chain, begin_hardship, begin_paid_grant, build_hardship_acts
+from tests.journeys.successors import (
+    COMMISSION,
+    INTAKE,
+    PROVIDER,
+    REFUSAL,
+    Chain,
+    begin_hardship,
+    begin_paid_grant,
+    build_hardship_acts,
+)
 from tests.support.law_today import build_grant, prepare_case
 from tests.support.whole_system import PROCEDURE
-
-PROVIDER = "successor"
-REFUSAL = {"do": "determine", "at": "2026-03-11 10:00", "outcome": "refused", "ground": "unreliable-data"}
 
 
 async def test_cancelled_refusal_is_granted_from_the_month_of_applying(installation: Installation) -> None:

@@ -10,7 +10,7 @@ from shared.case.money.fee import find_fee_status
 from shared.case.questions import list_questions_to_agencies
 from shared.contracts.canonical import canonical
 from shared.procedure.editions import parse_edition
-from tests.journeys.cases.test_representative import POWER_OF_ATTORNEY_DOCUMENTS
+from tests.journeys.filing import POWER_OF_ATTORNEY_DOCUMENTS
 from tests.journeys.installation import Installation
 from tests.journeys.successors import INTAKE, Chain, begin_paid_grant, build_hardship_acts
 from tests.support.law_today import build_grant, prepare_case

@@ -26,8 +26,8 @@ from shared.eds.evidence import DigitalSignatureEvidence
 from shared.eds.notary import SignatureVerifier
 from tests.documents.pdf_text import extract_pdf_text
 from tests.eds.keys import BIN
+from tests.journeys.example_cases import PORTAL_CASES, play_and_compare
 from tests.journeys.installation import Installation
-from tests.journeys.regulations.test_example_cases import PORTAL_CASES, play_and_compare
 from tests.support.variations import exhaustive_case, variations
 from tests.support.whole_system import PROCEDURE, run_installation
 

@@ -30,7 +30,7 @@ from tests.journeys.filing import CABINET, INTAKE, PAPER_DOCUMENTS, ApplicationD
 from tests.journeys.installation import Installation, Json
 from tests.journeys.live import watch_cabinet
 from tests.journeys.login_attempts import new_address, post_from
-from tests.journeys.payments.test_social_assistance import play_acts, prepare_hardship_case
+from tests.journeys.social_assistance import play_acts, prepare_hardship_case
 from tests.notification.fake_smtp import FakeSmtpServer
 from tests.support.whole_system import PROCEDURE
 

@@ -1,9 +1,6 @@
 """A role that was taken, or a session that ended, stops working in every service and on open pages."""
 
 import re
-from dataclasses import dataclass
-
-import httpx
 
 from reglament.client.client import Client
 from reglament.demo.people import DEMO_PASSWORD
@@ -16,38 +13,13 @@ from tests.journeys.filing import (
     create_registered_application,
     form_separate_body,
 )
+from tests.journeys.identity.role_holders import AUDITOR, EXECUTOR, Official
 from tests.journeys.installation import Installation
 from tests.journeys.live import watch_cabinet
 from tests.journeys.transports import ALSO_OVER_KAFKA
 from tests.support.waiting import eventually
 
-AUDITOR = {"role": "auditor"}
-EXECUTOR = {"role": "executor", "provider": "karaganda-region"}
 OUTDATED = "Reglament-Token-Outdated"
-
-
-@dataclass
-class Official:
-    installation: Installation
-    number: str
-    account: str
-
-    @classmethod
-    async def create(cls, installation: Installation, *grants: dict[str, str]) -> "Official":
-        number = installation.new_iin()
-        body = {"number": number, "name": "Дана Ермекова", "password": DEMO_PASSWORD, "grants": grants}
-        return cls(installation, number, (await installation.operator.command(f"{INTAKE}/accounts", body))["id"])
-
-    async def log_in(self) -> Client:
-        return await self.installation.operator.log_in(self.number, DEMO_PASSWORD)
-
-    async def open_browser(self) -> httpx.AsyncClient:
-        browser = httpx.AsyncClient(base_url=self.installation.url, headers={"Accept-Language": "en"}, trust_env=False)
-        assert (await browser.post("/login", data={"number": self.number, "password": DEMO_PASSWORD})).is_redirect
-        return browser
-
-    async def change(self, path: str, body: dict[str, str]) -> None:
-        await self.installation.operator.command(f"{INTAKE}/accounts/{self.account}/{path}", body)
 
 
 async def wait_for_status_everywhere(installation: Installation, client: Client, status: int) -> None:

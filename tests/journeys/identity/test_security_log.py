@@ -10,7 +10,7 @@ from reglament.demo.people import DEMO_PASSWORD
 from services.portal.identity.logs import security_log as log_page
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.journeys.filing import COMMISSION, INTAKE, create_registered_application, form_separate_body
-from tests.journeys.identity.test_revocation import AUDITOR, EXECUTOR, Official
+from tests.journeys.identity.role_holders import AUDITOR, EXECUTOR, Official
 from tests.journeys.installation import Installation
 
 ADDRESS = "203.0.113.7"

@@ -7,7 +7,6 @@ from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
 
-import httpx
 import pytest
 from aiokafka import AIOKafkaConsumer
 
@@ -22,11 +21,10 @@ from shared.contracts.topics import READERS
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.subscriptions.held_events import list_dead_letter_events
 from shared.transport.cluster import KafkaCluster
-from tests.journeys.api.test_dry_runs import DRY_RUN_HEADERS
+from tests.journeys.erasure import erase_applicant, open_path
 from tests.journeys.filing import create_registered_application
-from tests.journeys.installation import Installation
-from tests.journeys.payments.test_recipient_lists import approve_list, pay_list, propose_list
-from tests.journeys.payments.test_social_assistance import prepare_hardship_case
+from tests.journeys.installation import DRY_RUN_HEADERS, Installation
+from tests.journeys.social_assistance import PAYMENTS, approve_list, pay_list, prepare_hardship_case, propose_list
 from tests.journeys.transports import ALSO_OVER_KAFKA
 from tests.support.variations import exhaustive_case
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
@@ -39,7 +37,6 @@ SECRETS = re.compile(
     r"|Category of §9\.3|Placed in a state"
 )
 """The planted title and reason, and the category, sums and ground as codes and as texts."""
-PAYMENTS = "/api/commission/v1/payments/sozak-social"
 CASE_SERVICES = ("intake", *READERS["intake"])
 CASE_TOPICS = ("ApplicationRegistered.v2", "RegistrationCorrected", "ApplicationDecided", "ApplicationDetermined")
 MONEY_TOPICS = ("PaymentMade", "GrantStopped", "MoneyReturned")
@@ -141,11 +138,6 @@ async def list_case_paths(installation: Installation, case: ExampleCaseDriver) -
     return paths
 
 
-async def open_path(installation: Installation, reader: Client, path: str) -> httpx.Response:
-    headers = {"Cookie": f"session={reader.token}", "Authorization": f"Bearer {reader.token}", "Accept-Language": "en"}
-    return await installation.http.get(path, headers=headers)
-
-
 BENEFIT_OPTIONS = re.compile(r'"options":\[.*?\],"earlier_help"')
 """The secretary's table offers all of the act's benefits for every case, which says nothing about the applicant."""
 
@@ -166,14 +158,6 @@ async def assert_read_models_hold_nothing(installation: Installation, subject: s
         for projector in node.read_model_projectors:
             rows, holds = await projector.read_events_and_compute_rows([subject])
             assert (holds, secrets.findall("".join(rows))) == ([], []), projector.projection.name
-
-
-async def erase_applicant(installation: Installation, case: ExampleCaseDriver, person: str = "") -> None:
-    """Erase the applicant, or another person of the case, after the retention period."""
-    person = person or str((await installation.load_case("intake", case.application)).person)
-    await case.stage.move_demo_clock(case.parse_local_time("2026-05-06 10:00"))
-    await installation.send_ok(installation.operator, f"/api/intake/v1/persons/{person}/erasure")
-    await installation.wait_until_consistent(person)
 
 
 @pytest.mark.parametrize("every_role", [False, pytest.param(True, marks=pytest.mark.exhaustive)])

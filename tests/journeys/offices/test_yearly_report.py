@@ -10,7 +10,7 @@ import pytest
 from openpyxl import load_workbook
 
 from reglament.client.client import Client
-from tests.intake.agencies.feed.conftest import list_names, read_to_the_end
+from tests.intake.agencies.feed.reading import list_names, read_to_the_end
 from tests.journeys.installation import Installation, Json
 from tests.support.agencies import add_agency
 from tests.support.hearing import switch_hearing

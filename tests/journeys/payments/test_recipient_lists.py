@@ -17,8 +17,8 @@ from services.intake.cases.recipient_list import handlers
 from services.intake.cases.recipient_list.refusals import RecipientAlreadyExcluded
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.installation import Installation
+from tests.journeys.social_assistance import MEMORIAL_DAYS_PROCEDURE, approve_list, pay_list, propose_list
 
-MEMORIAL_DAYS_PROCEDURE = "sozak-2015/memorial-days"
 INTAKE = "/api/intake/v1"
 COMMISSION = "/api/commission/v1"
 
@@ -26,32 +26,6 @@ COMMISSION = "/api/commission/v1"
 def build_table_upload(*people: tuple[str, str]) -> dict[str, Any]:
     rows = [f"{place};{number};{name}" for place, (number, name) in enumerate(people, 1)]
     return {"table": ("list.csv", "\n".join(["№;ЖСН;Аты-жөні", *rows]).encode(), "text/csv")}
-
-
-async def propose_list(installation: Installation, *people: tuple[str, str]) -> ExampleCaseDriver:
-    published, example_case = load_example_case(MEMORIAL_DAYS_PROCEDURE, "granted")
-    case = ExampleCaseDriver(
-        await installation.get_stage(
-            MEMORIAL_DAYS_PROCEDURE, parse_local_time(example_case.acts[0].at, published.edition.act.zone)
-        ),
-        example_case,
-    )
-    case.applicant = replace(case.applicant, people=people)
-    await case.perform_action(example_case.acts[0])
-    return case
-
-
-async def approve_list(case: ExampleCaseDriver) -> None:
-    for act in case.example_case.acts[1:3]:
-        await case.perform_action(act)
-
-
-async def pay_list(installation: Installation, case: ExampleCaseDriver) -> dict[str, Any]:
-    """Pay the list and wait for all services. The cabinet may learn of it before intake, which shows the list."""
-    state = await case.perform_action(case.example_case.acts[3])
-    for subject in (case.application, f"{case.application}:1"):
-        await installation.wait_until_consistent(subject)
-    return state
 
 
 async def test_person_on_two_lists_is_paid_once_and_the_dead_are_not_paid(installation: Installation) -> None:

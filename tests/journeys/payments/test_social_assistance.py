@@ -2,49 +2,18 @@
 
 import asyncio
 from dataclasses import replace
-from typing import Any
 
 import pytest
 
 from reglament.client.client import Answered
 from reglament.demo.driver import ExampleCaseDriver
-from reglament.examples.format import ExampleCase, parse_local_time
-from reglament.examples.loading import load_example_case
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.texts.amounts import format_money
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.available_commands import fetch_available_commands
 from tests.journeys.installation import Installation
+from tests.journeys.social_assistance import play_acts, prepare_hardship_case
 from tests.support.variations import variations
-
-HARDSHIP_PROCEDURE = "sozak-2015/hardship"
-
-
-async def prepare_hardship_case(
-    installation: Installation, what: str | None = None, count: str | None = None
-) -> ExampleCaseDriver:
-    """Return a driver for the example case `granted`, optionally proposing the benefit `what` instead of the original
-    one.
-    """
-    published, example_case = load_example_case(HARDSHIP_PROCEDURE, "granted")
-    acts = [
-        act.model_copy(update={"what": what, "count": count} if what and act.do == "sit" else {})
-        for act in example_case.acts
-    ]
-    stage = await installation.get_stage(
-        HARDSHIP_PROCEDURE, parse_local_time(example_case.acts[0].at, published.edition.act.zone)
-    )
-    return ExampleCaseDriver(stage, ExampleCase(**{**dict(example_case), "acts": tuple(acts)}))
-
-
-async def play_acts(driver: ExampleCaseDriver, until: str | None = None) -> dict[str, Any]:
-    """Play the example case's acts, stopping before the first act named `until`, and return the last state."""
-    state: dict[str, Any] = {}
-    for act in driver.example_case.acts:
-        if act.do == until:
-            break
-        state = await driver.perform_action(act)
-    return state
 
 
 class TestMonthlyBenefit:

@@ -11,12 +11,20 @@ from reglament.demo.driver import ExampleCaseDriver
 from reglament.examples.format import parse_local_time
 from reglament.examples.loading import load_example_case
 from shared.contracts.payment_orders import build_contract_order_path, build_recipient_list_order_path
-from tests.journeys.agencies.test_agency_readings import connect_agency, find_account
+from tests.journeys.erasure import erase_applicant, open_path
 from tests.journeys.filing import INTAKE
-from tests.journeys.identity.test_sensitive_data import PAYMENTS, erase_applicant, open_path
 from tests.journeys.installation import Installation, Json
-from tests.journeys.payments.test_recipient_lists import MEMORIAL_DAYS_PROCEDURE, approve_list, pay_list, propose_list
-from tests.journeys.payments.test_social_assistance import HARDSHIP_PROCEDURE, play_acts, prepare_hardship_case
+from tests.journeys.outside_agencies import connect_agency, find_account
+from tests.journeys.social_assistance import (
+    HARDSHIP_PROCEDURE,
+    MEMORIAL_DAYS_PROCEDURE,
+    PAYMENTS,
+    approve_list,
+    pay_list,
+    play_acts,
+    prepare_hardship_case,
+    propose_list,
+)
 from tests.support.agencies import AGENCIES_API, AddedAgency
 from tests.support.examples import run_example
 from tests.support.waiting import eventually

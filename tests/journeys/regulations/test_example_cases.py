@@ -12,29 +12,28 @@ import pytest_asyncio
 
 from reglament.client.client import Answered
 from reglament.client.papers import SERVICES
-from reglament.demo.case_runner import build_example_case_json_output, compare_case_with_expected_result
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
 from reglament.demo.people import DEMO_OFFICIALS
-from reglament.examples.format import ExampleCase, parse_local_time
-from reglament.examples.loading import find_example_case_files, load_example_case, read_example_case
+from reglament.examples.format import parse_local_time
+from reglament.examples.loading import load_example_case, read_example_case
 from services.intake.regulations.lint.report import load_procedures_for_lint
-from shared.procedure.editions import PublishedEdition, load_all_editions, to_published_edition
+from shared.procedure.editions import to_published_edition
 from tests.documents.pdf_text import extract_pdf_text
 from tests.intake.archives import TOBYL_ACT_DIR, copy_act, zip_act
 from tests.journeys.available_commands import CommandCheckingDriver
+from tests.journeys.example_cases import (
+    ALL_EXAMPLE_CASES,
+    CASES_OF_TODAY,
+    PORTAL_CASES,
+    play_and_compare,
+)
 from tests.journeys.installation import Installation
 from tests.support.variations import variations
 from tests.support.whole_system import run_installation
 
 pytestmark = pytest.mark.own_installation
 
-BUNDLED_CASES = [(code, name) for code in sorted(load_all_editions()) for name in sorted(find_example_case_files(code))]
-CASES_OF_TODAY = [(code, name) for code, name in BUNDLED_CASES if code.startswith("example-2026/")]
-"""The cases with hearings, complaints and rankings."""
-ALL_EXAMPLE_CASES = [case for case in BUNDLED_CASES if case not in CASES_OF_TODAY]
-PORTAL_CASES = [(code, name) for code, name in ALL_EXAMPLE_CASES if name.startswith("portal-")]
-"""The cases filed through the portal. In embedded mode, test_by_certificate.py plays them."""
 BASIC_CASES = [(code, name) for code, name in ALL_EXAMPLE_CASES if name in ("granted", "refused")]
 AT_THE_COUNTER = [case for case in ALL_EXAMPLE_CASES if case not in PORTAL_CASES]
 PAPERS_SAMPLE = [
@@ -100,12 +99,6 @@ async def check_example_case(
     first = example_case.acts[0]
     stage = await installation.get_stage(code, parse_local_time(first.receipt or first.at, published.edition.act.zone))
     await play_and_compare(published, example_case, driver_class(stage, example_case))
-
-
-async def play_and_compare(published: PublishedEdition, example_case: ExampleCase, driver: ExampleCaseDriver) -> None:
-    result = build_example_case_json_output(await driver.play_all_actions(), published, seconds=0)
-    assert compare_case_with_expected_result(result, published, example_case) == []
-    assert result["cabinet"]["status"] == example_case.expect.outcome
 
 
 class TestEveryExampleCase:

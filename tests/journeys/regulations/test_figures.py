@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.journeys.payments.test_social_assistance import prepare_hardship_case
+from tests.journeys.social_assistance import prepare_hardship_case
 from tests.support.whole_system import run_installation
 
 

@@ -21,7 +21,7 @@ from shared.case.deadlines.timeline import list_case_deadlines
 from shared.diagrams.build import build_diagram
 from shared.diagrams.marks import Mark
 from shared.procedure.editions import load_all_editions
-from tests.case.deadlines.test_limits import GRANT, HARDSHIP, History, at, visit_home
+from tests.case.histories import GRANT, HARDSHIP, History, at, visit_home
 from tests.portal.stubs import CASE_ID, fake_token, portal_browser, stub_api
 from tests.procedure.builders import build_action, modified_edition, procedure_data
 from tests.procedure.simulation import SimulatedCase

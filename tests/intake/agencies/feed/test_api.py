@@ -11,7 +11,7 @@ from shared.contracts.disclosures import ErasurePassedOn
 from shared.contracts.payment_orders import PayListDrawn
 from shared.contracts.questions import QuestionAsked
 from shared.kernel.store.event_store import NewEventRow
-from tests.intake.agencies.feed.conftest import KARAGANDA, SOZAK, FeedInstallation, list_names, read_to_the_end
+from tests.intake.agencies.feed.reading import KARAGANDA, SOZAK, FeedInstallation, list_names, read_to_the_end
 from tests.intake.agencies.feed.recorded import GRANT, HARDSHIP
 from tests.support.agencies import AGENCIES_API
 from tests.support.waiting import run_in_background

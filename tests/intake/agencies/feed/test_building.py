@@ -8,7 +8,7 @@ from services.intake.agencies.feed import building, projections
 from services.intake.agencies.feed.subscription import AgencyFeed
 from shared.contracts.money import ShareChanged
 from shared.kernel.subscriptions.subscription import find_checkpoint
-from tests.intake.agencies.feed.conftest import KARAGANDA, SOZAK, FeedInstallation, list_names, read_to_the_end
+from tests.intake.agencies.feed.reading import KARAGANDA, SOZAK, FeedInstallation, list_names, read_to_the_end
 from tests.intake.agencies.feed.recorded import GRANT, HARDSHIP, LIST
 from tests.support.agencies import AGENCIES_API
 from tests.support.waiting import run_in_background

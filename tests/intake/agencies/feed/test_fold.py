@@ -20,7 +20,7 @@ from shared.contracts.payment_orders import PaymentConfirmed, ShareConfirmed
 from shared.contracts.personal import Personal
 from shared.kernel.store.event_store import EventStorePosition, NewEventRow
 from shared.kernel.store.vault import KeyRing
-from tests.intake.agencies.feed.conftest import list_names
+from tests.intake.agencies.feed.reading import list_names
 from tests.intake.agencies.feed.recorded import GRANT, HARDSHIP, LIST, RecordedStore, load_recorded_store
 from tests.released.releases import RELEASES_WITH_BACKUP
 from tests.support.variations import variations

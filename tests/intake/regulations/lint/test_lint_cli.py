@@ -6,16 +6,11 @@ import shutil
 from pathlib import Path
 
 import pytest
-from typer.testing import CliRunner, Result
 
-from reglament.cli import app
 from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR
+from tests.intake.regulations.lint.command_line import run_cli
 
 KARAGANDA = BUILT_IN_LEGAL_ACTS_DIR / "karaganda-2019"
-
-
-def run_cli(*arguments: str | Path) -> Result:
-    return CliRunner().invoke(app, [str(a) for a in arguments])
 
 
 @pytest.fixture

@@ -1,0 +1,66 @@
+"""Plays Sozak's hardship cases and lists of recipients."""
+
+from dataclasses import replace
+from typing import Any
+
+from reglament.demo.driver import ExampleCaseDriver
+from reglament.examples.format import ExampleCase, parse_local_time
+from reglament.examples.loading import load_example_case
+from tests.journeys.installation import Installation
+
+PAYMENTS = "/api/commission/v1/payments/sozak-social"
+HARDSHIP_PROCEDURE = "sozak-2015/hardship"
+MEMORIAL_DAYS_PROCEDURE = "sozak-2015/memorial-days"
+
+
+async def prepare_hardship_case(
+    installation: Installation, what: str | None = None, count: str | None = None
+) -> ExampleCaseDriver:
+    """Return a driver for the example case `granted`, optionally proposing the benefit `what` instead of the original
+    one.
+    """
+    published, example_case = load_example_case(HARDSHIP_PROCEDURE, "granted")
+    acts = [
+        act.model_copy(update={"what": what, "count": count} if what and act.do == "sit" else {})
+        for act in example_case.acts
+    ]
+    stage = await installation.get_stage(
+        HARDSHIP_PROCEDURE, parse_local_time(example_case.acts[0].at, published.edition.act.zone)
+    )
+    return ExampleCaseDriver(stage, ExampleCase(**{**dict(example_case), "acts": tuple(acts)}))
+
+
+async def play_acts(driver: ExampleCaseDriver, until: str | None = None) -> dict[str, Any]:
+    """Play the example case's acts, stopping before the first act named `until`, and return the last state."""
+    state: dict[str, Any] = {}
+    for act in driver.example_case.acts:
+        if act.do == until:
+            break
+        state = await driver.perform_action(act)
+    return state
+
+
+async def propose_list(installation: Installation, *people: tuple[str, str]) -> ExampleCaseDriver:
+    published, example_case = load_example_case(MEMORIAL_DAYS_PROCEDURE, "granted")
+    case = ExampleCaseDriver(
+        await installation.get_stage(
+            MEMORIAL_DAYS_PROCEDURE, parse_local_time(example_case.acts[0].at, published.edition.act.zone)
+        ),
+        example_case,
+    )
+    case.applicant = replace(case.applicant, people=people)
+    await case.perform_action(example_case.acts[0])
+    return case
+
+
+async def approve_list(case: ExampleCaseDriver) -> None:
+    for act in case.example_case.acts[1:3]:
+        await case.perform_action(act)
+
+
+async def pay_list(installation: Installation, case: ExampleCaseDriver) -> dict[str, Any]:
+    """Pay the list and wait for all services. The cabinet may learn of it before intake, which shows the list."""
+    state = await case.perform_action(case.example_case.acts[3])
+    for subject in (case.application, f"{case.application}:1"):
+        await installation.wait_until_consistent(subject)
+    return state
