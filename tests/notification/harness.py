@@ -10,7 +10,6 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from services.notification.cabinet import projections
 from services.notification.cabinet.schemas import render_application_state
-from services.notification.new_work import projections
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import issue_token
 from shared.kernel.node import ServiceNode
