@@ -151,7 +151,6 @@ class BrowserCasePlayer:
                 await page.fill(f"[name={name}]", value)
             await page.press("[name=password]", "Enter")
             await page.locator("main .work").wait_for()
-            await page.context.clear_cookies()
 
     async def get_state(self) -> dict[str, Any]:
         """Return the state of the case as officials see it."""

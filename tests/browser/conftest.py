@@ -1,16 +1,16 @@
-"""Fixtures for the browser tests: one browser per worker, and one installation shared by all but the example cases."""
+"""Fixtures for the browser tests: one browser per worker, and one installation per folder."""
 
 from collections.abc import AsyncIterator
+from contextlib import aclosing
 
 import pytest
 import pytest_asyncio
 from playwright.async_api import Browser, expect
 
 from tests.browser.chromium import launch_chromium
-from tests.browser.sample_pages import MARKUP_INPUT, SamplePage, prepare_sample_pages
 from tests.browser.visitors import ACTION_TIMEOUT_MILLISECONDS, Visitors
 from tests.journeys.installation import Installation
-from tests.support.whole_system import run_installation
+from tests.support.area_installations import get_area_installation
 
 
 @pytest_asyncio.fixture(scope="session", loop_scope="session")
@@ -20,34 +20,34 @@ async def browser() -> AsyncIterator[Browser]:
         yield browser
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def mode(request: pytest.FixtureRequest) -> str:
     return str(getattr(request, "param", "embedded"))
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def bootstrap(mode: str, request: pytest.FixtureRequest) -> str | None:
     return str(request.getfixturevalue("kafka")) if mode == "kafka" else None
 
 
-@pytest_asyncio.fixture(scope="session", loop_scope="session")
+@pytest.fixture(scope="module")
 async def installation(
-    mode: str, bootstrap: str | None, tmp_path_factory: pytest.TempPathFactory
-) -> AsyncIterator[Installation]:
-    async with run_installation(mode, bootstrap, tmp_path_factory.mktemp("pages")) as installation:
-        yield installation
+    mode: str, bootstrap: str | None, request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory
+) -> Installation:
+    return await get_area_installation(request.node.parent, mode, bootstrap, tmp_path_factory)
 
 
-@pytest_asyncio.fixture(scope="session", loop_scope="session")
-async def visitors(installation: Installation, browser: Browser) -> AsyncIterator[Visitors]:
-    visitors = Visitors(browser, installation.url)
-    yield visitors
-    await visitors.close()
+@pytest.fixture(scope="module")
+async def module_visitors(installation: Installation, browser: Browser) -> AsyncIterator[Visitors]:
+    async with aclosing(Visitors(browser, installation.url)) as visitors:
+        yield visitors
 
 
-@pytest_asyncio.fixture(scope="session", loop_scope="session")
-async def all_pages(installation: Installation, visitors: Visitors) -> dict[str, SamplePage]:
-    """The sample data can be created only once per installation, so all tests share it, with markup as the user's text."""
-    pages = await prepare_sample_pages(installation, visitors.numbers, MARKUP_INPUT)
-    await visitors.close()  # users whom earlier tests logged in must log in again to get their new roles
-    return pages
+@pytest.fixture
+async def visitors(installation: Installation, module_visitors: Visitors) -> AsyncIterator[Visitors]:
+    """Users who have not logged in yet. The clock is put back after the test, because the installation is shared."""
+    clock = installation.system.nodes["intake"].clock
+    before = await clock.now()
+    yield module_visitors
+    module_visitors.forget_users()
+    await clock.set_time(before)

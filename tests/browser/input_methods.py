@@ -2,8 +2,8 @@
 
 from playwright.async_api import Locator
 
-IS_FOCUSED_JS = "e => e === document.activeElement"
-SAME_RADIO_GROUP_JS = "e => e.type === 'radio' && document.activeElement.name === e.name"
+NEXT_KEY_JS = """e => e === document.activeElement ? null
+  : e.type === 'radio' && document.activeElement.name === e.name ? 'ArrowDown' : 'Tab'"""
 
 
 class PointerInput:
@@ -64,8 +64,9 @@ class KeyboardInput(PointerInput):
 
     async def _move_focus_to(self, target: Locator) -> None:
         """Move the focus to the target with Tab, or with the arrow keys inside a group of radio buttons."""
+        element = await target.element_handle()
         for _ in range(200):
-            if await target.evaluate(IS_FOCUSED_JS):
+            if not (key := await element.evaluate(NEXT_KEY_JS)):
                 return
-            await target.page.keyboard.press("ArrowDown" if await target.evaluate(SAME_RADIO_GROUP_JS) else "Tab")
+            await target.page.keyboard.press(key)
         raise AssertionError(f"no key leads to {target}")

@@ -35,6 +35,7 @@ class SamplePage:
     name: str
     visitor: str
     address: str
+    status: int = 200
 
 
 SAMPLE_PAGES = (
@@ -151,8 +152,8 @@ SAMPLE_PAGES = (
     SamplePage("act-taken-over", "operator", f"/services/{PROCEDURE}/take-over-act"),
     SamplePage("values", "operator", "/acts/ulytau-2026/new-business-ideas/values"),
     SamplePage("staff-table", "operator", "/people/import-staff"),
-    SamplePage("not-found", "", "/nowhere"),
-    SamplePage("no-such-case", "executor", "/cases?number=KRG%2F2019%2F999999"),
+    SamplePage("not-found", "", "/nowhere", 404),
+    SamplePage("no-such-case", "executor", "/cases?number=KRG%2F2019%2F999999", 404),
     # must be last: they form all bodies, and then no page offers to form one
     SamplePage("demonstration", "", "/demonstration"),
     SamplePage("demonstration-not-filling", "", "/demonstration/filling"),

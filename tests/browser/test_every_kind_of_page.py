@@ -1,31 +1,31 @@
-"""Checks that apply to every kind of page, in every language, on a phone and on a desktop."""
+"""Checks that apply to every kind of page: its markup over plain HTTP, and its layout in Chromium."""
 
 import re
 from collections import defaultdict
+from collections.abc import AsyncIterator
 from uuid import uuid4
 
 import httpx
 import pytest
-from axe_playwright_python.async_playwright import Axe
 from playwright.async_api import Page, Request
 
 from services.portal import main as portal
-from shared.texts.languages import LANGUAGES
-from tests.browser.sample_pages import MARKUP_INPUT, SAMPLE_PAGES, SamplePage
-from tests.browser.visitors import VIEWPORT_HEIGHT_BY_WIDTH, DisplaySettings, Visitors
+from shared.texts.languages import LANGUAGES, Language
+from tests.browser.page_checks import FIND_OVERFLOW_JS, find_accessibility_violations
+from tests.browser.sample_pages import MARKUP_INPUT, SAMPLE_PAGES, SamplePage, prepare_sample_pages
+from tests.browser.visitors import VIEWPORT_HEIGHT_BY_WIDTH, DisplaySettings, Visitors, resize_screen
+from tests.journeys.installation import Installation
+from tests.support.whole_system import run_installation
 
-AXE_OPTIONS = {
-    "runOnly": ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"],
-    "resultTypes": ["violations"],
-}
-FIND_OVERFLOW_JS = """() => {
-  document.querySelectorAll('details').forEach(d => { d.open = true });
-  const wide = [...document.querySelectorAll('body *')].filter(e => e.checkVisibility() && (
-    e.tagName !== 'INPUT' && e.scrollWidth > e.clientWidth + 1 && getComputedStyle(e).display !== 'inline' && e.clientWidth
-    || e.getBoundingClientRect().right > innerWidth + 1));
-  return wide.map(e => `${e.tagName} ${e.className}: ${e.textContent.trim().slice(0, 60)}`);
-}"""
-"""A script that lists the elements that are wider than their box or than the screen. An input may scroll its value."""
+pytestmark = pytest.mark.own_installation
+
+KINDS = [page.name for page in SAMPLE_PAGES]
+MAX_SAMPLE_PAGE_BYTES = 50_000
+PICTURE_PATTERN = re.compile(r"/diagrams/(wide|narrow)\.svg|/help/\w+/[\w-]+\.webp")
+READ_BROWSER_STORAGE_JS = (
+    "() => JSON.stringify([location, document.cookie, {...localStorage}, {...sessionStorage}, history.state, name])"
+)
+SESSION_COOKIES = ("session", "renewal")
 LOAD_VISIBLE_DIAGRAMS_JS = """async () => {
   const images = [...document.querySelectorAll('.diagram img')].filter(image => image.checkVisibility());
   await Promise.all(images.map(image => { image.loading = 'eager'; return image.decode() }));
@@ -63,58 +63,90 @@ def test_sample_pages_cover_every_portal_page() -> None:
     assert seen == {page.path for page in pages}
 
 
-@pytest.fixture
-def sample_page(all_pages: dict[str, SamplePage], kind: str) -> SamplePage:
-    return all_pages[kind]
+@pytest.fixture(scope="module")
+async def installation(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Installation]:
+    async with run_installation("embedded", None, tmp_path_factory.mktemp("samples")) as installation:
+        yield installation
 
 
-@pytest.mark.parametrize("kind", [place.name for place in SAMPLE_PAGES])
-async def test_page_is_small_shows_markup_as_text_fits_the_screen_and_is_accessible(
-    visitors: Visitors, sample_page: SamplePage, exhaustive: bool
-) -> None:
-    """`make test` checks each page in one language, and every fifth page's accessibility at one width.
+@pytest.fixture(scope="module")
+def visitors(module_visitors: Visitors) -> Visitors:
+    """These tests only read, so they share their sessions and leave the clock alone."""
+    return module_visitors
 
-    The checks share one visit, because opening a page takes longer than checking it.
+
+@pytest.fixture(scope="module")
+async def all_pages(installation: Installation, visitors: Visitors) -> dict[str, SamplePage]:
+    return await prepare_sample_pages(installation, visitors.numbers, MARKUP_INPUT)
+
+
+@pytest.fixture(scope="module", params=KINDS)
+def sample(all_pages: dict[str, SamplePage], request: pytest.FixtureRequest) -> SamplePage:
+    """The scope makes pytest run all checks of one page before it goes on to the next, in the order of the list."""
+    return all_pages[request.param]
+
+
+def rotate_languages(sample: SamplePage) -> list[Language]:
+    """Return all languages. Which of them comes first varies from page to page."""
+    return [LANGUAGES[(len(sample.name) + shift) % len(LANGUAGES)] for shift in range(len(LANGUAGES))]
+
+
+async def test_markup_is_small_and_safe(visitors: Visitors, sample: SamplePage, exhaustive: bool) -> None:
+    """`make test` reads the page in one language, and checks its layout in another."""
+    for language in LANGUAGES if exhaustive else rotate_languages(sample)[-1:]:
+        page = await visitors.open_plain(sample.visitor, sample.address, language, sample.status)
+        assert not page.response.history
+        assert page.root.get("lang") == language or sample.name == "help-guide"
+        assert len(page.response.content) < MAX_SAMPLE_PAGE_BYTES
+        assert page.select("#hurt") + page.select("[onerror]") == []
+        if sample.name in PAGES_SHOWING_INPUT:
+            assert MARKUP_INPUT in page.read()
+        if sample.visitor:
+            assert [name for name in SESSION_COOKIES if page.http.cookies[name] in page.response.text] == []
+
+
+async def test_page_works_in_a_browser(visitors: Visitors, sample: SamplePage, exhaustive: bool) -> None:
+    """The checks share one visit, because opening a page takes longer than checking it.
+
+    The length of words matters on a phone, so only that width is repeated in other languages. `make test` checks every
+    page on a phone, and every fifth also on a desktop and for accessibility.
     """
-    audited_language = LANGUAGES[len(sample_page.name) % 3]
-    audited_width = list(VIEWPORT_HEIGHT_BY_WIDTH)[len(sample_page.name) % len(VIEWPORT_HEIGHT_BY_WIDTH)]
-    is_sampled = [page.name for page in SAMPLE_PAGES].index(sample_page.name) % 5 == 0
-    for language in LANGUAGES if exhaustive else [audited_language]:
-        async with visitors.page(sample_page.visitor, DisplaySettings(language, 360)) as page:
-            await assert_page_is_small_and_loads_only_style_and_script(page, sample_page)
-            await assert_typed_markup_is_text(page, sample_page)
-            for width, height in VIEWPORT_HEIGHT_BY_WIDTH.items():
-                await page.set_viewport_size({"width": width, "height": height})
-                assert await page.evaluate(FIND_OVERFLOW_JS) == [], (language, width)
-                if language == audited_language and (exhaustive or (is_sampled and width == audited_width)):
-                    assert await find_accessibility_violations(page) == [], (language, width)
+    language, *other_languages = rotate_languages(sample)
+    place, widths = KINDS.index(sample.name), list(VIEWPORT_HEIGHT_BY_WIDTH)
+    is_audited = exhaustive or place % 5 == 0
+    async with visitors.page(sample.visitor, DisplaySettings(language, 360)) as page:
+        await assert_only_style_and_script_are_loaded(page, sample)
+        await assert_scripts_cannot_read_the_session(page, sample)
+        for width in widths if is_audited else [360]:
+            await resize_screen(page, width)
+            assert await page.evaluate(FIND_OVERFLOW_JS) == [], (language, width)
+            if exhaustive or (is_audited and width == widths[place % 2]):
+                assert await find_accessibility_violations(page) == [], (language, width)
+    for language in other_languages if exhaustive else ():
+        async with visitors.page(sample.visitor, DisplaySettings(language, 360)) as page:
+            await page.goto(sample.address)
+            assert await page.evaluate(LOAD_VISIBLE_DIAGRAMS_JS) == [], language
+            assert await page.evaluate(FIND_OVERFLOW_JS) == [], language
 
 
-async def assert_page_is_small_and_loads_only_style_and_script(page: Page, sample_page: SamplePage) -> None:
-    requests: list[Request] = []
-    page.on("request", lambda request: requests.append(request))
-    response = await page.goto(sample_page.address)
-    assert response
-    assert response.ok or sample_page.name in ("not-found", "no-such-case")
-    assert page.url.endswith(sample_page.address)
-    assert len(await response.body()) < 50_000
-    is_picture = re.compile(r"/diagrams/(wide|narrow)\.svg|/help/\w+/[\w-]+\.webp").search
-    resource_types = [request.resource_type for request in requests if not is_picture(request.url)]
-    assert [kind for kind in resource_types if kind not in ("eventsource", "fetch")] == [
-        "document",
-        "stylesheet",
-        "script",
-    ]
+async def assert_only_style_and_script_are_loaded(page: Page, sample: SamplePage) -> None:
+    loaded: list[str] = []
+
+    def record_request(request: Request) -> None:
+        if request.resource_type not in ("eventsource", "fetch") and not PICTURE_PATTERN.search(request.url):
+            loaded.append(request.resource_type)
+
+    page.on("request", record_request)
+    response = await page.goto(sample.address)
+    page.remove_listener("request", record_request)
+    assert response.status == sample.status
+    assert page.url.endswith(sample.address)
+    assert loaded == ["document", "stylesheet", "script"]
     assert await page.evaluate(LOAD_VISIBLE_DIAGRAMS_JS) == []
 
 
-async def assert_typed_markup_is_text(page: Page, sample_page: SamplePage) -> None:
-    assert await page.locator("#hurt, [onerror]").count() == 0
-    if sample_page.name in PAGES_SHOWING_INPUT:
-        assert MARKUP_INPUT in await page.locator("main").inner_text()
-
-
-async def find_accessibility_violations(page: Page) -> list[str]:
-    """Return the violations of WCAG 2.2 AA that axe-core finds on the page."""
-    violations = (await Axe().run(page, options=AXE_OPTIONS)).response["violations"]
-    return [f"{v['id']}: {node['target']} {node['html'][:120]}" for v in violations for node in v["nodes"]]
+async def assert_scripts_cannot_read_the_session(page: Page, sample: SamplePage) -> None:
+    cookies = [cookie for cookie in await page.context.cookies() if cookie["name"] in SESSION_COOKIES]
+    assert [cookie["httpOnly"] for cookie in cookies] == ([True, True] if sample.visitor else [])
+    readable = await page.evaluate(READ_BROWSER_STORAGE_JS)
+    assert [cookie["name"] for cookie in cookies if cookie["value"] in readable] == []

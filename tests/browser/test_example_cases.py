@@ -1,12 +1,10 @@
-"""Play each procedure's hand-calculated example cases in a browser and compare the results with the expected ones."""
+"""Play enough example cases in a browser to submit every form. The journeys play all of them through the API."""
 
 from collections.abc import AsyncIterator, Iterator
 from datetime import UTC, datetime
-from typing import Any
 
 import pytest
 import pytest_asyncio
-from playwright.async_api import Browser
 
 from reglament.demo.case_runner import build_example_case_json_output, compare_case_with_expected_result
 from reglament.examples.format import parse_local_time
@@ -19,7 +17,7 @@ from tests.browser.input_methods import KeyboardInput, PointerInput
 from tests.browser.visitors import VIEWPORT_HEIGHT_BY_WIDTH, DisplaySettings, Visitors
 from tests.browser.walker import PageWalker
 from tests.journeys.installation import Installation
-from tests.support.variations import exhaustive_case
+from tests.support.variations import variations
 from tests.support.whole_system import run_installation
 
 pytestmark = pytest.mark.own_installation
@@ -32,20 +30,46 @@ ALL_COUNTER_CASES = [
 ]
 """All example cases of real acts that start at the counter. Online filing is covered by test_filing.py."""
 CASE_WITHOUT_JAVASCRIPT = ("karaganda-2019/new-business-ideas", "granted")
-REFUSED = ("karaganda-2019/new-business-ideas", "refused")
-CASES_BY_KEYBOARD = [REFUSED, ("shymkent-2019/new-business-ideas", "granted")]
-EMBEDDED_SAMPLE = [CASE_WITHOUT_JAVASCRIPT]
-"""`make test` clicks through this sample. `make test-all` clicks through every case in both modes."""
+SHORT_CASE = ("shymkent-2019/innovation-projects", "refused")
+CASES_BY_KEYBOARD = [SHORT_CASE, ("shymkent-2019/new-business-ideas", "granted")]
+PLAYED_CASES = [
+    CASE_WITHOUT_JAVASCRIPT,
+    *CASES_BY_KEYBOARD,
+    ("atyrau-2019/grants", "granted"),
+    ("atyrau-2019/infrastructure", "withdrawn"),
+    ("karaganda-2019/infrastructure", "refused-by-council"),
+    ("karaganda-2019/innovation-projects", "granted"),
+    ("karaganda-2019/new-business-ideas", "declined"),
+    ("karaganda-2019/new-business-ideas", "late-sitting-and-protocol"),
+    ("shymkent-2019/infrastructure", "late"),
+    ("sozak-2015/hardship", "by-akim"),
+    ("sozak-2015/hardship", "papers-asked"),
+    ("sozak-2015/hardship", "refused"),
+    ("sozak-2015/memorial-days", "granted"),
+]
+STEPS_THAT_STATE_THE_DECISION = ("decide", "approve-protocol", "prepare-result", "sign-result", "issue", "notify")
 
 
-def with_display_settings(sample: list[tuple[str, str]]) -> list[Any]:
-    """Return every case with a language and a screen width, taken in turn. Cases outside `sample` are exhaustive."""
-    widths = list(VIEWPORT_HEIGHT_BY_WIDTH)
-    ordered = [*sample, *(case for case in ALL_COUNTER_CASES if case not in sample)]
-    looks = {case: DisplaySettings(LANGUAGES[i % 3], widths[(i + i // 2) % 2]) for i, case in enumerate(ordered)}
-    return [
-        (*case, looks[case]) if case in sample else exhaustive_case(*case, looks[case]) for case in ALL_COUNTER_CASES
-    ]
+def list_submitted_forms(cases: list[tuple[str, str]]) -> set[tuple[object, ...]]:
+    """Identify each form by its step and by what changes its fields. Every procedure has its own registration form."""
+    return {
+        (
+            act.do,
+            act.party,
+            act.outcome,
+            act.stated and "backdated",
+            act.counter and "at another counter",
+            act.what and "with a benefit",
+            act.do == "register" and code,
+            act.do in STEPS_THAT_STATE_THE_DECISION and example.expect.outcome == "refused",
+        )
+        for code, example in ((code, load_example_case(code, name)[1]) for code, name in cases)
+        for act in example.acts
+    }
+
+
+def test_played_cases_submit_every_form_of_all_cases() -> None:
+    assert list_submitted_forms(PLAYED_CASES) == list_submitted_forms(ALL_COUNTER_CASES)
 
 
 @pytest.fixture(scope="module")
@@ -74,27 +98,12 @@ async def installation(
         yield installation
 
 
-@pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def visitors(installation: Installation, browser: Browser, exhaustive: bool) -> AsyncIterator[Visitors]:
-    """Browser users who log in once, after they have been granted their roles for every procedure that is played."""
-    for code in load_all_editions() if exhaustive else {code for code, _ in EMBEDDED_SAMPLE}:
-        await installation.get_stage(
-            code, parse_local_time("2015-01-05 09:00", "Asia/Almaty")
-        )  # before the first of their cases
-    visitors = Visitors(browser, installation.url)
-    yield visitors
-    await visitors.close()
-
-
 async def play_and_compare(
     installation: Installation, visitors: Visitors, code: str, name: str, look: DisplaySettings
 ) -> None:
-    if (code, name) == CASE_WITHOUT_JAVASCRIPT:
-        visitors = Visitors(visitors.browser, installation.url, {"java_script_enabled": False})
     hands = KeyboardInput() if (code, name) in CASES_BY_KEYBOARD else PointerInput()
     published, example_case = load_example_case(code, name)
-    first = example_case.acts[0]
-    stage = await installation.get_stage(code, parse_local_time(first.receipt or first.at, published.edition.act.zone))
+    stage = await installation.get_stage(code, parse_local_time("2015-01-05 09:00", "Asia/Almaty"))  # before any case
     state = await BrowserCasePlayer(installation, stage, example_case, PageWalker(visitors, look, hands)).play()
     assert (
         compare_case_with_expected_result(
@@ -105,19 +114,21 @@ async def play_and_compare(
     assert state["status"]["code"] == example_case.expect.outcome
 
 
-@pytest.mark.parametrize("mode", ["embedded"], indirect=True, scope="session")
-class TestExampleCase:
-    @pytest.mark.parametrize(("code", "name", "look"), with_display_settings(EMBEDDED_SAMPLE), ids=str)
-    async def test_example_case_played_in_a_browser_gives_the_expected_result(
-        self, installation: Installation, visitors: Visitors, code: str, name: str, look: DisplaySettings
-    ) -> None:
-        await play_and_compare(installation, visitors, code, name, look)
+@pytest.mark.parametrize(("code", "name"), variations(PLAYED_CASES, always=[CASE_WITHOUT_JAVASCRIPT, SHORT_CASE]))
+async def test_example_case_gives_the_expected_result(
+    installation: Installation, visitors: Visitors, code: str, name: str
+) -> None:
+    """The cases take turns at the languages and the screen widths."""
+    place, widths = PLAYED_CASES.index((code, name)), list(VIEWPORT_HEIGHT_BY_WIDTH)
+    look = DisplaySettings(LANGUAGES[place % 3], widths[place % 2], has_script=(code, name) != CASE_WITHOUT_JAVASCRIPT)
+    await play_and_compare(installation, visitors, code, name, look)
 
 
-@pytest.mark.parametrize("mode", ["kafka"], indirect=True, scope="session")
-class TestExampleCaseOverKafka:
-    @pytest.mark.parametrize(("code", "name", "look"), with_display_settings(sample=[]), ids=str)
-    async def test_example_case_played_over_kafka_gives_the_expected_result(
-        self, installation: Installation, visitors: Visitors, code: str, name: str, look: DisplaySettings
-    ) -> None:
-        await play_and_compare(installation, visitors, code, name, look)
+@pytest.mark.exhaustive
+@pytest.mark.parametrize("mode", ["kafka"], indirect=True)
+async def test_example_case_gives_the_expected_result_over_kafka(
+    installation: Installation, visitors: Visitors
+) -> None:
+    await play_and_compare(
+        installation, visitors, "shymkent-2019/innovation-projects", "granted", DisplaySettings("ru")
+    )

@@ -1,63 +1,101 @@
-"""Browser sessions of test users. Each user logs in once and then opens pages in any language and width."""
+"""The sessions of test users, who open pages in Chromium or over plain HTTP."""
 
-import asyncio
+from collections import defaultdict
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager, suppress
-from dataclasses import dataclass, field
+from contextlib import asynccontextmanager
+from dataclasses import dataclass
 from typing import Any
 
-from playwright.async_api import Browser, BrowserContext, Page
+import httpx
+from playwright.async_api import Browser, Page
 
 from reglament.demo.people import DEMO_OFFICIALS, DEMO_PASSWORD
 from shared.texts.languages import Language
+from tests.browser.plain_page import PlainPage
 
 VIEWPORT_HEIGHT_BY_WIDTH = {360: 740, 1280: 900}
 ACTION_TIMEOUT_MILLISECONDS = 20_000
-PAGE_CLOSE_TIMEOUT_SECONDS = 10
-"""Chromium occasionally never confirms that a page closed. Such a page is closed later with its browser context."""
 
 
 @dataclass(frozen=True)
 class DisplaySettings:
-    """The language and screen width with which a user views the pages."""
+    """How a user views the pages."""
 
     language: Language = "kk"
     width: int = 1280
+    has_script: bool = True
 
     def __str__(self) -> str:
         return f"{self.language}-{self.width}"
 
 
-@dataclass
 class Visitors:
-    """The browser contexts of test users, one per user.
+    """Test users, each logged in on first use. `numbers` maps a handle to an IIN; the empty handle is not logged in.
 
-    `numbers` maps each user's handle to their IIN; an empty handle is a user who is not logged in. `options` are passed
-    to each new context.
+    A new tab costs as much as two page loads, so the users take turns at the same tabs and bring their own cookies.
     """
 
-    browser: Browser
-    url: str
-    options: dict[str, Any] = field(default_factory=dict)
-    numbers: dict[str, str] = field(default_factory=lambda: {person.handle: person.number for person in DEMO_OFFICIALS})
-    _contexts: dict[str, BrowserContext] = field(default_factory=dict)
+    def __init__(self, browser: Browser, url: str) -> None:
+        self.browser, self.url = browser, url
+        self._idle_tabs: dict[bool, list[Page]] = defaultdict(list)
+        self._transport = httpx.AsyncHTTPTransport(limits=httpx.Limits(max_keepalive_connections=0))
+        self.forget_users()
 
-    async def get_context(self, handle: str) -> BrowserContext:
-        """Return the user's browser context, logging them in on first use."""
-        number = self.numbers.get(handle, "")
-        if number not in self._contexts:
-            self._contexts[number] = context = await self.browser.new_context(base_url=self.url, **self.options)
-            context.set_default_timeout(ACTION_TIMEOUT_MILLISECONDS)
+    def forget_users(self) -> None:
+        """Drop all sessions. A user gets a new role only by logging in again."""
+        self.numbers = {person.handle: person.number for person in DEMO_OFFICIALS}
+        self._cookies: dict[str, list[Any]] = {}
+        self._clients: dict[str, httpx.AsyncClient] = {}
+
+    async def open_plain(self, handle: str, address: str, language: Language = "en", status: int = 200) -> PlainPage:
+        """Open a page without the browser."""
+        page = PlainPage(await self.get_client(handle))
+        page.http.cookies.set("lang", language, domain=page.http.base_url.host)
+        await page.goto(address, status)
+        return page
+
+    async def get_client(self, handle: str) -> httpx.AsyncClient:
+        number = handle and self.numbers[handle]
+        if number in self._clients:
+            return self._clients[number]
+        client = httpx.AsyncClient(base_url=self.url, transport=self._transport, follow_redirects=True, timeout=60)
+        if number:
+            credentials = {"number": number, "password": DEMO_PASSWORD}
+            assert (await client.post("/login", data=credentials, follow_redirects=False)).status_code == 303
+            self._clients[number] = client
+        return client
+
+    @asynccontextmanager
+    async def page(self, handle: str, look: DisplaySettings) -> AsyncIterator[Page]:
+        """Lend the user a tab in Chromium."""
+        number = handle and self.numbers[handle]
+        async with self._borrow_tab(look) as page:
+            if number and number not in self._cookies:
+                credentials = {"number": number, "password": DEMO_PASSWORD}
+                assert (await page.request.post("/login", form=credentials, max_redirects=0)).status == 303
+            language = {"name": "lang", "value": look.language, "url": self.url}
+            await page.context.add_cookies([*self._cookies.get(number, ()), language])
+            yield page
             if number:
-                page = await context.new_page()
-                await self.log_in(page, handle)
-                await close_page(page)
-        return self._contexts[number]
+                self._cookies[number] = [cookie for cookie in await page.context.cookies() if cookie["name"] != "lang"]
 
-    async def log_in(self, page: Page, handle: str) -> None:
-        await page.goto("/login")
-        await self.submit_credentials(page, handle)
-        await page.wait_for_url(lambda url: not url.endswith("/login"))
+    @asynccontextmanager
+    async def _borrow_tab(self, look: DisplaySettings) -> AsyncIterator[Page]:
+        if idle := self._idle_tabs[look.has_script]:
+            page = idle.pop()
+        else:
+            page = await self.browser.new_page(base_url=self.url, java_script_enabled=look.has_script)
+            page.set_default_timeout(ACTION_TIMEOUT_MILLISECONDS)
+        try:
+            await resize_screen(page, look.width)
+            yield page
+            await page.unroute_all(behavior="ignoreErrors")
+            await page.goto("about:blank")  # A live page would go on updating itself.
+            await page.context.clear_cookies()
+        except BaseException:
+            await page.context.close()
+            raise
+        idle.append(page)
 
     async def submit_credentials(self, page: Page, handle: str) -> None:
         """Fill in and submit the login form on the current page."""
@@ -65,24 +103,14 @@ class Visitors:
         await page.fill("[name=password]", DEMO_PASSWORD)
         await page.press("[name=password]", "Enter")
 
-    @asynccontextmanager
-    async def page(self, handle: str, look: DisplaySettings) -> AsyncIterator[Page]:
-        context = await self.get_context(handle)
-        await context.add_cookies([{"name": "lang", "value": look.language, "url": self.url}])
-        page = await context.new_page()
-        await page.set_viewport_size({"width": look.width, "height": VIEWPORT_HEIGHT_BY_WIDTH[look.width]})
-        try:
-            yield page
-        finally:
-            await close_page(page)
-
-    async def close(self) -> None:
-        for context in self._contexts.values():
-            await context.close()
-        self._contexts.clear()
+    async def aclose(self) -> None:
+        await self._transport.aclose()
+        for tabs in self._idle_tabs.values():
+            for page in tabs:
+                await page.context.close()
 
 
-async def close_page(page: Page) -> None:
-    with suppress(TimeoutError):
-        async with asyncio.timeout(PAGE_CLOSE_TIMEOUT_SECONDS):
-            await page.close()
+async def resize_screen(page: Page, width: int) -> None:
+    size = {"width": width, "height": VIEWPORT_HEIGHT_BY_WIDTH[width]}
+    if page.viewport_size != size:
+        await page.set_viewport_size(size)

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from typing import Any
 from urllib.parse import urlsplit
 
-from playwright.async_api import FilePayload, Locator, Page
+from playwright.async_api import FilePayload, Locator, Page, Response
 
 from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.browser.input_methods import PointerInput
@@ -24,8 +24,6 @@ READ_FORM_FIELDS_JS = """form => [...form.querySelectorAll('input, select, texta
 """A script that lists a form's visible fields. A document counts as required unless it has an "if you have it" note."""
 DEFAULT_ANSWERS = {"number": "2", "text": "Наубайхана", "textarea": "Жоба шарттарға сәйкес келеді."}
 """The value to type into each kind of field. An applicant adds their own IIN, phone and email address."""
-RESULT_SELECTOR = ".errors, [role=status]"
-"""Selects the error list or success message that appears after a form is submitted."""
 FormField = dict[str, Any]
 
 
@@ -53,19 +51,17 @@ class PageWalker:
     table: bytes = b""
     """The content of the table of people to upload."""
     case: str = ""
-    pressed_buttons: list[str] = field(default_factory=list)
-    """The labels of the buttons pressed so far, in order."""
 
     async def find_task(self, handle: str, kind: str) -> str | None:
         """Return the URL at which this user can do a step of this kind for the case, or None.
 
         It may be a sitting's page.
         """
-        request = (await self.visitors.get_context(handle)).request
-        start = await (await request.get("/work")).text()
+        http = await self.visitors.get_client(handle)
+        start = (await http.get("/work")).text
         rows: list[str] = re.findall(rf'href="([^"]+)"[^>]*data-kind="{kind}"', start)
         for url in rows:
-            page = await (await request.get(url)).text()
+            page = (await http.get(url)).text
             if self.case in url + page and ACTION_BUTTON_PATTERN.search(page):
                 return url
         return None
@@ -95,13 +91,16 @@ class PageWalker:
 
     async def submit(self, page: Page, form: Locator) -> None:
         await self.fill(form)
-        button = form.locator("button").last
-        name = await button.inner_text()
-        await self.input_method.press(button)
-        await page.locator(RESULT_SELECTOR).first.wait_for()
-        if await page.locator(".errors").count():
-            raise WalkerStuck(f"{name}: {await page.locator('main').inner_text()}")
-        self.pressed_buttons.append(name)
+        await form.evaluate("form => { form.dataset.submitted = '' }")
+        async with page.expect_response(_answers_submission) as answer:
+            await self.input_method.press(form.locator("button").last)
+        await page.locator("main:not(:has([data-submitted]))").wait_for()
+        # A live page drops its confirmation when the turn passes on, so look for it in the redirect first.
+        response = await answer.value
+        if "done=" not in response.headers.get("location", ""):
+            if not response.ok:
+                raise WalkerStuck(f"{response.status} from {response.url}: {await page.inner_text('main')}")
+            await page.locator("p.done").wait_for()
 
     async def fill(self, form: Locator) -> None:
         """Fill in the form's required empty fields, its choices, and its date and time fields."""
@@ -155,3 +154,7 @@ class PageWalker:
             for preference in self.preferred_choices
             for word in words
         )
+
+
+def _answers_submission(response: Response) -> bool:
+    return response.request.method == "POST" and not response.url.endswith(("?check", "?text"))

@@ -1,14 +1,9 @@
-"""Gives each area's folder its own running installation, which stops when the folder's tests have ended."""
-
-import asyncio
-from contextlib import AsyncExitStack
+"""The transport and the installation of each area's journeys."""
 
 import pytest
 
 from tests.journeys.installation import Installation
-from tests.support.whole_system import run_installation
-
-INSTALLATIONS_BY_MODE = pytest.StashKey[dict[str, Installation]]()
+from tests.support.area_installations import get_area_installation
 
 
 @pytest.fixture(scope="module", params=["embedded"])
@@ -27,13 +22,4 @@ def bootstrap(mode: str, request: pytest.FixtureRequest) -> str | None:
 async def installation(
     mode: str, bootstrap: str | None, request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory
 ) -> Installation:
-    """The area's installation. Pytest has no scope for a plain folder, so it is kept on the folder's node."""
-    area = request.node.parent
-    running: dict[str, Installation] = area.stash.setdefault(INSTALLATIONS_BY_MODE, {})
-    if mode not in running:
-        stack, loop = AsyncExitStack(), asyncio.get_running_loop()
-        area.addfinalizer(lambda: loop.run_until_complete(stack.aclose()))
-        folder = tmp_path_factory.mktemp(area.name)
-        running[mode] = await stack.enter_async_context(run_installation(mode, bootstrap, folder))
-        stack.callback(running.pop, mode)
-    return running[mode]
+    return await get_area_installation(request.node.parent, mode, bootstrap, tmp_path_factory)

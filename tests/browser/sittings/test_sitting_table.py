@@ -1,13 +1,12 @@
 """A secretary records a whole sitting by a show of hands, in the browser. The MCI of 2015 is 1,982 tenge."""
 
 import re
-from collections.abc import AsyncIterator
 
 import pytest
-from playwright.async_api import Browser, FilePayload, Locator, Page, expect
+from playwright.async_api import FilePayload, Locator, Page, expect
 
 from shared.documents.sample_scan import make_sample_scan_pdf
-from tests.browser.test_every_kind_of_page import FIND_OVERFLOW_JS, find_accessibility_violations
+from tests.browser.page_checks import FIND_OVERFLOW_JS, MAX_TRANSFERRED_BYTES, find_accessibility_violations
 from tests.browser.visitors import VIEWPORT_HEIGHT_BY_WIDTH, DisplaySettings, Visitors
 from tests.journeys.hardship_sitting import (
     APPLICANT_NAMES,
@@ -20,21 +19,7 @@ from tests.journeys.installation import Installation
 from tests.support.variations import variations
 
 RUSSIAN = DisplaySettings("ru", 1280)
-
-
-@pytest.fixture
-async def without_script(installation: Installation, browser: Browser) -> AsyncIterator[Visitors]:
-    visitors = Visitors(browser, installation.url, {"java_script_enabled": False})
-    yield visitors
-    await visitors.close()
-
-
-@pytest.fixture(autouse=True)
-async def restore_clock(installation: Installation) -> AsyncIterator[None]:
-    """Put the clock back afterwards, because the installation is shared."""
-    before = await installation.system.nodes["intake"].clock.now()
-    yield
-    await installation.stage.move_demo_clock(before)
+WITHOUT_SCRIPT = DisplaySettings("ru", 1280, has_script=False)
 
 
 def find_row(page: Page, place: int) -> Locator:
@@ -52,7 +37,7 @@ async def read_main(page: Page) -> str:
 
 async def convene_all_waiting_cases(visitors: Visitors, sitting: HardshipSitting) -> None:
     """Convene from the first case. Every waiting case is ticked already; those of other tests are taken off."""
-    async with visitors.page("executor", RUSSIAN) as page:
+    async with visitors.page("executor", WITHOUT_SCRIPT) as page:
         await page.goto(f"/cases/{sitting.cases[0].application}")
         await page.get_by_role("link", name="Назначить заседание").click()
         own = {case.application for case in sitting.cases}
@@ -72,13 +57,14 @@ async def propose_hardship_benefit(page: Page, count: str) -> None:
 
 
 @pytest.mark.parametrize("size", variations([2, 30], always=[2]))
-@pytest.mark.exhaustive
 async def test_sitting_is_recorded_in_two_submissions_and_one_item_is_voted_on_again_and_sent_back(
-    installation: Installation, without_script: Visitors, size: int
+    installation: Installation, visitors: Visitors, size: int
 ) -> None:
     sitting = HardshipSitting(installation, await create_cases_awaiting_sitting(installation, size))
-    await convene_all_waiting_cases(without_script, sitting)
-    async with without_script.page("secretary", RUSSIAN) as page:
+    await convene_all_waiting_cases(visitors, sitting)
+    table = await visitors.open_plain("secretary", f"/sittings/{sitting.id}", "ru")
+    assert table.response.num_bytes_downloaded <= MAX_TRANSFERRED_BYTES  # An agenda is not split into pages.
+    async with visitors.page("secretary", WITHOUT_SCRIPT) as page:
         await page.goto("/")
         await page.locator(f'a[href="/sittings/{sitting.id}"]').first.click()
         await propose_hardship_benefit(page, "10")
@@ -111,7 +97,7 @@ async def test_sitting_is_recorded_in_two_submissions_and_one_item_is_voted_on_a
         assert await (await page.request.get(str(scan_url))).body() == scan
     assert await sitting.get_open_steps() == [["determine"]] * size
 
-    async with without_script.page("head", RUSSIAN) as page:
+    async with visitors.page("head", WITHOUT_SCRIPT) as page:
         await page.goto(f"/cases/{sitting.cases[0].application}")
         await page.get_by_role("link", name="Вернуть в комиссию").click()
         await page.get_by_label("Что комиссии нужно пересмотреть").fill("Уточнить размер ущерба.")
@@ -121,12 +107,11 @@ async def test_sitting_is_recorded_in_two_submissions_and_one_item_is_voted_on_a
     assert await sitting.get_open_steps() == [["convene"]] + [["determine"]] * (size - 1)
 
 
-@pytest.mark.exhaustive
 async def test_member_adds_a_dissenting_opinion_to_a_paper_signature(
-    installation: Installation, without_script: Visitors
+    installation: Installation, visitors: Visitors
 ) -> None:
     sitting = await convene_hardship_sitting(installation, 1)
-    async with without_script.page("secretary", RUSSIAN) as page:
+    async with visitors.page("secretary", WITHOUT_SCRIPT) as page:
         await page.goto(f"/sittings/{sitting.id}")
         await propose_hardship_benefit(page, "10")
         await find_row(page, 0).get_by_label("Все за").check()
@@ -138,7 +123,7 @@ async def test_member_adds_a_dissenting_opinion_to_a_paper_signature(
         await page.set_input_files("[name=scan]", scan)
         await press(page, "Внести подписи с бумаги")
 
-    async with without_script.page("member-1", RUSSIAN) as page:
+    async with visitors.page("member-1", WITHOUT_SCRIPT) as page:
         await page.goto(f"/sittings/{sitting.id}")
         await page.get_by_role("link", name="Добавить особое мнение").click()
         await page.fill("[name=dissent]", "  ")
@@ -157,7 +142,6 @@ async def assert_page_fits_and_is_accessible(page: Page) -> None:
     assert await find_accessibility_violations(page) == []
 
 
-@pytest.mark.exhaustive
 async def test_nothing_typed_is_lost_after_wrong_rows_a_change_of_mind_or_a_new_login(
     installation: Installation, visitors: Visitors
 ) -> None:
@@ -199,7 +183,6 @@ async def test_nothing_typed_is_lost_after_wrong_rows_a_change_of_mind_or_a_new_
     assert list(items[2]["votes"].values()) == ["for", "against", "for", "for"]
 
 
-@pytest.mark.exhaustive
 async def test_voting_card_has_the_person_the_findings_and_tenge(
     installation: Installation, visitors: Visitors
 ) -> None:
@@ -208,8 +191,7 @@ async def test_voting_card_has_the_person_the_findings_and_tenge(
     await sitting.send("secretary", f"{sitting.path}/roll-call", {"present": sitting.members})
     await sitting.send("secretary", f"{item}/note", {"note": "Заслушан акт."})
     await sitting.send("secretary", f"{item}/proposal", {"what": "hardship", "count": "100"})
-    async with visitors.page("member-1", DisplaySettings("ru", 360)) as page:
-        await page.goto(f"/sittings/{sitting.id}")
-        await expect(page.locator(".now h2")).to_have_text(APPLICANT_NAMES[0])
-        for fact in ("Үй-жай орнында қаралды.", "на человека", "198 200 ₸", "100 МРП"):
-            await expect(page.locator(".now")).to_contain_text(fact)
+    page = await visitors.open_plain("member-1", f"/sittings/{sitting.id}", "ru")
+    assert page.read(".now h2") == APPLICANT_NAMES[0]
+    for fact in ("Үй-жай орнында қаралды.", "на человека", "198 200 ₸", "100 МРП"):
+        assert fact in page.read(".now")

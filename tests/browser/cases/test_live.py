@@ -1,8 +1,8 @@
-"""Browser tests that an open page updates when its case or sitting changes."""
+"""Browser tests that an open page updates when its case, sitting or work queue changes."""
 
 from reglament.examples.format import COMMISSION_MEMBER_USERNAMES
 from reglament.examples.loading import load_example_case
-from tests.browser.sample_pages import REFUSAL_REASONS, create_waiting_case
+from tests.browser.sample_pages import REFUSAL_REASONS, create_waiting_case, fill_refusal_form
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.journeys.installation import Installation
 from tests.support.whole_system import PROCEDURE
@@ -52,3 +52,27 @@ async def test_ballot_appears_on_a_members_open_page_after_the_discussion(instal
             "secretary", f"{sitting}/items/{case.application}/note", {"note": "Сұрақтарға жауап берілді."}
         )
         await page.locator(".ballot").wait_for()
+
+
+async def test_confirmation_stays_when_an_update_reloads_the_page(
+    installation: Installation, visitors: Visitors
+) -> None:
+    """A page reloads when it gains a section, which can happen just after a command if an event arrives late."""
+    case = await create_waiting_case(installation)
+    async with visitors.page("executor", DisplaySettings()) as page:
+        await fill_refusal_form(page, case.application)
+        await page.route("**/live", lambda route: route.abort())
+        async with page.expect_event("load"):
+            await page.locator("main form button").last.click()
+        confirmation = await page.inner_text("p.done")
+        async with page.expect_event("load"):
+            await page.evaluate("document.querySelector('aside section').remove(); void fresh()")
+        assert await page.locator("p.done").all_inner_texts() == [confirmation]
+
+
+async def test_new_work_appears_on_the_open_page(installation: Installation, visitors: Visitors) -> None:
+    async with visitors.page("executor", DisplaySettings("kk", 1280)) as page:
+        async with page.expect_response("**/live"):
+            await page.goto("/")
+        case = await create_waiting_case(installation, "Жаңа келген өтінім")
+        await page.locator(f'.work a[href="/cases/{case.application}"]').wait_for()

@@ -1,12 +1,10 @@
-"""Browser tests of searching for applications, and of new work appearing on an official's open page."""
+"""Browser tests of searching for applications."""
 
 from urllib.parse import unquote
 
-import pytest
-
 from reglament.demo.driver import ExampleCaseDriver
+from tests.browser.page_checks import FIND_OVERFLOW_JS, find_accessibility_violations
 from tests.browser.sample_pages import create_waiting_case
-from tests.browser.test_every_kind_of_page import FIND_OVERFLOW_JS, find_accessibility_violations
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.journeys.installation import Installation
 
@@ -39,20 +37,9 @@ async def test_a_number_leads_straight_to_the_application(installation: Installa
     await wait_until_listed(installation, case)
     head = await installation.stage.get_client("head")
     number = (await head.get(f"/api/notification/v1/applications/{case.application}"))["number"]
-    async with visitors.page("executor", DisplaySettings("kk", 1280)) as page:
-        await page.goto("/cases")
-        await page.fill("[name=sought]", number.lower())
-        await page.press("[name=sought]", "Enter")
-        await page.wait_for_url(f"**/cases/{case.application}")
-
-
-@pytest.mark.exhaustive
-async def test_new_work_appears_on_the_open_page(installation: Installation, visitors: Visitors) -> None:
-    async with visitors.page("executor", DisplaySettings("kk", 1280)) as page:
-        async with page.expect_response("**/live"):
-            await page.goto("/")
-        case = await create_waiting_case(installation, "Жаңа келген өтінім")
-        await page.locator(f'.work a[href="/cases/{case.application}"]').wait_for()
+    page = await visitors.open_plain("executor", "/cases")
+    await page.submit({"sought": number.lower()})
+    assert page.response.url.path == f"/cases/{case.application}"
 
 
 async def wait_until_listed(installation: Installation, *cases: ExampleCaseDriver) -> None:

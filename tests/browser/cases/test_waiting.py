@@ -2,7 +2,6 @@
 
 import asyncio
 
-import pytest
 from playwright.async_api import Page, Route, expect
 
 from tests.browser.visitors import DisplaySettings, Visitors
@@ -28,7 +27,6 @@ async def hold_requests_until_panel_shows(page: Page, pattern: str) -> asyncio.F
     return shown
 
 
-@pytest.mark.exhaustive
 async def test_panel_shows_until_a_slow_download_begins(visitors: Visitors) -> None:
     async with visitors.page("clerk", DisplaySettings("ru")) as page:
         await page.goto("/cases")

@@ -1,25 +1,18 @@
-"""In 2026 a district changes 15 MCI to 20 and imports 45 officials, without YAML and without JavaScript."""
+"""In 2026 a district changes 15 MCI to 20 and imports 45 officials, without YAML."""
 
 import re
-from collections.abc import AsyncIterator
 from io import BytesIO
-from pathlib import Path
 
-import pytest
 from openpyxl import load_workbook
-from playwright.async_api import Browser, Page, expect
+from playwright.async_api import Page, expect
 
 from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
-from tests.browser.test_every_kind_of_page import FIND_OVERFLOW_JS, find_accessibility_violations
+from tests.browser.page_checks import FIND_OVERFLOW_JS, find_accessibility_violations
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.journeys.installation import Installation
-from tests.support.whole_system import run_installation
-
-pytestmark = pytest.mark.own_installation
 
 INTAKE = "/api/intake/v1"
-OPERATOR_IIN = make_valid_iin_or_bin("64040430004")
 DEPARTMENT = "Отдел занятости Аксуатского района"
 SETTLEMENTS = [
     "Аксуат",
@@ -39,43 +32,23 @@ POSTS = [
 ]
 IINS = [make_valid_iin_or_bin(f"{50 + n}072745001") for n in range(len(POSTS))]
 LOW_INCOME = "[id='hardship/gives/low-income']"
-PHONE = DisplaySettings("ru", 360)
 
 
-@pytest.fixture
-async def district(tmp_path: Path) -> AsyncIterator[Installation]:
-    """An installation of its own, because its clock moves to 2026."""
-    async with run_installation("embedded", None, tmp_path) as installation:
-        await installation.set_clock("2026-03-02 10:00")
-        operator = {"number": OPERATOR_IIN, "name": "Арман Тұрсынов", "password": DEMO_PASSWORD}
-        await installation.operator.command(f"{INTAKE}/accounts", operator | {"grants": [{"role": "operator"}]})
-        yield installation
-
-
-@pytest.mark.exhaustive  # `make test` confirms values in test_first_hour.py, and imports staff over the API.
-@pytest.mark.parametrize("has_scripts", [False, True])
-async def test_district_introduces_its_own_amount_and_its_staff(
-    district: Installation, browser: Browser, has_scripts: bool
-) -> None:
-    """axe-core needs JavaScript, so the pages that only a submitted form leads to are audited in the second run."""
-    released = await list_editions(district)
-    visitors = Visitors(browser, district.url, {"java_script_enabled": has_scripts}, {"operator": OPERATOR_IIN})
-    try:
-        async with visitors.page("operator", PHONE) as page:
-            await fill_first_page(page)
-            await change_amount(page, district, has_scripts)
-            code = await import_staff(page, has_scripts)
-            await amend_time_limit(page, visitors)
-        async with visitors.page("", PHONE) as page:
-            await page.goto("/password")
-            await submit(page, number=IINS[0], code=code, password=DEMO_PASSWORD)
-            await expect(page.locator("header")).to_contain_text("Сәуле Ахметова")
-            await page.goto("/services/aqsuat-2026/hardship")
-            await expect(page.locator("main")).to_contain_text(re.compile(r"86\s500"))  # 20 × 4,325
-            await expect(page.locator("main")).not_to_contain_text(re.compile(r"64\s875"))  # 15 × 4,325
-    finally:
-        await visitors.close()
-    assert released.items() < (await list_editions(district)).items()
+async def test_district_introduces_its_own_amount_and_its_staff(installation: Installation, visitors: Visitors) -> None:
+    await installation.set_clock("2026-03-02 10:00")
+    released = await list_editions(installation)
+    async with visitors.page("operator", DisplaySettings("ru", 360)) as page:
+        await fill_first_page(page)
+        await change_amount(page, installation)
+        code = await import_staff(page)
+        await amend_time_limit(page, visitors)
+    official = await visitors.open_plain("", "/password", "ru")
+    await official.submit({"number": IINS[0], "code": code, "password": DEMO_PASSWORD})
+    assert "Сәуле Ахметова" in official.read("header")
+    await official.goto("/services/aqsuat-2026/hardship")
+    assert "86 500" in official.read()  # 20 × 4,325
+    assert "64 875" not in official.read()  # 15 × 4,325
+    assert released.items() < (await list_editions(installation)).items()
 
 
 async def list_editions(district: Installation) -> dict[str, str]:
@@ -105,7 +78,7 @@ async def fill_first_page(page: Page) -> None:
     await submit(page, units="\n".join(SETTLEMENTS), **act, **names, **days)
 
 
-async def change_amount(page: Page, district: Installation, has_scripts: bool) -> None:
+async def change_amount(page: Page, district: Installation) -> None:
     await expect(page.locator(LOW_INCOME)).to_contain_text(re.compile(r"64\s875"), timeout=30_000)
     await submit(page, **{"hardship/gives/low-income/amount": "двадцать"})
     await expect(page.locator(f"{LOW_INCOME} .why")).to_be_visible()
@@ -115,14 +88,13 @@ async def change_amount(page: Page, district: Installation, has_scripts: bool) -
     await submit(page, **{"hardship/gives/low-income/amount": "20"})  # changed after the check, so it is checked again
     await expect(page.locator("#changes")).to_contain_text(re.compile(r"20\sМРП.*86\s500"))
     assert "aqsuat-2026/hardship" not in await list_editions(district)
-    if has_scripts:
-        await audit(page)
+    await audit(page)
     await submit(page)
     await page.wait_for_selector("p.done")
     assert "yaml" not in await page.inner_text("main")
 
 
-async def import_staff(page: Page, has_scripts: bool) -> str:
+async def import_staff(page: Page) -> str:
     """Fill in the template, correct a wrong cell, and return the first official's one-time code."""
     await page.goto("/people")
     await page.click("[data-command=import-staff]")
@@ -137,8 +109,7 @@ async def import_staff(page: Page, has_scripts: bool) -> str:
         await page.set_input_files("[name=file]", file)
         await submit(page)
         await expect(page.locator(selector)).to_have_count(count, timeout=30_000)
-    if has_scripts:
-        await audit(page)
+    await audit(page)
     return await page.locator(".slips strong").first.inner_text()
 
 

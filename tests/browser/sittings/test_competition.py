@@ -1,12 +1,11 @@
 """A member scores, the secretary closes the ranking and answers an objection: in Kazakh, on a phone."""
 
-import pytest
 from playwright.async_api import Page, expect
 
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.examples.format import ScriptedCaseAction
+from tests.browser.page_checks import FIND_OVERFLOW_JS
 from tests.browser.sample_competition import PROJECTS, SITTINGS_PATH, SampleCompetition, create_sample_competition
-from tests.browser.test_every_kind_of_page import FIND_OVERFLOW_JS
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.installation import Installation
@@ -133,10 +132,8 @@ async def finish_and_let_a_winner_decline(competition: SampleCompetition, instal
     assert all(text in extract_pdf_text(pdf) for text in (OBJECTION, ANSWER, "Конкурс қаражаты жетпеді"))
 
 
-@pytest.mark.exhaustive
 async def test_scoring_ranking_and_hearing_on_a_phone(installation: Installation, visitors: Visitors) -> None:
     competition = await create_sample_competition(installation, "phone")
-    await visitors.close()  # the officials have new roles
     for member in ("chair", "deputy", "member-2"):
         await competition.score_all(member)
     async with visitors.page("member-1", PHONE) as page:
@@ -157,7 +154,6 @@ async def test_scoring_ranking_and_hearing_on_a_phone(installation: Installation
         await expect(page).to_have_url(f"/cases/{competition.applications[2]}/cancel-refusal")
 
 
-@pytest.mark.exhaustive
 async def test_table_requires_a_ground_and_a_contested_item_can_be_deferred(
     installation: Installation, visitors: Visitors
 ) -> None:
@@ -169,7 +165,6 @@ async def test_table_requires_a_ground_and_a_contested_item_can_be_deferred(
     case = await prepare_case(installation, build_grant("table"), acts)
     await case.play_all_actions()
     await case.stage.move_demo_clock(local_time("2026-03-19 12:00"))
-    await visitors.close()
     async with apply_policy(installation, "karaganda-table", "hearing"), visitors.page("secretary", PHONE) as page:
         await page.goto(f"/sittings/{case.sitting}")
         await page.check(f'[name="vote.{case.application}"][value=against]')

@@ -60,7 +60,6 @@ class TestCommandRunsOnce:
         assert [response.status for response in responses] == [303, 303]
         assert await count_refusals(installation, case) == 1
 
-    @pytest.mark.exhaustive
     async def test_command_runs_once_when_its_response_is_lost(
         self, installation: Installation, visitors: Visitors
     ) -> None:

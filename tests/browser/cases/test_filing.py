@@ -1,6 +1,7 @@
 """Browser tests of online filing: on a phone, in Kazakh, with a digital signature."""
 
 from collections import Counter
+from dataclasses import replace
 
 import pytest
 from playwright.async_api import FilePayload, Page, Route
@@ -63,7 +64,6 @@ async def test_application_is_signed_filed_and_updated_live(installation: Instal
         assert [signed.certificate_holder.iin for signed, _ in verify_embedded_signatures(pdf).signatures] == [number]
         await installation.send_ok("executor", f"/api/intake/v1/applications/{application}/admission", {})
         await page.locator("[aria-current=step]", has_text="Күн тәртібі").wait_for()
-        await page.context.clear_cookies()
 
 
 async def test_invalid_upload_is_reported_and_the_other_files_stay_selected(
@@ -78,12 +78,10 @@ async def test_invalid_upload_is_reported_and_the_other_files_stay_selected(
             await scans.nth(index).set_input_files({"name": "a.pdf", "mimeType": "application/pdf", "buffer": content})
         await page.click("main form button")
         error_text, chosen = await page.locator(".errors").inner_text(), await page.locator(".files").inner_text()
-        await page.context.clear_cookies()
     assert "Бизнес-жоспар: Файлдың пішімі танылмады. Файл бос." in error_text
     assert chosen.strip().endswith("a.pdf")
 
 
-@pytest.mark.exhaustive
 async def test_photos_are_added_one_after_another_and_removed_singly(
     installation: Installation, visitors: Visitors
 ) -> None:
@@ -100,11 +98,9 @@ async def test_photos_are_added_one_after_another_and_removed_singly(
             await page.locator("[role=status]").wait_for()
         links = [await link.get_attribute("href") or "" for link in await page.locator(".scans .narrow-only").all()]
         files = [await (await page.request.get(link)).body() for link in links]
-        await page.context.clear_cookies()
     assert files == [make_sample_scan_pdf("back"), make_sample_scan_pdf("third")]
 
 
-@pytest.mark.exhaustive
 async def test_filing_succeeds_after_a_wrong_key_and_a_concurrent_change_are_reported(
     installation: Installation, visitors: Visitors
 ) -> None:
@@ -112,6 +108,7 @@ async def test_filing_succeeds_after_a_wrong_key_and_a_concurrent_change_are_rep
     async with visitors.page("", PHONE) as page, visitors.page("", PHONE) as other:
         await log_in(page, number)
         await fill_draft(page, visitors, number)
+        await other.context.add_cookies(await page.context.cookies())
         await other.goto(page.url.partition("?")[0] + "/give-project")
         await page.click("[data-command=file-application]")
         await page.check("[name=consent]")
@@ -126,7 +123,6 @@ async def test_filing_succeeds_after_a_wrong_key_and_a_concurrent_change_are_rep
         await page.get_by_text("өтінім өзгерді").wait_for()
         await page.click("[data-eds]")
         await page.get_by_role("heading", name="Дүкен").wait_for()
-        await page.context.clear_cookies()
 
 
 async def _fetch_text_to_sign(page: Page) -> dict[str, str]:
@@ -135,34 +131,29 @@ async def _fetch_text_to_sign(page: Page) -> dict[str, str]:
     )
 
 
-@pytest.mark.exhaustive
 async def test_applicant_with_a_counter_code_can_file_without_javascript(
     installation: Installation, visitors: Visitors
 ) -> None:
-    number, no_script_visitors = (
-        installation.new_iin(),
-        Visitors(visitors.browser, installation.url, {"java_script_enabled": False}),
-    )
-    async with no_script_visitors.page("clerk", PHONE) as page:
+    number, phone = installation.new_iin(), replace(PHONE, has_script=False)
+    async with visitors.page("clerk", phone) as page:
         await page.goto(f"/services/{PROCEDURE}")
         await page.click("[data-command=give-first-code]")
-        await PageWalker(no_script_visitors, PHONE, PointerInput(), {"numeric": number}).fill(page.locator("main form"))
+        await PageWalker(visitors, PHONE, PointerInput(), {"numeric": number}).fill(page.locator("main form"))
         await page.click("main form button")
         code = await page.locator(".code").inner_text()
-    async with no_script_visitors.page("", PHONE) as page:
+    async with visitors.page("", phone) as page:
         await page.goto("/password")
         for name, typed in (("number", number), ("code", code), ("password", "үйден беремін")):
             await page.fill(f"[name={name}]", typed)
         await page.click("main form button")
         await page.get_by_role("link", name="Қызметті таңдау").click()
         await page.click(f'[href$="{PROCEDURE}"]')
-        await fill_draft(page, no_script_visitors, number)
+        await fill_draft(page, visitors, number)
         await page.click("[data-command=file-application]")
         await page.check("[name=consent]")
         assert "JavaScript қосулы болуы керек. Онсыз да ЭЦҚ-сыз" in await page.locator("main").inner_text()
         await page.get_by_role("button", name="ЭЦҚ-сыз қол қою").click()
         await page.wait_for_url("**/cases/*")
-    await no_script_visitors.close()
 
 
 async def test_official_signs_a_refusal_with_their_certificate(installation: Installation, visitors: Visitors) -> None:
@@ -183,9 +174,8 @@ async def test_official_signs_a_refusal_with_their_certificate(installation: Ins
 
 
 async def test_portal_step_of_an_unconnected_system_explains_its_replacement(visitors: Visitors) -> None:
-    async with visitors.page("", PHONE) as page:
-        await page.goto("/services/karaganda-2019/infrastructure")
-        await page.get_by_text("Шлюз қосылмаған, портал ақы алмайды").wait_for()
+    page = await visitors.open_plain("", "/services/karaganda-2019/infrastructure", "kk")
+    assert "Шлюз қосылмаған, портал ақы алмайды" in page.read()
 
 
 @pytest.mark.exhaustive
@@ -208,5 +198,4 @@ async def test_application_is_filed_once_although_every_first_response_is_lost(
         await sign_and_file(page)
         await page.goto("/")
         assert await page.locator(".work li").count() == 1
-        await page.context.clear_cookies()
     assert {count for url, count in sent.items() if url.endswith(("-application", *DRAFT_SECTIONS))} == {2}

@@ -9,7 +9,7 @@ from openpyxl import load_workbook
 from playwright.async_api import expect
 
 from reglament.demo.driver import ExampleCaseDriver
-from tests.browser.test_every_kind_of_page import FIND_OVERFLOW_JS, find_accessibility_violations
+from tests.browser.page_checks import FIND_OVERFLOW_JS, find_accessibility_violations
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.journeys.installation import Installation
 from tests.journeys.officials import hire_official
@@ -19,14 +19,17 @@ Cases = dict[str, ExampleCaseDriver]
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def cases(installation: Installation, visitors: Visitors) -> AsyncIterator[Cases]:
+async def cases(installation: Installation) -> AsyncIterator[Cases]:
     """Four cases on 10 December 2015. The shared clock is put back afterwards."""
     before = await installation.system.nodes["intake"].clock.now()
     played = await play_register_cases(installation)
-    official = await hire_official(installation, ["head", "executor"], ["sozak-social"])
-    visitors.numbers["register"] = official.number
     yield played
     await played["overdue"].stage.move_demo_clock(before)
+
+
+@pytest.fixture(autouse=True)
+async def hire_head(installation: Installation, cases: Cases, visitors: Visitors) -> None:
+    visitors.numbers["register"] = (await hire_official(installation, ["head", "executor"], ["sozak-social"])).number
 
 
 async def test_head_finds_overdue_and_late_cases_and_takes_them_away(cases: Cases, visitors: Visitors) -> None:
@@ -47,7 +50,6 @@ async def test_head_finds_overdue_and_late_cases_and_takes_them_away(cases: Case
         await expect(page.locator("tbody tr")).to_have_count(workbook.worksheets[0].max_row - 1)
 
 
-@pytest.mark.exhaustive
 async def test_lateness_is_shown_in_the_queue_and_stays_on_the_case(cases: Cases, visitors: Visitors) -> None:
     async with visitors.page("register", DisplaySettings("ru", 360)) as page:
         await page.goto("/work?part=overdue")  # Its open step is still on time.

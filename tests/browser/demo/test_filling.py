@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 import pytest_asyncio
 from openpyxl import load_workbook
-from playwright.async_api import Browser, expect
+from playwright.async_api import expect
 
 from reglament.client.client import Client
 from reglament.demo.certificates import CertificateWithKey
@@ -21,7 +21,7 @@ from reglament.demo.filling.command_line import fill_office_and_wait
 from reglament.demo.filling.office import load_demo_office
 from reglament.demo.filling.schedule import Action
 from reglament.demo.filling.sender import ActionSender
-from tests.browser.test_every_kind_of_page import FIND_OVERFLOW_JS, find_accessibility_violations
+from tests.browser.page_checks import FIND_OVERFLOW_JS, assert_full_page_is_small, find_accessibility_violations
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.journeys.filing import INTAKE
 from tests.journeys.installation import Installation, Json
@@ -34,6 +34,11 @@ pytestmark = pytest.mark.own_installation
 DEMONSTRATION = "/api/demonstration/v1"
 FILLING_TIMEOUT_MILLISECONDS = 800_000
 OFFICE_DAY = "2016-04-29"
+LISTS_BY_PERSON = {
+    "office-head": ("/overview", f"/overview?from=2016-01-01&to={OFFICE_DAY}", "/cases", "/budgets", "/work"),
+    "office-executor": ("/payments/sozak-social", "/cases?outcome=running", "/work"),
+    "secretary": ("/work",),
+}
 
 
 @dataclass
@@ -79,11 +84,10 @@ async def installation(cases: int, tmp_path_factory: pytest.TempPathFactory) -> 
 
 
 async def test_one_button_fills_the_office_even_after_an_interruption(
-    installation: Installation, browser: Browser, cases: int, interruption: Interruption
+    installation: Installation, module_visitors: Visitors, cases: int, interruption: Interruption
 ) -> None:
     """This test must come first: the others then find the office filled."""
-    visitors = Visitors(browser, installation.url, {"java_script_enabled": False})
-    async with visitors.page("", DisplaySettings("en", 360)) as page:
+    async with module_visitors.page("", DisplaySettings("en", 360, has_script=False)) as page:
         await page.goto("/")
         assert await page.locator("main button").count() == {12: 6, 300: 11}[cases]
         await page.get_by_role("button", name="Open the head's overview").click()
@@ -91,13 +95,12 @@ async def test_one_button_fills_the_office_even_after_an_interruption(
         await interruption.is_reached.wait()
         await expect(page.get_by_role("progressbar")).to_have_attribute("max", str(cases), timeout=60_000)
         await assert_clock_is_taken(installation)
-        await assert_progress_page_is_accessible(browser, installation)
+        await assert_progress_page_is_accessible(module_visitors)
         interruption.may_fail.set()
         await expect(page.get_by_role("alert")).to_contain_text("The filling stopped at", timeout=60_000)
         await page.get_by_role("button", name="Open the head's overview").click()
         await page.wait_for_url("**/overview", timeout=FILLING_TIMEOUT_MILLISECONDS)
         await expect(page.locator("main")).to_contain_text("April 2016")
-    await visitors.close()
 
 
 async def assert_clock_is_taken(installation: Installation) -> None:
@@ -112,14 +115,12 @@ async def assert_clock_is_taken(installation: Installation) -> None:
         )
 
 
-async def assert_progress_page_is_accessible(browser: Browser, installation: Installation) -> None:
-    visitors = Visitors(browser, installation.url)
+async def assert_progress_page_is_accessible(visitors: Visitors) -> None:
     async with visitors.page("", DisplaySettings("ru", 360)) as page:
         await page.goto("/demonstration/filling")
         await expect(page.get_by_role("progressbar")).to_be_visible()
         assert await page.evaluate(FIND_OVERFLOW_JS) == []
         assert await find_accessibility_violations(page) == []
-    await visitors.close()
 
 
 @pytest_asyncio.fixture(loop_scope="session")
@@ -164,7 +165,9 @@ async def test_filled_office_has_every_kind_of_work(filling: Json, head: Client,
     report = await head.get(f"{INTAKE}/register/report", provider=filling["provider"])
     sittings = (await head.get("/api/commission/v1/sittings", limit=200))["items"]
     assert all(report["totals"][kind] for kind in ("running", "granted", "refused", "withdrawn", "overdue"))
-    assert report["totals"]["late"] == {12: 2, 300: 30}[cases]
+    assert report["totals"]["late"] == {12: 2, 300: 30}[cases], [
+        row["missed"] for row in await list_register(head, late="ever")
+    ]
     assert len(report["by_unit"]) >= 5
     assert len([line for line in report["by_executor"] if line["key"] != "none"]) == 3
     assert len(report["by_step"]) >= 6
@@ -172,7 +175,22 @@ async def test_filled_office_has_every_kind_of_work(filling: Json, head: Client,
     assert [s["state"] for s in sittings if s["state"] != "signed" and s["starts_at"] < "2017"] == ["begun"]
 
 
-@pytest.mark.exhaustive
+async def test_pages_of_the_filled_office_are_small(
+    installation: Installation, module_visitors: Visitors, filling: Json
+) -> None:
+    """The pages are read in Russian, which takes two bytes a letter."""
+    for person, addresses in LISTS_BY_PERSON.items():
+        session = await installation.http.post(f"{DEMONSTRATION}/people/{person}/sessions")
+        page = await module_visitors.open_plain("", "/help", "ru")
+        page.http.cookies["session"] = session.json()["token"]
+        for address in addresses:
+            await page.goto(address)
+            assert not page.response.history
+            assert_full_page_is_small(page)
+        await page.follow("main a[href*=/sittings/]" if person == "secretary" else "main a[data-kind]")
+        assert_full_page_is_small(page)
+
+
 async def test_office_is_as_it_was_left_after_a_visit_to_another_year(
     installation: Installation, filling: Json, head: Client, cases: int
 ) -> None:

@@ -2,47 +2,44 @@
 
 import re
 
-import pytest
-from playwright.async_api import expect
+from playwright.async_api import FilePayload, expect
 
 from shared.documents.sample_scan import make_sample_scan_pdf
-from tests.browser.office.test_conversation import press, to_file
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.journeys.complaints import REFUSED_ACTS, ContestedCase
 from tests.journeys.installation import Installation
 
-DESK, PHONE = DisplaySettings("ru"), DisplaySettings("kk", 360)
+PHONE = DisplaySettings("kk", 360)
 TEXT, REASONS = "Мен осы ауданда қырық жыл тұрамын.", "Тұрғылықты жері анықтамамен расталды."
 CERTIFICATE = make_sample_scan_pdf("a certificate of residence")
 
 
-@pytest.mark.exhaustive
 async def test_citizen_complains_in_kazakh_and_the_head_satisfies_it(
     installation: Installation, visitors: Visitors
 ) -> None:
     case = await ContestedCase.play(installation, REFUSED_ACTS)
     await case.move_clock("2026-05-04 10:00")
-    await visitors.close()  # the head has a new role, which a session of an earlier test lacks
     visitors.numbers["citizen"], url = case.driver.applicant.number, f"/cases/{case.driver.application}"
-    async with visitors.page("citizen", PHONE) as phone, visitors.page("head", DESK) as desk:
+    async with visitors.page("citizen", PHONE) as phone:
         await phone.goto(url)
         await expect(phone.locator("main")).to_contain_text(re.compile("соңғы күні: 2026.+12 маусым"))
         await phone.get_by_role("link", name="Шағым беру").click()
         await expect(phone.locator("main form")).to_contain_text("Ауданда тұрақты тұрмайды")
         await phone.get_by_label("Немен келіспейсіз?").fill(TEXT)
-        await phone.set_input_files("[name='scans.scan.scan']", to_file(CERTIFICATE))
-        await press(phone, "Шағым беру")
+        await phone.set_input_files(
+            "[name='scans.scan.scan']", FilePayload(name="a.pdf", mimeType="application/pdf", buffer=CERTIFICATE)
+        )
+        await phone.get_by_role("button", name="Шағым беру").click()
         await expect(phone.locator(".complaint")).to_contain_text("13 мамыр")
         await expect(phone.get_by_role("link", name="Шағым беру")).to_have_count(0)
         assert await phone.evaluate("document.documentElement.scrollWidth") <= PHONE.width
 
-        await desk.goto(url)
-        await expect(desk.locator(".complaint")).to_contain_text(TEXT)
-        scan = await desk.locator(".complaint a[href*='/documents/']").get_attribute("href")
-        assert await (await desk.request.get(scan or "")).body() == CERTIFICATE
-        await desk.get_by_role("link", name="Удовлетворить жалобу").click()
-        await desk.get_by_label("Причины").fill(REASONS)
-        await press(desk, "Удовлетворить жалобу")
+        head = await visitors.open_plain("head", url, "ru")
+        assert TEXT in head.read(".complaint")
+        assert await head.download(".complaint a[href*=/documents/]") == CERTIFICATE
+        await head.follow(text="Удовлетворить жалобу")
+        await head.submit({"reasons": REASONS})
+        await installation.wait_until_consistent(case.driver.application)
 
         await phone.goto(url)
         await expect(phone.locator(".complaint h2")).to_have_text("Шағым қанағаттандырылды")

@@ -1,0 +1,97 @@
+"""The installation guide's way from an empty machine to the first application."""
+
+import asyncio
+import re
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+import httpx
+import pytest
+
+from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
+from tests.browser.plain_page import PlainPage
+from tests.faults.process import SystemProcess
+from tests.journeys.login_attempts import generate_totp_code
+from tests.support.waiting import eventually
+
+OPERATOR_IIN = make_valid_iin_or_bin("64040430004")
+CLERK_IIN = make_valid_iin_or_bin("85031545001")
+APPLICANT_IIN = make_valid_iin_or_bin("90010140001")
+ONE_TIME_CODE_PATTERN = re.compile(r"\w{5}-\w{5}-\w{3}")
+PROVIDER = "Department of Abai"
+SERVICE = "Grant for a new business idea"
+
+
+@pytest.mark.own_installation
+async def test_new_operator_gets_from_the_printed_code_to_a_first_receipt(tmp_path: Path) -> None:
+    with SystemProcess(tmp_path / "home", demonstration=False) as system:
+        await system.wait_until_ready()
+        await eventually(lambda: asyncio.to_thread(lambda: "with the code" in system.read_output()))
+        [printed] = re.findall(f"with the code ({ONE_TIME_CODE_PATTERN.pattern})", system.read_output())
+        async with httpx.AsyncClient(
+            base_url=system.url, headers={"Accept-Language": "en"}, follow_redirects=True, timeout=60
+        ) as http:
+            page = PlainPage(http)
+            await page.goto("/")
+            await page.submit({"code": printed, "number": OPERATOR_IIN, "name": "Арман", "password": DEMO_PASSWORD})
+            await adopt_procedure(page)
+            code = await add_clerk(page)
+            http.cookies.clear()
+            await page.goto("/login")
+            await page.follow(text="Choose a password")
+            await page.submit({"number": CLERK_IIN, "code": code, "password": DEMO_PASSWORD})
+            await set_up_second_factor(page)
+            await register_application(page)
+            assert re.search(r"ABA/\d{4}/000001", page.read())
+            assert ONE_TIME_CODE_PATTERN.search(page.read())
+
+
+async def adopt_procedure(page: PlainPage) -> None:
+    """Copy Shymkent's grant procedure for the region and announce a call, which it needs to accept applications."""
+    before, ahead = (datetime.now(UTC).date() + timedelta(days=days) for days in (-7, 7))
+    await page.follow(text="Choose a regulation")
+    await page.follow(text="Shymkent")
+    await page.follow("a[href*=new-business-ideas]", "Introduce it in your region")
+    names = {f"name.{language}": PROVIDER for language in ("kk", "ru", "en")}
+    days = dict.fromkeys(("adopted", "registered", "since"), str(before))
+    await page.submit({"code": "abai-2027", "prefix": "ABA", "number": "12/3", "registered_as": "7001"} | names | days)
+    await page.submit(button="Check before publishing")
+    await page.submit(button="Publish")
+
+    async def is_logged_out() -> bool:
+        return (await page.http.get("/people")).url.path == "/login"
+
+    await eventually(is_logged_out)  # The form preselects strong-login, which ends the operator's password session.
+    await page.goto("/login?to=/acts/abai-2027")
+    await page.submit({"number": OPERATOR_IIN, "password": DEMO_PASSWORD})
+    await set_up_second_factor(page)
+    await page.follow(text="Announce a call for applications")
+    await page.submit({"opens": f"{before}T09:00", "closes": f"{ahead}T18:00"})
+    await page.follow(text="What to set up before work can begin")
+
+
+async def set_up_second_factor(page: PlainPage) -> None:
+    await page.submit({"code": generate_totp_code(page.read(".secret").replace(" ", ""))})
+    assert len(page.select(".secret")) == 10
+    await page.submit()
+
+
+async def add_clerk(page: PlainPage) -> str:
+    """Open an account for a chancellery clerk and return their one-time code."""
+    await page.follow(text="Roles that nobody holds")
+    await page.follow("main a[href*=chancellery]")
+    await page.submit({"number": CLERK_IIN, "name": "Сәуле Ахметова"})
+    await page.follow(text="Give a one-time code")
+    await page.submit()
+    return page.read("p.code")
+
+
+async def register_application(page: PlainPage) -> None:
+    await page.follow("main .button")
+    await page.follow(text=SERVICE)
+    await page.follow(text="Register an application")
+    choices = {"applicant.kind": "entrepreneur", "applicant.language": "kk", "consent": "yes"}
+    sheets = {field.get("name"): "2" for field in page.select("[name*=.sheets]")}
+    applicant = {"applicant.number": APPLICANT_IIN, "applicant.name": "Әлия", "applicant.phone": "8 701 123 45 67"}
+    project = {"project.title": "Наубайхана", "project.kind_of_activity": "Нан", "project.amount": "3 000 000"}
+    await page.submit(choices | sheets | applicant | project)
