@@ -21,12 +21,8 @@ SERVER_PROGRAMS = {"initdb", "postgres", "java", "mvn", "docker", "node"}
 """Playwright starts the browser through `node`."""
 SERVER_COMMANDS = {"run", "demo", "stack", "serve", "restore"}
 """Subcommands of `reglament` that start a server."""
-LAST_FOLDERS = ("tests/browser/", "tests/journeys/")
-"""Their shared installations keep running until the session ends. They would slow down and disturb any later test."""
-LONGEST_GROUP = "tests/journeys embedded"
-"""It starts before the other groups of `LAST_FOLDERS`, so that one worker does not finish it while the other is idle."""
-LAST_GROUP = "tests/browser/office exhaustive"
-"""It leaves many cases in the shared installation, so it must follow the tests that expect short pages and queues."""
+FOLDERS_OF_AREAS = ("tests/browser/", "tests/journeys/")
+"""The tests of each subfolder share one installation per mode."""
 
 _servers_forbidden = False
 
@@ -47,48 +43,43 @@ def pytest_configure() -> None:
 
 @pytest.hookimpl(wrapper=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> Generator[None, None, None]:
-    """Derive markers before `-m` is applied. Afterwards, drop exhaustive tests and put `LAST_FOLDERS` last."""
+    """Derive markers before `-m` is applied. Afterwards, drop exhaustive tests and order the groups."""
     for item in items:
         uses_server_fixture = SERVER_FIXTURES.intersection(getattr(item, "fixturenames", ()))
         if uses_server_fixture or any(map(item.get_closest_marker, SERVER_MARKERS)):
             item.add_marker("server")
-        if _mode(item) == "kafka" and _is_repeated_over_kafka(item) and not item.get_closest_marker("both_modes"):
-            item.add_marker("exhaustive")
     yield
     if not config.getoption("exhaustive"):
         config.hook.pytest_deselected(items=[item for item in items if item.get_closest_marker("exhaustive")])
         items[:] = [item for item in items if not item.get_closest_marker("exhaustive")]
-    items.sort(
-        key=lambda item: (
-            item.nodeid.startswith(LAST_FOLDERS),
-            _group(item) != LONGEST_GROUP,
-            _group(item) == LAST_GROUP,
-        )
-    )
+    items[:] = _order_by_group(items)
     if groups_file := getattr(config, "workerinput", {}).get("groups_file"):
         Path(groups_file).write_text(json.dumps({item.nodeid: _group(item) for item in items}))
 
 
-def _mode(item: pytest.Item) -> str | None:
-    return item.callspec.params.get("mode") if hasattr(item, "callspec") else None
+def _order_by_group(items: list[pytest.Item]) -> list[pytest.Item]:
+    """Keep each group's tests together, so that its installation starts once.
 
+    The areas take longest and come first. The short files that need no server come last, so the workers finish together.
+    """
+    groups: dict[str, list[pytest.Item]] = {}
+    for item in items:
+        groups.setdefault(_group(item), []).append(item)
 
-def _is_repeated_over_kafka(item: pytest.Item) -> bool:
-    """Return True for a journey that runs in both modes because it does not choose a mode itself."""
-    chooses_mode = any(marker.args[0] == "mode" for marker in item.iter_markers("parametrize"))
-    return item.nodeid.startswith("tests/journeys/") and not chooses_mode
+    def rank(group: list[pytest.Item]) -> tuple[bool, bool]:
+        needs_server = any(item.get_closest_marker("server") for item in group)
+        return not needs_server, not group[0].nodeid.startswith(FOLDERS_OF_AREAS)
+
+    return [item for group in sorted(groups.values(), key=rank) for item in group]
 
 
 def _group(item: pytest.Item) -> str:
     """Name the group of tests that share a running installation, and should therefore go to the same worker."""
-    file, mode = item.nodeid.partition("::")[0], _mode(item)
+    file = item.nodeid.partition("::")[0]
+    mode = item.callspec.params.get("mode", "embedded") if hasattr(item, "callspec") else "embedded"
     if item.get_closest_marker("own_installation"):
         return f"{file} {mode}"
-    if file.startswith("tests/browser/office/") and item.get_closest_marker("exhaustive"):
-        return LAST_GROUP
-    if file.startswith("tests/journeys/") and mode:
-        return f"tests/journeys {mode}"
-    if file.startswith("tests/browser/"):
+    if file.startswith(FOLDERS_OF_AREAS):
         return f"{Path(file).parent} {mode}"
     return file
 
