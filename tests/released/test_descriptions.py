@@ -12,6 +12,7 @@ from typing import Any
 import pytest
 
 from reglament.published import ASYNCAPI_FILE, generate_schema_files
+from shared.contracts.agency_events_asyncapi import AGENCY_ASYNCAPI_FILE
 from shared.contracts.schema_names import PINNED_NAMES
 from shared.texts.bundled_yaml import load_bundled_yaml
 from tests.released.breaking_changes import SchemaComparison, SchemaDocument, compare_json_schema, compare_openapi
@@ -110,8 +111,36 @@ def find_kafka_header_changes(asyncapi_documents: tuple[Any, Any]) -> Iterator[s
             yield from comparison.compare_schemas(before, today, f"asyncapi {name}", is_input=False)
 
 
+def find_agency_event_changes(was: Any, now: Any) -> Iterator[str]:
+    for name, channel in was["channels"].items():
+        today = now["channels"][name]
+        if today["address"] != channel["address"]:
+            yield f"{name} has another address"
+        yield from (f"{name} lacks {message}" for message in channel["messages"] if message not in today["messages"])
+    comparison = SchemaComparison(SchemaDocument(was), SchemaDocument(now))
+    for name, message in was["components"]["messages"].items():
+        today = now["components"]["messages"][name]
+        yield from (f"{name} has lost the right {one}" for one in message["x-rights"] if one not in today["x-rights"])
+        yield from comparison.compare_schemas(message["payload"], today["payload"], name, is_input=False)
+
+
+def test_breaking_changes_of_an_agency_event_are_found() -> None:
+    was = load_bundled_yaml(AGENCY_ASYNCAPI_FILE)
+    now = copy.deepcopy(was)
+    message = now["components"]["messages"]["case.registered"]
+    del now["channels"]["webhook"]["messages"]["case.ended"], message["payload"]["properties"]["subject"]
+    message["x-rights"].remove("cases")
+    assert set(find_agency_event_changes(was, now)) >= {
+        "webhook lacks case.ended",
+        "case.registered has lost the right cases",
+        "case.registered.subject is gone",
+    }
+
+
 def test_descriptions_have_no_breaking_changes(release: Path, asyncapi_documents: tuple[Any, Any]) -> None:
     found = [*find_api_changes(release), *find_schema_changes(release), *find_kafka_header_changes(asyncapi_documents)]
+    for path in release.glob("agency_events.asyncapi.yaml"):
+        found += find_agency_event_changes(load_bundled_yaml(path), load_bundled_yaml(AGENCY_ASYNCAPI_FILE))
     assert_only_corrections_differ(release, "descriptions", found)
 
 

@@ -1,6 +1,7 @@
 """Programs that import `reglament.client` or `shared.contracts` keep working.
 
 A release's `python.json` lists its public names by module. It gives each parameter as [name, kind, is required].
+d7efafa had no `reglament.client` yet.
 """
 
 import json
@@ -10,7 +11,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from tests.released.releases import released_files
+from tests.released.releases import RELEASES
 
 
 def accepts_released_calls(function, released):
@@ -56,9 +57,9 @@ def find_breaks(owner, released):
             yield from (f"{name}.{found}" for found in find_breaks(now, was["members"]))
 
 
-@pytest.mark.parametrize("file", released_files("python.json"), ids=lambda file: file.parent.name)
-def test_released_names_keep_their_signatures(file):
-    modules = json.loads(file.read_text()).items()
+@pytest.mark.parametrize("release", RELEASES, ids=lambda release: release.name)
+def test_released_names_keep_their_signatures(release):
+    modules = json.loads((release / "python.json").read_text()).items()
     assert [
         f"{module}.{found}" for module, names in modules for found in find_breaks(import_module(module), names)
     ] == []
