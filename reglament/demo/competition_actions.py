@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from reglament.demo import step_requests
 from reglament.demo.scripted_case import ScriptedCase
 from reglament.examples.format import SCORE_ACTION, ScriptedCaseAction
 from shared.procedure.scores import ScoringCriterion
@@ -41,11 +42,11 @@ class CompetitionActions:
 
         If no points were entered at this sitting, enter them first. The example's own application gets the maximum.
         """
-        case, path = self.case, f"/api/commission/v1/sittings/{self.case.sitting}/ranking"
+        case, request = self.case, step_requests.close_ranking(self.case.sitting)
         if self._scored_sitting != case.sitting:
             await self._score_all_applications(None)
-        after = await case.send_command("secretary", path, {})
-        ranking = await (await case.stage.get_client("secretary")).get(path)
+        after = await case.send_command("secretary", *request)
+        ranking = await (await case.stage.get_client("secretary")).get(request.path)
         names = {application: rival.name for rival, application in case.rivals.items()}
         keys = ("number", "title", "points", "place", "sum", "outcome", "ground_title")
         rows = [{"name": names.get(row["application"]), **{key: row[key] for key in keys}} for row in ranking["rows"]]

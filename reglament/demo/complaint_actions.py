@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from typing import Any
 
+from reglament.demo import step_requests
 from reglament.demo.scripted_case import ScriptedCase
 from reglament.examples.format import ScriptedCaseAction
 
@@ -20,13 +21,13 @@ class ComplaintActions:
 
     case: ScriptedCase
     latest: dict[str, Any] | None = None
-    _path: str = ""
+    _application: str = ""
 
     async def file_complaint(self, act: ScriptedCaseAction) -> str:
         """File the applicant's complaint about the case."""
-        self._path = f"/api/intake/v1/applications/{self.case.application}/complaints"
+        self._application = self.case.application
         await self._fetch_latest_complaint(self.case.after)  # Intake must know how the case has ended.
-        after = await self.case.send_applicant_request(self._path, COMPLAINT_TEXT)
+        after = await self.case.send_applicant_request(*step_requests.file_complaint(self._application, COMPLAINT_TEXT))
         await self._fetch_latest_complaint(after)
         return after
 
@@ -39,15 +40,15 @@ class ComplaintActions:
         """
         assert self.latest, "the script has no complaint"
         case, outcome = self.case, act.outcome or "cancelled"
-        path, payload = f"{self._path}/{self.latest['id']}", {"reasons": REASONS_BY_COMPLAINT_OUTCOME[outcome]}
+        application, complaint, reasons = self._application, self.latest["id"], REASONS_BY_COMPLAINT_OUTCOME[outcome]
         if outcome == "cancelled":
-            after = await case.send_command("head", f"{path}/satisfaction", payload)
+            after = await case.send_command("head", *step_requests.uphold_complaint(application, complaint, reasons))
         else:
             if self.latest["passed_on_at"] is None:
-                await case.send_command("clerk", f"{path}/passing-on", {})
+                await case.send_command("clerk", *step_requests.forward_complaint(application, complaint))
             scans = [await case.upload_scan("clerk", outcome)]
             after = await case.send_command(
-                "clerk", f"{path}/decisions", {**payload, "outcome": outcome, "scans": scans}
+                "clerk", *step_requests.decide_complaint(application, complaint, outcome, reasons, scans=scans)
             )
         await self._fetch_latest_complaint(after)
         if outcome == "cancelled" and self.latest["about"] == "decision":
@@ -70,5 +71,7 @@ class ComplaintActions:
 
     async def _fetch_latest_complaint(self, after: str) -> None:
         clerk = await self.case.stage.get_client("clerk")
-        listed = await clerk.get(self._path, **({"after": after} if after else {}))
+        listed = await clerk.get(
+            step_requests.get_complaints_path(self._application), **({"after": after} if after else {})
+        )
         self.latest = listed["items"][-1] if listed["items"] else None

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 
+from reglament.demo import step_requests
 from reglament.demo.people import (
     DEMO_USERNAME_BY_ROLE,
     EXPERT_USERNAMES,
@@ -34,25 +35,20 @@ class ExpertiseActions:
     async def submit_report(self, act: ScriptedCaseAction) -> str:
         """Submit a signed report on the application, with the outcome that the example case's script states."""
         step = self.case.find_step_for_action(act)
-        payload = {"step": step.code, "outcome": act.outcome, "findings": "Үй-жай орнында қаралды."}
-        return await self.case.send_signed_command(
-            DEMO_USERNAME_BY_ROLE[step.role], f"/api/expertise/v1/applications/{self.case.application}/reports", payload
-        )
+        request = step_requests.submit_report(self.case.application, step.code, act.outcome, "Үй-жай орнында қаралды.")
+        return await self.case.send_signed_command(DEMO_USERNAME_BY_ROLE[step.role], *request)
 
     async def forward_documents(self, act: ScriptedCaseAction) -> str:
         """Forward the case's documents to the next participant, as the demo user responsible for this step."""
         step = self.case.find_step_for_action(act)
-        path = f"/api/expertise/v1/applications/{self.case.application}/passed-papers"
-        return await self.case.send_command(DEMO_USERNAME_BY_ROLE[step.role], path, {"step": step.code})
+        request = step_requests.forward_documents(self.case.application, step.code)
+        return await self.case.send_command(DEMO_USERNAME_BY_ROLE[step.role], *request)
 
     async def record_inquiry(self, act: ScriptedCaseAction) -> str:
         """Record that a missing document was requested, or that no request was needed."""
-        payload = {"asked": "Мұрағаттан тұрғын үй туралы анықтама сұратылды."} if act.outcome == "asked" else {}
-        return await self.case.send_command(
-            self.case.find_username_for_step_kind("inquire"),
-            f"/api/expertise/v1/applications/{self.case.application}/inquiries",
-            payload,
-        )
+        asked = "Мұрағаттан тұрғын үй туралы анықтама сұратылды." if act.outcome == "asked" else None
+        request = step_requests.record_inquiry(self.case.application, asked)
+        return await self.case.send_command(self.case.find_username_for_step_kind("inquire"), *request)
 
     async def compute_income(self, act: ScriptedCaseAction) -> str:
         """Report the income of a two-person household with one earner.
@@ -70,9 +66,7 @@ class ExpertiseActions:
             "0": str(low_income if act.outcome == "positive" else means.at_most.percent * means.months * 5000),
             "1": "0",
         }
-        payload = {"incomes": earned, "findings": "Үш айдағы табыс туралы анықтамалар бойынша."}
-        return await self.case.send_signed_command(
-            self.case.find_username_for_step_kind("compute-income"),
-            f"/api/expertise/v1/applications/{self.case.application}/income",
-            payload,
+        request = step_requests.compute_income(
+            self.case.application, earned, "Үш айдағы табыс туралы анықтамалар бойынша."
         )
+        return await self.case.send_signed_command(self.case.find_username_for_step_kind("compute-income"), *request)

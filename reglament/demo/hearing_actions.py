@@ -3,7 +3,9 @@
 from dataclasses import dataclass
 from typing import Any
 
+from reglament.demo import step_requests
 from reglament.demo.scripted_case import ScriptedCase
+from reglament.demo.step_requests import StepRequest
 from reglament.examples.format import ScriptedCaseAction
 
 INTENDED_REFUSAL_REASONS_TEXT = "Ұсынылған құжаттар бойынша қағидалардың талабы орындалмайды."
@@ -19,13 +21,13 @@ class HearingActions:
         """Announce the intention to refuse, at the step that the case has reached: the document check or the decision."""
         case, ground = self.case, act.ground or self._choose_refusal_ground(act)
         kinds = {step.kind for _, step in case.procedure.steps.values()}
+        path, payload = step_requests.announce_refusal(case.application, ground, INTENDED_REFUSAL_REASONS_TEXT)
         if "check" in kinds and not any(entry["kind"] == "check" for entry in case.state["timeline"]):
             kind, path = "check", f"/api/intake/v1/applications/{case.application}/hearing/announcements"
         elif "determine" in kinds:
-            kind, path = "determine", f"/api/commission/v1/determinations/{case.application}/announcements"
+            kind = "determine"
         else:
             return await self._record_commission_refusal_ground(act.ground)
-        payload = {"ground": ground, "reasons": INTENDED_REFUSAL_REASONS_TEXT}
         after = await case.send_signed_command(case.find_username_for_step_kind(kind), path, payload)
         case.announced_ground = ground
         return after
@@ -63,21 +65,21 @@ class HearingActions:
 
     async def submit_objection(self, act: ScriptedCaseAction) -> str:
         """Send the applicant's objection to the announced refusal."""
-        return await self._send_objection_or_hearing_waiver("objections", OBJECTION_TEXT)
+        return await self._send_objection_or_hearing_waiver(
+            step_requests.submit_objection(self.case.application, OBJECTION_TEXT)
+        )
 
     async def waive_hearing(self, act: ScriptedCaseAction) -> str:
-        return await self._send_objection_or_hearing_waiver("waiver", None)
+        return await self._send_objection_or_hearing_waiver(step_requests.waive_hearing(self.case.application))
 
-    async def _send_objection_or_hearing_waiver(self, route: str, text: str | None) -> str:
+    async def _send_objection_or_hearing_waiver(self, request: StepRequest) -> str:
         """Send the applicant's objection or waiver to intake, and wait until the commission service has received it.
 
         First wait until intake has received the announcement of the refusal.
         """
         case = self.case
         await case.wait_until_service_has_events("intake", case.after)
-        after = await case.send_applicant_request(
-            f"/api/intake/v1/applications/{case.application}/hearing/{route}", text
-        )
+        after = await case.send_applicant_request(*request)
         await case.wait_until_service_has_events("commission", after)
         return after
 

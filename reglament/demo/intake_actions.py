@@ -3,6 +3,7 @@
 from dataclasses import dataclass, replace
 from typing import Any
 
+from reglament.demo import step_requests
 from reglament.demo.hearing_actions import HearingActions
 from reglament.demo.online_filing import DRAFTS_PATH, fill_draft_application
 from reglament.demo.people import (
@@ -45,10 +46,8 @@ class IntakeActions:
         clerk = await self.case.stage.get_client(self.case.find_username_for_step_kind("register"))
         documents = []
         for code, content in self.case.applicant.documents:
-            file = {"file": ("scan.pdf", content, "application/pdf")}
-            owner = {"number": self.case.applicant.number}
-            upload = await clerk.command("/api/intake/v1/documents", data=owner, files=file)
-            documents.append({"code": code, "digest": upload["id"], "compared": True})
+            digest = await step_requests.upload_applicant_scan(clerk, self.case.applicant.number, content)
+            documents.append({"code": code, "digest": digest, "compared": True})
         edition, extra_fields = self.case.stage.published.edition, dict[str, Any]()
         if edition.act.units:
             extra_fields = {"unit": next(iter(edition.act.units)), "counter": act.counter}
@@ -56,17 +55,16 @@ class IntakeActions:
             extra_fields["what"] = self.case.build_benefit_fields(act)["what"]
         if edition.procedure.means:
             extra_fields["household"] = [{"number": self.case.applicant.relative, "name": "Марат Серікқызы"}]
-        package = {
+        request = step_requests.register_application(
+            edition.code,
+            self.case.parse_local_time(act.receipt or act.at),
+            documents,
+            applicant=self.case.applicant.to_payload(),
+            project=self.case.applicant.project,
             **extra_fields,
             **self.case.applicant.build_payment_fields(edition.procedure),
-            "procedure": self.case.stage.published.edition.code,
-            "receipt": self.case.parse_local_time(act.receipt or act.at).isoformat(),
-            "applicant": self.case.applicant.to_payload(),
-            "project": self.case.applicant.project,
-            "consent": True,
-            "documents": documents,
-        }
-        result = await clerk.command("/api/intake/v1/applications", package)
+        )
+        result = await clerk.command(*request)
         self.case.application = result["id"]
         if edition.procedure.people:
             file = {"table": ("list.csv", self.case.applicant.build_beneficiary_csv(), "text/csv")}
@@ -75,26 +73,24 @@ class IntakeActions:
 
     async def check_documents(self, act: ScriptedCaseAction) -> str:
         """Record the result of the document check: admit the application, or refuse it for the example case's reason."""
-        path = f"/api/intake/v1/applications/{self.case.application}"
         if act.outcome == "admitted":
             answers = {question.code: True for question in list_checklist_questions(self.case.stage.published.edition)}
             body = {**({"checklist": answers} if answers else {}), **self.case.build_backdated_time_field(act)}
             return await self.case.send_command(
-                self.case.find_username_for_step_kind("check"), f"{path}/admission", body
+                self.case.find_username_for_step_kind("check"),
+                *step_requests.admit_application(self.case.application, **body),
             )
         reasons = "Топтамада бизнес-жоспардың сметасы жоқ."
         return await self.case.send_signed_command(
             self.case.find_username_for_step_kind("check"),
-            f"{path}/refusal",
+            f"{step_requests.get_application_path(self.case.application)}/refusal",
             {**self.hearing.build_refusal_fields(act), "reasons": reasons, **self.case.build_backdated_time_field(act)},
         )
 
     async def assign_executor(self, act: ScriptedCaseAction) -> str:
         """Assign the application to the demo executor."""
-        path = f"/api/intake/v1/applications/{self.case.application}/executor"
-        return await self.case.send_command(
-            self.case.find_username_for_step_kind("assign"), path, {"executor": self.case.stage.accounts["executor"]}
-        )
+        request = step_requests.assign_executor(self.case.application, self.case.stage.accounts["executor"])
+        return await self.case.send_command(self.case.find_username_for_step_kind("assign"), *request)
 
     async def send_documents_for_review(self, act: ScriptedCaseAction) -> str:
         """Send the application's documents on for review, as the demo user responsible for the `send` step."""
@@ -130,17 +126,15 @@ class IntakeActions:
     async def _submit_documents(self, route: str, *codes: str) -> str:
         cabinet, documents = await self.case.get_applicant_client(), []
         for code in codes:
-            file = {"file": ("scan.pdf", make_sample_scan_pdf(f"{code} {route}"), "application/pdf")}
-            upload = await cabinet.command(
-                "/api/intake/v1/documents", data={"number": self.case.applicant.number}, files=file
-            )
-            documents.append({"code": code, "digest": upload["id"]})
+            scan = make_sample_scan_pdf(f"{code} {route}")
+            digest = await step_requests.upload_applicant_scan(cabinet, self.case.applicant.number, scan)
+            documents.append({"code": code, "digest": digest})
         path = f"/api/intake/v1/applications/{self.case.application}/{route}"
         return str((await cabinet.command(path, {"documents": documents}))["after"])
 
     async def withdraw_application(self, act: ScriptedCaseAction) -> str:
         """Ask to withdraw the application, as the applicant."""
         result = await (await self.case.get_applicant_client()).command(
-            f"/api/intake/v1/applications/{self.case.application}/withdrawal", {}
+            *step_requests.withdraw_application(self.case.application)
         )
         return str(result["after"])

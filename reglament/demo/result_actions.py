@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 
+from reglament.demo import step_requests
 from reglament.demo.hearing_actions import HearingActions
 from reglament.demo.people import (
     DEMO_USERNAME_BY_ROLE,
@@ -10,7 +11,6 @@ from reglament.demo.scripted_case import ScriptedCase
 from reglament.examples.format import (
     ScriptedCaseAction,
 )
-from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.procedure.kinds import SIGNER_ROLE_BY_CONTRACT_PARTY
 
 
@@ -21,7 +21,7 @@ class ResultActions:
 
     @property
     def contract_path(self) -> str:
-        return f"/api/commission/v1/contracts/{self.case.application}"
+        return step_requests.get_contract_path(self.case.application)
 
     @property
     def _result_path(self) -> str:
@@ -33,34 +33,27 @@ class ResultActions:
 
     async def grant_or_refuse_application(self, act: ScriptedCaseAction) -> str:
         """Record the official's decision to grant or refuse the application."""
-        path, procedure = (
-            f"/api/commission/v1/determinations/{self.case.application}",
-            self.case.procedure,
-        )
+        application, procedure = self.case.application, self.case.procedure
         if act.outcome == "refused":
-            refusal = {**self.hearing.build_refusal_fields(act), "reasons": "Талаптар орындалмаған."}
-            return await self.case.send_signed_command(
-                self.case.find_username_for_step_kind("determine"), f"{path}/refusal", refusal
-            )
-        payload = (
-            self.case.build_benefit_fields(act) if procedure.gives and not (procedure.body or procedure.people) else {}
-        )
-        return await self.case.send_signed_command(
-            self.case.find_username_for_step_kind("determine"), f"{path}/grant", payload
-        )
+            fields = self.hearing.build_refusal_fields(act)
+            request = step_requests.refuse_application(application, reasons="Талаптар орындалмаған.", **fields)
+        elif procedure.gives and not (procedure.body or procedure.people):
+            request = step_requests.grant_application(application, **self.case.build_benefit_fields(act))
+        else:
+            request = step_requests.grant_application(application)
+        return await self.case.send_signed_command(self.case.find_username_for_step_kind("determine"), *request)
 
     async def sign_contract(self, act: ScriptedCaseAction) -> str:
         """Sign the contract as the party that the example case names. An applicant who filed at the counter signs on paper."""
         contract = await (await self.case.stage.get_client("head")).get(f"{self.contract_path}")
-        payload = {"party": act.party, "digest": contract["digest"]}
+        request = step_requests.sign_contract(self.case.application, act.party, contract["digest"])
         if act.party != "applicant":
             handle = DEMO_USERNAME_BY_ROLE[SIGNER_ROLE_BY_CONTRACT_PARTY[act.party or ""]]
-            return await self.case.send_signed_command(handle, f"{self.contract_path}/signatures", payload)
+            return await self.case.send_signed_command(handle, *request)
         if self.case.is_filed_online:
-            return await self.case.send_command_signed_by_applicant(f"{self.contract_path}/signatures", payload)
-        file = {"scan": ("contract.pdf", make_sample_scan_pdf(contract["digest"]), "application/pdf")}
-        signed = {"digest": contract["digest"]}
-        return await self.case.send_command("clerk", f"{self.contract_path}/paper-signature", data=signed, files=file)
+            return await self.case.send_command_signed_by_applicant(*request)
+        form = step_requests.sign_contract_on_paper(self.case.application, contract["digest"])
+        return await self.case.send_command("clerk", **form)
 
     async def decline_contract(self, act: ScriptedCaseAction) -> str:
         """Decline the contract, as the applicant."""
@@ -120,7 +113,5 @@ class ResultActions:
 
     async def notify_applicant(self, act: ScriptedCaseAction) -> str:
         """Send the applicant a signed notice of the decision, in the cabinet or on paper."""
-        path = f"/api/notification/v1/applications/{self.case.application}/notices"
-        return await self.case.send_signed_command(
-            self.case.find_username_for_step_kind("notify"), path, {"channel": self._delivery_channel}
-        )
+        request = step_requests.notify_applicant(self.case.application, self._delivery_channel)
+        return await self.case.send_signed_command(self.case.find_username_for_step_kind("notify"), *request)

@@ -8,7 +8,7 @@ from typing import Any
 from uuid import uuid4
 
 from reglament.client.client import PATIENCE, Client
-from reglament.demo import signing
+from reglament.demo import signing, step_requests
 from reglament.demo.environment import DemoEnvironment, FictionalApplicant
 from reglament.demo.login import log_in_with_certificate
 from reglament.demo.people import DEMO_PASSWORD, DEMO_USERNAME_BY_ROLE, DEMO_USERS
@@ -19,7 +19,6 @@ from reglament.examples.format import (
     ScriptedCaseAction,
     parse_local_time,
 )
-from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.procedure.format import Procedure, ProcedureStep
 
 
@@ -156,21 +155,19 @@ class ScriptedCase:
         done = await cabinet.command(path, await signing.add_signature(cabinet, self.applicant.number, path, body))
         return str(done["after"])
 
-    async def send_applicant_request(self, path: str, text: str | None) -> str:
+    async def send_applicant_request(self, path: str, payload: dict[str, Any]) -> str:
         """Send an applicant's request, such as a complaint, and return its consistency token.
 
         If the case was filed online, the applicant sends the request. Otherwise the clerk enters it with a scan.
         """
-        payload: dict[str, Any] = {"text": text} if text else {}
         if self.is_filed_online:
             return str((await (await self.get_applicant_client()).command(path, payload))["after"])
         return await self.send_command("clerk", path, payload | {"scans": [await self.upload_scan("clerk", path)]})
 
     async def upload_scan(self, handle: str, subject: str) -> str:
         """Upload an invented scan for the application, and return its digest."""
-        file = {"file": ("scan.pdf", make_sample_scan_pdf(f"{subject} {uuid4().hex}"), "application/pdf")}
-        path = f"/api/intake/v1/applications/{self.application}/documents"
-        return str((await (await self.stage.get_client(handle)).command(path, files=file))["id"])
+        client = await self.stage.get_client(handle)
+        return await step_requests.upload_case_scan(client, self.application, f"{subject} {uuid4().hex}")
 
     def find_step_for_action(self, act: ScriptedCaseAction) -> ProcedureStep:
         """Return the procedure step that an action in an example case's script performs."""

@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from typing import Any
 
+from reglament.demo import step_requests
 from reglament.demo.competition_actions import CompetitionActions
 from reglament.demo.hearing_actions import HearingActions
 from reglament.demo.people import (
@@ -23,7 +24,7 @@ class SittingActions:
 
     @property
     def path(self) -> str:
-        return f"/api/commission/v1/sittings/{self.case.sitting}"
+        return step_requests.get_sitting_path(self.case.sitting)
 
     @property
     def agenda_item_api_path(self) -> str:
@@ -31,14 +32,13 @@ class SittingActions:
 
     async def convene_sitting(self, act: ScriptedCaseAction) -> str:
         """Schedule a commission sitting with the application on its agenda."""
-        starts_at = self.case.parse_local_time(act.sitting or act.at).isoformat()
+        starts_at = self.case.parse_local_time(act.sitting or act.at)
         items = [self.case.application, *self.case.active_competing_applications.values()]
         body = await self.case.stage.find_or_create_deciding_body(
             self.case.example_case.member_usernames, self.case.parse_local_time(act.at)
         )
-        agenda = {"body": body, "starts_at": starts_at, "place": "3-кабинет", "agenda": items}
         executor = await self.case.stage.get_client(self.case.find_username_for_step_kind("convene"))
-        result = await executor.command("/api/commission/v1/sittings", agenda)
+        result = await executor.command(*step_requests.convene_sitting(body, starts_at, "3-кабинет", items))
         self.case.sitting = result["id"]
         return ""
 
@@ -46,7 +46,7 @@ class SittingActions:
         """Hold the sitting: record attendance, a note on the application and the proposed benefit, if any."""
         self.case.present = self.case.example_case.member_usernames[: self.case.example_case.members - act.absent]
         present_accounts = [self.case.stage.accounts[m] for m in self.case.present]
-        await self.case.send_command("secretary", f"{self.path}/roll-call", {"present": present_accounts})
+        await self.case.send_command("secretary", *step_requests.record_attendance(self.case.sitting, present_accounts))
         noted = {"note": "Жоба таныстырылды, сұрақтарға жауап берілді."}
         result = await self.case.send_command("secretary", f"{self.agenda_item_api_path}/note", noted)
         if self.case.procedure.gives:
@@ -77,7 +77,7 @@ class SittingActions:
     async def draw_protocol(self, act: ScriptedCaseAction) -> str:
         """Draw up the sitting's protocol (minutes), as the secretary."""
         return await self.case.send_command(
-            "secretary", f"{self.path}/protocol", self.case.build_backdated_time_field(act)
+            "secretary", *step_requests.draw_protocol(self.case.sitting, **self.case.build_backdated_time_field(act))
         )
 
     async def sign_protocol(self, act: ScriptedCaseAction) -> str:
@@ -95,19 +95,16 @@ class SittingActions:
         """
         handle = next(h for h, account in self.case.stage.accounts.items() if account == member)
         if handle in (*self.case.present, "secretary"):
-            return await self.case.send_signed_command(handle, f"{self.path}/protocol/signatures", {"digest": digest})
+            return await self.case.send_signed_command(handle, *step_requests.sign_protocol(self.case.sitting, digest))
         absent = {"member": member, "reason": "Отырысқа қатысқан жоқ."}
         return await self.case.send_command("secretary", f"{self.path}/protocol/refusals", absent)
 
     async def approve_protocol(self, act: ScriptedCaseAction) -> str:
         """Approve the sitting's protocol, as the chair."""
         await self.hearing.answer_objections_to_commission_refusal()
-        payload = {"digest": (await self.fetch_protocol())["digest"]}
-        return await self.case.send_signed_command(
-            "chair",
-            f"{self.path}/protocol/approval",
-            {**payload, **self.case.build_backdated_time_field(act)},
-        )
+        digest = (await self.fetch_protocol())["digest"]
+        request = step_requests.approve_protocol(self.case.sitting, digest, **self.case.build_backdated_time_field(act))
+        return await self.case.send_signed_command("chair", *request)
 
     async def fetch_protocol(self) -> dict[str, Any]:
         return dict(await (await self.case.stage.get_client("secretary")).get(f"{self.path}/protocol"))

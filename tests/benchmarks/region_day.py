@@ -151,7 +151,7 @@ class WorkingDay:
         planned = PlannedCase(
             next(self._indexes), PlannedCaseTimeline(CaseScenario(), office.end_time, 0, {}, None), resident, need
         )
-        body = payloads.build_case_registration_payload(office, planned, {})
+        body = payloads.build_registration_request(office, planned, {}).body
         case_id = await self._pick_official(Role.CHANCELLERY).send_command(APPLICATIONS_API, body)
         self._unassigned.append(RunningCase(case_id, resident.person.name.split()[0], next(self._executors)))
 

@@ -5,18 +5,14 @@ from datetime import date, datetime
 from typing import Any
 
 from reglament.client.client import Client
+from reglament.demo import step_requests
 from reglament.demo.competition_actions import split_score_among_criteria
 from reglament.demo.filling.example_office import COMPETITION_ACTION_TIME_OF_DAY, ExampleOfficePlan, load_example_office
 from reglament.demo.filling.office import DemoOffice
 from reglament.demo.filling.schedule import Action
-from reglament.demo.filling.sender import (
-    COMMISSION_PATH,
-    INTAKE_PATH,
-    PlannedActionMethod,
-    ensure_commission_exists,
-    sign_protocol,
-)
+from reglament.demo.filling.sender import PlannedActionMethod, ensure_commission_exists, sign_protocol
 from reglament.demo.filling.staff import LoggedInDemoClients
+from reglament.demo.step_requests import COMMISSION_PATH, INTAKE_PATH
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import Role
 from shared.procedure.act import RegulationEdition
@@ -71,8 +67,8 @@ class CompetitionActionSender:
         key = f"filling-{action.step}-{action.at.date()}-{'-'.join(path.split('/')[-2:])}"
         return str((await client.command(path, body, key=key, **options))["id"])
 
-    def _get_sitting_path(self, action: Action) -> str:
-        return f"{COMMISSION_PATH}/sittings/{self._sittings_by_day[self.plan.calls[action.step].days['score']]}"
+    def _get_sitting_id(self, action: Action) -> str:
+        return self._sittings_by_day[self.plan.calls[action.step].days["score"]]
 
     def _list_applications(self, action: Action) -> list[str]:
         return [self._ids_by_day[project.day] for project in self.plan.calls[action.step].projects]
@@ -90,42 +86,34 @@ class CompetitionActionSender:
         clerk, entrant, documents = await self._get_client(Role.CHANCELLERY), self.plan.entrants[project], []
         person = {"number": entrant.person.number, "name": entrant.person.name}
         for document in self._edition.procedure.documents:
-            file = {"file": ("scan.pdf", make_sample_scan_pdf(f"{project.day} {document.code}"), "application/pdf")}
-            scan = await clerk.command(f"{INTAKE_PATH}/documents", data={"number": person["number"]}, files=file)
-            documents.append({"code": document.code, "digest": scan["id"], "compared": True})
-        body = {
-            "procedure": self._edition.code,
-            "receipt": action.at.isoformat(),
-            "applicant": {"kind": "entrepreneur", **person, "phone": entrant.phone, "language": entrant.language},
-            "unit": entrant.unit,
-            "project": {"title": project.title, "amount": str(project.amount)},
-            "consent": True,
-            "documents": documents,
-        }
-        self._ids_by_day[project.day] = id_ = await self._send_command(
-            action, clerk, f"{INTAKE_PATH}/applications", body
+            scan = make_sample_scan_pdf(f"{project.day} {document.code}")
+            digest = await step_requests.upload_applicant_scan(clerk, person["number"], scan)
+            documents.append({"code": document.code, "digest": digest, "compared": True})
+        request = step_requests.register_application(
+            self._edition.code,
+            action.at,
+            documents,
+            applicant={"kind": "entrepreneur", **person, "phone": entrant.phone, "language": entrant.language},
+            unit=entrant.unit,
+            project={"title": project.title, "amount": str(project.amount)},
         )
-        await self._send_command(
-            action, await self._get_client(Role.EXECUTOR), f"{INTAKE_PATH}/applications/{id_}/admission", {}
-        )
+        self._ids_by_day[project.day] = id_ = await self._send_command(action, clerk, *request)
+        await self._send_command(action, await self._get_client(Role.EXECUTOR), *step_requests.admit_application(id_))
 
     async def convene_sitting(self, action: Action) -> None:
         """Schedule a commission sitting with all of the competition's applications on its agenda."""
         day = self.plan.calls[action.step].days["score"]
-        starts_at = datetime.combine(day, COMPETITION_ACTION_TIME_OF_DAY, action.at.tzinfo).isoformat()
-        body = {"body": self._body, "starts_at": starts_at, "place": self.office.sitting_place}
-        self._sittings_by_day[day] = await self._send_command(
-            action,
-            await self._get_client(Role.EXECUTOR),
-            f"{COMMISSION_PATH}/sittings",
-            body | {"agenda": self._list_applications(action)},
+        starts_at = datetime.combine(day, COMPETITION_ACTION_TIME_OF_DAY, action.at.tzinfo)
+        request = step_requests.convene_sitting(
+            self._body, starts_at, self.office.sitting_place, self._list_applications(action)
         )
+        self._sittings_by_day[day] = await self._send_command(action, await self._get_client(Role.EXECUTOR), *request)
 
     async def record_attendance_and_points(self, action: Action) -> None:
         """Record who attends the sitting, and enter each member's points as the secretary."""
-        secretary, path = await self._get_client(Role.SECRETARY), self._get_sitting_path(action)
+        secretary, sitting = await self._get_client(Role.SECRETARY), self._get_sitting_id(action)
         members = [await self.logins.get_account_id(handle) for handle in self.office.member_usernames]
-        await self._send_command(action, secretary, f"{path}/roll-call", {"present": members})
+        await self._send_command(action, secretary, *step_requests.record_attendance(sitting, members))
         scores = self._edition.procedure.scores
         assert scores
         rows = [
@@ -137,33 +125,33 @@ class CompetitionActionSender:
             for p in self.plan.calls[action.step].projects
             for member, total in zip(members, p.points, strict=False)
         ]
-        await self._send_command(action, secretary, f"{path}/points", {"rows": rows})
+        await self._send_command(action, secretary, f"{step_requests.get_sitting_path(sitting)}/points", {"rows": rows})
 
     async def close_ranking_and_sign_protocol(self, action: Action) -> None:
         """Close the ranking, then draw up and sign the sitting's protocol."""
-        secretary, path = await self._get_client(Role.SECRETARY), self._get_sitting_path(action)
-        await self._send_command(action, secretary, f"{path}/ranking", {})
-        await self._send_command(action, secretary, f"{path}/protocol", {})
-        await sign_protocol(self.office, self.logins, f"{path}/protocol", {})
+        secretary, sitting = await self._get_client(Role.SECRETARY), self._get_sitting_id(action)
+        await self._send_command(action, secretary, *step_requests.close_ranking(sitting))
+        await self._send_command(action, secretary, *step_requests.draw_protocol(sitting))
+        await sign_protocol(self.office, self.logins, sitting)
 
     async def approve_protocol_and_notify_applicants(self, action: Action) -> None:
         """Approve the sitting's protocol (minutes) and notify every applicant of the result.
 
         This action is planned for a day after the deadline for objections.
         """
-        chair, path = await self._get_client(Role.CHAIR), f"{self._get_sitting_path(action)}/protocol"
-        await self._send_command(action, chair, f"{path}/approval", {"digest": (await chair.get(path))["digest"]})
+        chair, sitting = await self._get_client(Role.CHAIR), self._get_sitting_id(action)
+        digest = (await chair.get(step_requests.get_protocol_path(sitting)))["digest"]
+        await self._send_command(action, chair, *step_requests.approve_protocol(sitting, digest))
         for application in self._list_applications(action):
-            path = f"/api/notification/v1/applications/{application}/notices"
-            await self._send_command(action, await self._get_client(Role.CHANCELLERY), path, {"channel": "paper"})
+            request = step_requests.notify_applicant(application, "paper")
+            await self._send_command(action, await self._get_client(Role.CHANCELLERY), *request)
 
     async def sign_contracts(self, action: Action) -> None:
         """Sign the winners' contracts."""
         head, clerk = await self._get_client(Role.HEAD), await self._get_client(Role.CHANCELLERY)
-        for row in (await head.get(f"{self._get_sitting_path(action)}/ranking"))["rows"]:
+        for row in (await head.get(f"{step_requests.get_sitting_path(self._get_sitting_id(action))}/ranking"))["rows"]:
             if row["outcome"] == "granted":
-                path = f"{COMMISSION_PATH}/contracts/{row['application']}"
-                signed = {"digest": (await head.get(path))["digest"]}
-                file = {"scan": ("contract.pdf", make_sample_scan_pdf(signed["digest"]), "application/pdf")}
-                await self._send_command(action, clerk, f"{path}/paper-signature", data=signed, files=file)
-                await self._send_command(action, head, f"{path}/signatures", {"party": "provider", **signed})
+                application = row["application"]
+                digest = (await head.get(step_requests.get_contract_path(application)))["digest"]
+                await self._send_command(action, clerk, **step_requests.sign_contract_on_paper(application, digest))
+                await self._send_command(action, head, *step_requests.sign_contract(application, "provider", digest))

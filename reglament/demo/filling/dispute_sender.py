@@ -3,14 +3,15 @@
 from dataclasses import dataclass, field
 from typing import Any
 
+from reglament.demo import step_requests
 from reglament.demo.filling.call_sender import CompetitionActionSender
 from reglament.demo.filling.cases import PlannedCase
 from reglament.demo.filling.example_office import ExampleOfficePlan
 from reglament.demo.filling.schedule import Action
 from reglament.demo.filling.sender import ActionSender, PlannedActionMethod
 from reglament.demo.policies import enable_provider_policies
+from reglament.demo.step_requests import StepRequest
 from shared.case.policies import Policy
-from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import Role
 
 
@@ -67,17 +68,18 @@ class ExampleOfficeActionSender(ActionSender):
         path = f"/api/{service}/v1/applications/{self._get_application_id(case)}{route}"
         return await (await self.logins.get_official_client(clerk)).get(path, **({"after": token} if token else {}))
 
-    async def _send_command_with_scanned_document(self, action: Action, route: str, body: dict[str, Any]) -> None:
+    async def _send_command_with_scanned_document(self, action: Action, request: StepRequest) -> None:
         """Upload the scan of an applicant's objection or complaint as the clerk, and send the command that records it.
 
         It first waits until intake has received the notice of refusal or the decision to which the applicant responds.
         """
         case, handle = action.cases[0], self.office.find_official_username(Role.CHANCELLERY)
         await self._fetch_case_data_after_last_command(case, "intake", "/complaints")
-        file = {"file": ("scan.pdf", make_sample_scan_pdf(f"{case.index} {action.kind}"), "application/pdf")}
-        path = self._get_case_path(action)
-        scan = await (await self.logins.get_official_client(handle)).command(f"{path}/documents", files=file)
-        await self._send(action, handle, f"{path}/{route}", body | {"scans": [scan["id"]]})
+        clerk = await self.logins.get_official_client(handle)
+        scan = await step_requests.upload_case_scan(
+            clerk, self._get_application_id(case), f"{case.index} {action.kind}"
+        )
+        await self._send(action, handle, request.path, request.body | {"scans": [scan]})
 
     def _get_dispute_text(self, action: Action, name: str) -> str:
         case = action.cases[0]
@@ -88,20 +90,20 @@ class ExampleOfficeActionSender(ActionSender):
     async def announce_refusal(self, action: Action) -> None:
         """Announce to the applicant that the office intends to refuse the application."""
         case = action.cases[0]
-        body = {"ground": self.plan.disputes[case.index].ground, "reasons": self._get_dispute_text(action, "reasons")}
-        path = f"/api/commission/v1/determinations/{self._get_application_id(case)}/announcements"
-        await self._send(action, self.office.find_official_username(Role.HEAD), path, body)
+        ground, reasons = self.plan.disputes[case.index].ground, self._get_dispute_text(action, "reasons")
+        request = step_requests.announce_refusal(self._get_application_id(case), ground, reasons)
+        await self._send(action, self.office.find_official_username(Role.HEAD), *request)
 
     async def record_objection(self, action: Action) -> None:
         """Record the applicant's objection to the announced refusal."""
-        await self._send_command_with_scanned_document(
-            action, "hearing/objections", {"text": self._get_dispute_text(action, "objection")}
-        )
+        application, text = self._get_application_id(action.cases[0]), self._get_dispute_text(action, "objection")
+        await self._send_command_with_scanned_document(action, step_requests.submit_objection(application, text))
         await self._fetch_case_data_after_last_command(action.cases[0], "commission", "/commands")
 
     async def record_hearing_waiver(self, action: Action) -> None:
         """Record that the applicant does not want a hearing before the refusal."""
-        await self._send_command_with_scanned_document(action, "hearing/waiver", {})
+        application = self._get_application_id(action.cases[0])
+        await self._send_command_with_scanned_document(action, step_requests.waive_hearing(application))
         await self._fetch_case_data_after_last_command(action.cases[0], "commission", "/commands")
 
     async def _build_refusal_payload(self, action: Action) -> dict[str, Any]:
@@ -114,31 +116,33 @@ class ExampleOfficeActionSender(ActionSender):
 
     async def record_complaint(self, action: Action) -> None:
         """Record the applicant's complaint."""
-        await self._send_command_with_scanned_document(
-            action, "complaints", {"text": self._get_dispute_text(action, "complaint")}
-        )
+        application, text = self._get_application_id(action.cases[0]), self._get_dispute_text(action, "complaint")
+        await self._send_command_with_scanned_document(action, step_requests.file_complaint(application, text))
 
-    async def _fetch_latest_complaint_api_path(self, action: Action) -> str:
+    async def _fetch_latest_complaint(self, action: Action) -> tuple[str, str]:
+        """Return the ids of the application and of its latest complaint."""
         complaints = await self._fetch_case_data_after_last_command(action.cases[0], "intake", "/complaints")
-        return f"complaints/{complaints['items'][-1]['id']}"
+        return self._get_application_id(action.cases[0]), complaints["items"][-1]["id"]
 
     async def forward_complaint(self, action: Action) -> None:
         """Forward the applicant's complaint to the higher authority."""
-        path = f"{self._get_case_path(action)}/{await self._fetch_latest_complaint_api_path(action)}/passing-on"
-        await self._send(action, self.office.find_official_username(Role.CHANCELLERY), path, {})
+        application, complaint = await self._fetch_latest_complaint(action)
+        request = step_requests.forward_complaint(application, complaint)
+        await self._send(action, self.office.find_official_username(Role.CHANCELLERY), *request)
 
     async def record_complaint_dismissal(self, action: Action) -> None:
         """Record that the higher authority has dismissed the applicant's complaint."""
-        body = {"outcome": "dismissed", "reasons": self._get_dispute_text(action, "verdict")}
-        await self._send_command_with_scanned_document(
-            action, f"{await self._fetch_latest_complaint_api_path(action)}/decisions", body
+        application, complaint = await self._fetch_latest_complaint(action)
+        request = step_requests.decide_complaint(
+            application, complaint, "dismissed", self._get_dispute_text(action, "verdict")
         )
+        await self._send_command_with_scanned_document(action, request)
 
     async def uphold_complaint(self, action: Action) -> None:
         """Uphold the applicant's complaint, as the head of the office."""
-        path = f"{self._get_case_path(action)}/{await self._fetch_latest_complaint_api_path(action)}/satisfaction"
-        body = {"reasons": self._get_dispute_text(action, "verdict")}
-        await self._send(action, self.office.find_official_username(Role.HEAD), path, body)
+        application, complaint = await self._fetch_latest_complaint(action)
+        request = step_requests.uphold_complaint(application, complaint, self._get_dispute_text(action, "verdict"))
+        await self._send(action, self.office.find_official_username(Role.HEAD), *request)
         await self._remember_id_of_replacing_case(action.cases[0])
 
     async def _remember_id_of_replacing_case(self, case: PlannedCase) -> None:

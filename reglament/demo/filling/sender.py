@@ -8,19 +8,19 @@ from decimal import Decimal
 from typing import Any
 
 from reglament.client.client import Answered
+from reglament.demo import step_requests
 from reglament.demo.filling import payloads
 from reglament.demo.filling.cases import PlannedCase
 from reglament.demo.filling.office import DemoOffice
 from reglament.demo.filling.schedule import Action
 from reglament.demo.filling.staff import LoggedInDemoClients
 from reglament.demo.seed_data import ensure_commission_or_council_exists
+from reglament.demo.step_requests import COMMISSION_PATH, INTAKE_PATH, StepRequest
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import Role
 from shared.procedure.format import Procedure
 from shared.telemetry.log import log
 
-INTAKE_PATH = "/api/intake/v1"
-COMMISSION_PATH = "/api/commission/v1"
 SCANNED_DOCUMENTS_PER_OPEN_CASE = 2
 """How many documents are uploaded for a sample case that stays open. Finished cases get no scans, to save requests."""
 ALREADY_DONE_ERROR_CODES = ("already-done", "item-decided", "roll-call-held", "signed-already")
@@ -40,16 +40,15 @@ async def ensure_commission_exists(office: DemoOffice, logins: LoggedInDemoClien
     return await ensure_commission_or_council_exists(logins.operator, accounts, procedure, day, members, names)
 
 
-async def sign_protocol(
-    office: DemoOffice, logins: LoggedInDemoClients, path: str, stated_time: dict[str, str]
-) -> None:
+async def sign_protocol(office: DemoOffice, logins: LoggedInDemoClients, sitting: str, **fields: str) -> None:
     """Sign a protocol as each signer who has not done so yet."""
-    protocol = await (await logins.get_official_client(office.secretary_username)).get(path)
+    secretary = await logins.get_official_client(office.secretary_username)
+    protocol = await secretary.get(step_requests.get_protocol_path(sitting))
     awaited = {signer["member"] for signer in protocol["signers"] if not signer["signed"]}
     for handle in office.commission.values():
         if await logins.get_account_id(handle) in awaited:
             signer = await logins.get_official_client(handle)
-            await signer.command(f"{path}/signatures", {"digest": protocol["digest"], **stated_time})
+            await signer.command(*step_requests.sign_protocol(sitting, protocol["digest"], **fields))
 
 
 @dataclass
@@ -148,9 +147,7 @@ class ActionSender:
         self._tokens_by_case |= {case.index: done["after"] for case in action.cases}
         return str(done["id"])
 
-    async def _send_procedure_step_command(
-        self, action: Action, service: str, route: str, body: dict[str, Any]
-    ) -> None:
+    async def _send_procedure_step_command(self, action: Action, request: StepRequest) -> None:
         """Send the API command that completes one procedure step of a sample case, as the responsible official."""
         case, step = action.cases[0], self.office.edition.procedure.steps[action.step][1]
         if step.office:
@@ -163,7 +160,7 @@ class ActionSender:
                 if step.role == Role.EXECUTOR
                 else self.office.find_official_username(step.role)
             )
-        await self._send(action, handle, f"/api/{service}/v1/{route.format(self._get_application_id(case))}", body)
+        await self._send(action, handle, *request)
 
     def _find_local_official_username(self, case: PlannedCase, role: Role, office_code: str | None = None) -> str:
         """Return the username of the official with this role in the applicant's settlement.
@@ -182,7 +179,7 @@ class ActionSender:
         return self._ids_by_receipt[case.received_at]
 
     def _get_case_path(self, action: Action) -> str:
-        return f"{INTAKE_PATH}/applications/{self._get_application_id(action.cases[0])}"
+        return step_requests.get_application_path(self._get_application_id(action.cases[0]))
 
     # -- intake
 
@@ -193,22 +190,20 @@ class ActionSender:
             return
         handle, number = self._find_local_official_username(case, Role.CHANCELLERY), case.resident.person.number
         for code in self.office.documents[:SCANNED_DOCUMENTS_PER_OPEN_CASE] if case.scenario.is_case_left_open else ():
-            file = {"file": ("scan.pdf", make_sample_scan_pdf(f"{case.index} {code}"), "application/pdf")}
-            clerk = await self.logins.get_official_client(handle)
-            scans[code] = (await clerk.command(f"{INTAKE_PATH}/documents", data={"number": number}, files=file))["id"]
-        body = payloads.build_case_registration_payload(self.office, case, scans)
-        self._ids_by_receipt[case.received_at] = await self._send(action, handle, f"{INTAKE_PATH}/applications", body)
+            clerk, scan = await self.logins.get_official_client(handle), make_sample_scan_pdf(f"{case.index} {code}")
+            scans[code] = await step_requests.upload_applicant_scan(clerk, number, scan)
+        request = payloads.build_registration_request(self.office, case, scans)
+        self._ids_by_receipt[case.received_at] = await self._send(action, handle, *request)
 
     async def assign_executor(self, action: Action) -> None:
         """Assign the case to the executor who is responsible for the applicant's settlement."""
-        body = {"executor": await self.logins.get_account_id(self._find_executor_username(action.cases[0]))}
-        await self._send(
-            action, self.office.find_official_username(Role.HEAD), f"{self._get_case_path(action)}/executor", body
-        )
+        executor = await self.logins.get_account_id(self._find_executor_username(action.cases[0]))
+        request = step_requests.assign_executor(self._get_application_id(action.cases[0]), executor)
+        await self._send(action, self.office.find_official_username(Role.HEAD), *request)
 
     async def withdraw_application(self, action: Action) -> None:
         clerk = self.office.find_official_username(Role.CHANCELLERY)
-        await self._send(action, clerk, f"{self._get_case_path(action)}/withdrawal", {})
+        await self._send(action, clerk, *step_requests.withdraw_application(self._get_application_id(action.cases[0])))
 
     async def send_applicant_question(self, action: Action) -> None:
         """Send the applicant's question to the office."""
@@ -238,24 +233,27 @@ class ActionSender:
     async def forward_documents(self, action: Action) -> None:
         """Forward the case's documents to the next participant."""
         await self._send_procedure_step_command(
-            action, "expertise", "applications/{}/passed-papers", {"step": action.step}
+            action, step_requests.forward_documents(self._get_application_id(action.cases[0]), action.step)
         )
 
     async def submit_report(self, action: Action) -> None:
         """Submit an official's report on the application, with the planned outcome."""
-        body = payloads.build_official_report_payload(self.office, action.cases[0], action.step)
-        await self._send_procedure_step_command(action, "expertise", "applications/{}/reports", body)
+        case = action.cases[0]
+        request = payloads.build_report_request(self.office, case, self._get_application_id(case), action.step)
+        await self._send_procedure_step_command(action, request)
 
     async def record_inquiry(self, action: Action) -> None:
         """Record that a missing document was requested, or that no request was needed."""
         case = action.cases[0]
         outcome = case.scenario.outcomes.get(action.step)
-        body = {"asked": payloads.choose_report_findings(self.office, case, action.step, outcome)} if outcome else {}
-        await self._send_procedure_step_command(action, "expertise", "applications/{}/inquiries", body)
+        asked = payloads.choose_report_findings(self.office, case, action.step, outcome) if outcome else None
+        request = step_requests.record_inquiry(self._get_application_id(case), asked)
+        await self._send_procedure_step_command(action, request)
 
     async def compute_income(self, action: Action) -> None:
-        body = payloads.build_household_income_payload(self.office, action.cases[0], action.step)
-        await self._send_procedure_step_command(action, "expertise", "applications/{}/income", body)
+        case = action.cases[0]
+        request = payloads.build_income_request(self.office, case, self._get_application_id(case), action.step)
+        await self._send_procedure_step_command(action, request)
 
     # -- commission
 
@@ -266,7 +264,6 @@ class ActionSender:
         """
         code = next(code for code, (_, step) in self.office.edition.procedure.steps.items() if step.kind == "sit")
         starts_at = self.office.to_instant(action.cases[0].timeline.step_days[code], self.office.steps[code].at)
-        sitting = {"body": self._body, "starts_at": starts_at.isoformat(), "place": self.office.sitting_place}
         for case in action.cases:
             executor, application = self._find_executor_username(case), self._get_application_id(case)
             async with self._abandon_cases_if_command_rejected(case.index):
@@ -274,13 +271,13 @@ class ActionSender:
                     path = f"{COMMISSION_PATH}/sittings/{convened}/items"
                     await self._send(replace(action, cases=(case,)), executor, path, {"application": application})
                 else:
-                    body = {**sitting, "agenda": [application]}
-                    self._sittings_by_day[starts_at.date()] = await self._send(
-                        action, executor, f"{COMMISSION_PATH}/sittings", body
+                    request = step_requests.convene_sitting(
+                        self._body, starts_at, self.office.sitting_place, [application]
                     )
+                    self._sittings_by_day[starts_at.date()] = await self._send(action, executor, *request)
 
-    def _get_sitting_path(self, action: Action) -> str:
-        return f"{COMMISSION_PATH}/sittings/{self._sittings_by_day[action.at.date()]}"
+    def _get_sitting_id(self, action: Action) -> str:
+        return self._sittings_by_day[action.at.date()]
 
     def _list_present_members(self, action: Action) -> list[str]:
         """Return the members who attend, the chair first. The last member misses about every third sitting."""
@@ -290,16 +287,14 @@ class ActionSender:
     async def record_attendance(self, action: Action) -> None:
         """Record which members attend the commission's sitting."""
         present = [await self.logins.get_account_id(member) for member in self._list_present_members(action)]
-        await self._send(
-            action, self.office.secretary_username, f"{self._get_sitting_path(action)}/roll-call", {"present": present}
-        )
+        request = step_requests.record_attendance(self._get_sitting_id(action), present)
+        await self._send(action, self.office.secretary_username, *request)
 
     async def record_votes(self, action: Action) -> None:
         """Record the votes on the cases that are still on the agenda. A user may have withdrawn some."""
         present = [await self.logins.get_account_id(member) for member in self._list_present_members(action)]
-        sitting = await (await self.logins.get_official_client(self.office.secretary_username)).get(
-            self._get_sitting_path(action)
-        )
+        path = step_requests.get_sitting_path(self._get_sitting_id(action))
+        sitting = await (await self.logins.get_official_client(self.office.secretary_username)).get(path)
         undecided = {item["application"] for item in sitting["items"] if not item["off"] and not item["count"]}
         if items := [
             {
@@ -309,26 +304,25 @@ class ActionSender:
             for case in action.cases
             if self._get_application_id(case) in undecided
         ]:
-            await self._send(
-                action, self.office.secretary_username, f"{self._get_sitting_path(action)}/results", {"items": items}
-            )
+            await self._send(action, self.office.secretary_username, f"{path}/results", {"items": items})
 
     async def draw_protocol(self, action: Action) -> None:
         """Draw up the sitting's protocol (minutes), as the secretary."""
-        await self._send(action, self.office.secretary_username, f"{self._get_sitting_path(action)}/protocol", {})
+        await self._send(
+            action, self.office.secretary_username, *step_requests.draw_protocol(self._get_sitting_id(action))
+        )
 
     async def sign_protocol(self, action: Action) -> None:
-        path = f"{self._get_sitting_path(action)}/protocol"
-        await sign_protocol(self.office, self.logins, path, {"at": action.at.isoformat()})
+        await sign_protocol(self.office, self.logins, self._get_sitting_id(action), at=action.at.isoformat())
 
     async def grant_or_refuse_application(self, action: Action) -> None:
         """Record the official's decision to grant or refuse the application."""
+        application = self._get_application_id(action.cases[0])
         if action.cases[0].scenario.ground:
-            await self._send_procedure_step_command(
-                action, "commission", "determinations/{}/refusal", await self._build_refusal_payload(action)
-            )
+            request = step_requests.refuse_application(application, **await self._build_refusal_payload(action))
         else:
-            await self._send_procedure_step_command(action, "commission", "determinations/{}/grant", {})
+            request = step_requests.grant_application(application)
+        await self._send_procedure_step_command(action, request)
 
     async def _build_refusal_payload(self, action: Action) -> dict[str, Any]:
         case = action.cases[0]
@@ -342,4 +336,5 @@ class ActionSender:
     # -- notification
 
     async def notify_applicant(self, action: Action) -> None:
-        await self._send_procedure_step_command(action, "notification", "applications/{}/notices", {"channel": "paper"})
+        request = step_requests.notify_applicant(self._get_application_id(action.cases[0]), "paper")
+        await self._send_procedure_step_command(action, request)
