@@ -6,7 +6,7 @@ PIP := $(BIN)/pip --disable-pip-version-check --quiet
 PYTEST_PARALLEL := $(BIN)/pytest -n 2 --no-loadscope-reorder
 
 .DEFAULT_GOAL := help
-.PHONY: help install run demo stack bundle quick test parallel-tests test-all prerequisites browser torture fuzz bench lint types lock audit clean
+.PHONY: help install run demo stack docs bundle quick test parallel-tests test-all prerequisites browser torture fuzz bench lint types lock audit clean
 
 help: ## list the targets
 	@grep -E '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 15
@@ -34,7 +34,10 @@ demo: install ## run one demo case in a temporary installation, then exit
 stack: install ## run the services as separate processes over Kafka (ARGS="--brokers 3 --workers 2"; DEMO=0 turns demo mode off)
 	@$(BIN)/reglament stack $(ARGS)
 
-bundle: install ## build one file that installs Reglament on a machine without a network (PYTHON_VERSION=3.12)
+docs: $(VENV)/.installed-test ## build the manual as build/manual/index.html, and check its links
+	@$(BIN)/mkdocs build
+
+bundle: $(VENV)/.installed-test ## build one file that installs Reglament on a machine without a network (PYTHON_VERSION=3.12)
 	@$(BIN)/python -m deploy.bundle.build $(if $(filter command line,$(origin PYTHON_VERSION)),--python-version=$(PYTHON_VERSION))
 
 lint: $(VENV)/.installed-test ## check style and formatting with ruff

@@ -1,6 +1,6 @@
 """`make bundle`: build one file that installs Reglament on a machine without a network.
 
-The file is `install.sh`, followed by a tar archive of the locked wheels, Kafka's jars and the docs. Packages are named
+The file is `install.sh`, followed by a tar archive of the locked wheels, Kafka's jars and the manual. Packages are named
 only by version and hash, so the file does not tell which registry or mirror they came from.
 """
 
@@ -44,7 +44,7 @@ def build_offline_installer(folder: Path, python_version: str) -> Path:
     with TemporaryDirectory(prefix="reglament-bundle-") as temporary:
         content = Path(temporary)
         shutil.copytree(fetch_jars(), content / "kafka", ignore=_list_non_jar_files)
-        shutil.copytree(REPOSITORY_ROOT / "docs", content / "docs")
+        _collect_manual(content)
         _collect_wheels(content, version, python_version)
         return pack_installer_file(content, folder, f"{version}-{datetime.now(UTC):%Y%m%d.%H%M%S}", python_version)
 
@@ -81,6 +81,14 @@ def find_minimum_glibc_version(wheel_names: Iterable[str]) -> str:
     """Return the oldest glibc version on which all of these wheels run, judging by the platform tags in their names."""
     minors = [min(map(int, GLIBC_TAG_PATTERN.findall(name)), default=0) for name in wheel_names]
     return f"2.{max([OLDEST_GLIBC_MINOR_VERSION, *minors])}"
+
+
+def _collect_manual(content: Path) -> None:
+    """Add the built site, and its Markdown sources, which error messages and the systemd units cite."""
+    shutil.copytree(REPOSITORY_ROOT / "docs", content / "docs")
+    shutil.copy(REPOSITORY_ROOT / "CHANGELOG.md", content)
+    with track_progress("Building the manual"):
+        _run_python_module(["mkdocs", "build", "--site-dir", str(content / "manual")], "The manual could not be built.")
 
 
 def _collect_wheels(content: Path, version: str, python_version: str) -> None:

@@ -3,12 +3,14 @@
 import ast
 import re
 from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
 from typing import Any
 
 import pytest
 from typer.main import get_command
 
+from deploy.manual.hooks import render_reference
 from reglament.cli import app
 from reglament.settings import Settings
 from services.notification.settings import MailSettings
@@ -25,9 +27,14 @@ POSTGRES_NAMES = {"pg_dumpall", "plan_cache_mode"}
 CLI = get_command(app)
 
 
-def find_files(*suffixes: str) -> list[Path]:
+@cache
+def list_all_files() -> list[Path]:
     paths = [*ROOT.iterdir(), *(path for folder in TOP_FOLDERS for path in (ROOT / folder).rglob("*"))]
-    return sorted(path for path in paths if path.suffix in suffixes and path.is_file())
+    return sorted(path for path in paths if path.suffix != ".pyc" and path.is_file())
+
+
+def find_files(*suffixes: str) -> list[Path]:
+    return [path for path in list_all_files() if path.suffix in suffixes]
 
 
 PAGES = find_files(".md")
@@ -43,6 +50,7 @@ def find_links(text: str) -> list[str]:
     return [link for link in re.findall(r"\]\(([^)\s]+)\)", strip_code_blocks(text)) if "://" not in link]
 
 
+@cache
 def find_anchors(page: Path) -> set[str]:
     """Return the anchors that GitHub generates for the page's headings, and those that the page sets itself."""
     headings = re.findall(r"^#+ (.+)", strip_code_blocks(page.read_text()), re.MULTILINE)
@@ -132,7 +140,8 @@ def generalise_variable(name: str) -> str:
 def find_used_variables() -> set[str]:
     """Return the variables that the code or the settings models read, or that the Compose file takes or passes on."""
     product = list_sources("services", "shared", "reglament", "deploy")
-    names = {name for source in product for name in find_variables_read(source.tree)}
+    readers = [source for source in product if any(word in source.text for word in ("environ", "getenv", "XDG_"))]
+    names = {name for source in readers for name in find_variables_read(source.tree)}
     names |= {field.upper() for field in Settings.model_fields}
     names |= {f"SMTP_{field.upper()}" for field in MailSettings.model_fields}
     names |= set(re.findall(r"(?:\$\{|\b(?=UPSTREAM_))([A-Z_]+)", (ROOT / "docker-compose.yml").read_text()))
@@ -174,12 +183,14 @@ class TestEveryPage:
 
 class TestChecksDetectMistakes:
     def test_broken_link_and_broken_anchor_are_reported(self) -> None:
-        text = "[a](docs/cli.md#run-reglament) [b](docs/nowhere.md) [c](docs/cli.md#nowhere) [d](#limits) [e](#nowhere)"
+        text = (
+            "[a](docs/glossary.md#cases) [b](docs/nowhere.md) [c](docs/glossary.md#nowhere) [d](#limits) [e](#nowhere)"
+        )
         broken = list(find_broken_links(text, ROOT / "README.md"))
-        assert broken == ["docs/nowhere.md", "docs/cli.md#nowhere", "#nowhere"]
+        assert broken == ["docs/nowhere.md", "docs/glossary.md#nowhere", "#nowhere"]
 
     def test_missing_path_and_missing_module_are_reported(self) -> None:
-        text = "See `docs/cli.md` and `shared/nowhere.py`, then run `python -m tests.nowhere`."
+        text = "See `docs/glossary.md` and `shared/nowhere.py`, then run `python -m tests.nowhere`."
         assert find_missing_paths(text) == ["shared/nowhere.py", "tests.nowhere"]
 
     def test_unknown_command_and_unknown_option_are_reported(self) -> None:
@@ -199,7 +210,7 @@ class TestChecksDetectMistakes:
 
 
 def test_walk_through_snippets_match_the_source() -> None:
-    sections = re.split(r"^##+ ", (ROOT / "CONTRIBUTING.md").read_text(), flags=re.MULTILINE)
+    sections = re.split(r"^##+ ", (ROOT / "docs/development/adding-a-command.md").read_text(), flags=re.MULTILINE)
     steps = [section for section in sections if "```python" in section]
     assert steps
     assert [line for step in steps for line in find_outdated_snippet_lines(step)] == []
@@ -208,7 +219,8 @@ def test_walk_through_snippets_match_the_source() -> None:
 def test_python_names_in_the_docs_exist() -> None:
     """Check the names that can be recognised as Python: `CamelCase`, `snake_case` and their dotted forms."""
     files = find_files(".py", ".yaml", ".yml", ".sql", ".typ", ".properties", ".toml")
-    known = {word for path in files for word in re.findall(r"\w+", path.read_text())}
+    tokens = {token for path in files for token in path.read_text().split()}
+    known = set(re.findall(r"\w+", " ".join(tokens)))
     quoted = {name for page in PAGES for name in re.findall(r"`([\w.]+)`", strip_code_blocks(page.read_text()))}
     names = {word for name in quoted for word in name.split(".") if re.search(r"[a-z][A-Z_]", word)}
     assert names
@@ -220,8 +232,8 @@ def test_configuration_page_lists_exactly_the_variables_in_use() -> None:
 
 
 def test_command_line_page_lists_every_command() -> None:
-    text = (ROOT / "docs" / "cli.md").read_text()
-    assert [name for name in list_commands(CLI, "reglament") if not re.search(rf"`{name}[` ]", text)] == []
+    text = render_reference("cli")
+    assert [name for name in list_commands(CLI, "reglament") if f"# {name}\n" not in text] == []
 
 
 def test_every_page_in_docs_is_linked_from_another_page() -> None:
@@ -246,6 +258,7 @@ def test_every_decision_is_cited_outside_the_index() -> None:
 
 def test_pages_cited_in_the_code_exist() -> None:
     files = [path for path in find_files(".py", ".yaml", ".yml") if path != Path(__file__)]
-    cited = {name for path in files for name in PATH_PATTERN.findall(path.read_text()) if name.endswith(".md")}
+    lines = [line for path in files for line in path.read_text().splitlines() if ".md" in line]
+    cited = {name for line in lines for name in PATH_PATTERN.findall(line) if name.endswith(".md")}
     assert cited
     assert [name for name in cited if not (ROOT / name).exists()] == []

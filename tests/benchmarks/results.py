@@ -7,7 +7,7 @@ from tests.benchmarks.framework import Metric, Report
 
 PAGE_INTRODUCTION = """# Benchmark results
 
-`make bench` generates this page. The [performance page](../../docs/performance.md) says which question each benchmark answers
+`make bench` generates this page. The [performance page](../../docs/development/performance.md) says what each benchmark answers
 and how to run it.
 
 A figure is the median of its rounds, with the lowest and highest value in brackets. Where two sides are compared, their rounds

@@ -1,5 +1,5 @@
 # The fields of stored events that hold a text or a sum unencrypted, under the reason why that is acceptable.
-# A field that tells something about a person does not belong here: see "Sensitive fields" in CONTRIBUTING.md.
+# A field that tells something about a person does not belong here: see docs/development/conventions.md.
 
 Written only by earlier releases: >
   ExpertExamination.ExpertReplaced.reason YearlyBenefitClaim.BenefitClaimed.mark

@@ -64,7 +64,7 @@ def test_every_plain_text_or_sum_is_listed_with_its_reason() -> None:
     events = [event for name, event in all_event_classes().items() if not name.startswith("scoring ")]
     found = {place for event in events for place in find_plain_fields(event)}
     listed = {place for places in yaml.safe_load(PLAIN_FIELDS_FILE.read_text()).values() for place in places.split()}
-    assert not sorted(found - listed), "encrypt these fields or list them; see 'Sensitive fields' in CONTRIBUTING.md"
+    assert not sorted(found - listed), "encrypt these fields or list them; see docs/development/conventions.md"
     assert not sorted(listed - found), "these fields are gone or encrypted now"
 
 

@@ -158,6 +158,7 @@ def test_bundle_upgrades_and_runs_cases_without_a_network(tmp_path: Path) -> Non
         assert "://" not in read_lock_file(bundle)
         mark_as_installed(tmp_path / "opt", "0.0.1-1")
         assert "It replaces 0.0.1-1" in machine.run("sh", bundle, tmp_path / "opt")
+        assert "POST /sessions" in (tmp_path / "opt/current/manual/reference/routes.html").read_text()
 
         assert '"KRG/2019/000001"' in machine.run(machine.program, "demo", "--json")
         assert "there is no java" in machine.run(machine.program, "stack", exit_code=2, PATH="/nowhere")

@@ -1,0 +1,117 @@
+# `make docs` builds the manual. deploy/manual/hooks.py adds the reference and the pages from outside `docs`.
+site_name: Reglament manual
+site_dir: build/manual
+use_directory_urls: false  # A browser does not open a folder's index.html from disk.
+strict: true
+hooks: [deploy/manual/hooks.py]
+exclude_docs: __pycache__/
+
+theme:
+  name: null
+  custom_dir: deploy/manual/theme
+  include_search_page: true
+  search_index_only: true
+
+validation:
+  omitted_files: warn
+  absolute_links: warn
+  unrecognized_links: warn
+  anchors: warn
+
+markdown_extensions:
+  - pymdownx.highlight
+  - pymdownx.superfences
+  - toc:
+      permalink: " "  # The stylesheet draws the sign, which keeps it out of the search index.
+      slugify: !!python/object/apply:pymdownx.slugs.slugify {kwds: {case: lower}}  # The same anchors as on GitHub.
+
+not_in_nav: /decisions/0*.md
+
+nav:
+  - Start:
+      - README.md
+      - demo.md
+      - limits.md
+      - glossary.md
+      - changelog.md
+  - Handbook:
+      - handbook/identity.md
+      - handbook/access.md
+      - handbook/personal-data.md
+      - handbook/cases.md
+      - handbook/expertise.md
+      - handbook/sittings.md
+      - handbook/competitions.md
+      - handbook/decisions.md
+      - handbook/benefits.md
+      - handbook/payments.md
+      - handbook/disputes.md
+      - handbook/deadlines.md
+      - handbook/offices.md
+      - handbook/region.md
+      - handbook/evaluation.md
+      - handbook/scoring.md
+      - handbook/spreadsheets.md
+      - handbook/portal.md
+  - Guides for users:
+      - guides/README.md
+      - Қазақша:
+          - guides/kk/applicant.md
+          - guides/kk/clerk.md
+          - guides/kk/executor.md
+          - guides/kk/commission.md
+          - guides/kk/head.md
+          - guides/kk/operator.md
+      - Русский:
+          - guides/ru/applicant.md
+          - guides/ru/clerk.md
+          - guides/ru/executor.md
+          - guides/ru/commission.md
+          - guides/ru/head.md
+          - guides/ru/operator.md
+  - Regulations:
+      - regulations/tutorial.md
+      - regulations/example.md
+      - regulations/procedures.md
+      - regulations/benefits.md
+      - regulations/documents.md
+      - regulations/example-cases.md
+      - regulations/diagrams.md
+      - regulations/calendar.md
+      - regulations/publishing.md
+      - regulations/limitations.md
+  - Operations:
+      - operations/install.md
+      - operations/service.md
+      - operations/mail.md
+      - operations/signatures.md
+      - operations/backup.md
+      - operations/upgrade.md
+      - operations/monitoring.md
+      - operations/machines.md
+      - operations/postgresql.md
+      - operations/kafka.md
+      - operations/README.md
+      - operations/accounts.md
+      - operations/dead-letters.md
+      - operations/distributed.md
+      - operations/offline.md
+      - operations/policies.md
+      - operations/proxy.md
+      - operations/sizing.md
+  - Reference:
+      - reference/cli.md
+      - configuration.md
+      - reference/routes.md
+      - reference/errors.md
+      - reference/events.md
+      - reference/format.md
+  - Development:
+      - development/contributing.md
+      - development/architecture.md
+      - development/adding-a-command.md
+      - development/conventions.md
+      - development/tests.md
+      - development/performance.md
+      - development/benchmark-results.md
+      - decisions/README.md
