@@ -4,16 +4,15 @@ import copy
 import json
 from collections.abc import Callable
 from pathlib import Path
-from typing import Any
 
 import pytest
-from jsonschema import Draft202012Validator
 from jsonschema.exceptions import ValidationError
 
 from reglament.published import generate_schema_files
 from shared.contracts.common import PublicFact
 from shared.contracts.schema import EXAMPLES, FACTS, SCHEMAS, file_name, schema
 from tests.contracts.compatibility import Schema, is_backward_compatible, is_forward_compatible
+from tests.contracts.examples import load_example, validate
 
 Mutation = Callable[[Schema], object]
 GENERATED_FILES = generate_schema_files()
@@ -22,15 +21,6 @@ GENERATED_FILES = generate_schema_files()
 def load_committed_schema(event: type[PublicFact]) -> Schema:
     parsed: Schema = json.loads((SCHEMAS / file_name(event)).read_text())
     return parsed
-
-
-def load_example(event: type[PublicFact]) -> dict[str, Any]:
-    parsed: dict[str, Any] = json.loads((EXAMPLES / file_name(event)).read_text())
-    return parsed
-
-
-def validate(instance: object, against: Schema) -> None:
-    Draft202012Validator(against, format_checker=Draft202012Validator.FORMAT_CHECKER).validate(instance)
 
 
 class _PassThroughKeys:

@@ -21,7 +21,7 @@ from shared.contracts.schema import FACTS, file_name
 from shared.contracts.sensitive import DataOwner, EncryptionContext, SensitiveModel, get_sensitive_fields
 from shared.kernel.commands.aggregate import EVENT_ENVELOPE_FIELDS
 from shared.kernel.store.vault import KeyRing
-from tests.contracts.test_schemas import load_example, validate
+from tests.contracts.examples import load_example, validate
 from tests.released.releases import RELEASES
 from tests.released.stored import all_event_classes
 

@@ -15,9 +15,9 @@ from pathlib import Path
 import pytest
 
 from deploy.bundle.build import build_offline_installer, find_minimum_glibc_version, pack_installer_file
+from tests.support.namespaces import IN_EMPTY_NETWORK
 
 PYTHON_VERSION = sysconfig.get_python_version()
-IN_EMPTY_NETWORK = ["unshare", "--net", *(["--map-current-user", "--keep-caps"] if os.geteuid() else [])]
 
 
 def pack_stand_in(folder: Path, release: str = "1.0.0-1", python: str = PYTHON_VERSION, glibc: str = "2_17") -> Path:

@@ -19,8 +19,8 @@ from shared.documents.samples import build_sample_document
 from shared.documents.templates import DOCUMENT_KINDS
 from shared.procedure.editions import load_all_editions
 from tests.documents.pdf_text import extract_pdf_text
+from tests.documents.sample_edition import EDITION
 
-EDITION = load_all_editions()["karaganda-2019/new-business-ideas"].edition
 PRINT_DIGESTS_SCRIPT = """
 from hashlib import sha256
 from shared.documents.rendering import render_pdf

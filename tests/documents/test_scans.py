@@ -6,33 +6,13 @@ from io import BytesIO
 
 import pytest
 from pypdf import PdfWriter
-from pypdf.generic import DecodedStreamObject
 
 from shared.documents.pdf_checks import check_pdf_opens_and_report_to_parent, is_pdf_cut_off
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.documents.scans import require_readable_scan
 from shared.refusal import Refused
 from shared.texts.texts import render_problem_text
-
-
-def build_pdf(user_password: str | None = None, pages: int = 8) -> bytes:
-    writer = PdfWriter()
-    for _ in range(pages):
-        content = DecodedStreamObject()
-        content.set_data(b"".join(b"%d 0 m 9 %d l S " % (number, number) for number in range(60)))
-        writer.add_blank_page(595, 842).replace_contents(content.flate_encode())
-    if user_password is not None:
-        writer.encrypt(user_password, "owner", algorithm="AES-128")
-    writer.write(file := BytesIO())
-    return file.getvalue()
-
-
-def build_jpeg_segment(marker: int, content: bytes) -> bytes:
-    return bytes([0xFF, marker]) + (len(content) + 2).to_bytes(2) + content
-
-
-def build_png_chunk(kind: bytes, content: bytes) -> bytes:
-    return len(content).to_bytes(4) + kind + content + zlib.crc32(kind + content).to_bytes(4)
+from tests.support.scans import FRAME, JPEG, PNG, PNG_START, build_jpeg_segment, build_pdf, build_png_chunk
 
 
 def overwrite(content: bytes, start: int, filler: bytes) -> bytes:
@@ -53,16 +33,6 @@ def build_zip(content: bytes, name: str = "scan.pdf") -> bytes:
 
 
 PDF = build_pdf()
-THUMBNAIL = b"\xff\xd8" + build_jpeg_segment(0xDA, bytes(10)) + b"\x11\xff\xd9"
-FRAME = build_jpeg_segment(0xC0, b"\x08\0\1\0\1\1\1\x11\0")
-JPEG = (
-    b"\xff\xd8"
-    + build_jpeg_segment(0xE1, b"Exif\0\0" + THUMBNAIL)
-    + FRAME
-    + build_jpeg_segment(0xDA, bytes(10))
-    + b"\x11" * 500
-    + b"\xff\xd9"
-)
 
 
 def build_jpeg(picture: bytes, shortest_code_symbol: int = 1) -> bytes:
@@ -71,8 +41,6 @@ def build_jpeg(picture: bytes, shortest_code_symbol: int = 1) -> bytes:
 
 
 RESTARTS = b"".join(bytes([0x11, 0xFF, 0xD0 + number % 8]) for number in range(20))
-PNG_START = b"\x89PNG\r\n\x1a\n" + build_png_chunk(b"IHDR", b"\0\0\0\1\0\0\0\1\x08\0\0\0\0")
-PNG = PNG_START + build_png_chunk(b"IDAT", zlib.compress(b"\0\0")) + build_png_chunk(b"IEND", b"")
 ACCEPTED = {
     "PDF": PDF,
     "JPEG": JPEG,

@@ -21,7 +21,7 @@ from shared.documents.seal import (
     verify_pdf_system_signature,
 )
 from tests.documents.pdf_text import extract_pdf_text
-from tests.documents.test_rendering import EDITION
+from tests.documents.sample_edition import EDITION
 
 INSTALLATION_SECRET = b"the installation's secret"
 FORGER_SECRET = b"a forger's own"

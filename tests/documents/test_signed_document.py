@@ -27,9 +27,9 @@ from shared.eds.evidence import DigitalSignatureEvidence
 from shared.eds.proofs import SignatureProof
 from shared.identity.roles import Role
 from tests.documents.pdf_text import extract_pdf_text
-from tests.documents.test_rendering import EDITION
+from tests.documents.sample_edition import EDITION
 from tests.eds.keys import BIN, NOW, FakeAuthority
-from tests.eds.test_notary import TEXT, make_trust_config, sign_as_pem, verify_and_collect_evidence
+from tests.support.signatures import TEXT, make_trust_config, sign_as_pem, verify_and_collect_evidence
 
 SIGNATURE_LINES = [
     {"name": "Гүлнар Омарова", "role": "chair", "at": {"kk": "19 желтоқсан", "ru": "19 декабря"}, "way": "account"}

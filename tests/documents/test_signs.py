@@ -17,7 +17,7 @@ from shared.documents.samples import build_sample_document
 from shared.texts.pasted_signs import PRINTABLE_EQUIVALENT_BY_CHARACTER
 from shared.texts.texts import render_problem_text
 from tests.documents.pdf_text import extract_pdf_text
-from tests.documents.test_rendering import EDITION
+from tests.documents.sample_edition import EDITION
 
 
 def test_pasted_signs_are_printed():

@@ -10,7 +10,7 @@ from shared.documents.rendering import render_pdf
 from shared.documents.samples import build_sample_document
 from shared.documents.templates import get_built_in_templates_folder
 from tests.documents.pdf_text import extract_pdf_text
-from tests.documents.test_rendering import EDITION
+from tests.documents.sample_edition import EDITION
 
 FIRST_TEMPLATES_SHA256 = "60507393c5129e1612ba3bdcd93d159e4a682307eb830ffad6a197c6cb859516"
 

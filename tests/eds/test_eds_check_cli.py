@@ -15,7 +15,7 @@ from reglament.cli import app
 from reglament.demo.certificate_authority import DemoCertificateAuthority
 from reglament.demo.certificates import CERTIFICATE_AUTHORITY_KEY_USAGE
 from tests.eds.keys import OCSP_GOOD, FakeAuthority, build_revocation_list
-from tests.eds.test_trust import make_issuer, write_trust_file
+from tests.eds.trust_files import make_issuer, write_trust_file
 from tests.faults.process import REGLAMENT_EXECUTABLE
 from tests.support.stores import FixedClock
 

@@ -8,9 +8,7 @@ from datetime import timedelta
 
 import pytest
 
-from reglament.demo.certificates import CertificateWithKey
 from shared.eds import notary
-from shared.eds.evidence import DigitalSignatureEvidence
 from shared.eds.notary import SignatureVerifier
 from shared.eds.refusals import (
     CertificateRevocationStatusUnknown,
@@ -18,28 +16,9 @@ from shared.eds.refusals import (
     DigitalSignaturesNotAccepted,
     SignatureDoesNotMatchText,
 )
-from shared.eds.trust import EMPTY_TRUST_CONFIG, SignatureTrustConfig, raise_ocsp_unavailable
-from tests.eds.keys import NOW, OCSP_GOOD, OCSP_REVOKED, FakeAuthority
-
-TEXT = "Шарт № 1"
-
-
-def make_trust_config(authority: FakeAuthority, status=OCSP_GOOD) -> SignatureTrustConfig:
-    async def ask(ocsp_request: bytes) -> bytes:
-        return authority.root.build_ocsp_response(ocsp_request, NOW, status)
-
-    return SignatureTrustConfig("either", (authority.root.certificate,), ask)
-
-
-async def verify_and_collect_evidence(trust: SignatureTrustConfig, signature: str) -> DigitalSignatureEvidence:
-    notary = SignatureVerifier(trust)
-    return await notary.collect_signature_evidence(await notary.verify_signature(TEXT, signature, NOW), NOW)
-
-
-def sign_as_pem(person: CertificateWithKey) -> str:
-    from asn1crypto import pem
-
-    return pem.armor("CMS", person.sign(TEXT.encode(), NOW)).decode()
+from shared.eds.trust import EMPTY_TRUST_CONFIG, raise_ocsp_unavailable
+from tests.eds.keys import NOW, OCSP_REVOKED, FakeAuthority
+from tests.support.signatures import TEXT, make_trust_config, sign_as_pem, verify_and_collect_evidence
 
 
 @pytest.mark.parametrize("kind", ["rsa", "gost"])

@@ -7,33 +7,15 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-import yaml
 from asn1crypto import pem
 
 from reglament.demo.certificate_authority import DemoCertificateAuthority
-from reglament.demo.certificates import CERTIFICATE_AUTHORITY_KEY_USAGE, CertificateWithKey
 from shared.eds import trust
 from shared.eds.trust import EMPTY_TRUST_CONFIG, load_trust_config, read_trust_config_file
 from shared.procedure.editions import InvalidRegulation
-from tests.eds.keys import FakeAuthority, get_test_key
+from tests.eds.keys import FakeAuthority
+from tests.eds.trust_files import make_issuer, write_trust_file
 from tests.support.stores import FixedClock
-
-VALID_CONFIG = {"signatures": "eds", "roots": ["root.cer"], "issuers": ["issuer.cer"], "ocsp": "http://127.0.0.1:1/"}
-
-
-def write_trust_file(folder: Path, root: CertificateWithKey, issuer: CertificateWithKey, **overrides: object) -> Path:
-    (folder / "root.cer").write_bytes(root.certificate.der)
-    (folder / "issuer.cer").write_bytes(pem.armor("CERTIFICATE", issuer.certificate.der))
-    path = folder / "eds.yaml"
-    path.write_text(yaml.safe_dump({**VALID_CONFIG, **overrides}))
-    return path
-
-
-def make_issuer(root: CertificateWithKey) -> CertificateWithKey:
-    subject = {"common_name": "ҰЛТТЫҚ КУӘЛАНДЫРУШЫ ОРТАЛЫҚ", "country_name": "KZ"}
-    return root.issue_certificate(
-        subject, get_test_key("gost", "issuer"), usage=CERTIFICATE_AUTHORITY_KEY_USAGE, purposes=()
-    )
 
 
 def trust_file_error(path: Path) -> str:

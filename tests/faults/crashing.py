@@ -184,3 +184,7 @@ async def start_crashable_system(postgres: EmbeddedPostgres, link: KafkaLink | N
     system = CrashableSystem(stores, await open_empty_vault(postgres), link)
     await system.start()
     return system
+
+
+IS_CRASH_TARGET: ContextVar[bool] = ContextVar("ours", default=False)
+"""Marks this test's tasks, because other tests' services keep running in the same process."""

@@ -6,7 +6,6 @@ Everyone is paid once.
 import asyncio
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
-from contextvars import ContextVar
 from dataclasses import dataclass, field
 from itertools import count
 from typing import Any
@@ -23,11 +22,8 @@ from shared.kernel.store.event_store import EventStore
 from tests.commission.district import IINS, District
 from tests.commission.office import EXECUTOR, HEAD, SECRET, TOKEN_SIGNING_KEY, CommissionDriver
 from tests.commission.successors import create_successor
-from tests.faults.crashing import Crash, find_failpoints
+from tests.faults.crashing import IS_CRASH_TARGET, Crash, find_failpoints
 from tests.support.stores import FixedClock, open_empty_store, open_empty_vault
-
-IS_CRASH_TARGET: ContextVar[bool] = ContextVar("ours", default=False)
-"""Marks this test's tasks, because other tests' services keep running in the same process."""
 
 
 @dataclass

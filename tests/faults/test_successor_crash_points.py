@@ -21,8 +21,7 @@ from reglament.demo.environment import DemoEnvironment
 from reglament.storage.home import InstallationHome
 from shared.kernel.runtime import failpoints
 from shared.kernel.runtime.cancellation import cancel_and_wait
-from tests.faults.crashing import Crash, find_failpoints
-from tests.faults.test_money_crash_points import IS_CRASH_TARGET
+from tests.faults.crashing import IS_CRASH_TARGET, Crash, find_failpoints
 from tests.journeys.installation import Installation
 from tests.journeys.links import PartitionableSystem
 from tests.journeys.successors import COMMISSION, INTAKE, Chain, begin_paid_grant, build_hardship_acts

@@ -6,14 +6,12 @@ An agency reads only its grants.
 import asyncio
 import json
 from collections.abc import AsyncIterator, Iterator
-from contextlib import asynccontextmanager
 from dataclasses import replace
 from pathlib import Path
-from typing import Any
 from uuid import uuid4
 
 import pytest
-from aiokafka import AIOKafkaConsumer, AIOKafkaProducer
+from aiokafka import AIOKafkaConsumer
 from aiokafka.errors import (
     AuthenticationFailedError,
     GroupAuthorizationFailedError,
@@ -50,10 +48,10 @@ from shared.transport.cluster import KafkaCluster, cluster_id, create_topics
 from shared.transport.dead_letters import DeadLetterCipher, list_dead_letters
 from shared.transport.feed_topic import open_agency_feed_kafka_writer
 from tests.kafka.feed_consumer import run_example_consumer
-from tests.kafka.poison import build_valid_record
 from tests.kafka.running import KafkaLink, get_comparable_fields, run_loops, wait_for_copies
 from tests.kafka.sample_events import append_sample_events
 from tests.support.certificates import create_listener_pem
+from tests.support.kafka_access import open_consumer, read_first_record, send, write_files
 from tests.support.variations import variations
 
 pytestmark = pytest.mark.server
@@ -107,31 +105,6 @@ async def restore_acls(admin: KafkaCluster) -> AsyncIterator[None]:
 
 def as_user(admin: KafkaCluster, user: str) -> KafkaCluster:
     return replace(admin, user=user, password=PASSWORDS[user])
-
-
-async def send(cluster: KafkaCluster, topic: str, idempotent: bool = True) -> None:
-    record = build_valid_record(subject=uuid4())
-    producer = AIOKafkaProducer(**cluster.client_options, enable_idempotence=idempotent)
-    try:
-        await producer.start()
-        await producer.send_and_wait(topic, record.value, key=record.key, headers=list(record.headers))
-    finally:
-        await producer.stop()
-
-
-@asynccontextmanager
-async def open_consumer(cluster: KafkaCluster, topic: str, group: str | None) -> AsyncIterator[AIOKafkaConsumer]:
-    consumer = AIOKafkaConsumer(topic, **cluster.client_options, group_id=group, auto_offset_reset="earliest")
-    try:
-        await consumer.start()
-        yield consumer
-    finally:
-        await consumer.stop()
-
-
-async def read_first_record(cluster: KafkaCluster, topic: str, group: str | None = None) -> Any:
-    async with open_consumer(cluster, topic, group) as consumer:
-        return await consumer.getone()
 
 
 class TestSecuredCluster:
@@ -402,11 +375,6 @@ class TestFeedTopic:
         with pytest.raises(UnknownTopicOrPartitionError):
             async with open_agency_feed_kafka_writer(intake, "treasury"):
                 pass
-
-
-def write_files(folder: Path, texts: dict[str, str]) -> None:
-    for name, text in texts.items():
-        (folder / name).write_text(text)
 
 
 async def test_connection_check_waits_for_starting_kafka() -> None:

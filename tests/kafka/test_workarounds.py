@@ -33,9 +33,9 @@ from shared.transport.workarounds.consumer_health import close_connections, fetc
 from shared.transport.workarounds.producer_shutdown import ensure_producer_shutdown
 from shared.transport.workarounds.silent_connections import unpatched_kafka_connect
 from shared.transport.workarounds.undecodable_records import unpatched_next_kafka_record
+from tests.kafka.connection_probes import read_silence_settings, send_on_closed_connection
 from tests.kafka.poison import send_undecodable
 from tests.kafka.running import KafkaLink, wait_until
-from tests.kafka.test_connections import read_silence_settings, send_on_closed_connection
 
 TOPIC = "ApplicationAdmitted"
 

@@ -13,7 +13,13 @@ from shared.contracts.personal import Personal
 from shared.identity.roles import Role
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, EventActor, ServiceDefinition, UnitOfWork
-from shared.kernel.store.event_store import EventAppendBatch, EventRow, EventStore, EventStorePosition, NewEventRow
+from shared.kernel.store.event_store import (
+    EventAppendBatch,
+    EventRow,
+    EventStore,
+    EventStorePosition,
+    NewEventRow,
+)
 from shared.kernel.store.vault import KeyVault
 from tests.support.stores import MARCH_2019, build_minimal_service
 
@@ -131,3 +137,8 @@ async def is_caught_up(store: EventStore, subscription: str, event_filter: str =
 
 async def are_both_listening(store: EventStore) -> bool:
     return int(await store.pool.fetchval(COUNT_LISTENERS_SQL, f"{store.service}-bells")) == 2
+
+
+async def when_noted_then_open_loan(work: UnitOfWork, event: EventRow) -> None:
+    """Open a separate loan for each event."""
+    await open_loan(work, f"{event.subject}-{event.version}")

@@ -17,6 +17,7 @@ from shared.kernel.projections.runner import run_projections
 from shared.kernel.store.event_store import PERSON_ERASED_NOTIFY_PAYLOAD, EventStore
 from shared.kernel.store.vault import KeyRing, KeyVault
 from shared.kernel.subscriptions.notify import send_and_receive_commit_notifications
+from tests.kernel.loan_projection import LOANS
 from tests.kernel.samples import (
     MARCH_2019,
     Loan,
@@ -29,7 +30,6 @@ from tests.kernel.samples import (
     open_loan,
     renew_loan,
 )
-from tests.kernel.test_projections import LOANS
 from tests.support.waiting import eventually, run_in_background
 
 PERSONS = UUID(int=1), UUID(int=2)

@@ -18,7 +18,7 @@ from shared.kernel.projections.rebuild import ensure_read_model_built, is_read_m
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.store.vault import KeyVault
 from tests.kernel.samples import append_rows, build_foreign_event
-from tests.kernel.test_projections_of_domain_events import LOAN_STREAMS, open_or_renew_loan, read_event_counts
+from tests.kernel.stream_projection import LOAN_STREAMS, open_or_renew_loan, read_event_counts
 from tests.support.stores import ScratchDatabase, create_scratch_database
 
 

@@ -33,6 +33,7 @@ from shared.kernel.subscriptions import held_events
 from shared.kernel.subscriptions.held_events import EventHoldBackRequest
 from shared.kernel.subscriptions.subscription import POLL_EVENTS_SQL, EventDependencyMissing
 from shared.refusal import DatabaseUnavailable, IdempotencyKeyReused, NotFound, ProcedureStepNotOpenYet
+from tests.kernel.loan_projection import LOANS
 from tests.kernel.samples import (
     MARCH_2019,
     LoanOpened,
@@ -42,9 +43,8 @@ from tests.kernel.samples import (
     open_loan,
     read_all_events,
     renew_loan,
+    when_noted_then_open_loan,
 )
-from tests.kernel.test_projections import LOANS
-from tests.kernel.test_reactions import when_noted_then_open_loan
 from tests.support.stores import FixedClock, ScratchDatabase
 from tests.support.waiting import TEST_TIMEOUT_SECONDS, eventually
 

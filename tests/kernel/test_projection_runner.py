@@ -17,9 +17,15 @@ from shared.kernel.store.event_store import START_POSITION, EventRow, EventStore
 from shared.kernel.store.vault import KeyVault
 from shared.kernel.subscriptions.reactions import EventHandlerRunner
 from shared.kernel.subscriptions.subscription import get_or_create_checkpoint
-from tests.kernel.samples import append_rows, begin_loan_work, build_foreign_event, build_loan_service, is_caught_up
-from tests.kernel.test_projections import LOANS, has_renewals, record_loan_opened, record_loan_renewed
-from tests.kernel.test_reactions import when_noted_then_open_loan
+from tests.kernel.loan_projection import LOANS, has_renewals, record_loan_opened, record_loan_renewed
+from tests.kernel.samples import (
+    append_rows,
+    begin_loan_work,
+    build_foreign_event,
+    build_loan_service,
+    is_caught_up,
+    when_noted_then_open_loan,
+)
 from tests.support.stores import FixedClock
 from tests.support.waiting import eventually, run_in_background
 

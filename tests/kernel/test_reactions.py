@@ -31,15 +31,11 @@ from tests.kernel.samples import (
     open_loan,
     read_all_events,
     renew_loan,
+    when_noted_then_open_loan,
 )
 from tests.support.waiting import eventually, run_in_background
 
 REACTOR_NAME = "archive-reactions"
-
-
-async def when_noted_then_open_loan(work: UnitOfWork, event: EventRow) -> None:
-    """Open a separate loan for each event."""
-    await open_loan(work, f"{event.subject}-{event.version}")
 
 
 def build_reactor(

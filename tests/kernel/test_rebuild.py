@@ -14,8 +14,7 @@ from shared.kernel.projections.rebuild import rebuild_read_model
 from shared.kernel.store.event_store import EventRow, EventStore
 from shared.kernel.store.vault import KeyVault
 from shared.kernel.subscriptions import held_events
-from tests.kernel.samples import append_rows, build_foreign_event
-from tests.kernel.test_projections import (
+from tests.kernel.loan_projection import (
     LOANS,
     build_projector,
     fold_loan,
@@ -23,6 +22,7 @@ from tests.kernel.test_projections import (
     read_all_loan_rows,
     store_thirty_loans,
 )
+from tests.kernel.samples import append_rows, build_foreign_event
 
 
 def fold_recording_pid(subject: str, rows: Sequence[EventRow], keys: Keys) -> ReadModelRows:

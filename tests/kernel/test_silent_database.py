@@ -19,8 +19,8 @@ from shared.kernel.projections.projection import Projector
 from shared.kernel.store.event_store import CONNECTION_ERRORS, EventStore
 from shared.kernel.store.vault import DisabledKeyVault
 from shared.kernel.subscriptions.notify import send_and_receive_commit_notifications
+from tests.kernel.loan_projection import LOANS
 from tests.kernel.samples import COUNT_LISTENERS_SQL, build_loan_service, open_loan
-from tests.kernel.test_projections import LOANS
 from tests.support.postgres_proxy import PostgresProxy, run_proxy
 from tests.support.stores import FixedClock, ScratchDatabase, create_scratch_database
 from tests.support.waiting import TEST_TIMEOUT_SECONDS, eventually

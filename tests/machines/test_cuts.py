@@ -15,7 +15,7 @@ import pytest
 from deploy.child import exit_with_parent
 from deploy.kafka.broker import prepare_broker_files
 from tests.architecture.sources import ROOT
-from tests.deploy.test_bundle import IN_EMPTY_NETWORK
+from tests.support.namespaces import IN_EMPTY_NETWORK
 
 pytestmark = [pytest.mark.server, pytest.mark.alone, pytest.mark.exhaustive]
 

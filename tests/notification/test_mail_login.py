@@ -13,7 +13,7 @@ import pytest
 from services.notification.mail.smtp import MailServerUnavailable, SmtpConnection
 from services.notification.settings import MailSettings, check_mail_settings
 from shared.environment import ConfigurationError
-from tests.deploy.test_home_made_ca import HOST, create_home_made_ca
+from tests.support.home_made_ca import HOST, create_home_made_ca
 
 USER, PASSWORD = "кеңсе", "Құпия сөз 1"
 DIALOGUE_BY_MECHANISM = {

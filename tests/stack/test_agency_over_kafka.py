@@ -14,8 +14,8 @@ from deploy.kafka.requirements import check_connection
 from shared.transport.cluster import KafkaCluster
 from tests.faults.stack import StackProcess
 from tests.kafka.feed_consumer import run_example_consumer
-from tests.kafka.test_access import read_first_record, send, write_files
 from tests.support.certificates import create_listener_pem
+from tests.support.kafka_access import read_first_record, send, write_files
 from tests.support.waiting import eventually
 
 pytestmark = [pytest.mark.server, pytest.mark.exhaustive]

@@ -3,7 +3,6 @@
 import io
 import logging
 from collections.abc import AsyncIterator, Iterator
-from dataclasses import dataclass
 from uuid import uuid4
 
 import httpx
@@ -15,7 +14,7 @@ from reglament.client.client import Client
 from reglament.demo.environment import DemoEnvironment
 from reglament.examples.loading import load_example_case
 from reglament.storage.home import InstallationHome
-from shared.telemetry.exporting import FlushSpansFunction, export_spans
+from shared.telemetry.exporting import export_spans
 from shared.telemetry.log import JsonLinesFormatter
 from shared.transport.cluster import KafkaCluster
 from tests.journeys.installation import Installation, parse_karaganda_time
@@ -23,27 +22,13 @@ from tests.journeys.links import PartitionableSystem
 from tests.support.stores import run_postgres_without_fsync
 from tests.support.variations import variations
 from tests.support.whole_system import PROCEDURE, serve_on_free_port
-from tests.telemetry.collector import FakeCollector, run_collector
+from tests.telemetry.collector import run_collector
+from tests.telemetry.observed import ObservedInstallation
 
 
 @pytest.fixture(scope="module", params=variations(["embedded", "kafka"], always=["kafka"]))
 def mode(request: pytest.FixtureRequest) -> str:
     return str(request.param)
-
-
-@dataclass
-class ObservedInstallation:
-    """A running installation with its spans, logs, requested URLs and Kafka cluster."""
-
-    installation: Installation
-    collected: FakeCollector
-    flush: FlushSpansFunction
-    log_output: io.StringIO
-    urls: list[str]
-    cluster: KafkaCluster | None
-
-    async def fetch_metrics(self) -> str:
-        return (await self.installation.http.get("/metrics")).text
 
 
 @pytest.fixture(scope="module")

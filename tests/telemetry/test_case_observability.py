@@ -32,7 +32,7 @@ from tests.journeys.live import watch_cabinet
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 from tests.telemetry.canaries import EMAIL, NAME, build_canary_application, find_canaries, list_canaries
 from tests.telemetry.collector import CollectedSpan
-from tests.telemetry.conftest import ObservedInstallation
+from tests.telemetry.observed import ObservedInstallation
 from tests.telemetry.queries import (
     PROMETHEUS_OWN_SERIES,
     get_grouping_labels,

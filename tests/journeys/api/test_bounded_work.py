@@ -6,9 +6,9 @@ import re
 import pytest
 import websockets
 
-from tests.documents.test_scans import build_pdf
 from tests.journeys.filing import build_registration_request
 from tests.journeys.installation import Installation
+from tests.support.scans import build_pdf
 
 INTAKE = "/api/intake/v1"
 API_NAMES = ("intake", "expertise", "commission", "notification", "cabinet", "scoring", "agencies")
