@@ -33,6 +33,14 @@ SHORT_TIMEOUTS = (
     "shared.kernel.node.READINESS_TIMEOUT_SECONDS",
     "shared.kernel.tracing.CASE_NUMBER_LOOKUP_TIMEOUT_SECONDS",
 )
+QUICK_KAFKA_INTERVALS = {
+    "shared.transport.offsets.OFFSET_CHECK_INTERVAL_SECONDS": 0.2,
+    "shared.transport.receiver.FETCH_MAX_WAIT_MS": 100,
+    "shared.transport.receiver.RETRY_DELAY_SECONDS": 0.05,
+    "shared.transport.relay.WATERMARK_INTERVAL_SECONDS": 0.2,
+    "shared.transport.stalled_consumer.CLUSTER_POLL_SECONDS": 0.1,
+    "shared.transport.cluster.CLUSTER_POLL_SECONDS": 0.1,  # after the module that copies it when it is imported
+}
 
 tune_interpreter_for_startup()  # Collecting the tests imports all the code.
 settings.register_profile("untimed", deadline=None)  # a loaded machine may pause for a second
@@ -68,6 +76,13 @@ def timeouts_that_outlast_a_pause() -> Iterator[None]:
             patch.setattr(name, resolve_name(name) + MAX_PAUSE_SECONDS)
         patch.setitem(DEFAULT_TIMEOUTS_SECONDS, "connect", DEFAULT_TIMEOUTS_SECONDS["connect"] + MAX_PAUSE_SECONDS)
         yield
+
+
+@pytest.fixture
+def quick_kafka_polling(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Shorten the pauses of relays and receivers. None is a timeout, so a slow machine cannot make one fail a test."""
+    for name, interval in QUICK_KAFKA_INTERVALS.items():
+        monkeypatch.setattr(name, interval)
 
 
 @pytest.fixture(scope="session")

@@ -69,7 +69,6 @@ class TestKilledBroker:
 
 
 class TestKilledParent:
-    @pytest.mark.exhaustive
     def test_broker_exits_when_its_parent_is_killed(self, tmp_path: Path) -> None:
         command = [sys.executable, "-c", PARENT_SCRIPT, str(tmp_path / "root")]
         with subprocess.Popen(command, cwd=ROOT, stdout=subprocess.PIPE, text=True) as owner:
@@ -81,7 +80,6 @@ class TestKilledParent:
 
 
 class TestPortAlreadyTaken:
-    @pytest.mark.exhaustive
     def test_broker_starts_on_another_port_if_first_is_taken(
         self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
     ) -> None:
@@ -92,3 +90,4 @@ class TestPortAlreadyTaken:
             monkeypatch.setattr(broker_module, "find_free_ports", lambda _: next(offers))
             with LocalKafkaBroker(tmp_path / "root") as broker:
                 assert broker.bootstrap_servers == f"127.0.0.1:{free[0]}"
+                broker.kill()  # a clean stop is slow

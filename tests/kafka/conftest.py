@@ -4,13 +4,17 @@ from collections.abc import AsyncIterator
 from uuid import uuid4
 
 import pytest
+from aiokafka.admin import NewTopic
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from shared.kernel.store.event_store import EventStore
-from shared.transport.cluster import KafkaCluster, create_topics
+from shared.transport.cluster import KafkaCluster, create_missing_topics, create_topics
 from shared.transport.dead_letters import DeadLetterCipher
 from tests.kafka.running import KafkaLink
 from tests.support.stores import open_empty_store
+
+PARTITIONED_TOPICS = ("ApplicationRegistered", "ExecutorAssigned", "ApplicationAdmitted", "WithdrawalRequested")
+"""The topics of the sample cases get three partitions. The others get one, because the broker is slow to create them."""
 
 
 @pytest.fixture
@@ -33,8 +37,9 @@ def cipher() -> DeadLetterCipher:
 
 
 @pytest.fixture
-async def link(kafka: str, cipher: DeadLetterCipher) -> KafkaLink:
+async def link(kafka: str, cipher: DeadLetterCipher, quick_kafka_polling: None) -> KafkaLink:
     """Create this test's own topics, and return the link that runs relays and receivers over them."""
     cluster = KafkaCluster(kafka, prefix=f"{uuid4().hex[:8]}.")
-    await create_topics(cluster, partitions=3)
+    await create_missing_topics(cluster, [NewTopic(cluster.prefix + name, 3, 1) for name in PARTITIONED_TOPICS])
+    await create_topics(cluster)
     return KafkaLink(cluster, cipher)

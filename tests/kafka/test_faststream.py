@@ -44,7 +44,6 @@ class TestPublishing:
         assert (record.key, record.value) == (expected.key, expected.value)
         assert sorted(record.headers) == sorted(expected.headers)  # FastStream puts `content-type` first
 
-    @pytest.mark.exhaustive
     async def test_a_watermark_has_its_key_and_no_headers(self, intake: EventStore, link: KafkaLink) -> None:
         await append_sample_events(intake, TOPIC)
         async with run_loops(link.relay(intake)):

@@ -35,6 +35,7 @@ from tests.kafka.running import (
     wait_until,
 )
 from tests.kafka.sample_events import append_sample_events
+from tests.support.variations import exhaustive_case
 
 pytestmark = pytest.mark.server
 
@@ -54,7 +55,7 @@ def broker(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LocalKafkaBroke
 
 
 @pytest.fixture
-async def own_link(broker: LocalKafkaBroker, cipher: DeadLetterCipher) -> KafkaLink:
+async def own_link(broker: LocalKafkaBroker, cipher: DeadLetterCipher, quick_kafka_polling: None) -> KafkaLink:
     if not broker.is_running:  # a failed test left it stopped
         broker.start()
     link = KafkaLink(KafkaCluster(broker.bootstrap_servers, prefix=f"{uuid4().hex[:8]}."), cipher)
@@ -70,7 +71,6 @@ async def assert_all_received(store: EventStore, rows: list[NewEventRow]) -> Non
     assert await list_dead_letters(store) == []
 
 
-@pytest.mark.exhaustive
 class TestFrozenBroker:
     async def test_relay_restarts_after_broker_freeze_and_delivers_once(
         self,
@@ -95,8 +95,9 @@ class TestFrozenBroker:
 
 
 class TestBrokerOutage:
+    @pytest.mark.parametrize("seconds", [0.5, exhaustive_case(5)])
     async def test_all_events_arrive_after_broker_outage(
-        self, intake: EventStore, commission: EventStore, own_link: KafkaLink, broker: LocalKafkaBroker
+        self, seconds: float, intake: EventStore, commission: EventStore, own_link: KafkaLink, broker: LocalKafkaBroker
     ) -> None:
         async with run_loops(own_link.relay(intake), own_link.receive(commission)):
             rows = await append_sample_events(intake, *CASE_EVENTS)
@@ -105,7 +106,7 @@ class TestBrokerOutage:
             rows += [row for _ in range(20) for row in await append_sample_events(intake, *CASE_EVENTS)]
             broker.kill()
             rows += [row for _ in range(20) for row in await append_sample_events(intake, *CASE_EVENTS)]
-            await asyncio.sleep(5)
+            await asyncio.sleep(seconds)
             rows += [row for _ in range(20) for row in await append_sample_events(intake, *CASE_EVENTS)]
             broker.start()
             await assert_all_received(commission, rows)
@@ -132,7 +133,6 @@ class TestWipedBroker:
             row.global_position for row in before
         ]
 
-    @pytest.mark.exhaustive
     async def test_running_relay_resends_events_lost_with_the_broker(
         self, intake: EventStore, commission: EventStore, own_link: KafkaLink, broker: LocalKafkaBroker
     ) -> None:

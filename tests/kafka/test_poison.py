@@ -100,7 +100,6 @@ class TestConflictingEvent:
         assert [row.version for row in received_rows] == [2, 3]
         assert str(received_rows[0].id).encode() == dict(first.headers)["ce_id"]
 
-    @pytest.mark.exhaustive
     async def test_second_event_with_same_id_is_dead_lettered(self, commission: EventStore, link: KafkaLink) -> None:
         first = build_valid_record(version=1)
         same_id_record = build_valid_record(version=2)

@@ -1,8 +1,10 @@
 """A consumer that knows no live broker is detected, so that it can restart from the bootstrap addresses."""
 
 import asyncio
-from collections.abc import AsyncIterator
-from dataclasses import replace
+import math
+from collections.abc import AsyncIterator, Iterator
+from itertools import count, repeat
+from unittest.mock import AsyncMock, Mock
 
 import pytest
 from aiokafka import AIOKafkaConsumer
@@ -25,17 +27,18 @@ async def consumer(link: KafkaLink, monkeypatch: pytest.MonkeyPatch) -> AsyncIte
         yield started
 
 
-def leave_only_a_dead_broker(consumer: AIOKafkaConsumer) -> None:
+def leave_only_a_dead_broker(consumer: AIOKafkaConsumer, closed_port: int) -> None:
     """Make the consumer believe that the cluster has a single broker, which is dead."""
     metadata = consumer._client.cluster
-    metadata._brokers = {9: BrokerMetadata(9, "127.0.0.1", 1, None)}
+    metadata._brokers = {9: BrokerMetadata(9, "127.0.0.1", closed_port, None)}
 
 
 class TestStalledConsumer:
     async def test_consumer_is_stalled_if_its_only_known_broker_died(
-        self, link: KafkaLink, consumer: AIOKafkaConsumer
+        self, link: KafkaLink, consumer: AIOKafkaConsumer, closed_port: int, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        leave_only_a_dead_broker(consumer)
+        monkeypatch.setattr(module, "METADATA_REFRESH_SECONDS", 0.1)
+        leave_only_a_dead_broker(consumer, closed_port)
         await asyncio.wait_for(wait_until_kafka_consumer_stalls(link.cluster, consumer), TEST_TIMEOUT_SECONDS)
 
     async def test_consumer_is_stalled_if_its_fetch_task_failed(
@@ -53,33 +56,27 @@ class TestStalledConsumer:
         await consumer._client.close()
 
     @pytest.mark.exhaustive
-    async def test_consumer_that_reconnects_after_an_outage_is_not_stalled(
-        self, link: KafkaLink, consumer: AIOKafkaConsumer, monkeypatch: pytest.MonkeyPatch
-    ) -> None:
-        brokers, outage_ended = consumer._client.cluster._brokers, asyncio.Event()
-
-        async def end_outage(_: object) -> None:
-            consumer._client.cluster._brokers = brokers
-            outage_ended.set()
-
-        leave_only_a_dead_broker(consumer)
-        monkeypatch.setattr(module, "cluster_id", end_outage)
-        with pytest.raises(TimeoutError):
-            await asyncio.wait_for(wait_until_kafka_consumer_stalls(link.cluster, consumer), 7)
-        assert outage_ended.is_set()
-
-    @pytest.mark.exhaustive
     async def test_consumer_that_refreshes_metadata_is_not_stalled(
         self, link: KafkaLink, consumer: AIOKafkaConsumer
     ) -> None:
         with pytest.raises(TimeoutError):
             await asyncio.wait_for(wait_until_kafka_consumer_stalls(link.cluster, consumer), 5)
 
-    @pytest.mark.exhaustive
-    async def test_consumer_is_not_stalled_if_whole_cluster_is_down(
-        self, link: KafkaLink, consumer: AIOKafkaConsumer
-    ) -> None:
-        leave_only_a_dead_broker(consumer)
-        unreachable_cluster = replace(link.cluster, bootstrap="127.0.0.1:1")
-        with pytest.raises(TimeoutError):
-            await asyncio.wait_for(wait_until_kafka_consumer_stalls(unreachable_cluster, consumer), 5)
+
+@pytest.mark.parametrize(
+    ("refresh_times", "cluster_error"),
+    [(repeat(math.inf), None), (count(), None), (repeat(0), KafkaError)],
+    ids=["metadata is fresh", "consumer reconnects after an outage", "whole cluster is down"],
+)
+async def test_consumer_that_a_restart_would_not_help_is_not_stalled(
+    refresh_times: Iterator[float], cluster_error: type[Exception] | None, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The watch goes on until its fourth round, in which the fetch task has ended."""
+    has_ended = Mock(side_effect=[False, False, False, True])
+    monkeypatch.setattr(module, "CLUSTER_POLL_SECONDS", 0)
+    monkeypatch.setattr(module, "METADATA_REFRESH_SECONDS", 0)
+    monkeypatch.setattr(module, "fetch_task_has_ended", has_ended)
+    monkeypatch.setattr(module, "get_last_metadata_refresh_time", Mock(side_effect=refresh_times))
+    monkeypatch.setattr(module, "cluster_id", AsyncMock(side_effect=cluster_error))
+    await wait_until_kafka_consumer_stalls(Mock(), Mock())
+    assert has_ended.call_count == 4

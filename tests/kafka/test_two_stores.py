@@ -27,7 +27,6 @@ class TestEventDelivery:
         assert {get_comparable_fields(row) for row in received_rows} == {get_comparable_fields(row) for row in rows}
         assert {row.origin for row in received_rows} == {"intake"}
 
-    @pytest.mark.exhaustive
     async def test_domain_events_are_not_relayed(
         self, intake: EventStore, commission: EventStore, link: KafkaLink
     ) -> None:
@@ -76,13 +75,12 @@ class TestEventDelivery:
 
 
 class TestExistingTopics:
-    @pytest.mark.exhaustive
     async def test_creating_topics_again_keeps_their_partitions(self, link: KafkaLink) -> None:
         after = replace(link, cluster=replace(link.cluster, prefix=f"after.{link.cluster.prefix}"))
         await create_topics(link.cluster, partitions=7)
         await create_topics(after.cluster, partitions=1)
         await wait_until(lambda: _is_topic_visible(after, "ContractSigned"))
-        assert await _count_partitions(link, "ContractSigned") == 3
+        assert await _count_partitions(link, "ApplicationAdmitted") == 3
 
 
 class TestWatermarks:
