@@ -91,7 +91,6 @@ class TestInstaller:
         result = run_installer(pack_stand_in(tmp_path), tmp_path / "opt", PATH=f"{tmp_path}:{os.defpath}")
         assert (result.returncode, "no Java 17 or later" in result.stderr) == (0, True)
 
-    @pytest.mark.exhaustive
     def test_failed_upgrade_leaves_the_installed_release(self, tmp_path: Path) -> None:
         mark_as_installed(folder := tmp_path / "opt", "0.9.0-1")
         assert "The installation failed" in run_installer(pack_stand_in(tmp_path), folder).stderr

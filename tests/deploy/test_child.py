@@ -12,6 +12,7 @@ import pytest
 from deploy.child import defer_signals
 from deploy.kafka.broker import prepare_broker_files
 from reglament.foreground import stop_on_sigterm
+from tests.support.variations import exhaustive_case
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 ROOT = Path(__file__).parents[2]
@@ -107,7 +108,12 @@ POSTGRES_FORKS = 4 if os.geteuid() == 0 else 2
 
 @pytest.mark.parametrize(
     ("what", "fork"),
-    [*((POSTGRES_SCRIPT, fork) for fork in range(1, POSTGRES_FORKS + 1)), (BROKER_SCRIPT, 1), (SERVICE_SCRIPT, 1)],
+    [
+        *(exhaustive_case(POSTGRES_SCRIPT, fork) for fork in range(1, POSTGRES_FORKS)),
+        (POSTGRES_SCRIPT, POSTGRES_FORKS),
+        (BROKER_SCRIPT, 1),
+        (SERVICE_SCRIPT, 1),
+    ],
     ids=[*(f"postgres-{fork}" for fork in range(1, POSTGRES_FORKS + 1)), "broker", "service"],
 )
 @pytest.mark.server

@@ -91,7 +91,7 @@ def test_installed_portal_finds_its_guides(installed: InstalledWheel) -> None:
 @pytest.mark.server
 def test_installed_cli_runs_demo_case_and_leaves_no_files(installed: InstalledWheel) -> None:
     before = installed.list_files()
-    result = installed.run_cli("demo", "--json")
+    result = installed.run_cli("demo", "--json", "--outcome", "refused")
     assert (result.returncode, result.stderr) == (0, "")
     assert json.loads(result.stdout)["application"]["number"] == "KRG/2019/000001"
     assert list(installed.working_dir.iterdir()) == []

@@ -1,10 +1,7 @@
 """Tests that the seal distinguishes documents issued by an installation from changed or forged ones."""
 
 import io
-import subprocess
-import sys
 from functools import cache
-from pathlib import Path
 
 import pytest
 from hypothesis import given
@@ -22,10 +19,10 @@ from shared.documents.seal import (
 )
 from tests.documents.pdf_text import extract_pdf_text
 from tests.documents.sample_edition import EDITION
+from tests.support.cli import run_reglament
 
 INSTALLATION_SECRET = b"the installation's secret"
 FORGER_SECRET = b"a forger's own"
-CLI_PATH = Path(sys.executable).with_name("reglament")
 
 
 @cache
@@ -99,13 +96,11 @@ class TestCheckCommand:
     def test_check_command_verifies_a_seal_offline(self, tmp_path, file, issuer, status, message):
         (tmp_path / "contract.pdf").write_bytes(file())
         issuer_args = ["--issuer", derive_pdf_signing_public_key(issuer)] if issuer else []
-        command = [CLI_PATH, "paper", "check", tmp_path / "contract.pdf", *issuer_args]
-        result = subprocess.run(command, capture_output=True, text=True, cwd=tmp_path)
+        result = run_reglament("paper", "check", tmp_path / "contract.pdf", *issuer_args)
         assert (result.returncode, result.stderr) == (status, "")
         assert message in result.stdout
 
     def test_check_command_reports_a_missing_file(self, tmp_path):
-        command = [CLI_PATH, "paper", "check", tmp_path / "contract.pdf"]
-        result = subprocess.run(command, capture_output=True, text=True, cwd=tmp_path)
+        result = run_reglament("paper", "check", tmp_path / "contract.pdf")
         assert result.returncode == 2
         assert "No such file" in result.stderr

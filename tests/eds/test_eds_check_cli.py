@@ -1,7 +1,5 @@
 """Tests of `reglament eds check`, which verifies an operator's trust file before it is used."""
 
-import os
-import subprocess
 import threading
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
@@ -16,7 +14,7 @@ from reglament.demo.certificate_authority import DemoCertificateAuthority
 from reglament.demo.certificates import CERTIFICATE_AUTHORITY_KEY_USAGE
 from tests.eds.keys import OCSP_GOOD, FakeAuthority, build_revocation_list
 from tests.eds.trust_files import make_issuer, write_trust_file
-from tests.faults.process import REGLAMENT_EXECUTABLE
+from tests.support.cli import run_reglament
 from tests.support.stores import FixedClock
 
 AUTHORITY = FakeAuthority("gost")
@@ -163,15 +161,11 @@ def test_eds_check_reports_an_issuer_that_nothing_covers(tmp_path: Path) -> None
 
 @pytest.mark.server
 @pytest.mark.parametrize("command", ["run", "stack"])
-@pytest.mark.exhaustive
 def test_a_real_installation_doesnt_start_with_a_demonstrations_authority(tmp_path: Path, command: str) -> None:
     demo_root = DemoCertificateAuthority(b"somebody's", FixedClock()).root
     settings = {
         "REGLAMENT_EDS": str(write_trust_file(tmp_path, demo_root, demo_root)),
         "REGLAMENT_HOME": str(tmp_path / "home"),
     }
-    environment = {**os.environ, **settings, "DEMO": "0", "PORT": "0"}
-    result = subprocess.run(
-        [REGLAMENT_EXECUTABLE, command], env=environment, capture_output=True, text=True, timeout=200
-    )
+    result = run_reglament(command, DEMO="0", PORT="0", **settings)
     assert (result.returncode, result.stderr.count("belongs to a demonstration")) == (2, 1)

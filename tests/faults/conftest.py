@@ -1,19 +1,22 @@
 """Fixtures for fault injection: a separate running system for each run mode."""
 
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator
 
 import pytest
 import pytest_asyncio
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from tests.faults.in_process import InProcessSystem, run_in_process_system
+from tests.support.prepared_databases import copy_prepared_databases
 from tests.support.stores import run_postgres_without_fsync
 
 
 @pytest.fixture(scope="module")
-def own_postgres(tmp_path_factory: pytest.TempPathFactory) -> Iterator[EmbeddedPostgres]:
+async def own_postgres(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[EmbeddedPostgres]:
     """Start a separate server, because an installation's databases have fixed names."""
-    with run_postgres_without_fsync(tmp_path_factory.mktemp("home")) as server:
+    home = tmp_path_factory.mktemp("home")
+    await copy_prepared_databases(home)
+    with run_postgres_without_fsync(home) as server:
         yield server
 
 

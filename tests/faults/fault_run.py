@@ -38,6 +38,10 @@ class FaultRun:
         await inject_fault()
         await asyncio.gather(*playing)
 
+    async def wait_until_unavailable(self) -> None:
+        """Wait until a client has got a 503."""
+        await eventually(lambda: asyncio.sleep(0, bool(self.clients.retry_after_values)))
+
     async def find_damage(self) -> list[str]:
         """Wait until all services have caught up, then describe anything lost, duplicated, altered, reordered, stuck or
         misprojected.

@@ -3,8 +3,6 @@
 import asyncio
 import os
 import signal
-import subprocess
-import sys
 import time
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -13,9 +11,8 @@ from typing import NamedTuple, Self
 import httpx
 
 from deploy.kafka.addresses import find_free_ports
+from tests.support.cli import start_reglament
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
-
-REGLAMENT_EXECUTABLE = Path(sys.executable).with_name("reglament")
 
 
 class ProcessIdentity(NamedTuple):
@@ -58,15 +55,8 @@ class SystemProcess:
     def start(self) -> None:
         inherited = {name: value for name, value in os.environ.items() if name != "KAFKA_BOOTSTRAP"}
         environment = {**inherited, "REGLAMENT_HOME": str(self.home), "PORT": str(self.port)}
-        with self._output_path.open("a") as out:
-            self.process = subprocess.Popen(
-                [REGLAMENT_EXECUTABLE, "run", *(["--demo"] if self.demonstration else []), "--mode", self.mode],
-                env=environment,
-                stdin=subprocess.DEVNULL,
-                stdout=out,
-                stderr=subprocess.STDOUT,
-                start_new_session=True,
-            )
+        arguments = ["run", *(["--demo"] if self.demonstration else []), "--mode", self.mode]
+        self.process = start_reglament(arguments, environment, self._output_path)
 
     def read_output(self) -> str:
         """Return everything that the system has written to the terminal."""

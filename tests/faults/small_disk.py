@@ -1,6 +1,6 @@
-"""Run an installation whose database disk fills up twice, and print the results. It needs its own mount namespace.
+"""Run an installation whose database disk fills up, and print the results. It needs its own mount namespace.
 
-First the tables cannot grow. Then the write-ahead log cannot grow either, so PostgreSQL shuts down.
+With the argument `tables`, the tables cannot grow. With `log`, the write-ahead log cannot either, so PostgreSQL shuts down.
 """
 
 import asyncio
@@ -14,12 +14,10 @@ import asyncpg
 
 from deploy.child import ServerStartFailed
 from deploy.postgres.embedded import EmbeddedPostgres
-from tests.faults.fault_run import start_fault_run
+from tests.faults.fault_run import FaultRun, start_fault_run
 from tests.support.waiting import eventually
 
 TMPFS_OPTIONS = "size=256m,mode=0700"
-OUTAGE_SECONDS = 6
-"""Longer than the four seconds for which a command is retried before its sender gets an error."""
 BLOCK = b"\0" * 65536
 
 
@@ -30,13 +28,13 @@ def fill_disk(folder: Path) -> None:
             pass
 
 
-async def block_table_growth(folder: Path) -> None:
-    fill_disk(folder)
-    await asyncio.sleep(2)
-    (folder / "filling").unlink()
+async def block_table_growth(postgres: EmbeddedPostgres, fault_run: FaultRun) -> None:
+    fill_disk(postgres.folder)
+    await fault_run.wait_until_unavailable()
+    (postgres.folder / "filling").unlink()
 
 
-async def block_wal_growth(postgres: EmbeddedPostgres) -> None:
+async def block_wal_growth(postgres: EmbeddedPostgres, fault_run: FaultRun) -> None:
     """Fill the disk and then use up the current WAL file, so that PostgreSQL fails at once."""
     fill_disk(postgres.folder)
     with suppress(OSError, asyncpg.PostgresError, asyncpg.InterfaceError):
@@ -46,7 +44,7 @@ async def block_wal_growth(postgres: EmbeddedPostgres) -> None:
     await eventually(lambda: asyncio.sleep(0, not postgres.is_running))
     with suppress(ServerStartFailed):
         postgres.start()
-    await asyncio.sleep(OUTAGE_SECONDS)
+    await fault_run.wait_until_unavailable()
     (postgres.folder / "filling").unlink()
     postgres.stop()
     postgres.start()
@@ -57,16 +55,14 @@ def mount_small_disk(disk: Path) -> None:
     subprocess.run(["mount", "-t", "tmpfs", "-o", TMPFS_OPTIONS, "tmpfs", disk], check=True)
 
 
-async def main(folder: Path) -> dict[str, object]:
+async def main(folder: Path, blocked: str) -> dict[str, object]:
+    block_growth = {"tables": block_table_growth, "log": block_wal_growth}[blocked]
     home = folder / "home"
     mount_small_disk(home / "postgres")
     with EmbeddedPostgres(home) as postgres:
         async with start_fault_run(postgres, None, folder) as fault_run:
-            await fault_run.inject_while_cases_run(lambda: block_table_growth(postgres.folder))
-            first = len(fault_run.clients.retry_after_values)
-            await fault_run.inject_while_cases_run(lambda: block_wal_growth(postgres))
+            await fault_run.inject_while_cases_run(lambda: block_growth(postgres, fault_run))
             return {
-                "unavailable": [first, len(fault_run.clients.retry_after_values) - first],
                 "retry_after": sorted(set(map(str, fault_run.clients.retry_after_values))),
                 "commands": len(fault_run.journal.list_commands()),
                 "wrong": await fault_run.find_damage(),
@@ -74,4 +70,4 @@ async def main(folder: Path) -> dict[str, object]:
 
 
 if __name__ == "__main__":
-    print(json.dumps(asyncio.run(main(Path(sys.argv[1])))))
+    print(json.dumps(asyncio.run(main(Path(sys.argv[1]), sys.argv[2]))))

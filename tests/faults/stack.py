@@ -4,7 +4,6 @@ import asyncio
 import json
 import os
 import signal
-import subprocess
 import time
 from contextlib import suppress
 from dataclasses import dataclass, field
@@ -15,9 +14,10 @@ import httpx
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.stack.control import ProcessStatus, StackNotRunning, read_stack_state
-from tests.faults.process import REGLAMENT_EXECUTABLE, ProcessIdentity, find_free_port
+from tests.faults.process import ProcessIdentity, find_free_port
 from tests.faults.process import find_process_tree as family_of
 from tests.faults.process import identify_process as process_of
+from tests.support.cli import REGLAMENT_EXECUTABLE, start_reglament
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 
@@ -35,15 +35,7 @@ class StackProcess:
         """Start the stack with `replicas` workers and API processes per service."""
         self.home.mkdir(mode=0o700, parents=True, exist_ok=True)
         counts = ["--brokers", self.brokers, "--workers", self.replicas, "--apis", self.replicas]
-        with self._output_path.open("a") as out:
-            self.process = subprocess.Popen(
-                [REGLAMENT_EXECUTABLE, "stack", *map(str, counts)],
-                env=self._environment,
-                stdin=subprocess.DEVNULL,
-                stdout=out,
-                stderr=subprocess.STDOUT,
-                start_new_session=True,
-            )
+        self.process = start_reglament(["stack", *map(str, counts)], self._environment, self._output_path)
         return self
 
     def __exit__(self, *_: object) -> None:

@@ -4,11 +4,11 @@ import asyncio
 import os
 import random
 import signal
-import time
 from collections import Counter
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass, field
+from functools import partial
 from itertools import cycle, islice
 from pathlib import Path
 
@@ -30,11 +30,12 @@ from tests.faults.in_process import PROCEDURE
 from tests.faults.journal import Journal, RetryingTransport
 from tests.faults.process import SystemProcess
 from tests.faults.story import RealTimeDriver, SharedStage
-from tests.support.waiting import TEST_TIMEOUT_SECONDS
+from tests.support.waiting import TEST_TIMEOUT_SECONDS, eventually
 
 EXAMPLE_CASE_NAMES = ("granted", "refused-by-commission", "refused", "withdrawn", "declined")
 CLIENT_COUNT = 5
-WHOLE_SYSTEM_TARGETS = ("everything", "everything", "everything while it starts")
+MAX_COMMANDS_BETWEEN_KILLS = 25
+WHOLE_SYSTEM_TARGETS = ("everything", "everything while it starts")
 PROCESS_TARGETS = {
     "its postgres": SystemProcess.find_postmaster_pids,
     "a backend": SystemProcess.find_backend_pids,
@@ -56,8 +57,8 @@ class SystemChaosRun:
     cases: list[tuple[str, RealTimeDriver]] = field(default_factory=list)
     finished: asyncio.Event = field(default_factory=asyncio.Event)
 
-    async def run(self, seconds: float) -> None:
-        """Run cases and kill processes for `seconds`.
+    async def run(self, rounds: int) -> None:
+        """Run cases while every target is killed `rounds` times, in random order.
 
         Then finish the open cases and wait until all services have caught up.
         """
@@ -69,7 +70,7 @@ class SystemChaosRun:
             async with asyncio.TaskGroup() as tasks:
                 for first in range(CLIENT_COUNT):
                     tasks.create_task(self._run_client(first))
-                tasks.create_task(self._kill_randomly(seconds))
+                tasks.create_task(self._kill_randomly(rounds))
             self.states = [(name, story.application, await story.fetch_case_state("")) for name, story in self.cases]
         await wait_until_caught_up_in_home(self.system.home)
 
@@ -82,25 +83,37 @@ class SystemChaosRun:
             self.cases.append((name, story))
             await story.play_all_actions()
 
-    async def _kill_randomly(self, seconds: float) -> None:
-        deadline = time.monotonic() + seconds
-        while time.monotonic() < deadline:
-            await asyncio.sleep(self.rng.uniform(0.2, 3))
-            target = self.rng.choice([*PROCESS_TARGETS, *WHOLE_SYSTEM_TARGETS])
+    async def _kill_randomly(self, rounds: int) -> None:
+        targets = [*PROCESS_TARGETS, *WHOLE_SYSTEM_TARGETS]
+        if self.system.mode == "embedded":
+            targets.remove("its broker")
+        for target in self.rng.sample(targets * rounds, len(targets) * rounds):
+            await self._wait_for_progress()
             if target in WHOLE_SYSTEM_TARGETS:
                 await self._kill_everything(kill_during_start=target == "everything while it starts")
-            elif victims := PROCESS_TARGETS[target](self.system):
-                os.kill(self.rng.choice(victims), signal.SIGKILL)
             else:
-                continue
+                await eventually(partial(self._try_kill, target))
             self.kills[target] += 1
         self.finished.set()
+
+    async def _wait_for_progress(self) -> None:
+        """Wait for some more commands, so that the next kill interrupts work however slow the machine is."""
+        wanted = self.journal.acknowledged_count + self.rng.randint(1, MAX_COMMANDS_BETWEEN_KILLS)
+        await eventually(lambda: asyncio.sleep(0, self.journal.acknowledged_count >= wanted))
+        await asyncio.sleep(self.rng.uniform(0, 0.1))
+
+    async def _try_kill(self, target: str) -> bool:
+        if victims := PROCESS_TARGETS[target](self.system):
+            with suppress(ProcessLookupError):
+                os.kill(self.rng.choice(victims), signal.SIGKILL)
+                return True
+        return False
 
     async def _kill_everything(self, kill_during_start: bool) -> None:
         self.system.kill()
         self.system.start()
         if kill_during_start:
-            await asyncio.sleep(self.rng.uniform(0, 2))
+            await asyncio.sleep(self.rng.uniform(0, 1))
             self.system.kill()
             self.system.start()
         await self.system.wait_until_ready()

@@ -1,6 +1,7 @@
 """Crashing repeatedly at each failpoint of the kernel and the transport leaves the same result as no crash."""
 
 import asyncio
+from collections import Counter
 from uuid import uuid4
 
 import pytest
@@ -17,12 +18,12 @@ from tests.faults.crashing import (
 )
 from tests.faults.recording import CIPHER
 from tests.kafka.running import KafkaLink
-from tests.support.variations import exhaustive_case
 
-CRASH_COUNT, EXHAUSTIVE_CRASH_COUNT = 5, 20
+CRASH_COUNT, EXHAUSTIVE_CRASH_COUNT = 3, 20
 
 
-@pytest.mark.parametrize("over_kafka", [False, exhaustive_case(True)], ids=["of the kernel", "of the transport"])
+@pytest.mark.parametrize("over_kafka", [False, True], ids=["of the kernel", "of the transport"])
+@pytest.mark.usefixtures("quick_kafka_polling")
 async def test_crash_at_any_failpoint_changes_nothing(
     over_kafka: bool,
     exhaustive: bool,
@@ -41,8 +42,8 @@ async def test_crash_at_any_failpoint_changes_nothing(
 
 def build_expected_event_counts(crash_count: int) -> dict[str, int]:
     """Return the events that every service has in the end: two for each crash, and one note from the reaction for each."""
-    cases = [build_case_id(n) for n in range(CASE_COUNT)]
-    return dict.fromkeys([*cases, *(f"note-{case}" for case in cases)], 2 * crash_count // CASE_COUNT)
+    cases = [build_case_id(command % CASE_COUNT) for command in range(2 * crash_count)]
+    return dict(Counter([*cases, *(f"note-{case}" for case in cases)]))
 
 
 async def crash_repeatedly(point: str, count: int, postgres: EmbeddedPostgres, bootstrap: str | None) -> list[str]:

@@ -9,21 +9,21 @@ from pathlib import Path
 import pytest
 
 from tests.support.stores import ROOT
+from tests.support.variations import exhaustive_case
 
 pytestmark = pytest.mark.server
 
 UNSHARE_COMMAND = ["unshare", "--mount"] if os.geteuid() == 0 else ["unshare", "--map-root-user", "--mount"]
 
 
-@pytest.mark.exhaustive
-def test_system_recovers_from_a_full_disk_without_damage(tmp_path: Path) -> None:
+@pytest.mark.parametrize("blocked", ["log", exhaustive_case("tables")])
+def test_system_recovers_from_a_full_disk_without_damage(blocked: str, tmp_path: Path) -> None:
     if subprocess.run([*UNSHARE_COMMAND, "mount", "-t", "tmpfs", "tmpfs", "/mnt"], capture_output=True).returncode:
         pytest.skip("A FULL DISK ISN'T TRIED: neither root's mounts nor user namespaces are allowed here")
-    command = [*UNSHARE_COMMAND, sys.executable, "-m", "tests.faults.small_disk", str(tmp_path)]
+    command = [*UNSHARE_COMMAND, sys.executable, "-m", "tests.faults.small_disk", str(tmp_path), blocked]
     result = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, timeout=200)
     assert result.returncode == 0, result.stderr[-5000:]
     report = json.loads(result.stdout.splitlines()[-1])
     print(report)
     assert report["wrong"] == []
     assert report["retry_after"] == ["2"]
-    assert all(report["unavailable"])

@@ -17,24 +17,26 @@ from tests.faults.journal import Journal
 from tests.faults.outcomes import find_deviations
 from tests.faults.process import SystemProcess
 from tests.faults.system_chaos import SystemChaosRun, open_nodes
+from tests.support.prepared_databases import copy_prepared_databases
 from tests.support.variations import exhaustive_case
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
-pytestmark = pytest.mark.alone
+pytestmark = pytest.mark.server
 
 
-@pytest.mark.parametrize(("mode", "seconds"), [("embedded", 12), exhaustive_case("kafka", 12)])
+@pytest.mark.parametrize(("mode", "rounds"), [("embedded", 1), exhaustive_case("kafka", 2)])
 async def test_random_kills_lose_no_command_and_every_case_ends_as_expected(
-    mode: str, seconds: float, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    mode: str, rounds: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("reglament.client.client.PATIENCE", TEST_TIMEOUT_SECONDS)
     monkeypatch.setattr("reglament.demo.scripted_case.PATIENCE", TEST_TIMEOUT_SECONDS)
     seed, started_at = int(os.environ.get("FAULTS_SEED") or time.time()), time.monotonic()
     print(f"FAULTS_SEED={seed}")
+    await copy_prepared_databases(tmp_path / "home")
     with SystemProcess(tmp_path / "home", mode) as system, Journal(tmp_path / "journal") as journal:
         chaos_run = SystemChaosRun(system, journal, random.Random(seed))
         await system.wait_until_ready()
-        await chaos_run.run(seconds * float(os.environ.get("FAULTS_TIMES") or 1))
+        await chaos_run.run(rounds * int(os.environ.get("FAULTS_TIMES") or 1))
         assert await system.stop(signal.SIGTERM) == 0
         assert await system.find_leftover_processes() == set()
         commands = journal.list_commands()

@@ -20,9 +20,10 @@ from reglament.examples.format import ExampleCase, parse_local_time
 from reglament.examples.loading import load_example_case
 from reglament.storage.home import InstallationHome
 from tests.faults.process import SystemProcess
+from tests.support.prepared_databases import copy_prepared_databases
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
-pytestmark = [pytest.mark.server, pytest.mark.exhaustive]
+pytestmark = [pytest.mark.server, pytest.mark.exhaustive]  # `make test` interrupts a list in test_money_crash_points.py
 
 IINS = sorted({make_valid_iin_or_bin(f"900101{path:05d}") for path in range(30_000, 31_500)})[:1204]
 """The list is processed in thirteen parts, and the last part has four people."""
@@ -73,6 +74,7 @@ async def test_each_person_on_a_list_is_paid_once_despite_kills(mode: str, tmp_p
     The other 1 198 are paid 12 704 790 tenge in total.
     """
     published, example_case = load_example_case("sozak-2015/memorial-days", "granted")
+    await copy_prepared_databases(tmp_path / "home")
     with SystemProcess(tmp_path / "home", mode) as system:
         await system.wait_until_ready()
         async with httpx.AsyncClient(base_url=system.url, timeout=60) as http:

@@ -1,5 +1,7 @@
 """Negative controls: remove each safeguard in turn, and confirm that the chaos tests' checks detect the damage."""
 
+import os
+import signal
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass
@@ -210,17 +212,31 @@ class TestAcknowledgedBeforeCommit:
         assert await pair.find_damage() == ["POST /admission was acknowledged with intake:abai@1, which is lost"]
 
 
-@pytest.mark.alone
-class TestNonDurableCommit:
-    """The kill must come before the server's background processes write the commit."""
+@asynccontextmanager
+async def freeze_log_writers(postgres: EmbeddedPostgres) -> AsyncIterator[None]:
+    """Stop the processes that write the write-ahead log in the background, and kill them after the block."""
+    connection = await asyncpg.connect(postgres.build_database_dsn("postgres"))
+    writers = await connection.fetch("select pid from pg_stat_activity where backend_type like '%writer'")
+    await connection.close()
+    for writer in writers:
+        os.kill(writer["pid"], signal.SIGSTOP)
+    try:
+        yield
+    finally:
+        for writer in writers:
+            os.kill(writer["pid"], signal.SIGKILL)
 
+
+@pytest.mark.server
+class TestNonDurableCommit:
     async def test_asynchronous_commit_loses_acknowledged_event_on_kill(self, tmp_path: Path) -> None:
         with EmbeddedPostgres(tmp_path / "home") as weak:
             async with open_service_pair(weak) as pair:
                 await pair.admit()
-                await set_server_settings(weak, "synchronous_commit = off", "wal_writer_delay = '10s'")
-                await pair.admit()
-                weak.kill()
+                await set_server_settings(weak, "synchronous_commit = off", "autovacuum = off")
+                async with freeze_log_writers(weak):
+                    await pair.admit()
+                    weak.kill()
                 weak.start()
                 for store in (pair.intake.store, pair.commission):
                     with suppress(*CONNECTION_ERRORS):  # the first query finds that all connections are gone

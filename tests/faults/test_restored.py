@@ -3,7 +3,6 @@ crash.
 """
 
 import json
-import os
 import shutil
 import subprocess
 from collections.abc import AsyncIterator
@@ -26,11 +25,13 @@ from reglament.examples.format import ScriptedCaseAction, parse_local_time
 from reglament.examples.loading import load_example_case
 from reglament.storage.home import InstallationHome
 from tests.faults.in_process import PROCEDURE
-from tests.faults.process import REGLAMENT_EXECUTABLE, SystemProcess
+from tests.faults.process import SystemProcess
 from tests.faults.story import RealTimeDriver, SharedStage
+from tests.support.cli import run_reglament
+from tests.support.prepared_databases import copy_prepared_databases
 from tests.support.waiting import eventually
 
-pytestmark = [pytest.mark.server, pytest.mark.exhaustive]
+pytestmark = pytest.mark.server
 
 ACTS_BEFORE_BACKUP = ("register", "check")
 ACTS_AFTER_BACKUP = ("convene", "sit", "decide")
@@ -87,10 +88,7 @@ class Installation:
         return {(service_name, "record") for service_name in ("expertise", "intake", "notification")} <= set(waiting)
 
     def run_cli(self, *arguments: str, home: Path | None = None) -> Any:
-        environment = {**os.environ, "REGLAMENT_HOME": str(home or self.system.home)}
-        result = subprocess.run(
-            [REGLAMENT_EXECUTABLE, *arguments, "--json"], env=environment, capture_output=True, text=True
-        )
+        result = run_reglament(*arguments, "--json", REGLAMENT_HOME=home or self.system.home)
         assert result.returncode == 0, result.stderr
         return json.loads(result.stdout)
 
@@ -115,6 +113,7 @@ class Installation:
 
 @pytest.fixture
 async def installation(tmp_path: Path) -> AsyncIterator[Installation]:
+    await copy_prepared_databases(tmp_path / "home")
     with SystemProcess(tmp_path / "home") as system:
         async with httpx.AsyncClient(base_url=system.url, timeout=30) as http:
             installation = Installation(system, http)
@@ -189,6 +188,7 @@ class TestRestoreFromOldBackup:
             await eventually(has_expected_differences)
         assert differences == missing
 
+    @pytest.mark.exhaustive
     async def test_diverging_events_of_restored_service_are_dead_lettered_by_others(
         self, installation: Installation, tmp_path: Path
     ) -> None:
@@ -214,6 +214,7 @@ class TestRestoreFromOldBackup:
         assert ("notification", stream_version, "the copy differs from the original in commission") in report
 
 
+@pytest.mark.exhaustive
 class TestRestoreWithWriteAheadLog:
     async def test_case_ends_normally_after_restore_with_full_wal(
         self, installation: Installation, tmp_path: Path

@@ -5,20 +5,22 @@ import os
 import random
 import signal
 import socket
-from collections.abc import Iterator
+from collections.abc import AsyncIterator
 from pathlib import Path
 
 import pytest
 
 from reglament.storage.home import InstallationHome
 from tests.faults.process import SystemProcess, find_free_port
+from tests.support.prepared_databases import copy_prepared_databases
 from tests.support.waiting import eventually
 
-pytestmark = [pytest.mark.alone, pytest.mark.exhaustive]  # `make test` checks the same for the stack
+pytestmark = pytest.mark.server
 
 
 @pytest.fixture
-def system(tmp_path: Path) -> Iterator[SystemProcess]:
+async def system(tmp_path: Path) -> AsyncIterator[SystemProcess]:
+    await copy_prepared_databases(tmp_path / "home")
     with SystemProcess(tmp_path / "home") as running:
         yield running
 
@@ -38,6 +40,7 @@ class TestRunningSystem:
         assert system.read_output().endswith("Stopped.\n")
         assert await system.find_leftover_processes() == set()
 
+    @pytest.mark.exhaustive
     async def test_killed_postgres_is_restarted_and_exits_with_the_system(self, system: SystemProcess) -> None:
         await system.wait_until_ready()
         (server,) = system.find_postmaster_pids()

@@ -88,7 +88,6 @@ async def list_parked(operator: Client) -> list[tuple[str, str]]:
     return [(h["reader"], h["subject"]) for h in entries]
 
 
-@pytest.mark.exhaustive
 class TestSwitchMidCase:
     async def test_dead_letter_half_signed_protocol_and_idempotency_key_survive_switch(
         self, own_postgres: EmbeddedPostgres, kafka: str, failing_subjects: set[str], tmp_path: Path
@@ -131,6 +130,7 @@ class TestSwitchMidCase:
                     assert await damage.find_damage(stores) == []
                     for story in (unlucky, fresh):
                         assert await count_event_types(system, story) == ADMITTED_EVENTS
+                another.kill()  # a clean stop is slow
 
 
 async def is_parked(operator: Client, story: RealTimeDriver) -> bool:

@@ -88,7 +88,6 @@ class TestVerifyAlteredEvent:
 
 
 class TestVerifyDeletedEvent:
-    @pytest.mark.exhaustive
     async def test_service_that_lacks_a_copy_is_named(
         self, embedded: InProcessSystem, case: ExampleCaseDriver, monkeypatch: pytest.MonkeyPatch
     ) -> None:
@@ -175,7 +174,6 @@ class TestVerifyMissingEffect:
 
 
 class TestVerifyDuplicateEffect:
-    @pytest.mark.exhaustive
     async def test_cause_of_duplicate_reaction_is_named(
         self, embedded: InProcessSystem, case: ExampleCaseDriver
     ) -> None:

@@ -55,6 +55,13 @@ async def read_borrowers(work: UnitOfWork) -> tuple[Personal | None, Personal | 
     return loan.borrower, work.parse_event(LoanOpened, opened).borrower
 
 
+@pytest.fixture(scope="module", autouse=True)
+def hide_older_objects() -> None:
+    """Spare `is_in_memory` the millions of objects that earlier tests have left."""
+    gc.collect()
+    gc.freeze()
+
+
 def is_in_memory(name: str) -> bool:
     gc.collect()
     return any(isinstance(o, Personal) and o.text == name for o in gc.get_objects())

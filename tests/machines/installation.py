@@ -16,9 +16,9 @@ from deploy.kafka.cluster import BrokerCluster
 from deploy.postgres.embedded import SERVER_SETTINGS, EmbeddedPostgres
 from deploy.postgres.session import open_session
 from shared.contracts.services import SERVICES
-from tests.faults.process import REGLAMENT_EXECUTABLE
 from tests.machines.network import SERVERS_ADDRESS, Host, create_hosts, start_firewall
 from tests.support.certificates import create_listener_pem
+from tests.support.cli import REGLAMENT_EXECUTABLE
 
 WEB_HOST = "web"
 POSTGRES_PORT = 5432

@@ -1,6 +1,5 @@
 """Tests for the command line as a whole: import time, help texts and argument validation."""
 
-import os
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -11,9 +10,8 @@ import pytest
 from typer.main import get_command
 
 from reglament.cli import app
-from tests.support.variations import exhaustive_case
+from tests.support.cli import run_reglament
 
-CLI_PATH = Path(sys.executable).with_name("reglament")
 SLOW_IMPORTS = {"asyncio", "asyncpg", "click", "cryptography", "holidays", "httpx", "pydantic", "rich", "yaml"}
 
 
@@ -48,10 +46,7 @@ def test_every_command_and_parameter_has_help_text() -> None:
     ],
 )
 def test_invalid_choice_error_lists_the_valid_choices(words: tuple[str, ...], expected: tuple[str, ...]) -> None:
-    environment = {**os.environ, "COLUMNS": "300"}
-    result = subprocess.run(
-        [CLI_PATH, *words], env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True
-    )
+    result = run_reglament(*words, COLUMNS="300")
     assert result.returncode == 2
     assert [word for word in expected if word not in result.stderr] == []
 
@@ -68,8 +63,7 @@ def test_check_command_reports_problems_without_an_installation(
     variables: dict[str, str], expected: tuple[str, ...], tmp_path: Path, closed_port: int
 ) -> None:
     overrides = {name: value.format(closed=closed_port) for name, value in variables.items()}
-    environment = {**os.environ, "REGLAMENT_HOME": str(tmp_path), **overrides}
-    result = subprocess.run([CLI_PATH, "check"], env=environment, capture_output=True, text=True)
+    result = run_reglament("check", REGLAMENT_HOME=tmp_path, **overrides)
     assert result.returncode != 0
     assert [words for words in expected if words not in result.stdout + result.stderr] == []
 
@@ -77,21 +71,15 @@ def test_check_command_reports_problems_without_an_installation(
 @pytest.mark.parametrize(
     ("role", "form"),
     [
-        exhaustive_case("evaluated-body", "evaluated-body@BODY"),
-        exhaustive_case("evaluated-body@health", "evaluated-body@BODY"),
+        ("evaluated-body", "evaluated-body@BODY"),
+        ("evaluated-body@health", "evaluated-body@BODY"),
         ("reporter@050140000011", "reporter@BIN@BODY"),
-        exhaustive_case("operator@karaganda-region", "operator"),
-        exhaustive_case("reporter@123@c77493bc-f41a-41a5-a8b9-c6f8a30d2691", "reporter@BIN@BODY"),
+        ("operator@karaganda-region", "operator"),
+        ("reporter@123@c77493bc-f41a-41a5-a8b9-c6f8a30d2691", "reporter@BIN@BODY"),
     ],
 )
 def test_account_add_rejects_a_badly_scoped_role_before_prompting(role: str, form: str) -> None:
-    result = subprocess.run(
-        [CLI_PATH, "account", "add", "Asel", "--role", role],
-        env={**os.environ, "COLUMNS": "300"},
-        stdin=subprocess.DEVNULL,
-        capture_output=True,
-        text=True,
-    )
+    result = run_reglament("account", "add", "Asel", "--role", role, COLUMNS="300")
     assert result.returncode == 2
     assert f"write {form}" in result.stderr
     assert "IIN" not in result.stderr

@@ -4,16 +4,14 @@ import json
 import os
 import shutil
 import subprocess
-import sys
 from importlib.resources import files
 from pathlib import Path
 
-CLI_PATH = Path(sys.executable).with_name("reglament")
+from tests.support.cli import REGLAMENT_EXECUTABLE, run_reglament
 
 
 def run_due(*arguments: str, lines: str = "", **environment: str) -> subprocess.CompletedProcess[str]:
-    request = [str(CLI_PATH), "due", *arguments]
-    return subprocess.run(request, input=lines, env={**os.environ, **environment}, capture_output=True, text=True)
+    return run_reglament("due", *arguments, stdin=lines, **environment)
 
 
 class TestDueWithArguments:
@@ -27,7 +25,9 @@ class TestDueWithArguments:
         """Simulate outdated system data: until March 2024, Almaty had the offset that Omsk still has."""
         (tmp_path / "Asia").mkdir()
         (tmp_path / "Asia/Almaty").write_bytes((files("tzdata") / "zoneinfo/Asia/Omsk").read_bytes())
-        output = run_due("2026-11-02T10:00+05:00", "2wd", PYTHONTZPATH=str(tmp_path)).stdout.splitlines()
+        command = [REGLAMENT_EXECUTABLE, "due", "2026-11-02T10:00+05:00", "2wd"]
+        environment = os.environ | {"PYTHONTZPATH": str(tmp_path)}
+        output = subprocess.check_output(command, env=environment, text=True).splitlines()
         assert output[0] == "2026-11-04T18:30:00+05:00"
         assert not any(line.startswith("  Provisional") for line in output)
 
@@ -42,7 +42,7 @@ class TestDueWithArguments:
         assert run_due(lines=f"\ufeff{json.dumps(request)}\n").stdout.startswith("2019-03-13T18:30:00+06:00")
 
     def test_due_works_in_a_terminal_without_kazakh_letters(self) -> None:
-        request = [str(CLI_PATH), "due", "2019-09-02T12:50+06:00", "20m", "--lang", "kk"]
+        request = [REGLAMENT_EXECUTABLE, "due", "2019-09-02T12:50+06:00", "20m", "--lang", "kk"]
         result = subprocess.run(request, env={**os.environ, "PYTHONIOENCODING": "cp1251"}, capture_output=True)
         assert (result.returncode, result.stderr) == (0, b"")
 
@@ -64,9 +64,8 @@ class TestDueWithProvider:
         act = shutil.copytree(Path(__file__).parent / "tobyl-2021", tmp_path / "tobyl-2021") / "act.yaml"
         hours = '{week: [mon, tue, wed, thu, fri, sat], hours: ["08:00", "17:00"], break: ["12:00", "13:00"], assumed: true}'
         act.write_text(f"{act.read_text()}working_time: {{tobyl-entrepreneurship: {hours}}}\n")
-        environment = {**os.environ, "REGLAMENT_REGULATIONS": str(tmp_path)}
-        request = [str(CLI_PATH), "due", "2021-02-05T10:00+06:00", "1wd", "--provider", "tobyl-entrepreneurship"]
-        result = subprocess.run(request, env=environment, capture_output=True, text=True)
+        request = "2021-02-05T10:00+06:00", "1wd", "--provider", "tobyl-entrepreneurship"
+        result = run_due(*request, REGLAMENT_REGULATIONS=str(tmp_path))
         output = result.stdout.splitlines()
         assert output[0] == "2021-02-06T17:00:00+06:00", result.stderr
         assert "  Working time of the office: 08:00–17:00, break 12:00–13:00" in output

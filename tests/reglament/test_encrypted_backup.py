@@ -20,6 +20,7 @@ from reglament.storage.backup_encryption import BackupOrRestoreError, create_key
 from reglament.storage.home import InstallationHome
 from reglament.storage.restore import restore_full_backup, restore_service
 from shared.contracts.services import SERVICES
+from tests.support.stores import run_postgres_without_fsync
 
 AGE_HEADER = b"age-encryption.org/v1\n"
 AGE_CHUNK_BYTES = 65_552
@@ -49,7 +50,7 @@ async def kept(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """A folder with `home`, `key`, an unencrypted backup `plain`, and `backup`, which replaced a copy of that."""
     folder = tmp_path_factory.mktemp("kept")
     home = InstallationHome.open(folder / "home")
-    with EmbeddedPostgres(home.path) as postgres:
+    with run_postgres_without_fsync(home.path) as postgres:
         await stores.prepare_databases(postgres, home.demonstration)
         async with open_session(postgres.build_database_dsn(get_database_name("intake"))) as connection:
             await connection.execute(INSERT_SCAN_SQL)
@@ -84,7 +85,6 @@ class TestEncryptedBackup:
         for name in SECRET_FILES:
             assert (tmp_path / "new" / name).read_bytes() == (kept / "home" / name).read_bytes()
 
-    @pytest.mark.exhaustive
     async def test_check_uses_a_server_of_its_own_and_leaves_nothing(
         self, kept: Path, tmp_path: Path, closed_port: int, monkeypatch: pytest.MonkeyPatch
     ) -> None:
@@ -156,7 +156,6 @@ def test_damaged_file_of_an_unencrypted_backup_is_named(kept: Path, tmp_path: Pa
 
 
 @pytest.mark.server
-@pytest.mark.exhaustive
 def test_cut_dump_of_an_unencrypted_backup_is_named(kept: Path, tmp_path: Path) -> None:
     dump = shutil.copytree(kept / "plain", tmp_path / "backup") / "services" / "intake.dump"
     dump.write_bytes(dump.read_bytes()[:-1000])
@@ -203,7 +202,6 @@ def test_backup_folder_must_be_a_folder_that_no_other_backup_is_using(tmp_path: 
 
 
 @pytest.mark.server
-@pytest.mark.exhaustive
 async def test_work_goes_on_during_the_dumps_and_stays_out_of_them(
     kept: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

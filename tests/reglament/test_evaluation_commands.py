@@ -1,9 +1,7 @@
 """Tests for `reglament evaluation import` and `list` against a running installation."""
 
 import json
-import os
 import subprocess
-import sys
 from collections.abc import AsyncIterator
 from pathlib import Path
 
@@ -17,10 +15,11 @@ from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
 from reglament.operate.evaluations import fetch_all_evaluations
 from reglament.storage.home import InstallationHome
 from tests.faults.process import SystemProcess
+from tests.support.cli import run_reglament
+from tests.support.prepared_databases import copy_prepared_databases
 
 pytestmark = pytest.mark.server
 
-CLI_PATH = Path(sys.executable).with_name("reglament")
 SAMPLE_TABLE = load_sample_evaluations()["evaluation-2022/state-institutions"].table
 BODY_NAME = {"kk": "Басқарма", "ru": "Управление", "en": "Department"}
 
@@ -32,13 +31,14 @@ class EvaluatorCli:
         self.folder, self.evaluation = folder, evaluation
 
     def run(self, *arguments: str) -> subprocess.CompletedProcess[str]:
-        environment = {**os.environ, "REGLAMENT_HOME": str(self.folder)}
-        return subprocess.run([CLI_PATH, "evaluation", *arguments], env=environment, capture_output=True, text=True)
+        return run_reglament("evaluation", *arguments, REGLAMENT_HOME=self.folder)
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
 async def evaluator_cli(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[EvaluatorCli]:
-    with SystemProcess(tmp_path_factory.mktemp("evaluating") / "home") as system:
+    home = tmp_path_factory.mktemp("evaluating") / "home"
+    await copy_prepared_databases(home)
+    with SystemProcess(home) as system:
         await system.wait_until_ready()
         async with httpx.AsyncClient(base_url=system.url, timeout=60) as http:
             operator = Client(http, InstallationHome.open(system.home).issue_operator_token())
@@ -60,7 +60,6 @@ async def evaluator_cli(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterat
         yield EvaluatorCli(folder, opened["id"])
 
 
-@pytest.mark.exhaustive
 class TestImport:
     async def test_import_accepts_a_valid_table_and_repeating_it_changes_nothing(
         self, evaluator_cli: EvaluatorCli

@@ -82,7 +82,6 @@ async def test_forgotten_variable_does_not_start_an_empty_installation(tmp_path:
         await find_external_postgres(tmp_path)
 
 
-@pytest.mark.exhaustive
 class TestOnServer:
     async def test_wrong_password_is_named(self, tmp_path: Path, variables: pytest.MonkeyPatch) -> None:
         variables.setenv("POSTGRES_ADMIN_PASSWORD", "another")

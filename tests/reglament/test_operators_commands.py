@@ -1,11 +1,9 @@
 """Tests for the operator's commands against a running installation: inspection, maintenance, backup and restore."""
 
 import json
-import os
 import re
 import shutil
 import subprocess
-import sys
 from collections.abc import AsyncIterator
 from datetime import datetime
 from pathlib import Path
@@ -28,11 +26,12 @@ from reglament.storage.backup import create_backup
 from reglament.storage.home import InstallationHome
 from tests.documents.pdf_text import extract_pdf_text
 from tests.faults.process import SystemProcess
+from tests.support.cli import REGLAMENT_EXECUTABLE, run_reglament
+from tests.support.prepared_databases import copy_prepared_databases
 from tests.support.terminal import run_in_terminal
 
 pytestmark = pytest.mark.server
 
-CLI_PATH = Path(sys.executable).with_name("reglament")
 CASE_NUMBER = "KRG/2019/000001"
 
 
@@ -44,8 +43,7 @@ class RunningDemo:
 
     def run(self, *arguments: str, home: Path | None = None) -> subprocess.CompletedProcess[str]:
         proxies = dict.fromkeys(("http_proxy", "https_proxy", "all_proxy"), self.proxy)
-        environment = {**os.environ, **proxies, "REGLAMENT_HOME": str(home or self.system.home)}
-        return subprocess.run([CLI_PATH, *arguments], env=environment, capture_output=True, text=True)
+        return run_reglament(*arguments, REGLAMENT_HOME=home or self.system.home, **proxies)
 
     def run_json(self, *arguments: str) -> Any:
         result = self.run(*arguments, "--json")
@@ -55,7 +53,9 @@ class RunningDemo:
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
 async def demo(tmp_path_factory: pytest.TempPathFactory, unreachable_url: str) -> AsyncIterator[RunningDemo]:
-    with SystemProcess(tmp_path_factory.mktemp("served") / "home") as system:
+    home = tmp_path_factory.mktemp("served") / "home"
+    await copy_prepared_databases(home)
+    with SystemProcess(home) as system:
         await system.wait_until_ready()
         token = InstallationHome.open(system.home).issue_operator_token()
         await run_example_case(
@@ -75,7 +75,6 @@ class TestDocumentDownload:
         ]
         assert "Мотивированный ответ" in extract_pdf_text(files[1])
 
-    @pytest.mark.exhaustive
     async def test_paper_command_rejects_an_unknown_case_number(self, demo: RunningDemo) -> None:
         refusal = demo.run("paper", "KRG/2019/999999")
         assert (refusal.returncode, refusal.stdout) == (2, "")
@@ -154,7 +153,6 @@ class TestDiagnosticCommands:
         # for each of thirteen officials; the applicant's password and opened cabinet. Notification: the notice.
         assert (report["facts"]["intake"], report["facts"]["notification"]) == (43, 1)
 
-    @pytest.mark.exhaustive
     async def test_verify_prints_a_difference_and_exits_with_1(self, demo: RunningDemo) -> None:
         store = EmbeddedPostgres(demo.system.home).build_database_dsn(get_database_name("notification"))
         connection = await asyncpg.connect(store)
@@ -173,7 +171,6 @@ class TestDiagnosticCommands:
         needs = {(need["server"], need["name"]): need["met"] for need in demo.run_json("check")}
         assert needs["PostgreSQL", "version"]
 
-    @pytest.mark.exhaustive
     async def test_check_names_the_policies_that_are_off_and_still_succeeds(self, demo: RunningDemo) -> None:
         switched = demo.run("policy", "set", "karaganda-region", "four-eyes", "on")
         assert switched.stdout == "four-eyes is on for karaganda-region.\n"
@@ -232,7 +229,7 @@ class TestAddExistingAccount:
         account = await self._get_account_id(demo, number)
         answers = {"IIN": number, "Password": "another good one", "Repeat": "another good one", "already": "n"}
         output = run_in_terminal(
-            [CLI_PATH, "account", "add", "Somebody else", "--role", "auditor"], answers, demo.system.home
+            [REGLAMENT_EXECUTABLE, "account", "add", "Somebody else", "--role", "auditor"], answers, demo.system.home
         )
         assert "Aborted" in output
         assert demo.run_json("account", "show", account)["name"] == name
@@ -246,12 +243,12 @@ class TestOneTimeCode:
     async def test_one_time_code_lets_a_new_official_set_a_password(self, demo: RunningDemo) -> None:
         number = make_valid_iin_or_bin("85050530001")
         answers = {"IIN": number, "Password": "", "Repeat": ""}
-        added = [CLI_PATH, "account", "add", "Айбек Нұрланов", "--role", "auditor"]
+        added = [REGLAMENT_EXECUTABLE, "account", "add", "Айбек Нұрланов", "--role", "auditor"]
         await self._set_password_with_code(demo, number, run_in_terminal(added, answers, demo.system.home))
 
     async def test_one_time_code_resets_a_forgotten_password(self, demo: RunningDemo) -> None:
         number = DEMO_OFFICIALS[-1].number
-        output = run_in_terminal([CLI_PATH, "account", "code"], {"IIN or BIN": number}, demo.system.home)
+        output = run_in_terminal([REGLAMENT_EXECUTABLE, "account", "code"], {"IIN or BIN": number}, demo.system.home)
         await self._set_password_with_code(demo, number, output)
 
     async def _set_password_with_code(self, served: RunningDemo, number: str, output: str) -> None:
@@ -262,8 +259,14 @@ class TestOneTimeCode:
             assert await Client(http).session(number=number, password="chosen by myself")
 
 
+@pytest.fixture(scope="module")
+def backup(demo: RunningDemo, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    folder = tmp_path_factory.mktemp("backup")
+    demo.run_json("backup", str(folder))
+    return folder
+
+
 class TestBackupAndRestore:
-    @pytest.mark.exhaustive
     async def test_restore_recreates_the_installation_in_a_new_home(self, demo: RunningDemo, tmp_path: Path) -> None:
         before = demo.run_json("explain", CASE_NUMBER)
         written = demo.run("backup", str(tmp_path / "kept")).stdout.splitlines()
@@ -305,7 +308,6 @@ class TestBackupAndRestore:
         result = demo.run("restore", str(tmp_path / "series"), "--check")
         assert (result.returncode, "events are only in other services" in result.stdout) == (1, True)
 
-    @pytest.mark.exhaustive
     async def test_failed_backup_leaves_the_older_backup_intact(self, demo: RunningDemo, tmp_path: Path) -> None:
         files = [Path(file) for file in demo.run("backup", str(tmp_path)).stdout.splitlines()]
         older = [file.read_bytes() for file in files]
@@ -320,16 +322,14 @@ class TestBackupAndRestore:
         assert [file.read_bytes() for file in files] == older
         assert sorted(file.name for file in tmp_path.iterdir()) == ["services", "vault"]  # noqa: ASYNC240 - a listing
 
-    @pytest.mark.exhaustive
-    async def test_restore_ends_all_login_sessions(self, demo: RunningDemo, tmp_path: Path) -> None:
+    async def test_restore_ends_all_login_sessions(self, demo: RunningDemo, backup: Path, tmp_path: Path) -> None:
         connection = await asyncpg.connect(
             EmbeddedPostgres(demo.system.home).build_database_dsn(get_database_name("intake"))
         )
         before = await connection.fetchval("select count(*) from sessions")
         await connection.close()
         assert before > 0
-        demo.run("backup", str(tmp_path / "kept"))
-        assert demo.run("restore", str(tmp_path / "kept"), home=tmp_path / "anew").returncode == 0
+        assert demo.run("restore", str(backup), home=tmp_path / "anew").returncode == 0
         with EmbeddedPostgres(tmp_path / "anew") as restored:
             connection = await asyncpg.connect(restored.build_database_dsn(get_database_name("intake")))
             assert await connection.fetchval("select count(*) from sessions") == 0
@@ -340,17 +340,20 @@ class TestBackupAndRestore:
         assert result.returncode == 2
         assert "is not empty" in result.stderr
 
-    @pytest.mark.exhaustive
-    async def test_restore_with_a_missing_dump_leaves_nothing_behind(self, demo: RunningDemo, tmp_path: Path) -> None:
-        demo.run("backup", str(tmp_path / "kept"))
+    async def test_restore_with_a_missing_dump_leaves_nothing_behind(
+        self, demo: RunningDemo, backup: Path, tmp_path: Path
+    ) -> None:
+        shutil.copytree(backup, tmp_path / "kept")
         (tmp_path / "kept" / "services" / "commission.dump").unlink()
         result = demo.run("restore", str(tmp_path / "kept"), home=tmp_path / "anew")
         assert (result.returncode, "commission.dump" in result.stderr) == (2, True)
         assert [p.name for p in tmp_path.iterdir()] == ["kept"]  # noqa: ASYNC240 - a listing
 
     @pytest.mark.exhaustive
-    async def test_restore_with_a_truncated_dump_leaves_nothing_behind(self, demo: RunningDemo, tmp_path: Path) -> None:
-        demo.run("backup", str(tmp_path / "kept"))
+    async def test_restore_with_a_truncated_dump_leaves_nothing_behind(
+        self, demo: RunningDemo, backup: Path, tmp_path: Path
+    ) -> None:
+        shutil.copytree(backup, tmp_path / "kept")
         dump = tmp_path / "kept" / "services" / "notification.dump"
         dump.write_bytes(dump.read_bytes()[:2000])
         result = demo.run("restore", str(tmp_path / "kept"), home=tmp_path / "anew")
@@ -358,11 +361,10 @@ class TestBackupAndRestore:
         assert "Traceback" not in result.stderr
         assert [p.name for p in tmp_path.iterdir()] == ["kept"]  # noqa: ASYNC240 - a listing
 
-    @pytest.mark.exhaustive
     async def test_restore_refuses_an_expired_backup_of_a_real_installation(
-        self, demo: RunningDemo, tmp_path: Path
+        self, demo: RunningDemo, backup: Path, tmp_path: Path
     ) -> None:
-        demo.run("backup", str(tmp_path / "kept"))
+        shutil.copytree(backup, tmp_path / "kept")
         (tmp_path / "kept" / "vault" / "installation.json").write_text('{"demonstration": false}')
         (tmp_path / "kept" / "vault" / "taken.json").write_text('{"at": "2019-12-02T10:00:00+00:00"}')
         result = demo.run("restore", str(tmp_path / "kept"), home=tmp_path / "anew")

@@ -138,6 +138,8 @@ def test_unusable_proxy_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:
 def find_connection_calls() -> Iterator[tuple[str, set[str | None]]]:
     """Yield each place where the product opens a connection, with the proxy arguments that it passes."""
     for source in list_sources("reglament", "services", "shared", "deploy"):
+        if not any(f"{call}(" in source.text for call in PROXY_ARGUMENTS_BY_CALL):
+            continue  # parsing is slow
         for node in ast.walk(source.tree):
             if isinstance(node, ast.Call) and ast.unparse(node.func) in PROXY_ARGUMENTS_BY_CALL:
                 arguments = {keyword.arg for keyword in node.keywords}

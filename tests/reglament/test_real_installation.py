@@ -1,14 +1,13 @@
 """Tests for a real (non-demo) installation: system clock, a custom act in force today, accounts created by hand."""
 
 import json
-import os
 import re
 import shutil
 import subprocess
-import sys
 from collections.abc import AsyncIterator
 from dataclasses import replace
 from datetime import UTC, datetime
+from functools import partial
 from pathlib import Path
 
 import httpx
@@ -24,10 +23,10 @@ from shared.calendar.today import DEFAULT_TIME_ZONE
 from shared.procedure.editions import load_all_editions
 from tests.faults.process import SystemProcess
 from tests.intake.archives import TOBYL_ACT_DIR
+from tests.support.cli import run_reglament
 
 pytestmark = pytest.mark.server
 
-CLI_PATH = Path(sys.executable).with_name("reglament")
 PROCEDURE_CODE = "invented-region/new-business-ideas"
 PASSWORD = "a long enough password"
 CLERK_IIN = make_valid_iin_or_bin("85031545001")
@@ -61,27 +60,18 @@ async def installation(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterato
 
 
 def add_account(system: SystemProcess, name: str, number: str, role: str) -> subprocess.CompletedProcess[str]:
-    return subprocess.run(
-        [CLI_PATH, "account", "add", name, "--role", f"{role}@invented-provider", "--json"],
-        input=f"{number}\n{PASSWORD}\n{PASSWORD}\n",
-        env={**os.environ, "REGLAMENT_HOME": str(system.home)},
-        capture_output=True,
-        text=True,
-    )
+    arguments = "account", "add", name, "--role", f"{role}@invented-provider", "--json"
+    return run_reglament(*arguments, stdin=f"{number}\n{PASSWORD}\n{PASSWORD}\n", REGLAMENT_HOME=system.home)
 
 
 def revoke_role(system: SystemProcess, account: str, role: str) -> subprocess.CompletedProcess[str]:
-    return subprocess.run(
-        [CLI_PATH, "account", "revoke", account, "--role", f"{role}@invented-provider"],
-        env={**os.environ, "REGLAMENT_HOME": str(system.home), "COLUMNS": "300"},
-        capture_output=True,
-        text=True,
+    return run_reglament(
+        "account", "revoke", account, "--role", f"{role}@invented-provider", REGLAMENT_HOME=system.home, COLUMNS="300"
     )
 
 
 def run_secrets_command(system: SystemProcess, home: Path) -> subprocess.CompletedProcess[str]:
-    environment = {**os.environ, "REGLAMENT_HOME": str(home), "PORT": str(system.port), "DEMO": "0"}
-    return subprocess.run([CLI_PATH, "secrets"], env=environment, capture_output=True, text=True)
+    return run_reglament("secrets", REGLAMENT_HOME=home, PORT=str(system.port), DEMO="0")
 
 
 def test_real_start_imports_no_demo_module(installation: SystemProcess) -> None:
@@ -109,7 +99,6 @@ class TestFirstOperator:
 
 
 class TestContainerDeployment:
-    @pytest.mark.exhaustive
     def test_home_that_wrote_the_container_secrets_can_create_accounts(
         self, installation: SystemProcess, tmp_path: Path
     ) -> None:
@@ -124,18 +113,11 @@ class TestContainerDeployment:
 
 class TestActPublishing:
     def test_act_publish_publishes_a_folder(self, installation: SystemProcess) -> None:
-        environment = {**os.environ, "REGLAMENT_HOME": str(installation.home)}
-        result = subprocess.run(
-            [CLI_PATH, "act", "publish", TOBYL_ACT_DIR], env=environment, capture_output=True, text=True
-        )
+        result = run_reglament("act", "publish", TOBYL_ACT_DIR, REGLAMENT_HOME=installation.home)
         assert (result.returncode, result.stdout.splitlines()[:1]) == (0, ["Published: tobyl-2021"]), result.stderr
 
-    @pytest.mark.exhaustive
     def test_draw_finds_a_procedure_that_only_the_installation_has(self, installation: SystemProcess) -> None:
-        def run(*arguments: str | Path) -> subprocess.CompletedProcess[str]:
-            environment = {**os.environ, "REGLAMENT_HOME": str(installation.home)}
-            return subprocess.run([CLI_PATH, *arguments], env=environment, capture_output=True, text=True)
-
+        run = partial(run_reglament, REGLAMENT_HOME=installation.home)
         run("act", "publish", TOBYL_ACT_DIR)
         options = ("--format", "bpmn", "--lang", "kk")
         drawn = run("draw", "tobyl-2021/startups", *options)
@@ -149,7 +131,6 @@ class TestActPublishing:
 
 
 class TestRoleRevocation:
-    @pytest.mark.exhaustive
     async def test_account_revoke_removes_only_a_role_that_is_held(self, installation: SystemProcess) -> None:
         added = add_account(installation, "Head", make_valid_iin_or_bin("71110930003"), "head")
         account = json.loads(added.stdout.splitlines()[-1])["id"]
@@ -224,7 +205,6 @@ class TestExampleAct:
         assert [(act["code"], act["published"]) for act in examples] == [("example-2026", False)]
         assert [command["name"] for command in commands] == ["take-over-act"]
 
-    @pytest.mark.exhaustive
     async def test_copy_of_the_example_is_the_operators_own(self, installation: SystemProcess) -> None:
         token = InstallationHome.open(installation.home).issue_operator_token()
         days = {"adopted": "2026-01-05", "registered": "2026-01-06", "since": "2026-01-12"}

@@ -5,7 +5,7 @@ import os
 import signal
 import subprocess
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import AsyncIterator, Callable, Iterator
 from pathlib import Path
 from typing import Any
 
@@ -16,9 +16,10 @@ from reglament.demo.people import DEMO_PASSWORD, DEMO_USERS
 from reglament.stack.control import SUPERVISOR_STATE_FILE, ProcessStatus
 from reglament.storage.home import InstallationHome
 from shared.contracts.topics import SERVICES
-from tests.faults.process import REGLAMENT_EXECUTABLE
 from tests.faults.process import find_process_tree as family_of
 from tests.faults.stack import StackProcess
+from tests.support.cli import REGLAMENT_EXECUTABLE, run_reglament
+from tests.support.prepared_databases import copy_prepared_databases
 from tests.support.variations import variations
 
 pytestmark = pytest.mark.server
@@ -30,21 +31,14 @@ REGIONAL_ACT_DIR = Path(__file__).parents[1] / "reglament" / "tobyl-2021"
 
 def run_cli(stack: StackProcess, *arguments: str) -> Any:
     """Run a CLI command against the stack and return the JSON on its last line of output."""
-    completed = subprocess.run(
-        [REGLAMENT_EXECUTABLE, *arguments],
-        env=cli_environment(stack),
-        capture_output=True,
-        text=True,
-        timeout=TIMEOUT_SECONDS,
-    )
+    completed = run_reglament(*arguments, **cli_environment(stack))
     assert completed.returncode == 0, completed.stdout + completed.stderr
     return json.loads(completed.stdout.splitlines()[-1]) if completed.stdout.strip() else None
 
 
 def start_second_stack(stack: StackProcess, **extra_env: str) -> tuple[int, str]:
     """Try to start another stack in the same home folder. Return its exit code and error output."""
-    again, env = [str(REGLAMENT_EXECUTABLE), "stack"], cli_environment(stack, **extra_env)
-    completed = subprocess.run(again, env=env, capture_output=True, text=True, timeout=TIMEOUT_SECONDS)
+    completed = run_reglament("stack", **cli_environment(stack, **extra_env))
     return completed.returncode, completed.stderr
 
 
@@ -69,12 +63,13 @@ def get_process_row(stack: StackProcess, name: str) -> ProcessStatus:
 
 
 @pytest.fixture(scope="module")
-def stack(tmp_path_factory: pytest.TempPathFactory) -> Iterator[StackProcess]:
+async def stack(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[StackProcess]:
     """A running stack with a regional act.
 
     Its home folder comes from an embedded installation that has run one case.
     """
     new_stack = StackProcess(tmp_path_factory.mktemp("stack") / "home", replicas=1)
+    await copy_prepared_databases(new_stack.home)
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("REGLAMENT_REGULATIONS", str(REGIONAL_ACT_DIR))
         run_cli(new_stack, *DEMO_CASE_ARGS)
@@ -131,7 +126,6 @@ class TestRunningStack:
     def test_online_case_runs_with_the_demonstration_keys(self, stack: StackProcess) -> None:
         assert run_cli(stack, *DEMO_CASE_ARGS, "--url", stack.url, "--channel", "portal")["channel"] == "portal"
 
-    @pytest.mark.exhaustive
     def test_a_case_of_the_installations_own_act_runs_to_its_end(self, stack: StackProcess) -> None:
         case_args = ("--procedure", "tobyl-2021/startups", "--case", "refused")
         assert run_cli(stack, "demo", "--json", "--url", stack.url, *case_args)["outcome"] == "refused"
@@ -139,32 +133,17 @@ class TestRunningStack:
     def test_every_store_agrees_with_every_other(self, stack: StackProcess) -> None:
         assert run_cli(stack, "verify", "--json")["clean"]
 
-    @pytest.mark.exhaustive
     def test_check_command_accepts_the_stacks_kafka(self, stack: StackProcess) -> None:
-        completed = subprocess.run(
-            [REGLAMENT_EXECUTABLE, "check"],
-            env=cli_environment(stack),
-            capture_output=True,
-            text=True,
-            timeout=TIMEOUT_SECONDS,
-        )
+        completed = run_reglament("check", **cli_environment(stack))
         assert "✓ Kafka, rights: every service has the rights that it needs" in completed.stdout
         assert "✗ Kafka" not in completed.stdout
 
-    @pytest.mark.exhaustive
     def test_another_start_on_the_same_home_is_refused(self, stack: StackProcess) -> None:
         code, stderr = start_second_stack(stack, PORT="0")
         assert (code, "already in use" in stderr) == (2, True)
 
-    @pytest.mark.exhaustive
     def test_a_port_that_is_taken_is_refused(self, stack: StackProcess) -> None:
-        completed = subprocess.run(
-            [REGLAMENT_EXECUTABLE, "stack"],
-            env=cli_environment(stack),
-            capture_output=True,
-            text=True,
-            timeout=TIMEOUT_SECONDS,
-        )
+        completed = run_reglament("stack", **cli_environment(stack))
         assert (completed.returncode, "set PORT" in completed.stderr) == (2, True)
 
     def test_no_process_is_given_another_services_secrets(self, stack: StackProcess) -> None:
@@ -198,7 +177,6 @@ def is_gateway_ready(stack: StackProcess) -> bool:
 
 
 class TestScaling:
-    @pytest.mark.exhaustive
     def test_scaling_up_and_down_updates_processes_and_upstreams(self, stack: StackProcess) -> None:
         names = {"commission-api-1", "commission-api-2"}
         run_cli(stack, "scale", "commission", "api", "2")

@@ -24,7 +24,12 @@ async def run_in_background(*loops: Coroutine[Any, Any, None]) -> AsyncIterator[
 
 
 async def eventually(condition: Callable[[], Awaitable[bool]]) -> None:
-    """Poll until the condition is true. Fail after TEST_TIMEOUT_SECONDS."""
+    """Poll until the condition is true. Fail after TEST_TIMEOUT_SECONDS.
+
+    The pauses grow, so that a long wait leaves the processor to the work that it waits for.
+    """
+    pause_seconds = 0.005
     async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
         while not await condition():
-            await asyncio.sleep(0.005)
+            await asyncio.sleep(pause_seconds)
+            pause_seconds = min(1.1 * pause_seconds, 0.1)

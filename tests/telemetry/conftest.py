@@ -19,6 +19,7 @@ from shared.telemetry.log import JsonLinesFormatter
 from shared.transport.cluster import KafkaCluster
 from tests.journeys.installation import Installation, parse_karaganda_time
 from tests.journeys.links import PartitionableSystem
+from tests.support.prepared_databases import copy_prepared_databases
 from tests.support.stores import run_postgres_without_fsync
 from tests.support.variations import variations
 from tests.support.whole_system import PROCEDURE, serve_on_free_port
@@ -32,8 +33,10 @@ def mode(request: pytest.FixtureRequest) -> str:
 
 
 @pytest.fixture(scope="module")
-def own_postgres(mode: str, tmp_path_factory: pytest.TempPathFactory) -> Iterator[EmbeddedPostgres]:
-    with run_postgres_without_fsync(tmp_path_factory.mktemp(f"home-{mode}")) as server:
+async def own_postgres(mode: str, tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[EmbeddedPostgres]:
+    home = tmp_path_factory.mktemp(f"home-{mode}")
+    await copy_prepared_databases(home)
+    with run_postgres_without_fsync(home) as server:
         yield server
 
 

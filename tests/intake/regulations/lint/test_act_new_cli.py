@@ -11,8 +11,8 @@ from services.intake.regulations.act.units import parse_towns_and_villages
 from services.intake.regulations.lint.notes import COPIED_LINE_YAML_COMMENT
 from shared.procedure.display_names import get_display_names
 from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR, load_all_editions, load_editions_from_act_folder
-from tests.faults.process import REGLAMENT_EXECUTABLE
 from tests.intake.regulations.lint.command_line import run_cli
+from tests.support.cli import REGLAMENT_EXECUTABLE
 from tests.support.terminal import run_in_terminal
 
 DEFAULT_OPTIONS = {

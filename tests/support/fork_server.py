@@ -1,0 +1,95 @@
+"""A program that imports the product once, and then forks a `reglament` process for each request of `tests.support.cli`.
+
+Its standard input is a socket. A request has the arguments, variables and working directory as JSON, and four descriptors:
+the standard streams, and a socket for the replies. The replies are the process id and, later, the exit code.
+"""
+
+import atexit
+import gc
+import json
+import os
+import signal
+import socket
+import sys
+import threading
+from importlib import import_module
+from typing import NoReturn
+
+from argon2 import PasswordHasher
+
+from deploy.child import exit_with_parent
+from reglament import cli
+from reglament.interpreter import tune_interpreter_for_startup
+from shared.identity import passwords
+from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR, find_legal_act_folders, load_editions_from_act_folder
+
+PRELOADED_MODULES = ("reglament.embedded.demo_commands", "reglament.distributed.processes")
+MAX_REQUEST_BYTES = 2**20
+
+
+def serve(requests: socket.socket) -> None:
+    """Serve until the test process ends. The processes that are still running are then killed."""
+    signal.signal(signal.SIGCHLD, signal.SIG_IGN)
+    while (received := socket.recv_fds(requests, MAX_REQUEST_BYTES, 4))[0]:
+        request, descriptors = received[:2]
+        if fork_dependent_child() == 0:
+            run_and_report(request, descriptors[:3], descriptors[3])
+        for descriptor in descriptors:
+            os.close(descriptor)
+
+
+def fork_dependent_child() -> int:
+    die_with_parent = exit_with_parent(signal.SIGKILL)
+    if (pid := os.fork()) == 0:
+        die_with_parent()
+    return pid
+
+
+def run_and_report(request: bytes, streams: list[int], replies: int) -> NoReturn:
+    signal.signal(signal.SIGCHLD, signal.SIG_DFL)
+    if (pid := fork_dependent_child()) == 0:
+        os.close(replies)
+        for number, stream in enumerate(streams):
+            os.dup2(stream, number)
+            os.close(stream)
+        run_command(*json.loads(request))
+    try:
+        os.write(replies, b"%d" % pid)
+        os.write(replies, b"%d" % os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1]))
+    finally:
+        os._exit(0)
+
+
+def run_command(arguments: list[str], variables: dict[str, str], working_dir: str) -> NoReturn:
+    os.setsid()
+    os.chdir(working_dir)
+    os.environ.clear()
+    os.environ.update(variables)
+    sys.argv = ["reglament", *arguments]
+    try:
+        cli.main()
+    except SystemExit as exit_:
+        if isinstance(exit_.code, int):
+            exit_without_unloading(exit_.code)
+        raise
+    exit_without_unloading(0)
+
+
+def exit_without_unloading(code: int) -> NoReturn:
+    """End as Python does, but do not free the modules, which takes longer than most commands."""
+    threading._shutdown()
+    atexit._run_exitfuncs()
+    sys.stdout.flush()
+    sys.stderr.flush()
+    os._exit(code)
+
+
+def main() -> None:
+    tune_interpreter_for_startup()
+    for module in PRELOADED_MODULES:
+        import_module(module)
+    passwords._HASHER = PasswordHasher(time_cost=1, memory_cost=8, parallelism=1)
+    for folder in find_legal_act_folders(BUILT_IN_LEGAL_ACTS_DIR):
+        load_editions_from_act_folder(folder)  # fills a cache that is keyed by the files' content
+    gc.freeze()
+    serve(socket.socket(fileno=os.dup(0)))
