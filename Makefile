@@ -3,10 +3,11 @@ IS_SUPPORTED_PYTHON := -c 'import pip, sys; sys.exit(not (3, 11) <= sys.version_
 VENV := .venv
 BIN := $(VENV)/bin
 PIP := $(BIN)/pip --disable-pip-version-check --quiet
-PYTEST_PARALLEL := $(BIN)/pytest -n 2 --no-loadscope-reorder
+TEST_WORKERS := 2
+PYTEST_PARALLEL := $(BIN)/pytest -n $(TEST_WORKERS) --no-loadscope-reorder
 
 .DEFAULT_GOAL := help
-.PHONY: help install run demo stack docs bundle quick test parallel-tests test-all prerequisites browser torture fuzz bench lint types lock audit clean
+.PHONY: help install run demo stack docs bundle quick test parallel-tests test-all coverage prerequisites browser torture fuzz bench lint types lock audit clean
 
 help: ## list the targets
 	@grep -E '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 15
@@ -48,7 +49,7 @@ types: $(VENV)/.installed-test ## check types with mypy in strict mode
 	@$(BIN)/mypy
 
 # The tests start hundreds of Python processes. Let them share compiled bytecode.
-quick test parallel-tests test-all torture: export PYTHONDONTWRITEBYTECODE :=
+quick test parallel-tests test-all coverage torture: export PYTHONDONTWRITEBYTECODE :=
 
 quick: lint types ## run lint, types and the tests that need no server or browser
 	@$(PYTEST_PARALLEL) -q -m "not server"
@@ -56,13 +57,17 @@ quick: lint types ## run lint, types and the tests that need no server or browse
 # mypy runs beside the tests, to use the processor while they wait for servers.
 test: prerequisites lint browser ## run lint, types and all tests except the exhaustive variations
 	@$(MAKE) --no-print-directory --jobs 2 types parallel-tests EXHAUSTIVE=$(EXHAUSTIVE)
-	@$(BIN)/pytest $(EXHAUSTIVE) -m alone tests/faults tests/machines
 
 parallel-tests: $(VENV)/.installed-test
-	@$(PYTEST_PARALLEL) $(EXHAUSTIVE) -m "not alone"
+	@$(PYTEST_PARALLEL) $(if $(EXHAUSTIVE),$(EXHAUSTIVE) -m "not alone")
 
 test-all: EXHAUSTIVE := --exhaustive
 test-all: test ## run `make test` including the exhaustive variations
+	@$(BIN)/pytest --exhaustive -m alone tests/faults tests/machines
+
+coverage: browser ## run the tests of `make test`, and print the line and branch coverage of each area
+	@$(PYTEST_PARALLEL) --cov --cov-report=json:build/coverage.json
+	@$(BIN)/python -m tests.support.coverage_table build/coverage.json
 
 prerequisites: ## install the system packages that the tests need, or print the command that does
 	@tests/prerequisites.sh $(VENV) "$(PYTHON)"
