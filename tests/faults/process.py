@@ -31,6 +31,8 @@ class SystemProcess:
     demonstration: bool = True
     port: int = field(default_factory=lambda: find_free_port())
     name: str = "first"
+    is_forked: bool = True
+    """If False, the process imports the product itself, which takes seconds."""
     known_processes: set[ProcessIdentity] = field(default_factory=set)
     """Every process that has ever belonged to this system."""
 
@@ -56,7 +58,7 @@ class SystemProcess:
         inherited = {name: value for name, value in os.environ.items() if name != "KAFKA_BOOTSTRAP"}
         environment = {**inherited, "REGLAMENT_HOME": str(self.home), "PORT": str(self.port)}
         arguments = ["run", *(["--demo"] if self.demonstration else []), "--mode", self.mode]
-        self.process = start_reglament(arguments, environment, self._output_path)
+        self.process = start_reglament(arguments, environment, self._output_path, self.is_forked)
 
     def read_output(self) -> str:
         """Return everything that the system has written to the terminal."""

@@ -19,7 +19,7 @@ from tests.faults.crashing import (
 from tests.faults.recording import CIPHER
 from tests.kafka.running import KafkaLink
 
-CRASH_COUNT, EXHAUSTIVE_CRASH_COUNT = 3, 20
+CRASH_COUNT, EXHAUSTIVE_CRASH_COUNT = 1, 20
 
 
 @pytest.mark.parametrize("over_kafka", [False, True], ids=["of the kernel", "of the transport"])

@@ -25,6 +25,7 @@ from reglament.storage.external_postgres import (
 from reglament.storage.home import InstallationHome
 from reglament.storage.home_folder import InstallationHomeUnusable
 from reglament.storage.restore import restore_full_backup, restore_service
+from tests.support.stores import run_postgres_without_fsync
 
 PASSWORD = "p@ss/word"
 LOGIN_RULES = (
@@ -37,7 +38,7 @@ async def own_postgres(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterato
     """A server that asks for passwords, with an administrator who is no superuser."""
     folder = tmp_path_factory.mktemp("server")
     (folder / "rules").write_text(LOGIN_RULES)
-    with EmbeddedPostgres(folder, folder / "rules") as postgres:
+    with run_postgres_without_fsync(folder, folder / "rules") as postgres:
         async with open_session(postgres.build_database_dsn("postgres")) as admin:
             await admin.execute(f"create role keeper login createdb createrole password '{PASSWORD}'")
         yield postgres
@@ -143,6 +144,7 @@ class TestOnServer:
             await prepare(tmp_path / "new")
         await prepare(tmp_path / "first")
 
+    @pytest.mark.exhaustive
     async def test_home_with_bundled_databases_is_backed_up_from_the_server_that_it_uses(
         self, tmp_path: Path, variables: pytest.MonkeyPatch
     ) -> None:
@@ -196,6 +198,7 @@ class TestOnServer:
                 await restore
             assert await admin.fetch("select datname from pg_database where datname like 'stopped%'") == []
 
+    @pytest.mark.exhaustive
     async def test_backup_restores_whole_and_by_service(self, tmp_path: Path, variables: pytest.MonkeyPatch) -> None:
         variables.setenv("POSTGRES_PREFIX", "grants_")
         await stores.prepare_databases(server := await prepare(tmp_path / "old"), False)

@@ -53,7 +53,7 @@ async def installation(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterato
         patch.setenv("REGLAMENT_REGULATIONS", str(folder / "invented-region"))
         InstallationHome.open(folder / "home", demonstration=False)
         patch.setenv("PYTHONPROFILEIMPORTTIME", "1")
-        with SystemProcess(folder / "home", demonstration=False) as system:
+        with SystemProcess(folder / "home", demonstration=False, is_forked=False) as system:
             patch.delenv("PYTHONPROFILEIMPORTTIME")
             await system.wait_until_ready()
             yield system

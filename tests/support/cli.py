@@ -64,10 +64,15 @@ class CliProcess:
         return int(reply)
 
 
-def start_reglament(arguments: Sequence[str], variables: Mapping[str, str], output: Path) -> CliProcess:
+def start_reglament(
+    arguments: Sequence[str], variables: Mapping[str, str], output: Path, is_forked: bool = True
+) -> CliProcess | subprocess.Popen[bytes]:
     """Start a command with exactly these variables. It appends all that it prints to `output`."""
     with Path(os.devnull).open() as nothing, output.open("a") as out:
-        return CliProcess(arguments, variables, (nothing, out, out))
+        if is_forked:
+            return CliProcess(arguments, variables, (nothing, out, out))
+        command = [REGLAMENT_EXECUTABLE, *arguments]
+        return subprocess.Popen(command, env=variables, stdin=nothing, stdout=out, stderr=out, start_new_session=True)
 
 
 def run_reglament(*arguments: str | Path, stdin: str = "", **variables: str | Path) -> subprocess.CompletedProcess[str]:

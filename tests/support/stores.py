@@ -74,9 +74,9 @@ class ScratchDatabase:
 
 
 @contextmanager
-def run_postgres_without_fsync(home: Path) -> Iterator[EmbeddedPostgres]:
+def run_postgres_without_fsync(home: Path, hba_file: Path | None = None) -> Iterator[EmbeddedPostgres]:
     """Run a server whose commits and checkpoints do not wait for the disk. Only a power failure would show the difference."""
-    with EmbeddedPostgres(home) as postgres:
+    with EmbeddedPostgres(home, hba_file) as postgres:
         (postgres.data / "postgresql.auto.conf").write_text("fsync = off\n")
         os.kill(postgres.pid, signal.SIGHUP)
         yield postgres

@@ -4,10 +4,10 @@ from reglament.examples.format import parse_local_time
 from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.browser.plain_page import read_text
 from tests.browser.visitors import Visitors
-from tests.documents.test_scans import JPEG, PNG
 from tests.journeys.households import HARDSHIP, register_household
 from tests.journeys.installation import Installation
 from tests.journeys.officials import hire_official
+from tests.support.scans import JPEG, PNG
 
 ADDRESS_BY_NAME = {
     "Сейітова Күләш": "с. Шу, ул. Жамбыла, 14",
