@@ -9,7 +9,7 @@ from typing import Any
 from shared.transport.cluster import KafkaCluster
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
-EXAMPLE = Path(__file__).parents[2] / "docs" / "agencies" / "examples" / "kafka_consumer.py"
+EXAMPLE = Path(__file__).parents[2] / "docs" / "integration" / "examples" / "kafka_consumer.py"
 
 
 async def run_example_consumer(agency: KafkaCluster, folder: Path, count: int) -> list[dict[str, Any]]:

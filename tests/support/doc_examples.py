@@ -1,4 +1,4 @@
-"""Runs the code blocks of the page for an agency's developer exactly as they are printed."""
+"""Runs the code blocks of the pages for an agency's developer exactly as they are printed."""
 
 import asyncio
 import os
@@ -12,7 +12,7 @@ import playwright
 
 from tests.support.examples import EXAMPLES_FOLDER
 
-DEVELOPER_PAGE = EXAMPLES_FOLDER.parent / "README.md"
+DEVELOPER_PAGES = [EXAMPLES_FOLDER.parent / name for name in ("agencies.md", "feed.md", "webhooks.md")]
 COMMAND_BY_LANGUAGE = {
     "sh": ("sh", "-ec"),
     "js": (str(Path(playwright.__file__).parent / "driver" / "node"), "--input-type=module", "--eval"),
@@ -21,8 +21,9 @@ COMMAND_BY_LANGUAGE = {
 
 
 def find_code_block(language: str, containing: str) -> str:
-    """Return the page's only code block in this language that contains the text."""
-    blocks = re.findall(rf"^```{language}\n(.*?)^```", DEVELOPER_PAGE.read_text(), re.MULTILINE | re.DOTALL)
+    """Return the only code block in this language that contains the text."""
+    text = "".join(page.read_text() for page in DEVELOPER_PAGES)
+    blocks = re.findall(rf"^```{language}\n(.*?)^```", text, re.MULTILINE | re.DOTALL)
     [block] = [block for block in blocks if containing in block]
     return str(block)
 

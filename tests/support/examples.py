@@ -1,4 +1,4 @@
-"""Runs an example connector from docs/agencies/examples in this process, as if it were started from a shell."""
+"""Runs an example connector from docs/integration/examples in this process, as if it were started from a shell."""
 
 import asyncio
 import io
@@ -11,7 +11,7 @@ from unittest.mock import patch
 
 import httpx
 
-EXAMPLES_FOLDER = Path(__file__).parents[2] / "docs" / "agencies" / "examples"
+EXAMPLES_FOLDER = Path(__file__).parents[2] / "docs" / "integration" / "examples"
 
 
 async def run_example(
