@@ -82,23 +82,26 @@ nav:
       - regulations/limitations.md
   - Operations:
       - operations/install.md
+      - operations/production.md
+      - operations/postgresql.md
       - operations/service.md
-      - operations/mail.md
       - operations/signatures.md
       - operations/backup.md
       - operations/upgrade.md
       - operations/monitoring.md
-      - operations/machines.md
-      - operations/postgresql.md
+      - operations/scaling.md
       - operations/kafka.md
-      - operations/README.md
-      - operations/accounts.md
-      - operations/dead-letters.md
-      - operations/distributed.md
-      - operations/offline.md
-      - operations/policies.md
-      - operations/proxy.md
-      - operations/sizing.md
+      - operations/machines.md
+      - operations/security.md
+      - operations/asvs.md
+  - Integration:
+      - integration/api.md
+      - integration/agencies.md
+      - integration/feed.md
+      - integration/webhooks.md
+      - integration/treasury.md
+      - integration/registers.md
+      - integration/portals.md
   - Reference:
       - reference/cli.md
       - configuration.md
