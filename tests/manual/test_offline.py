@@ -47,7 +47,7 @@ async def tab(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Page]:
 
 async def search(tab: Page, query: str) -> None:
     await tab.get_by_role("searchbox").fill(query)
-    async with tab.expect_navigation():
+    async with tab.expect_event("load"):
         await tab.get_by_role("searchbox").press("Enter")
 
 
