@@ -8,13 +8,12 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from typer.main import get_command
 
 from deploy.manual.hooks import render_reference
-from reglament.cli import app
 from reglament.settings import Settings
 from services.notification.settings import MailSettings
 from tests.architecture.sources import FRONTENDS, ROOT, list_services, list_sources
+from tests.support.invocations import CLI, is_valid_invocation
 
 TOP_FOLDERS = ("docs", "services", "shared", "reglament", "deploy", "tests")
 MAX_LINE_LENGTH = 130
@@ -24,7 +23,6 @@ PATH_PATTERN = re.compile(rf"(?<![\w./-])(?:{'|'.join(TOP_FOLDERS)})/[\w./*-]*[\
 VARIABLE_PATTERN = re.compile(r"[A-Z][A-Z0-9_]+")
 POSTGRES_NAMES = {"pg_dumpall", "plan_cache_mode"}
 """PostgreSQL's own names that only the docs mention."""
-CLI = get_command(app)
 
 
 @cache
@@ -82,21 +80,6 @@ def find_invocations(text: str, program: str) -> Iterator[list[str]]:
         command = re.sub(r'"[^"]*"|\s#.*', "", line)
         if call := re.match(rf"\s*(?:[A-Z_]+=\S*\s+)*(?:\.venv/bin/)?{program}\s(.*)", command, re.DOTALL):
             yield call[1].split()
-
-
-def is_valid_invocation(arguments: list[str]) -> bool:
-    """Return whether `reglament` has the subcommands and options in these arguments."""
-    command: Any = CLI
-    for argument in arguments:
-        if argument.startswith("-"):
-            options = {name for parameter in command.params for name in (*parameter.opts, *parameter.secondary_opts)}
-            if argument.partition("=")[0] not in {"--help", *options}:
-                return False
-        elif hasattr(command, "commands"):
-            if argument not in command.commands:
-                return False
-            command = command.commands[argument]
-    return True
 
 
 def find_unknown_commands(text: str) -> list[str]:

@@ -10,7 +10,7 @@ import pytest
 
 from reglament.foreground import notify_service_manager
 from tests.architecture.sources import ROOT
-from tests.architecture.test_docs import is_valid_invocation
+from tests.support.invocations import is_valid_invocation
 
 UNITS_FOLDER = ROOT / "deploy" / "systemd"
 UNITS = sorted(path for path in UNITS_FOLDER.iterdir() if path.suffix in (".service", ".timer"))
