@@ -34,7 +34,7 @@ def list_git_files(*folders: str) -> set[str]:
 def test_wheel_contains_exactly_the_files_of_its_packages(dist_dir: Path) -> None:
     with zipfile.ZipFile(next(dist_dir.glob("*.whl"))) as wheel:
         packaged = {name for name in wheel.namelist() if ".dist-info/" not in name}
-    assert packaged == list_git_files(*PRODUCT_FOLDERS) - list_git_files("deploy/own")
+    assert packaged == list_git_files(*PRODUCT_FOLDERS) - list_git_files("deploy/own", "deploy/manual")
 
 
 def test_the_source_archive_holds_the_whole_checkout(dist_dir: Path) -> None:
