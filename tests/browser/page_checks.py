@@ -6,7 +6,9 @@ from playwright.async_api import Page
 from tests.browser.plain_page import PlainPage
 
 MAX_TRANSFERRED_BYTES = 40_000
-MAX_FULL_LIST_BYTES = 100_000
+MAX_PAGE_BYTES = 50_000
+MAX_AGENDA_ITEM_BYTES = 7_500
+"""The results table of a sitting is one form, so it cannot be split into pages and grows with the agenda."""
 AXE_OPTIONS = {
     "runOnly": ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"],
     "resultTypes": ["violations"],
@@ -27,8 +29,9 @@ async def find_accessibility_violations(page: Page) -> list[str]:
     return [f"{v['id']}: {node['target']} {node['html'][:120]}" for v in violations for node in v["nodes"]]
 
 
-def assert_full_page_is_small(page: PlainPage) -> None:
-    """Check the size of a page whose lists are full, both as it is sent and after it is decompressed."""
-    response = page.response
-    assert response.num_bytes_downloaded <= MAX_TRANSFERRED_BYTES, response.url
-    assert len(response.content) < MAX_FULL_LIST_BYTES, response.url
+def assert_page_is_small(page: PlainPage) -> None:
+    """Check the size of a page, both as it is sent and after it is decompressed."""
+    response, agenda_items = page.response, len(page.select("form.results tbody"))
+    size, limit = len(response.content), max(MAX_PAGE_BYTES, agenda_items * MAX_AGENDA_ITEM_BYTES)
+    assert response.num_bytes_downloaded <= MAX_TRANSFERRED_BYTES, (response.url, response.num_bytes_downloaded)
+    assert size < limit, (response.url, size)

@@ -11,7 +11,7 @@ from playwright.async_api import Page, Request
 
 from services.portal import main as portal
 from shared.texts.languages import LANGUAGES, Language
-from tests.browser.page_checks import FIND_OVERFLOW_JS, find_accessibility_violations
+from tests.browser.page_checks import FIND_OVERFLOW_JS, assert_page_is_small, find_accessibility_violations
 from tests.browser.sample_pages import MARKUP_INPUT, SAMPLE_PAGES, SamplePage, prepare_sample_pages
 from tests.browser.visitors import VIEWPORT_HEIGHT_BY_WIDTH, DisplaySettings, Visitors, resize_screen
 from tests.journeys.installation import Installation
@@ -20,7 +20,6 @@ from tests.support.whole_system import run_installation
 pytestmark = pytest.mark.own_installation
 
 KINDS = [page.name for page in SAMPLE_PAGES]
-MAX_SAMPLE_PAGE_BYTES = 50_000
 PICTURE_PATTERN = re.compile(r"/diagrams/(wide|narrow)\.svg|/help/\w+/[\w-]+\.webp")
 READ_BROWSER_STORAGE_JS = (
     "() => JSON.stringify([location, document.cookie, {...localStorage}, {...sessionStorage}, history.state, name])"
@@ -97,7 +96,7 @@ async def test_markup_is_small_and_safe(visitors: Visitors, sample: SamplePage, 
         page = await visitors.open_plain(sample.visitor, sample.address, language, sample.status)
         assert not page.response.history
         assert page.root.get("lang") == language or sample.name == "help-guide"
-        assert len(page.response.content) < MAX_SAMPLE_PAGE_BYTES
+        assert_page_is_small(page)
         assert page.select("#hurt") + page.select("[onerror]") == []
         if sample.name in PAGES_SHOWING_INPUT:
             assert MARKUP_INPUT in page.read()

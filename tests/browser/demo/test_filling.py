@@ -21,7 +21,7 @@ from reglament.demo.filling.command_line import fill_office_and_wait
 from reglament.demo.filling.office import load_demo_office
 from reglament.demo.filling.schedule import Action
 from reglament.demo.filling.sender import ActionSender
-from tests.browser.page_checks import FIND_OVERFLOW_JS, assert_full_page_is_small, find_accessibility_violations
+from tests.browser.page_checks import FIND_OVERFLOW_JS, assert_page_is_small, find_accessibility_violations
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.journeys.filing import INTAKE
 from tests.journeys.installation import Installation, Json
@@ -186,9 +186,9 @@ async def test_pages_of_the_filled_office_are_small(
         for address in addresses:
             await page.goto(address)
             assert not page.response.history
-            assert_full_page_is_small(page)
+            assert_page_is_small(page)
         await page.follow("main a[href*=/sittings/]" if person == "secretary" else "main a[data-kind]")
-        assert_full_page_is_small(page)
+        assert_page_is_small(page)
 
 
 async def test_office_is_as_it_was_left_after_a_visit_to_another_year(

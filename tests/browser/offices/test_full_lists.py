@@ -2,7 +2,7 @@
 
 from services.portal import home
 from services.portal.offices.register import pages as register
-from tests.browser.page_checks import assert_full_page_is_small
+from tests.browser.page_checks import assert_page_is_small
 from tests.browser.visitors import Visitors
 from tests.journeys.installation import Installation
 from tests.journeys.officials import hire_official
@@ -22,6 +22,6 @@ async def test_full_register_queue_and_selection_are_small(installation: Install
             page = await visitors.open_plain("official", address, language)
             listed = [box.get("value") for box in page.select("[name=case]")]
             assert len(listed) == rows
-            assert_full_page_is_small(page)
+            assert_page_is_small(page)
     await page.submit({"case": listed}, page.read("#selection button"))
-    assert_full_page_is_small(page)
+    assert_page_is_small(page)

@@ -6,7 +6,11 @@ import pytest
 from playwright.async_api import FilePayload, Locator, Page, expect
 
 from shared.documents.sample_scan import make_sample_scan_pdf
-from tests.browser.page_checks import FIND_OVERFLOW_JS, MAX_TRANSFERRED_BYTES, find_accessibility_violations
+from tests.browser.page_checks import (
+    FIND_OVERFLOW_JS,
+    assert_page_is_small,
+    find_accessibility_violations,
+)
 from tests.browser.visitors import VIEWPORT_HEIGHT_BY_WIDTH, DisplaySettings, Visitors
 from tests.journeys.hardship_sitting import (
     APPLICANT_NAMES,
@@ -62,8 +66,7 @@ async def test_sitting_is_recorded_in_two_submissions_and_one_item_is_voted_on_a
 ) -> None:
     sitting = HardshipSitting(installation, await create_cases_awaiting_sitting(installation, size))
     await convene_all_waiting_cases(visitors, sitting)
-    table = await visitors.open_plain("secretary", f"/sittings/{sitting.id}", "ru")
-    assert table.response.num_bytes_downloaded <= MAX_TRANSFERRED_BYTES  # An agenda is not split into pages.
+    assert_page_is_small(await visitors.open_plain("secretary", f"/sittings/{sitting.id}", "ru"))
     async with visitors.page("secretary", WITHOUT_SCRIPT) as page:
         await page.goto("/")
         await page.locator(f'a[href="/sittings/{sitting.id}"]').first.click()
