@@ -109,11 +109,10 @@ def as_user(admin: KafkaCluster, user: str) -> KafkaCluster:
 
 class TestSecuredCluster:
     def test_files_with_the_password_are_readable_only_by_owner(self, brokers: BrokerCluster) -> None:
-        # Each partition has two indexes of 10 MB that hold only numbers. Kafka renames its temporary files at any moment.
-        files = [p for p in brokers.root.rglob("*") if p.is_file() and not p.suffix.endswith(("index", ".tmp"))]
+        files = [p for p in brokers._root.rglob("*") if p.is_file()]
         files_with_password = [p for p in files if b"admin-password" in p.read_bytes()]
         assert [(p.name, p.stat().st_mode & 0o777) for p in files_with_password] == [("server.properties", 0o600)]
-        assert brokers.root.stat().st_mode & 0o777 == 0o700
+        assert brokers._root.stat().st_mode & 0o777 == 0o700
 
     async def test_services_exchange_events_over_secured_kafka(
         self, admin: KafkaCluster, intake: EventStore, commission: EventStore, cipher: DeadLetterCipher
