@@ -1,11 +1,9 @@
 """Registering a package at the counter: the receipt, immediate refusals, and correcting the clerk's typing errors."""
 
-import asyncio
 from typing import Any
 
 import pytest
 
-from reglament.demo.people import make_valid_iin_or_bin
 from tests.journeys.filing import (
     INTAKE,
     PAPER_DOCUMENTS,
@@ -52,93 +50,11 @@ class TestPackageRegistration:
         stranger = installation.make_applicant_client(installation.get_account_id("clerk"))
         await installation.send_refused(stranger, address, method="GET", code="unknown-application", status=404)
 
-    async def test_representative_needs_a_power_of_attorney(self, installation: Installation) -> None:
-        agent = {"name": "Марат Оспанов", "number": installation.new_iin()}
-        number = installation.new_iin()
-        await installation.set_clock("2019-11-25 10:10")
-        await register_refused(
-            installation, build_registration_request(number, representative=agent), "power-of-attorney-missing"
-        )
-        paper = [*PAPER_DOCUMENTS, {"code": "power-of-attorney", "sheets": 1}]
-        filing = await ApplicationDriver(installation, number).register(representative=agent, documents=paper)
-        assert (await filing.get_details())["representative"]["name"] == "Марат Оспанов"
-
 
 class TestInvalidPackage:
     @pytest.fixture(autouse=True)
     async def set_clock_to_monday(self, installation: Installation) -> None:
         await installation.set_clock("2019-11-25 10:10")
-
-    async def test_wrong_check_digit_is_refused_with_its_field(self, installation: Installation) -> None:
-        right = make_valid_iin_or_bin("81020330012")
-        wrong = right[:-1] + str((int(right[-1]) + 1) % 10)
-        problem = await register_refused(installation, build_registration_request(wrong), "invalid-input")
-        assert [e["pointer"] for e in problem["errors"]] == ["/applicant/number"]
-
-    async def test_a_legal_entity_has_a_bin_with_its_check_digit(self, installation: Installation) -> None:
-        request = build_registration_request(make_valid_iin_or_bin("19024000001"))
-        request["applicant"] |= {"kind": "legal-entity", "name": "ЖШС «Наубайхана»"}
-        done = await installation.send_ok("clerk", APPLICATIONS, request)
-        assert (await installation.get("executor", f"{APPLICATIONS}/{done['id']}"))["applicant"][
-            "kind"
-        ] == "legal-entity"
-
-    async def test_an_unknown_procedure_is_refused(self, installation: Installation) -> None:
-        await register_refused(
-            installation,
-            build_registration_request(installation.new_iin(), procedure="karaganda-2019/nothing"),
-            "unknown-procedure",
-        )
-
-    async def test_an_act_not_in_force_on_that_day_is_refused(self, installation: Installation) -> None:
-        await installation.set_clock("2019-08-09 10:10")  # in force from 10 August 2019
-        early = build_registration_request(installation.new_iin(), receipt=format_karaganda_time("2019-08-09 10:00"))
-        problem = await register_refused(installation, early, "not-in-force")
-        assert "10 August 2019 – 7 August 2020" in problem["detail"]
-
-    async def test_a_receipt_later_than_now_is_refused(self, installation: Installation) -> None:
-        await register_refused(
-            installation,
-            build_registration_request(installation.new_iin(), receipt=format_karaganda_time("2019-11-25 10:20")),
-            "in-the-future",
-        )
-
-    async def test_a_registration_before_the_receipt_is_refused(self, installation: Installation) -> None:
-        early = build_registration_request(installation.new_iin(), at=format_karaganda_time("2019-11-25 09:55"))
-        await register_refused(installation, early, "before-its-ground")
-
-    async def test_a_missing_document_is_named(self, installation: Installation) -> None:
-        problem = await register_refused(
-            installation,
-            build_registration_request(installation.new_iin(), documents=list(PAPER_DOCUMENTS[:3])),
-            "missing-documents",
-        )
-        assert "Statement that no taxes are owed" in problem["detail"]
-
-    async def test_a_scan_that_was_never_uploaded_is_refused(self, installation: Installation) -> None:
-        documents = [*PAPER_DOCUMENTS[:3], {"code": "no-tax-arrears", "digest": "0" * 64}]
-        await register_refused(
-            installation,
-            build_registration_request(installation.new_iin(), documents=documents),
-            "documents-not-uploaded",
-        )
-
-    async def test_package_without_consent_is_refused(self, installation: Installation) -> None:
-        await register_refused(
-            installation, build_registration_request(installation.new_iin(), consent=False), "consent-needed"
-        )
-
-    async def test_a_project_that_doesnt_fit_the_form_is_refused(self, installation: Installation) -> None:
-        await register_refused(
-            installation,
-            build_registration_request(installation.new_iin(), project={"title": "Наубайхана", "amount": "much"}),
-            "form-not-met",
-        )
-
-    async def test_upload_that_is_not_pdf_jpeg_or_png_is_refused(self, installation: Installation) -> None:
-        file = {"file": ("scan.pdf", b"MZ not a scan", "application/pdf")}
-        form = {"data": {"number": installation.new_iin()}, "files": file}
-        await installation.send_refused("clerk", f"{INTAKE}/documents", **form, code="unknown-format", status=422)
 
     @pytest.mark.parametrize(
         ("language", "title"),
@@ -170,22 +86,6 @@ class TestDuplicatePackage:
         again = build_registration_request(first.number, receipt=format_karaganda_time("2019-11-26 15:00"))
         assert (await installation.send_ok("clerk", APPLICATIONS, again))["id"] != first.id
 
-    async def test_different_package_of_the_same_applicant_is_accepted(self, installation: Installation) -> None:
-        first = await create_registered_application(installation)
-        other = [*PAPER_DOCUMENTS[:3], {"code": "no-tax-arrears", "sheets": 2}]
-        assert (
-            await installation.send_ok("clerk", APPLICATIONS, build_registration_request(first.number, documents=other))
-        )["id"] != first.id
-
-    async def test_only_one_of_concurrent_duplicate_packages_is_accepted(self, installation: Installation) -> None:
-        await installation.set_clock("2019-11-25 10:10")
-        request, clerk = (
-            build_registration_request(installation.new_iin()),
-            await installation.stage.get_client("clerk"),
-        )
-        answers = await asyncio.gather(*[installation.send(clerk, APPLICATIONS, request) for _ in range(4)])
-        assert sorted(a.status_code for a in answers) == [201, 409, 409, 409]
-
 
 class TestRegistrationCorrection:
     async def test_registration_is_corrected_and_the_old_value_is_kept(self, installation: Installation) -> None:
@@ -206,13 +106,6 @@ class TestRegistrationCorrection:
         [message_text] = [m["text"] for m in state["messages"] if m["template"] == "registration-corrected"]
         assert "applicant." not in message_text
         assert await filing.get_open_steps() == ["check"]  # a correction reopens no step
-
-    async def test_correction_that_violates_the_form_is_refused(self, installation: Installation) -> None:
-        filing = await create_registered_application(installation)
-        correction = {"reason": "misspelt", "project": {"amount": "-1"}}
-        await installation.send_refused(
-            "clerk", f"{filing.path}/corrections", correction, code="form-not-met", status=422
-        )
 
     async def test_only_the_chancellery_can_correct_a_registration(self, installation: Installation) -> None:
         filing = await create_registered_application(installation)

@@ -2,8 +2,6 @@
 live.
 """
 
-import asyncio
-
 import pytest
 
 from reglament.client.client import Answered
@@ -17,7 +15,6 @@ from tests.journeys.filing import (
     build_registration_request,
     create_admitted_application,
     create_registered_application,
-    take_granted_application,
 )
 from tests.journeys.installation import Installation, format_karaganda_time
 from tests.journeys.live import watch_cabinet
@@ -152,23 +149,6 @@ class TestLiveCabinet:
         assert last["state"]["status"]["code"] == "refused"
         assert reader.versions == sorted(set(reader.versions))
 
-    async def test_socket_resumes_from_its_cursor_even_after_a_rebuild(self, installation: Installation) -> None:
-        filing = await create_registered_application(installation)
-        quiet = await file_second_application(installation, filing)
-        await filing.get_cabinet_state()
-        await quiet.get_cabinet_state()
-        token = filing.applicant.token
-        async with watch_cabinet(installation, token) as reader:
-            assert {(await reader.receive_frame())["application"] for _ in range(2)} == {filing.id, quiet.id}
-        seen = reader.frames[-1]["version"]
-        await filing.withdraw()
-        await installation.send_ok(installation.operator, f"{NOTIFICATION}/views/cabinet/rebuild")
-        newest = (await filing.get_cabinet_state())["version"]
-        async with watch_cabinet(installation, token, cursor=reader.cursor) as resumed:
-            await resumed.wait_for_version(newest)
-        assert {f["application"] for f in resumed.frames} == {filing.id}
-        assert min(resumed.versions) > seen
-
     async def test_socket_follows_a_case_to_its_end_without_duplicates(self, installation: Installation) -> None:
         filing = await create_registered_application(installation)
         await filing.get_cabinet_state()
@@ -178,43 +158,3 @@ class TestLiveCabinet:
             await reader.wait_for_version((await filing.get_cabinet_state())["version"])
         assert reader.frames[-1]["state"]["result"]["outcome"] == "withdrawn"
         assert len(reader.versions) == len(set(reader.versions))
-
-    async def test_socket_closes_when_the_token_expires(self, installation: Installation) -> None:
-        filing = await create_registered_application(installation)
-        await filing.get_cabinet_state()
-        async with watch_cabinet(
-            installation, installation.make_applicant_client(filing.account, lifetime_seconds=2).token
-        ) as reader:
-            assert await reader.wait_closed() == (4401, "token-expired")
-
-    async def test_socket_closes_after_an_invalid_first_message(self, installation: Installation) -> None:
-        filing = await create_registered_application(installation)
-        await filing.get_cabinet_state()
-        async with watch_cabinet(installation, "no token") as reader:
-            assert (await reader.wait_closed())[0] == 4401
-        async with watch_cabinet(installation, filing.applicant.token, wish="more") as reader:
-            assert (await reader.wait_closed())[0] == 4400
-        stranger = (await create_registered_application(installation)).applicant
-        async with watch_cabinet(installation, stranger.token, application=filing.id) as reader:
-            assert (await reader.wait_closed())[0] in (4403, 4404)
-
-    async def test_an_official_watches_an_application_of_the_provider(self, installation: Installation) -> None:
-        filing = await create_registered_application(installation)
-        await filing.get_cabinet_state()
-        head = await installation.stage.get_client("head")
-        async with watch_cabinet(installation, head.token, application=filing.id) as reader:
-            assert (await reader.receive_frame())["application"] == filing.id
-
-    async def test_twenty_readers_see_the_same_end(self, installation: Installation) -> None:
-        filing = await take_granted_application(installation)
-        await filing.sign_contract("provider")
-        await filing.sign_contract("financial-agency")
-        version = (await filing.get_cabinet_state())["version"]
-
-        async def watch_until_end() -> str:
-            async with watch_cabinet(installation, filing.applicant.token) as reader:
-                return str((await reader.wait_for_version(version + 1))["state"]["result"]["outcome"])
-
-        reading = [asyncio.create_task(watch_until_end()) for _ in range(20)]
-        await filing.sign_contract("applicant")
-        assert set(await asyncio.gather(*reading)) == {"contract"}

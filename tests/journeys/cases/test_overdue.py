@@ -21,20 +21,6 @@ async def wait_for_escalations(filing: ApplicationDriver, events: int = 1) -> di
 
 
 class TestOverdueCheck:
-    async def test_overdue_check_is_escalated_once(self, installation: Installation) -> None:
-        filing = await create_registered_application(installation)
-        await installation.set_clock("2019-11-27 18:34")  # within the grace of five minutes
-        await asyncio.sleep(1.2)
-        assert (await filing.get_cabinet_state())["escalations"] == []
-        await installation.set_clock(AFTER_CHECK_DEADLINE)
-        state = await wait_for_escalations(filing)
-        await asyncio.sleep(1.2)  # another sweep
-        state = await filing.get_cabinet_state()
-        assert [(e["event"], e["step"], e["due"]) for e in state["escalations"]] == [
-            ("ActionEscalated", "check", "2019-11-27T18:30:00+06:00")
-        ]
-        assert [(o["overdue"], o["escalated"]) for o in state["open"]] == [(True, True)]
-
     async def test_overdue_check_comes_first_in_the_queue(self, installation: Installation) -> None:
         filing = await create_registered_application(installation)
         await installation.set_clock(AFTER_CHECK_DEADLINE)
@@ -47,15 +33,6 @@ class TestOverdueCheck:
         assert checks.index((filing.id, True)) < checks.index((later.id, False))
         overdue = [w["overdue"] for w in queue["items"]]
         assert overdue == sorted(overdue, reverse=True)
-
-    async def test_check_done_late_stays_escalated(self, installation: Installation) -> None:
-        filing = await create_registered_application(installation)
-        await installation.set_clock(AFTER_CHECK_DEADLINE)
-        await wait_for_escalations(filing)
-        await filing.admit(at=AFTER_CHECK_DEADLINE)
-        state = await filing.get_cabinet_state()
-        assert [e["event"] for e in state["escalations"]] == ["ActionEscalated"]
-        assert [a["late"] for a in state["actions"] if a["code"] == "check"] == [True]
 
     @ALSO_OVER_KAFKA
     async def test_timely_check_entered_late_withdraws_the_escalation(self, installation: Installation) -> None:

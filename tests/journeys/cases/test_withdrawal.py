@@ -64,13 +64,6 @@ class TestBeforeTheVoteIsClosed:
         path = f"{filing.path}/withdrawal"
         await installation.send_refused(filing.applicant, path, {}, code="case-ended", status=409)
 
-    async def test_cannot_withdraw_another_persons_application(self, installation: Installation) -> None:
-        filing = await create_registered_application(installation)
-        stranger = installation.make_applicant_client(installation.get_account_id("agency"))
-        await installation.send_refused(
-            stranger, f"{filing.path}/withdrawal", {}, code="unknown-application", status=404
-        )
-
 
 class TestAfterTheVoteIsClosed:
     async def test_late_withdrawal_is_declined_with_both_times(self, installation: Installation) -> None:

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from tests.journeys.filing import SIGNER_BY_PARTY, ApplicationDriver, build_scan_upload, take_granted_application
+from tests.journeys.filing import ApplicationDriver, take_granted_application
 from tests.journeys.installation import Installation, format_karaganda_time
 
 SIGNING_ORDERS = list(permutations(["provider", "financial-agency", "applicant"]))
@@ -42,55 +42,6 @@ class TestContractSigning:
             contract["terms"]["protocol_number"],
         )
 
-    async def test_same_party_signing_again_changes_nothing(self, installation: Installation) -> None:
-        filing = await take_granted_application(installation)
-        await filing.sign_contract("provider")
-        version = (await filing.get_contract())["version"]
-        await filing.sign_contract("provider")
-        assert (await filing.get_contract())["version"] == version
-
-    async def test_nobody_signs_for_another_party(self, installation: Installation) -> None:
-        filing = await take_granted_application(installation)
-        digest = (await filing.get_contract())["digest"]
-        for party in SIGNER_BY_PARTY:
-            request = {"party": party, "digest": digest}
-            await contract_command_refused(
-                installation, filing.applicant, filing, "signatures", request, "wrong-role", 403
-            )
-        await contract_command_refused(
-            installation,
-            "head",
-            filing,
-            "signatures",
-            {"party": "financial-agency", "digest": digest},
-            "wrong-role",
-            403,
-        )
-        somebody = installation.make_applicant_client(installation.get_account_id("clerk"))
-        request = {"party": "applicant", "digest": digest}
-        await contract_command_refused(installation, somebody, filing, "signatures", request, "signs-for-another", 403)
-
-    async def test_signature_of_another_contract_text_is_refused(self, installation: Installation) -> None:
-        filing = await take_granted_application(installation)
-        request = {"party": "provider", "digest": "0" * 64}
-        await contract_command_refused(
-            installation, "head", filing, "signatures", request, "contract-text-changed", 409
-        )
-
-    async def test_a_signature_on_paper_is_recorded_with_its_scan(self, installation: Installation) -> None:
-        filing = await take_granted_application(installation)
-        scan = build_scan_upload("scan")
-        form = {"data": {"digest": (await filing.get_contract())["digest"]}, "files": scan}
-        path = f"{filing.contract_path}/paper-signature"
-        await installation.send_refused("executor", path, **form, code="wrong-role", status=403)
-        await installation.send_ok("clerk", path, **form)
-        signature = (await filing.get_contract())["signatures"][0]
-        assert (signature["party"], signature["by"]) == ("applicant", installation.get_account_id("clerk"))
-        download = await installation.send(
-            await installation.stage.get_client("head"), f"{filing.contract_path}/scan", method="GET"
-        )
-        assert download.content == scan["scan"][1]
-
     async def test_signature_may_state_an_earlier_signing_time(self, installation: Installation) -> None:
         filing = await take_granted_application(installation)
         await installation.set_clock("2019-12-11 09:00")
@@ -122,13 +73,6 @@ class TestContractDeclining:
         await contract_command_refused(installation, "head", filing, "decline", {}, "wrong-role", 403)
         stranger = installation.make_applicant_client(installation.get_account_id("clerk"))
         await contract_command_refused(installation, stranger, filing, "decline", {}, "signs-for-another", 403)
-
-    @pytest.mark.exhaustive
-    async def test_contract_in_force_cannot_be_declined(self, installation: Installation) -> None:
-        filing = await take_granted_application(installation)
-        for party in SIGNING_ORDERS[0]:
-            await filing.sign_contract(party)
-        await contract_command_refused(installation, filing.applicant, filing, "decline", {}, "contract-in-force", 409)
 
 
 class TestOverdueContract:

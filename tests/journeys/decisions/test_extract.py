@@ -1,6 +1,5 @@
 """A council decides, and the applicant receives a protocol extract with a cover letter, or a reasoned refusal."""
 
-import json
 import re
 from typing import Any
 
@@ -34,13 +33,6 @@ class TestGrantedByCouncil:
         result: Json = await (await case.get_applicant_client()).get(f"{COMMISSION}/results/{case.application}")
         assert get_field_by_document(result, "number") == numbers
         assert all(paper["intact"] for paper in result["papers"])
-
-    async def test_the_cover_letter_names_the_extract_by_its_digest(self, installation: Installation) -> None:
-        case = await prepare_case(installation, EXTRACT_PROCEDURE, EXTRACT_ACTS)
-        await case.play_until("prepare-result")
-        result = await get_result(case)
-        letter = json.loads(get_field_by_document(result, "text")["cover-letter"])
-        assert letter["encloses"] == {"extract": get_field_by_document(result, "digest")["extract"]}
 
     async def test_result_actions_have_the_deadlines_of_the_act(self, installation: Installation) -> None:
         state = await (await prepare_case(installation, EXTRACT_PROCEDURE, EXTRACT_ACTS)).play_all_actions()

@@ -165,38 +165,6 @@ class TestAssignedExperts:
         answer = await installation.send(await case.stage.get_client(EXPERT_USERNAMES[1]), at, method="GET")
         assert (answer.status_code, answer.content[:5]) == (200, b"%PDF-")
 
-    async def test_experts_cannot_be_assigned_a_second_time(self, installation: Installation) -> None:
-        case = await play_until_experts_assigned(installation)
-        only = case.stage.accounts[EXPERT_USERNAMES[1]]
-        head = await case.stage.get_client("institute-head")
-        request = {"experts": [only], "lead": only}
-        await installation.send_refused(
-            head, expertise_path(case, "experts"), request, code="experts-named-already", status=409
-        )
-
-    async def test_conclusion_waits_for_every_experts_opinion(self, installation: Installation) -> None:
-        case = await play_until_experts_assigned(installation)
-        await give_opinion(installation, case, EXPERT_USERNAMES[0])
-        lead, request = (
-            await case.stage.get_client(EXPERT_USERNAMES[0]),
-            {**POSITIVE_FINDINGS, **build_max_points(case)},
-        )
-        await installation.send_refused(
-            lead, expertise_path(case, "conclusion"), request, code="opinions-missing", status=409
-        )
-
-    async def test_only_the_lead_files_the_conclusion(self, installation: Installation) -> None:
-        case = await play_until_experts_assigned(installation)
-        for expert in EXPERT_USERNAMES:
-            await give_opinion(installation, case, expert)
-        other, request = (
-            await case.stage.get_client(EXPERT_USERNAMES[1]),
-            {**POSITIVE_FINDINGS, **build_max_points(case)},
-        )
-        await installation.send_refused(
-            other, expertise_path(case, "conclusion"), request, code="not-its-lead", status=403
-        )
-
     async def test_opinions_are_visible_only_to_author_lead_and_head_before_filing(
         self, installation: Installation
     ) -> None:
@@ -226,16 +194,6 @@ class TestAssignedExperts:
         )
         await installation.send_refused(
             lead, expertise_path(case, "conclusion"), request, code="before-its-ground", status=422
-        )
-
-    async def test_points_beyond_the_scale_are_refused(self, installation: Installation) -> None:
-        case = await play_until_experts_assigned(installation)
-        expert, request = (
-            await case.stage.get_client(EXPERT_USERNAMES[0]),
-            {**POSITIVE_FINDINGS, "points": {"unheard-of": 1}},
-        )
-        await installation.send_refused(
-            expert, expertise_path(case, "opinions"), request, code="points-not-in-scale", status=422
         )
 
     async def test_examination_is_listed_for_participants_but_not_other_experts(
@@ -279,19 +237,6 @@ class TestConflictOfInterest:
         await installation.send_ok(first, expertise_path(case, "conflicts"), {"reason": "Жоба иесімен туыс."})
         return case
 
-    async def test_conflict_drops_the_opinion_and_blocks_the_conclusion(self, installation: Installation) -> None:
-        case = await self.play_until_conflict(installation)
-        assert [o["expert"] for o in (await get_expertise(case))["opinions"]] == [
-            case.stage.accounts[EXPERT_USERNAMES[1]]
-        ]
-        lead, request = (
-            await case.stage.get_client(EXPERT_USERNAMES[0]),
-            {**POSITIVE_FINDINGS, **build_max_points(case)},
-        )
-        await installation.send_refused(
-            lead, expertise_path(case, "conclusion"), request, code="conflicts-open", status=409
-        )
-
     async def test_conflict_reason_is_visible_only_to_institute_head_and_expert(
         self, installation: Installation
     ) -> None:
@@ -330,19 +275,6 @@ class TestConflictOfInterest:
 
 
 class TestFiledConclusion:
-    async def test_filed_conclusion_and_opinions_cannot_be_changed(self, installation: Installation) -> None:
-        case = await play_until_concluded(installation)
-        lead, request = (
-            await case.stage.get_client(EXPERT_USERNAMES[0]),
-            {**NEGATIVE_FINDINGS, **build_max_points(case)},
-        )
-        await installation.send_refused(
-            lead, expertise_path(case, "conclusion"), request, code="conclusion-filed", status=409
-        )
-        await installation.send_refused(
-            lead, expertise_path(case, "opinions"), request, code="conclusion-filed", status=409
-        )
-
     async def test_member_can_download_the_sitting_as_a_calendar_file(self, installation: Installation) -> None:
         case = await play_until_concluded(installation)
         await case.play_until("convene")

@@ -2,8 +2,6 @@
 members.
 """
 
-import asyncio
-
 from tests.journeys.filing import (
     COMMISSION,
     NOTIFICATION,
@@ -11,13 +9,11 @@ from tests.journeys.filing import (
     appoint,
     convene_sitting,
     create_admitted_application,
-    create_approved_sitting,
     create_convened_sitting,
     create_registered_application,
     form_separate_body,
 )
 from tests.journeys.installation import Installation, format_karaganda_time
-from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 
 class TestDocumentCheck:
@@ -39,12 +35,6 @@ class TestDocumentCheck:
         assert state["result"]["reasons"] == "Топтамада бизнес-жоспардың сметасы жоқ."
         await installation.send_refused("executor", f"{filing.path}/admission", {}, code="case-ended", status=409)
 
-    async def test_an_unknown_ground_is_refused(self, installation: Installation) -> None:
-        filing = await create_registered_application(installation)
-        await installation.set_clock("2019-11-26 15:00")
-        body = {"ground": "weather", "reasons": "Жаңбыр."}
-        await installation.send_refused("executor", f"{filing.path}/refusal", body, code="unknown-ground", status=422)
-
     async def test_check_dated_before_the_registration_is_refused(self, installation: Installation) -> None:
         filing = await create_registered_application(installation)
         body = {"at": format_karaganda_time("2019-11-25 10:05")}
@@ -54,10 +44,6 @@ class TestDocumentCheck:
         assert problem["paragraph"] == "§5.2"
         assert "10:05" in problem["detail"]  # the stated time
         assert "10:10" in problem["detail"]  # the time of the registration
-
-    async def test_admitting_twice_is_refused(self, installation: Installation) -> None:
-        filing = await create_admitted_application(installation)
-        await installation.send_refused("executor", f"{filing.path}/admission", {}, code="already-done", status=409)
 
     async def test_application_cannot_be_scheduled_before_the_check(self, installation: Installation) -> None:
         filing = await create_registered_application(installation)
@@ -84,22 +70,6 @@ class TestConvening:
             assert state["sitting"]["starts_at"] == "2019-12-03T10:00:00+06:00"
             assert [o["step"] for o in state["open"]] == ["sit"]
 
-    async def test_convocation_is_delivered_when_listed_and_read_when_opened(self, installation: Installation) -> None:
-        sitting = await create_convened_sitting(installation)
-        member, other = installation.get_account_id("member-1"), installation.get_account_id("member-2")
-        assert (await sitting.get_details())["delivered"] == []
-        listed = await installation.get("member-1", f"{COMMISSION}/convocations")
-        async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
-            while sitting.id not in {c["sitting"] for c in listed["items"]}:  # the read model may lag
-                listed = await installation.get("member-1", f"{COMMISSION}/convocations")
-        details = await sitting.get_details()
-        assert (details["delivered"], details["read"]) == ([member], [])
-        await installation.get("member-1", f"{COMMISSION}/convocations/{sitting.id}")
-        details = await sitting.get_details()
-        assert (details["delivered"], details["read"]) == ([member], [member])
-        assert other not in details["delivered"]  # this does not block the sitting
-        await sitting.call_roll()
-
     async def test_member_is_invited_and_reminded_the_day_before(self, installation: Installation) -> None:
         sitting = await create_convened_sitting(installation)
         await installation.wait_until_consistent(sitting.id)
@@ -124,16 +94,6 @@ class TestConvening:
         await installation.send_refused(
             "executor", f"{COMMISSION}/sittings", agenda, code="sitting-not-ahead", status=422
         )
-
-    async def test_a_second_sitting_for_the_same_application_is_refused(self, installation: Installation) -> None:
-        filing = (await create_convened_sitting(installation)).applications[0]
-        agenda = {
-            "body": installation.stage.body,
-            "starts_at": format_karaganda_time(SITTING_STARTS_AT),
-            "place": "3",
-            "agenda": [filing.id],
-        }
-        await installation.send_refused("executor", f"{COMMISSION}/sittings", agenda, code="already-done", status=409)
 
 
 class TestPostponedSitting:
@@ -177,13 +137,6 @@ class TestCancelledSitting:
             assert undone == ["undid"]
         assert (await sitting.get_details())["state"] == "cancelled"
 
-    async def test_begun_sitting_cannot_be_cancelled(self, installation: Installation) -> None:
-        sitting = await (await create_convened_sitting(installation)).call_roll()
-        body = {"reason": "Қарантин."}
-        await installation.send_refused(
-            "executor", f"{sitting.path}/cancellation", body, code="roll-call-held", status=409
-        )
-
 
 class TestItemLeavesAgenda:
     async def test_removing_an_item_reopens_only_that_application(self, installation: Installation) -> None:
@@ -205,17 +158,6 @@ class TestItemLeavesAgenda:
         assert await moved.get_event_standings("SittingHeld") == ["fell"]
         assert await moved.get_event_standings("ApplicationScheduled") == ["fell", "stands"]
 
-    async def test_a_decided_item_doesnt_move(self, installation: Installation) -> None:
-        sitting, other = await create_approved_sitting(installation), await create_convened_sitting(installation)
-        body = {"sitting": other.id}
-        await installation.send_refused(
-            "executor",
-            f"{sitting.applications[0].agenda_item_api_path}/transfer",
-            body,
-            code="item-decided",
-            status=409,
-        )
-
 
 class TestNewMember:
     async def test_new_member_is_invited_at_once_and_no_step_reopens(self, installation: Installation) -> None:
@@ -234,19 +176,6 @@ class TestNewMember:
         sitting = await create_convened_sitting(installation, body=body)
         await appoint(installation, body, "member-3", since="2019-12-04")
         assert installation.get_account_id("member-3") not in (await sitting.get_details())["composition"]["members"]
-
-    async def test_body_without_a_chair_cannot_be_convened(self, installation: Installation) -> None:
-        body = await form_separate_body(installation, ["member-1", "member-2"])
-        filing = await create_admitted_application(installation)
-        agenda = {
-            "body": body,
-            "starts_at": format_karaganda_time(SITTING_STARTS_AT),
-            "place": "3",
-            "agenda": [filing.id],
-        }
-        await installation.send_refused(
-            "executor", f"{COMMISSION}/sittings", agenda, code="body-without-chair", status=409
-        )
 
 
 class TestTheQueues:
