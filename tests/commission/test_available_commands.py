@@ -7,6 +7,13 @@ from datetime import timedelta
 from typing import Any
 from uuid import UUID
 
+import pytest
+from fastapi import Request
+
+from shared.identity.tokens import Caller
+from shared.refusal import DatabaseUnavailable
+from shared.web import access
+from shared.web.idempotency import DRY_RUN_HEADER
 from tests.commission.office import (
     AGENCY,
     ASEL,
@@ -17,6 +24,7 @@ from tests.commission.office import (
     FARIDA,
     HEAD,
     MEMBERS,
+    PREFIX,
     STARTS_AT,
     CommissionDriver,
 )
@@ -141,6 +149,26 @@ class TestMemberCommands:
         assert sign["form"]["properties"]["digest"] == {"const": digest}
         await office.post_ok(CHINGIZ, f"/sittings/{sitting}/protocol/signatures", digest=digest)
         assert await get_unblocked_command_names(office, CHINGIZ, f"/sittings/{sitting}") == set()
+
+    async def test_database_outage_during_the_dry_runs_does_not_hide_a_command(
+        self, office: CommissionDriver, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        """Each dry run checks the token again, which fails if the revocation list has meanwhile become unreadable."""
+        application = await office.create_admitted_application()
+        sitting = await office.convene_sitting(application)
+        await office.begin_sitting(sitting)
+        await office.decide_item(sitting, application)
+        await office.draft_protocol(sitting)
+        authenticate = access.authenticate
+
+        async def fail_in_dry_runs(request: Request, token: str) -> Caller:
+            if DRY_RUN_HEADER in request.headers:
+                raise DatabaseUnavailable
+            return await authenticate(request, token)
+
+        monkeypatch.setattr(access, "authenticate", fail_in_dry_runs)
+        response = await office.client.get(f"{PREFIX}/sittings/{sitting}/commands", headers=office._headers(CHINGIZ))
+        assert (response.status_code, response.json()["code"]) == (503, "unavailable")
 
     async def test_approval_is_blocked_until_all_members_have_signed(self, office: CommissionDriver) -> None:
         application = await office.create_admitted_application()

@@ -10,7 +10,7 @@ from fastapi.routing import APIRoute, RouteContext, iter_route_contexts
 
 from shared.identity.tokens import Caller
 from shared.kernel.commands.dry_run import DryRunSucceeded
-from shared.refusal import Forbidden, Refused
+from shared.refusal import DatabaseUnavailable, Forbidden, Refused
 from shared.texts.languages import Language
 from shared.web.access import RoleGuard, get_optional_caller
 from shared.web.available_commands.example import build_example_from_schema, encode_request_body
@@ -111,6 +111,8 @@ async def _dry_run_command(
 
     try:
         await request.app.router(scope, receive, _discard_response)
+    except DatabaseUnavailable:  # This says nothing about the command, so it must not hide it.
+        raise
     except (DryRunSucceeded, Refused) as result:
         return result
     except RequestValidationError as error:
