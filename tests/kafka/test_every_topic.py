@@ -1,0 +1,33 @@
+"""Every topic travels through Kafka, including those whose events no example case causes."""
+
+import json
+from contextlib import AsyncExitStack
+from uuid import uuid4
+
+from deploy.postgres.embedded import EmbeddedPostgres
+from shared.contracts.schema import EXAMPLES, file_name
+from shared.contracts.topics import SERVICES, TOPICS, Topic, topic_of, topics_of, topics_read_by
+from shared.kernel.store.event_store import EventAppendBatch, NewEventRow
+from tests.kafka.running import KafkaLink, run_loops, wait_for_copies
+from tests.kafka.sample_events import build_sample_event
+from tests.support.stores import open_empty_store
+
+
+def build_event_for(topic: Topic) -> NewEventRow:
+    row = build_sample_event(topic.owner, topic.fact.name(), uuid4(), 1)
+    meta = json.loads(row.meta) | {"class_version": topic.fact.version}
+    return row._replace(data=(EXAMPLES / file_name(topic.fact)).read_text(), meta=json.dumps(meta))
+
+
+async def test_every_topic_reaches_each_of_its_readers(postgres: EmbeddedPostgres, link: KafkaLink) -> None:
+    expected = {service: set(topics_read_by(service)) for service in SERVICES if topics_read_by(service)}
+    assert set().union(*expected.values()) == set(TOPICS)
+    async with AsyncExitStack() as stack:
+        stores = {service: await open_empty_store(postgres, service) for service in SERVICES}
+        for service, store in stores.items():
+            stack.push_async_callback(store.close)
+            await store.append(EventAppendBatch(tuple(map(build_event_for, topics_of(service)))))
+        async with run_loops(*map(link.relay, stores.values()), *(link.receive(stores[name]) for name in expected)):
+            for reader, topics in expected.items():
+                copies = await wait_for_copies(stores[reader], len(topics))
+                assert {topic_of(row["origin"], row.type, row.meta) for row in copies} == topics
