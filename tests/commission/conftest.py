@@ -17,6 +17,8 @@ from tests.commission.office import (
     load_test_edition,
 )
 from tests.commission.regions import Region, open_region
+from tests.support.bundled_acts import cached_bundled_acts  # noqa: F401 - a fixture
+from tests.support.in_process_jobs import in_process_jobs  # noqa: F401 - a fixture
 from tests.support.stores import FixedClock, open_empty_store, open_empty_vault
 
 

@@ -17,6 +17,8 @@ from tests.intake.cases.sample_requests import HARDSHIP_PROCEDURE
 from tests.intake.intake_client import MONDAY, SECRET, SIGNING_KEY, IntakeClient, applicant_body, package_body
 from tests.intake.online_applicant import OnlineApplicant
 from tests.support.apis import reuse_routes
+from tests.support.bundled_acts import cached_bundled_acts  # noqa: F401 - a fixture
+from tests.support.in_process_jobs import in_process_jobs  # noqa: F401 - a fixture
 from tests.support.stores import FixedClock, open_empty_vault
 from tests.support.warm_stores import WarmStores
 

@@ -4,6 +4,8 @@ import pytest
 
 from tests.journeys.installation import Installation
 from tests.support.area_installations import get_area_installation
+from tests.support.bundled_acts import cached_bundled_acts  # noqa: F401 - a fixture
+from tests.support.in_process_jobs import in_process_jobs  # noqa: F401 - a fixture
 
 
 @pytest.fixture(scope="module", params=["embedded"])

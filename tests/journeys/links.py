@@ -5,9 +5,15 @@ from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
 from functools import partial
+from typing import Any
+from unittest.mock import patch
+
+from starlette.types import ASGIApp
 
 from reglament.embedded.system import EmbeddedSystem
+from reglament.service_apps import build_service_apps
 from shared.kernel.runtime.cancellation import cancel_and_wait
+from tests.support.apis import borrow_routes
 
 SENDER_LOOP_PREFIXES = ("copy:", "relay")
 
@@ -59,3 +65,11 @@ class PartitionableSystem(EmbeddedSystem):
         for node in self.nodes.values():
             for name in [n for n in node.loops if n.startswith(SENDER_LOOP_PREFIXES)]:
                 node.loops[name] = partial(self.links.run_while_connected, node.loops[name])
+
+    def _build_gateway(self, *arguments: Any) -> ASGIApp:
+        with patch("reglament.embedded.system.build_service_apps", _build_apps_with_borrowed_routes):
+            return super()._build_gateway(*arguments)
+
+
+def _build_apps_with_borrowed_routes(*arguments: Any) -> dict[str, ASGIApp]:
+    return {prefix: borrow_routes(api) for prefix, api in build_service_apps(*arguments).items()}

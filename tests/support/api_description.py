@@ -109,6 +109,7 @@ def get_description(api: str) -> ApiDescription:
     from shared.kernel.runtime.demonstration_clock import DemonstrationClock
     from shared.kernel.store.event_store import EventStore
     from shared.kernel.store.vault import DisabledKeyVault
+    from tests.support.apis import borrow_routes
 
     service = SERVICE_BY_API[api]
     node = NODE_BUILDER_BY_SERVICE[service](EventStore(service, ""), DisabledKeyVault(), SystemClock())
@@ -117,7 +118,7 @@ def get_description(api: str) -> ApiDescription:
         app: Any = (
             build_health_and_demo_app(DemonstrationClock(None), home, node.check_readiness, home.issue_operator_token)
             if api == "demonstration"
-            else build_service_apps(node, home)[f"/api/{api}/v1"]
+            else borrow_routes(build_service_apps(node, home)[f"/api/{api}/v1"])
         )
         return ApiDescription(app.openapi())
 

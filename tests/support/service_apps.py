@@ -11,6 +11,7 @@ from fastapi import FastAPI
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.store.vault import KeyVault
 from tests.architecture.sources import list_services
+from tests.support.apis import borrow_routes
 from tests.support.stores import FixedClock
 
 
@@ -30,7 +31,9 @@ def build_all_apps() -> Iterator[tuple[str, FastAPI]]:
             if make.__module__ == main.__name__ and inspect.signature(make).return_annotation is FastAPI:
                 yield (
                     f"{service}.{name}",
-                    make(**{p: v for p, v in arguments.items() if p in inspect.signature(make).parameters}),
+                    borrow_routes(
+                        make(**{p: v for p, v in arguments.items() if p in inspect.signature(make).parameters})
+                    ),
                 )
 
 

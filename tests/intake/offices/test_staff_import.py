@@ -153,6 +153,7 @@ class TestImporting:
         renewed = (await send_table(counter, table, same_people=IINS[0], new_codes="true")).json()["accounts"]
         assert (renewed[0]["code"] not in (None, known["code"]), renewed[1]["code"]) == (True, None)
 
+    @pytest.mark.real_subprocess
     async def test_self_grant_under_separate_duties_refuses_the_whole_table(self, counter: IntakeClient) -> None:
         operator = await counter.create_official(IINS[1], AccountRoleGrant(role=Role.OPERATOR))
         headers = counter.auth_headers(Role.OPERATOR, None) | {"Idempotency-Key": "on"}

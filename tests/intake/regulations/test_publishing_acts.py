@@ -31,6 +31,7 @@ def act(tmp_path: Path) -> Path:
 
 
 class TestPublishingAnArchive:
+    @pytest.mark.real_subprocess
     async def test_archive_publishes_its_procedures_with_their_wording(self, counter: IntakeClient, act: Path) -> None:
         (act / "words").mkdir()
         (act / "words/words.yaml").write_text("procedures: {startups: {kk: Стартап, ru: Старт, en: Start}}")
@@ -47,7 +48,6 @@ class TestPublishingAnArchive:
         assert (again.status_code, again.json()["after"]) == (201, "")
         assert await count_published_events(counter) == before
 
-    @pytest.mark.exhaustive
     async def test_publishing_an_older_archive_restores_its_edition(self, counter: IntakeClient, act: Path) -> None:
         first = zip_act(act)
         await upload_act(counter, first)
@@ -78,7 +78,6 @@ class TestPublishingAnArchive:
         with pytest.raises(LegalActNotInForce):
             await load_edition_in_force(counter.node.store, PROCEDURE_CODE, datetime(2030, 1, 1, tzinfo=UTC))
 
-    @pytest.mark.exhaustive
     async def test_archive_that_drops_a_procedure_warns_that_it_continues(
         self, counter: IntakeClient, act: Path
     ) -> None:
@@ -102,7 +101,6 @@ class TestPublishingAnArchive:
         assert (await upload_act(counter, zip_act(act), "/acts/checks", role=Role.HEAD)).status_code == 403
 
     @pytest.mark.parametrize("folder_prefix", ["", "tobyl/", "a/b/c/"])
-    @pytest.mark.exhaustive
     async def test_archive_may_have_enclosing_folders(
         self, counter: IntakeClient, act: Path, folder_prefix: str
     ) -> None:
@@ -112,7 +110,6 @@ class TestPublishingAnArchive:
         assert (await upload_act(counter, zip_act_like_windows(act), "/acts/checks")).status_code == 200
 
     @pytest.mark.parametrize("folder_prefix", ["", "tobyl/"])
-    @pytest.mark.exhaustive
     async def test_macos_and_git_files_in_the_archive_are_ignored(
         self, counter: IntakeClient, act: Path, folder_prefix: str
     ) -> None:
@@ -247,6 +244,7 @@ class TestInvalidAct:
         [error] = (await upload_act(counter, zip_act(act))).json()["errors"]
         assert error["pointer"] == "/file/contract.typ"
 
+    @pytest.mark.real_subprocess
     async def test_yaml_alias_bomb_is_stopped_by_the_time_limit(
         self, counter: IntakeClient, act: Path, monkeypatch: pytest.MonkeyPatch
     ) -> None:
