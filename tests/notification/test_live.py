@@ -299,7 +299,6 @@ class TestLiveCabinet:
         assert set(ping) == {"ping", "cursor"}
         assert ping["cursor"] == last["cursor"]
 
-    @pytest.mark.exhaustive
     async def test_slow_client_is_disconnected_with_a_resume_cursor(self, harness: NotificationHarness) -> None:
         huge_state_sql = """('{"fat":"' || repeat('x', 30000000) || '",' || substr(state, 2))"""
         await harness.store.pool.execute(f"update views.cabinet set state = {huge_state_sql}")

@@ -73,7 +73,6 @@ def test_table_row_answers_both_questions() -> None:
     assert [fact.model_dump(exclude={*REPORT_METADATA, "assumed"}) for fact in facts] == [NOT_CONTROLLED, SOLD]
 
 
-@pytest.mark.exhaustive
 async def test_stored_sheet_counts_a_departure_unless_its_edition_is_the_first(
     warm_stores: WarmStores, first_edition: ScoringRulesEdition, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -134,8 +134,7 @@ async def test_returned_part_of_a_one_time_sum_is_not_due_after_a_death(
     assert (await get_entitlement(district, new))["due"] == "1000.00"
 
 
-@pytest.mark.exhaustive
-class TestVariations:
+class TestMoneyOfBothDecisions:
     async def test_only_the_part_that_was_sent_after_a_death_is_owed(self, district: District) -> None:
         office, old = district.office, await district.create_grant(0, "once", count="1000")
         await district.issue_pay_list()

@@ -76,7 +76,6 @@ async def test_first_report_on_an_old_order_spares_the_newer_payment(district: D
     assert (await district.office.get_json(EXECUTOR, f"/entitlements/{grant}"))["paid"] == ["2016-04-01"]
 
 
-@pytest.mark.exhaustive
 @pytest.mark.parametrize("outcome", ["paid", "returned"])
 async def test_report_that_races_with_an_executors_return_makes_the_sum_due_once(
     district: District, treasury: Treasury, outcome: str

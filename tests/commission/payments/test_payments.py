@@ -386,7 +386,6 @@ class TestRegistryTable:
         assert await district.pay_approved_list(listed) == [(0, "10605.00")]
         assert await district.get_reserved_and_owed() == ("10605.00", "0.00")
 
-    @pytest.mark.exhaustive
     async def test_row_with_another_name_stops_nobody_until_it_is_confirmed(self, district: District) -> None:
         await district.create_approved_list([0, 1])
         await district.create_grant(2)
@@ -427,7 +426,6 @@ class TestRegistryTable:
         assert IINS[0] in await self.get_name_warning(district, HEAD, await district.create_application(0))
         assert await self.get_name_warning(district, HEAD, await district.create_application(1)) == ""
 
-    @pytest.mark.exhaustive
     async def test_registry_table_under_a_used_idempotency_key_changes_nothing(self, district: District) -> None:
         listed, key = await district.create_approved_list([0, 150]), str(uuid4())
         rows = [f"Омаров;{number};17.04.2016" for number in IINS[:300]]
@@ -456,6 +454,7 @@ class TestRegistryTable:
         [error] = (await self.upload_table(district, f"А;{IINS[0]};17.04.2016", ground="moved-away")).json()["errors"]
         assert error["code"] == "of-another-ground"
 
+    @pytest.mark.real_subprocess
     async def test_registry_table_accepts_dates_from_accounting_programs(self, district: District) -> None:
         assert (
             await self.upload_table(district, f"А;{IINS[0]};17.04.2016 0:00", f"Б;{IINS[1]};17.04.2016 г.")

@@ -154,7 +154,6 @@ async def test_one_corrected_score_ranks_the_whole_call_again_and_reopens_the_pr
     assert "17,00" not in annex
 
 
-@pytest.mark.exhaustive
 async def test_edition_that_lowers_the_money_stops_the_protocol_until_the_call_is_ranked_again(
     competition: Competition,
 ) -> None:
@@ -171,7 +170,6 @@ async def test_edition_that_lowers_the_money_stops_the_protocol_until_the_call_i
     assert (call["reserved"], call["free"]) == ("1297500.00", "0.00")
 
 
-@pytest.mark.exhaustive
 async def test_successor_does_not_overtake_a_better_application_that_still_waits(competition: Competition) -> None:
     sitting, (_, _, _, d, e) = await rank_five(competition)
     await competition.finish(sitting)
@@ -184,7 +182,6 @@ async def test_successor_does_not_overtake_a_better_application_that_still_waits
     ]
 
 
-@pytest.mark.exhaustive
 async def test_complainant_who_is_scored_lower_keeps_the_earlier_points(competition: Competition) -> None:
     application = await competition.apply("100000.00")
     await competition.finish(await competition.rank({application: (9, 9, 9)}))
@@ -193,7 +190,6 @@ async def test_complainant_who_is_scored_lower_keeps_the_earlier_points(competit
     assert await competition.get_results(successor) == [("9.00", 1, "below-threshold")]
 
 
-@pytest.mark.exhaustive
 async def test_complainant_falls_back_to_the_held_sum_when_the_money_is_lowered(competition: Competition) -> None:
     application = await competition.register("900000.00", after_complaint=True, held=HeldGrant(sum="400000.00"))
     sitting = await competition.rank({await competition.admit(application): (15, 15, 15)})
@@ -211,7 +207,6 @@ async def test_complainant_falls_back_to_the_held_sum_when_the_money_is_lowered(
     await competition.finish(sitting)
 
 
-@pytest.mark.exhaustive
 async def test_voting_bodys_call_counts_the_cases_that_were_filed_before_its_money_was_stated(
     competition: Competition,
 ) -> None:
@@ -231,7 +226,6 @@ async def test_voting_bodys_call_counts_the_cases_that_were_filed_before_its_mon
     assert await office.post_refused(FARIDA, closing, reasons="-") == "call-money-exceeded"
 
 
-@pytest.mark.exhaustive
 async def test_concurrent_sittings_do_not_exceed_the_money(competition: Competition) -> None:
     """Editions with different rules cannot share an agenda, so their sittings can be closed at the same time."""
     await competition.publish(tenge="1500000")
@@ -249,7 +243,6 @@ async def test_concurrent_sittings_do_not_exceed_the_money(competition: Competit
     ]
 
 
-@pytest.mark.exhaustive
 async def test_each_lot_has_one_winner_where_no_money_is_asked_for(competition: Competition) -> None:
     procedure = competition.edition["procedure"]
     procedure["body"]["scores"]["winners"] = {"one_for": "lot", "among": 2}

@@ -70,7 +70,6 @@ async def test_chair_approves_only_after_the_hearing_and_the_answer(sitting: Hel
     assert (hearing.state, hearing.objections[0].answer_text) == ("refused", "The lease has expired.")
 
 
-@pytest.mark.exhaustive
 async def test_objection_that_is_only_a_scan_can_be_read_and_answered(sitting: HeldSitting) -> None:
     await sitting.switch_policy_on()
     await sitting.record_votes()
@@ -94,7 +93,6 @@ async def test_deferring_a_contested_item_lets_the_winner_go_on(sitting: HeldSit
     assert (await office.load_case(sitting.loser)).progress.get_open_step("convene")
 
 
-@pytest.mark.exhaustive
 async def test_vote_from_before_the_policy_is_announced_without_losing_signatures(sitting: HeldSitting) -> None:
     office = sitting.office
     await sitting.record_votes()
@@ -119,7 +117,6 @@ async def test_under_the_policy_a_refusal_needs_its_ground(sitting: HeldSitting)
     assert (problem["code"], problem["errors"][0]["pointer"]) == ("refusal-ground-required", "/items/0/ground")
 
 
-@pytest.mark.exhaustive
 async def test_refusal_without_a_ground_passes_without_the_policy(sitting: HeldSitting) -> None:
     await sitting.record_votes(ground=None)
     await sitting.office.sign_and_approve_protocol(sitting.id)
@@ -128,7 +125,6 @@ async def test_refusal_without_a_ground_passes_without_the_policy(sitting: HeldS
     assert "5.4" in describe_remedies_against_refusal(case, refusal)["basis"]["en"].replace("5(4)", "5.4")
 
 
-@pytest.mark.exhaustive
 async def test_earlier_vote_without_a_ground_holds_the_protocol_until_one_is_named(sitting: HeldSitting) -> None:
     office, reasons = sitting.office, f"{sitting.path}/corrections/{sitting.loser}/reasons"
     await sitting.record_votes(ground=None)
@@ -144,7 +140,6 @@ async def test_earlier_vote_without_a_ground_holds_the_protocol_until_one_is_nam
     assert (await sitting.load_hearing()).intent.ground == GROUND
 
 
-@pytest.mark.exhaustive
 async def test_hearing_that_an_earlier_release_began_without_a_ground_is_completed(sitting: HeldSitting) -> None:
     office = sitting.office
     await sitting.record_votes(ground=None)
@@ -160,14 +155,12 @@ async def test_hearing_that_an_earlier_release_began_without_a_ground_is_complet
     assert "code" not in await sitting.approve(digest)
 
 
-@pytest.mark.exhaustive
 async def test_earlier_refusal_on_a_ground_that_was_not_law_yet_keeps_its_document(office: CommissionDriver) -> None:
     case, at = await office.load_case(await office.create_registered_application()), local_time("2021-12-01 12:00")
     document = build_refusal_document(case, "check", "no-consent", "No consent.", None, at, specimen=False)
     assert "согласия" in document.values["ground"]["ru"]
 
 
-@pytest.mark.exhaustive
 async def test_contract_is_neither_signed_nor_closed_while_a_correction_is_heard(office: CommissionDriver) -> None:
     edition = json.loads(load_test_edition().text)
     procedure = edition["procedure"]
@@ -189,7 +182,6 @@ async def test_contract_is_neither_signed_nor_closed_while_a_correction_is_heard
     assert await office.post_refused(HEAD, f"{path}/closure", reason="Not signed.") == "correction-being-heard"
 
 
-@pytest.mark.exhaustive
 async def test_mistaken_grant_can_be_corrected_while_another_item_is_heard(sitting: HeldSitting) -> None:
     office = sitting.office
     await sitting.switch_policy_on()
@@ -207,7 +199,6 @@ async def test_mistaken_grant_can_be_corrected_while_another_item_is_heard(sitti
     assert "ContractDrawn" not in await office.get_event_names(sitting.winner)
 
 
-@pytest.mark.exhaustive
 async def test_protocol_that_nobody_signs_is_drafted_only_after_the_hearing(office: CommissionDriver) -> None:
     edition = json.loads(load_test_edition().text)
     procedure = edition["procedure"]
@@ -233,7 +224,6 @@ async def test_protocol_that_nobody_signs_is_drafted_only_after_the_hearing(offi
     assert (hearing.state, hearing.objections[0].answer_text) == ("refused", "Expired.")
 
 
-@pytest.mark.exhaustive
 async def test_another_ground_or_count_is_announced_anew_and_a_grant_ends_the_hearing(sitting: HeldSitting) -> None:
     office, corrections = sitting.office, f"{sitting.path}/corrections/{sitting.loser}"
     await sitting.switch_policy_on()
@@ -257,7 +247,6 @@ async def test_another_ground_or_count_is_announced_anew_and_a_grant_ends_the_he
     await office.sign_and_approve_protocol(sitting.id)
 
 
-@pytest.mark.exhaustive
 async def test_without_an_approval_the_last_signers_answer_waits(office: CommissionDriver) -> None:
     edition = json.loads(load_test_edition().text)
     del edition["procedure"]["actions"][-1]["steps"][0]["after"][0]  # the contract no longer waits for the approval
@@ -285,7 +274,6 @@ async def test_without_an_approval_the_last_signers_answer_waits(office: Commiss
     assert (await sitting.load_hearing()).objections[0].answer_text == "The lease has expired."
 
 
-@pytest.mark.exhaustive
 async def test_without_the_policy_pages_require_the_ground_and_nothing_waits(sitting: HeldSitting) -> None:
     await sitting.record_votes()
     form = (await sitting.list_commands())["correct-reasons"]["form"]

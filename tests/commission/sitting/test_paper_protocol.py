@@ -159,7 +159,6 @@ async def test_no_scan_is_lost_and_a_page_can_be_added_to_a_final_protocol(body:
     assert files == [SCAN, repeated, forgotten]
 
 
-@pytest.mark.exhaustive
 async def test_party_is_recognised_by_iin_and_the_approval_is_the_secretarys_task(body: PaperBody) -> None:
     office = body.office
     application = await office.create_admitted_application()
@@ -182,7 +181,6 @@ async def test_party_is_recognised_by_iin_and_the_approval_is_the_secretarys_tas
     assert await enter_scan(office, sitting, digest, approved="true") == "approver-is-barred"
 
 
-@pytest.mark.exhaustive
 async def test_approval_on_paper_waits_for_the_hearing(office: CommissionDriver) -> None:
     held = await hold_sitting(office, json.loads(load_test_edition().text))
     await held.switch_policy_on()
@@ -195,7 +193,6 @@ async def test_approval_on_paper_waits_for_the_hearing(office: CommissionDriver)
     assert "на бумаге" in PdfReader(io.BytesIO(part.content)).pages[0].extract_text()
 
 
-@pytest.mark.exhaustive
 async def test_official_appointed_by_name_still_may_not_pay_their_decision(body: PaperBody) -> None:
     office = body.office
     application = await office.create_admitted_application()
@@ -224,7 +221,6 @@ async def test_official_appointed_by_name_still_may_not_pay_their_decision(body:
         await set_policy(False)
 
 
-@pytest.mark.exhaustive
 async def test_points_of_a_member_without_an_account_count_in_a_ranking(office: CommissionDriver) -> None:
     competition = await open_competition(office)
     member = (await PaperBody(office).appoint("Дана Ахметова"))["id"]

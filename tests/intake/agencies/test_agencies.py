@@ -128,7 +128,6 @@ async def test_accounts_and_agencies_cannot_take_each_others_roles(counter: Inta
         await client.command(f"{PREFIX}/sessions/current/end")
 
 
-@pytest.mark.exhaustive
 async def test_only_listed_sites_call_the_api_from_a_browser(
     counter: IntakeClient, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -183,7 +183,6 @@ async def test_fee_reported_unpaid_after_admission_is_shown_and_can_be_paid(coun
     assert await list_offered_questions(counter, application) == []
 
 
-@pytest.mark.exhaustive
 async def test_admission_and_refusal_never_both_win(counter: IntakeClient) -> None:
     gateway = await add_register(counter, "fee-paid", procedure=PAID_PROCEDURE)
     application = await counter.register_application(procedure=PAID_PROCEDURE)
@@ -195,7 +194,6 @@ async def test_admission_and_refusal_never_both_win(counter: IntakeClient) -> No
     assert after["fee"]["state"] == "unpaid"
 
 
-@pytest.mark.exhaustive
 async def test_act_can_leave_unpaid_paper_filings_to_the_official(
     counter: IntakeClient, visitor: OnlineApplicant
 ) -> None:
@@ -212,7 +210,6 @@ async def test_act_can_leave_unpaid_paper_filings_to_the_official(
     assert [(await counter.get_application(a))["state"] for a in (on_paper, online)] == ["running", "refused"]
 
 
-@pytest.mark.exhaustive
 async def test_answer_to_an_unknown_case_or_question_is_not_found(counter: IntakeClient) -> None:
     client, application = await (await add_register(counter, "alive")).log_in(), await counter.register_application()
     for case in (application, uuid4()):

@@ -117,7 +117,6 @@ async def test_counters_password_neither_is_voided_nor_reads_the_portals_draft(
     assert disclosure["what"].endswith("logged in through this portal")
 
 
-@pytest.mark.exhaustive
 async def test_user_can_sign_up_later_at_a_counter_or_by_certificate(
     counter: IntakeClient, portal: Portal, visitor: OnlineApplicant
 ) -> None:

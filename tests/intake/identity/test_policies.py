@@ -48,7 +48,7 @@ async def test_policy_is_switched_for_one_provider_and_changes_no_edition(counte
 
 async def test_wrong_requests_switch_nothing(counter: IntakeClient) -> None:
     assert (await switch(counter, True, provider="nowhere")).json()["code"] == "unknown-provider"
-    assert (await switch(counter, True, name="five-eyes")).status_code in (404, 422)
+    assert (await switch(counter, True, name="five-eyes")).status_code == 422
     assert (await switch(counter, "off")).status_code == 422
     assert (await switch(counter, True, role=Role.HEAD)).status_code == 403
     assert await count_events(counter, "PolicySet") == 0
@@ -100,7 +100,6 @@ class TestIntroducingAnAct:
         assert response.status_code == 200, response.text
         assert await list_policies_that_are_on(counter) == expected
 
-    @pytest.mark.exhaustive
     async def test_amending_an_act_leaves_its_policies_alone(self, counter: IntakeClient, tmp_path: Path) -> None:
         files = {"file": ("act.zip", zip_act(copy_act(tmp_path)), "application/zip")}
         for policies in (["four-eyes"], ALL_POLICIES):

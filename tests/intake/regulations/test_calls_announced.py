@@ -122,7 +122,6 @@ async def extend_february_call(counter: IntakeClient, act: Path) -> None:
 
 
 class TestRepublishingAnAct:
-    @pytest.mark.exhaustive
     async def test_republishing_keeps_an_announced_call_even_after_it_closed(
         self, counter: IntakeClient, act: Path
     ) -> None:
@@ -138,7 +137,6 @@ class TestRepublishingAnAct:
         await extend_february_call(counter, act)
         assert await republish_and_get_calls(counter, act) == [("2020-02-03T09:00:00", "2020-02-14T18:00:00")]
 
-    @pytest.mark.exhaustive
     async def test_republishing_moves_a_call_whose_dates_changed_in_the_files(
         self, counter: IntakeClient, act: Path
     ) -> None:
@@ -160,14 +158,12 @@ class TestCallWithMoneyHasOneCode:
         await announce_call(counter, tenge="3000000")
         assert await announce_call(counter, instead="2019-11-25", code="other") == (422, "opened-call-keeps-its-code")
 
-    @pytest.mark.exhaustive
     async def test_code_of_a_replaced_call_is_not_announced_again(self, counter: IntakeClient) -> None:
         later = {"opens": "2019-12-09T09:00:00+06:00", "closes": "2019-12-13T18:00:00+06:00"}
         await announce_call(counter, code="winter", **later)
         await announce_call(counter, code="renamed", instead="winter", **later)
         assert await announce_call(counter, code="winter", tenge="3000000") == (422, "call-code-already-used")
 
-    @pytest.mark.exhaustive
     async def test_file_cannot_give_a_new_call_the_code_of_one_that_is_over(self, counter: IntakeClient) -> None:
         edition = json.loads(load_all_editions()[GRANTS_PROCEDURE].text)
         over, coming, *_ = edition["procedure"]["calls"]["announced"]
@@ -175,7 +171,6 @@ class TestCallWithMoneyHasOneCode:
         with pytest.raises(InvalidRegulation, match=over["code"]):
             await publish_editions(counter.node, [parse_edition(canonical(edition))])
 
-    @pytest.mark.exhaustive
     async def test_file_cannot_rename_an_opened_call(self, counter: IntakeClient) -> None:
         edition = json.loads(load_all_editions()[GRANTS_PROCEDURE].text)
         opened = edition["procedure"]["calls"]["announced"][0]
@@ -185,7 +180,6 @@ class TestCallWithMoneyHasOneCode:
         with pytest.raises(InvalidRegulation, match=f"{code} has opened"):
             await publish_editions(counter.node, [parse_edition(canonical(edition))])
 
-    @pytest.mark.exhaustive
     async def test_call_without_money_cannot_take_the_code_of_one_that_had_some(self, counter: IntakeClient) -> None:
         later = {"opens": "2019-12-09T09:00:00+06:00", "closes": "2019-12-13T18:00:00+06:00"}
         await announce_call(counter, code="winter", tenge="3000000", **later)

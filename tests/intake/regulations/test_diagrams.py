@@ -2,7 +2,6 @@
 
 from pathlib import Path
 
-import pytest
 from pydantic import TypeAdapter
 
 from shared.diagrams.build import build_diagram
@@ -33,7 +32,6 @@ async def test_anybody_gets_the_content_and_the_files(counter: IntakeClient, exh
         assert (await counter.client.get(path + rest)).status_code == status
 
 
-@pytest.mark.exhaustive
 async def test_check_compares_each_procedure_with_its_last_edition(counter: IntakeClient, tmp_path: Path) -> None:
     act = copy_act(tmp_path)
     await upload_act(counter, zip_act(act))

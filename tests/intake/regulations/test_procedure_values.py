@@ -6,7 +6,6 @@ from pathlib import Path
 from typing import Any
 from zipfile import ZipFile
 
-import pytest
 from httpx import Response
 
 from services.intake.regulations.act.values.changes import (
@@ -176,7 +175,6 @@ class TestAmending:
         assert (await post(counter, f"{own}/amendments", body)).json()["after"] == ""
         assert await count_published_events(counter) == published
 
-    @pytest.mark.exhaustive
     async def test_amendment_keeps_templates_other_requisites_and_comments(
         self, counter: IntakeClient, tmp_path: Path
     ) -> None:
@@ -199,7 +197,6 @@ class TestAmending:
         assert (await read_file(counter, "tobyl-2021", "papers/requisites.yaml")).startswith("# from the charter")
         assert (await get_as_operator(counter, "/procedures/tobyl-2021/startups"))["edition"] == edition
 
-    @pytest.mark.exhaustive
     async def test_amendment_waits_for_its_first_day_and_keeps_announced_calls(self, counter: IntakeClient) -> None:
         own = "abai-2019/new-business-ideas"
         await post(counter, "shymkent-2019/new-business-ideas/takeover", REGION_DETAILS)

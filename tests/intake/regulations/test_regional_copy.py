@@ -50,7 +50,6 @@ class TestCopyingAProcedure:
         assert await copy_procedure(counter, "once") == await copy_procedure(counter, "once") == (200, "abai-2019")
         assert await copy_procedure(counter) == (422, "act-there")
 
-    @pytest.mark.exhaustive
     async def test_copy_with_another_providers_number_prefix_is_refused(self, counter: IntakeClient) -> None:
         assert await copy_procedure(counter, prefix="KRG") == (422, "letters-taken")
         assert (await counter.client.get(f"{PREFIX}/procedures/abai-2019/new-business-ideas")).status_code == 404
@@ -87,7 +86,6 @@ class TestSocialAssistanceOfAnotherDistrict:
         offices.remove("akim/ulgi-district-bastau")  # The example act is in force too.
         assert offices == {"akim/abai-aqsuat", "akim/abai-qyzyl-kesik", "abai-akimat"}
 
-    @pytest.mark.exhaustive
     async def test_act_cannot_be_published_with_another_districts_office_codes(
         self, counter: IntakeClient, tmp_path: Path
     ) -> None:
