@@ -18,6 +18,7 @@ from shared.web.available_commands.example import build_example_from_schema, enc
 from tests.access.matrix import Json, Operation
 from tests.access.scenes import IBAN, Scene
 from tests.documents.pdf_text import extract_pdf_text
+from tests.journeys.installation import DRY_RUN_HEADERS
 from tests.scoring.harness import audits_fact
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
@@ -74,7 +75,9 @@ def fits_scene(operation: Operation, scene: Scene) -> bool:
     return named <= scene.parameters.keys() and ("draft" in named or "draft" not in scene.parameters)
 
 
-async def call_operation(url: str, operation: Operation, scene: Scene, client: Client) -> Answer:
+async def call_operation(
+    url: str, operation: Operation, scene: Scene, client: Client, *, dry_run: bool = False
+) -> Answer:
     values = DEFAULT_PARAMETERS | scene.parameters
     path = f"/api/{operation.api}/v1" + re.sub(r"{(\w+)}", lambda name: values.get(name[1], UNUSED_ID), operation.path)
     if operation.method == "WEBSOCKET":
@@ -84,15 +87,16 @@ async def call_operation(url: str, operation: Operation, scene: Scene, client: C
     query = {name: values.get(name, UNUSED_ID) for name in required} | _choose_filters(operation, scene)
     content, media_type = _build_body(operation, scene)
     request = client.http.build_request(operation.method, path, params=query, content=content)
-    return await send_as(client, request, media_type)
+    return await send_as(client, request, media_type, dry_run=dry_run)
 
 
-async def send_as(client: Client, request: httpx.Request, media_type: str | None) -> Answer:
+async def send_as(client: Client, request: httpx.Request, media_type: str | None, *, dry_run: bool = False) -> Answer:
     """Send a copy of the request with this client's token."""
     headers = {
         "Idempotency-Key": str(uuid4()),
         **({"Authorization": f"Bearer {client.token}"} if client.token else {}),
         **({"Content-Type": media_type} if media_type else {}),
+        **(DRY_RUN_HEADERS if dry_run else {}),
     }
     response = await client.http.request(request.method, request.url, content=await request.aread(), headers=headers)
     return Answer(response.status_code, _extract_text(response.content))

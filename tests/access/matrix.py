@@ -1,8 +1,9 @@
 """Lists the API's operations from its OpenAPI documents, and reads who may call each from `expectations.yaml`."""
 
+import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
-from functools import cache
+from functools import cache, cached_property
 from pathlib import Path
 from typing import Any
 
@@ -40,6 +41,10 @@ class Operation:
     @property
     def is_read(self) -> bool:
         return self.method in ("GET", "WEBSOCKET") or self.path.endswith("/searches")
+
+    @cached_property
+    def pattern(self) -> re.Pattern[str]:
+        return re.compile(re.sub(r"{\w+}", "[^/]+", f"/api/{self.api}/v1{self.path}"))
 
     def __str__(self) -> str:
         return f"{self.api}: {self.key}"

@@ -1,6 +1,5 @@
 """Calls operations as the callers of the matrix, and compares the answers with `expectations.yaml`."""
 
-import re
 from collections import defaultdict
 from collections.abc import Collection
 from dataclasses import dataclass, field
@@ -8,7 +7,7 @@ from dataclasses import dataclass, field
 import httpx
 
 from reglament.client.client import Client
-from tests.access.callers import BANK_ACCOUNT_INSIDERS, CASE_INSIDERS
+from tests.access.callers import ANONYMOUS, BANK_ACCOUNT_INSIDERS, CASE_INSIDERS, STRANGER
 from tests.access.calls import Answer, call_operation, fits_scene, send_as
 from tests.access.matrix import Operation, get_expectation, iter_operations
 from tests.access.scenes import IBAN, Scene
@@ -29,14 +28,23 @@ class AccessMatrix:
     """The callers who got a successful answer, by operation."""
     settled: set[tuple[str, str]] = field(default_factory=set)
     """The operations and callers about which another scene can show nothing new, so they are not called again."""
+    admitted: set[str] = field(default_factory=set)
+    """The operations that let an allowed caller in."""
+    found: set[str] = field(default_factory=set)
+    """Those of them that also found their object."""
+    refused: set[str] = field(default_factory=set)
+    """The operations that refused a forbidden caller."""
 
     async def preempt_command(self, scene: Scene, request: httpx.Request) -> None:
         """Send a command of a running case as each forbidden caller first. It is valid, so only access can refuse it."""
         for operation in self.operations:
-            pattern = re.sub(r"{\w+}", "[^/]+", f"/api/{operation.api}/v1{operation.path}")
-            if operation.is_read or operation.method != request.method or not re.fullmatch(pattern, request.url.path):
+            if (
+                operation.is_read
+                or operation.method != request.method
+                or not operation.pattern.fullmatch(request.url.path)
+            ):
                 continue
-            for caller, client in self._select_clients(scene).items():
+            for caller, client in self._select_clients(operation, scene).items():
                 if not get_expectation(operation).allows(caller) and (str(operation), caller) not in self.settled:
                     answer = await send_as(client, request, request.headers.get("content-type"))
                     self._check_answer(operation, scene, caller, answer, is_refused=answer.denies_access)
@@ -44,9 +52,9 @@ class AccessMatrix:
 
     async def call_operations(self, scene: Scene) -> None:
         """Call each operation that fits the scene. Callers who may send a command do not, because it would count."""
-        for operation in (operation for operation in self.operations if fits_scene(operation, scene)):
+        for operation in self._select_operations(scene):
             expectation = get_expectation(operation)
-            for caller, client in self._select_clients(scene).items():
+            for caller, client in self._select_clients(operation, scene).items():
                 if (operation.is_read or not expectation.allows(caller)) and (
                     str(operation),
                     caller,
@@ -54,19 +62,51 @@ class AccessMatrix:
                     answer = await call_operation(self.installation.url, operation, scene, client)
                     self._check_answer(operation, scene, caller, answer, is_refused=answer.is_reasoned_refusal)
 
-    def check_readers_were_served(self) -> None:
-        """Report each read that succeeded for nobody, because its refusals may only mean that the object is missing."""
-        for operation in self.operations:
-            if operation.is_read and get_expectation(operation).has_example and not self.served[str(operation)]:
-                self.problems.append(f"{operation} served nobody: add its object to a scene, or mark it `no-example`")
+    async def call_as_allowed_callers(self, scene: Scene) -> None:
+        """Call each operation as its allowed callers, until it admits one. A command is sent as a dry run."""
+        for operation in self._select_operations(scene):
+            for caller in filter(get_expectation(operation).allows, scene.clients):
+                if str(operation) in self.found:
+                    break
+                answer = await call_operation(
+                    self.installation.url, operation, scene, scene.clients[caller], dry_run=not operation.is_read
+                )
+                self._check_answer(operation, scene, caller, answer, is_refused=False)
+                if _is_admitted(operation, answer):
+                    self.admitted.add(str(operation))
+                    if answer.status != 404:
+                        self.found.add(str(operation))
+                if answer.code == "not-to-be-tried":
+                    await self._check_role_comes_before_dry_run(operation, scene)
 
-    def _select_clients(self, scene: Scene) -> dict[str, Client]:
+    async def _check_role_comes_before_dry_run(self, operation: Operation, scene: Scene) -> None:
+        """That a command has no dry run proves a caller's role only if a caller without a role is told otherwise."""
+        if not get_expectation(operation).allows(STRANGER):
+            answer = await call_operation(
+                self.installation.url, operation, scene, scene.clients[STRANGER], dry_run=True
+            )
+            if not answer.denies_access:
+                self.problems.append(f"{operation} refuses a dry run before it checks the role")
+
+    def check_every_operation_was_tried(self) -> None:
+        for operation in self.operations:
+            if str(operation) not in self.admitted:
+                self.problems.append(f"{operation} admitted nobody: add its object to a scene, or mark it `no-example`")
+            if str(operation) not in self.refused and not get_expectation(operation).allows(ANONYMOUS):
+                self.problems.append(f"{operation} refused nobody")
+
+    def _select_operations(self, scene: Scene) -> list[Operation]:
+        return [operation for operation in self.operations if fits_scene(operation, scene)]
+
+    def _select_clients(self, operation: Operation, scene: Scene) -> dict[str, Client]:
         return {caller: client for caller, client in scene.clients.items() if caller in self.callers}
 
     def _check_answer(
         self, operation: Operation, scene: Scene, caller: str, answer: Answer, *, is_refused: bool
     ) -> None:
         label, is_allowed = f"{operation} in {scene.name} as {caller}", get_expectation(operation).allows(caller)
+        if is_refused and not is_allowed:
+            self.refused.add(str(operation))
         if answer.status < 300:
             self.served[str(operation)].add(caller)
         if answer.status == 401 or answer.code == "wrong-role" or (answer.status < 300 and caller in CASE_INSIDERS):
@@ -79,6 +119,16 @@ class AccessMatrix:
         ]
         if shown := [secret for secret in secrets if secret in answer.text]:
             self.problems.append(f"{label} showed {shown}")
+
+
+def _is_admitted(operation: Operation, answer: Answer) -> bool:
+    """A read must succeed, or else its refusals may only mean that the object is missing.
+
+    A command only has to pass the access checks, because the scene's case has ended.
+    """
+    if operation.is_read and get_expectation(operation).has_example:
+        return answer.status < 300
+    return answer.status not in (401, 403)
 
 
 async def fetch_operations(installation: Installation) -> list[Operation]:

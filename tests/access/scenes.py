@@ -293,6 +293,7 @@ async def approve_evaluation(installation: Installation) -> Scene:
     insiders = {"evaluated-body": driver.body_client, "reporter": installation.make_client(None, reporter)}
     parameters = {
         "evaluation": driver.evaluation,
+        "subject": driver.evaluation,
         "bin": organisation,
         "body": driver.body,
         "part": "state-enterprises",

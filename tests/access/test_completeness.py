@@ -1,4 +1,4 @@
-"""Every operation states who may call it. `tests/journeys/identity/test_access_matrix.py` checks that the statement is true."""
+"""Every operation states who may call it. `tests/journeys/access/test_access_matrix.py` checks that the statement is true."""
 
 import pytest
 from fastapi.routing import APIRoute, APIWebSocketRoute, iter_route_contexts

@@ -1,0 +1,40 @@
+"""Every operation serves only its stated callers. `make test` tries a few callers for each, and `make test-all` all."""
+
+from collections.abc import AsyncIterator
+
+import pytest
+
+from tests.access.callers import CALLER_NAMES
+from tests.access.runner import AccessMatrix, fetch_operations
+from tests.access.sample import AccessSample
+from tests.access.scenes import (
+    CASE_EXAMPLES,
+    RequestObserver,
+    Scene,
+    approve_evaluation,
+    fill_draft,
+    list_disputed_cases,
+    play_case,
+)
+from tests.journeys.installation import Installation
+
+
+async def play_scenes(installation: Installation, observe: RequestObserver) -> AsyncIterator[Scene]:
+    for procedure, example in CASE_EXAMPLES.items():
+        yield (scene := await play_case(installation, procedure, observe))
+        if example == "portal-granted":
+            yield await fill_draft(installation, scene)
+    for procedure, case in list_disputed_cases():
+        yield await play_case(installation, procedure, observe, case)
+    yield await approve_evaluation(installation)
+
+
+@pytest.mark.timeout(1800)
+async def test_every_operation_serves_only_its_stated_callers(installation: Installation, exhaustive: bool) -> None:
+    matrix_class = AccessMatrix if exhaustive else AccessSample
+    matrix = matrix_class(installation, await fetch_operations(installation), CALLER_NAMES)
+    async for scene in play_scenes(installation, matrix.preempt_command):
+        await matrix.call_operations(scene)
+        await matrix.call_as_allowed_callers(scene)
+    matrix.check_every_operation_was_tried()
+    assert not matrix.problems, "\n".join(matrix.problems)
