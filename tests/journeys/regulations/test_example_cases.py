@@ -1,14 +1,16 @@
-"""Plays each procedure's hand-calculated example cases through the API and compares the results."""
+"""Plays each procedure's hand-calculated example cases through the API and compares the results.
+
+The cases assume an installation in which no other test has changed the figures, budgets or policies.
+"""
 
 import re
-from collections.abc import AsyncIterator, Callable
-from functools import partial
+from collections.abc import Iterator
 from itertools import cycle, repeat
 from pathlib import Path
 from random import Random
+from typing import Any
 
 import pytest
-import pytest_asyncio
 
 from reglament.client.client import Answered
 from reglament.client.papers import SERVICES
@@ -24,18 +26,15 @@ from tests.intake.archives import TOBYL_ACT_DIR, copy_act, zip_act
 from tests.journeys.available_commands import CommandCheckingDriver
 from tests.journeys.example_cases import (
     ALL_EXAMPLE_CASES,
+    BUNDLED_CASES,
     CASES_OF_TODAY,
     PORTAL_CASES,
     play_and_compare,
 )
 from tests.journeys.installation import Installation
-from tests.support.variations import variations
-from tests.support.whole_system import run_installation
-
-pytestmark = pytest.mark.own_installation
+from tests.support.variations import exhaustive_case, variations
 
 BASIC_CASES = [(code, name) for code, name in ALL_EXAMPLE_CASES if name in ("granted", "refused")]
-AT_THE_COUNTER = [case for case in ALL_EXAMPLE_CASES if case not in PORTAL_CASES]
 PAPERS_SAMPLE = [
     ("karaganda-2019/infrastructure", "granted"),
     ("karaganda-2019/new-business-ideas", "granted"),
@@ -44,10 +43,11 @@ PAPERS_SAMPLE = [
     ("sozak-2015/memorial-days", "granted"),
 ]
 """Together these cases produce every kind of document."""
-EMBEDDED_SAMPLE = [
+ENDINGS_SAMPLE = [
+    ("example-2026/competition", "granted"),
+    ("example-2026/hardship", "complaint"),
     ("karaganda-2019/new-business-ideas", "declined"),
     ("karaganda-2019/new-business-ideas", "late-sitting-and-protocol"),
-    ("karaganda-2019/new-business-ideas", "refused"),
     ("shymkent-2019/innovation-projects", "granted"),
     ("shymkent-2019/new-business-ideas", "refused-by-commission"),
     ("sozak-2015/hardship", "by-akim"),
@@ -59,101 +59,9 @@ EMBEDDED_SAMPLE = [
 ALL_HANDLES = ("applicant", *(person.handle for person in DEMO_OFFICIALS))
 
 
-COMMAND_CHECKED_CASES = [
-    (code, name) for code, name in BASIC_CASES if code in ("karaganda-2019/new-business-ideas", "atyrau-2019/grants")
-]
+COMMAND_CHECKED_CASE = ("karaganda-2019/new-business-ideas", "refused")
 FULLY_CHECKED_CASES = [*PAPERS_SAMPLE, ("karaganda-2019/innovation-projects", "granted")]
 """A case of each kind of procedure. It takes over a minute per case to let everybody try every command after each act."""
-
-
-def choose_driver(
-    case: tuple[str, str], installation: Installation, problems: list[str], exhaustive: bool
-) -> Callable[..., ExampleCaseDriver]:
-    """Return the driver class for a case.
-
-    In `make test`, one person after each act tries the available commands in a few cases. In `make test-all`, one person
-    does so in every case, and everybody in `FULLY_CHECKED_CASES`.
-    """
-    if not exhaustive and case not in COMMAND_CHECKED_CASES:
-        return ExampleCaseDriver
-    handles = Random(str(case)).sample(ALL_HANDLES, len(ALL_HANDLES)) if exhaustive else ALL_HANDLES
-    people = (
-        repeat(ALL_HANDLES) if exhaustive and case in FULLY_CHECKED_CASES else cycle((handle,) for handle in handles)
-    )
-    return partial(CommandCheckingDriver, installation=installation, people=people, problems=problems)
-
-
-@pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def installation(
-    mode: str, bootstrap: str | None, tmp_path_factory: pytest.TempPathFactory
-) -> AsyncIterator[Installation]:
-    """A fresh installation in which nothing else has happened, as the example cases assume."""
-    async with run_installation(mode, bootstrap, tmp_path_factory.mktemp("cases")) as running:
-        yield running
-
-
-async def check_example_case(
-    installation: Installation, code: str, name: str, driver_class: Callable[..., ExampleCaseDriver] = ExampleCaseDriver
-) -> None:
-    published, example_case = load_example_case(code, name)
-    first = example_case.acts[0]
-    stage = await installation.get_stage(code, parse_local_time(first.receipt or first.at, published.edition.act.zone))
-    await play_and_compare(published, example_case, driver_class(stage, example_case))
-
-
-class TestEveryExampleCase:
-    @pytest.mark.parametrize(("code", "name"), variations(AT_THE_COUNTER, always=EMBEDDED_SAMPLE), ids=str)
-    async def test_case_matches_its_example_case(
-        self, installation: Installation, code: str, name: str, exhaustive: bool
-    ) -> None:
-        """Along the way, every offered command must be accepted, and other commands must be refused or change
-        nothing.
-        """
-        problems: list[str] = []
-        await check_example_case(
-            installation, code, name, choose_driver((code, name), installation, problems, exhaustive)
-        )
-        assert not problems, "\n".join(dict.fromkeys(problem[:200] for problem in problems))
-
-
-async def check_case_of_today(installation: Installation, code: str, name: str) -> None:
-    published, example_case = load_example_case(code, name)
-    stage = await installation.get_stage(code, parse_local_time(example_case.acts[0].at, published.edition.act.zone))
-    await play_and_compare(
-        published, example_case, ExampleCaseDriver(await stage.prepare_for_case(example_case), example_case)
-    )
-    policies = await installation.operator.get("/api/intake/v1/policies")
-    assert not [policy["name"] for policy in policies if policy["provider"] == stage.provider_code and policy["on"]]
-
-
-@pytest.mark.parametrize(
-    ("code", "name"),
-    variations(
-        CASES_OF_TODAY, always=[("example-2026/hardship", "complaint"), ("example-2026/competition", "granted")]
-    ),
-    ids=str,
-)
-async def test_case_under_todays_law_matches_and_leaves_no_policy_on(
-    installation: Installation, code: str, name: str
-) -> None:
-    await check_case_of_today(installation, code, name)
-
-
-@pytest.mark.exhaustive
-@pytest.mark.parametrize("mode", ["kafka"], indirect=True)
-@pytest.mark.parametrize(("code", "name"), CASES_OF_TODAY, ids=str)
-async def test_case_under_todays_law_matches_over_kafka(installation: Installation, code: str, name: str) -> None:
-    await check_case_of_today(installation, code, name)
-
-
-@pytest.mark.exhaustive
-async def test_unexpected_refusal_names_its_code_and_its_action(installation: Installation) -> None:
-    published, example_case = load_example_case("example-2026/hardship", "refused")
-    acts = tuple(act.model_copy(update={"refused_with": None}) for act in example_case.acts)
-    stage = await installation.get_stage(published.edition.code, parse_local_time(acts[0].at, "Asia/Almaty"))
-    with pytest.raises(Answered, match="not-heard-yet") as refused:
-        await ExampleCaseDriver(stage, example_case.model_copy(update={"acts": acts})).play_all_actions()
-    assert refused.value.__notes__ == ["The script stopped at determine, 2026-03-10 18:00."]
 
 
 RESULT_DOCUMENTS = {
@@ -174,15 +82,29 @@ REPORT_DOCUMENTS_BY_ACT = {"report": "report", "compute-income": "income"}
 TABLE_DOCUMENTS = {"pay-list"}
 
 
-@pytest.mark.parametrize(("code", "name"), variations(BASIC_CASES, always=PAPERS_SAMPLE), ids=str)
-async def test_every_document_of_an_ended_case_can_be_rendered(
-    installation: Installation, code: str, name: str
-) -> None:
-    published, example_case = load_example_case(code, name)
-    first = example_case.acts[0]
-    stage = await installation.get_stage(code, parse_local_time(first.receipt or first.at, published.edition.act.zone))
-    driver = ExampleCaseDriver(stage, example_case)
-    await play_and_compare(published, example_case, driver)
+def list_runs() -> Iterator[Any]:
+    """Yield each case once per transport. `make test` plays one case over Kafka in tests/stack."""
+    embedded = [("embedded", *case) for case in BUNDLED_CASES if case not in PORTAL_CASES]
+    yield from variations(embedded, always=[("embedded", *case) for case in (*PAPERS_SAMPLE, *ENDINGS_SAMPLE)])
+    yield from (exhaustive_case("kafka", *case) for case in BUNDLED_CASES)
+
+
+def choose_people_who_try_commands(case: tuple[str, str], exhaustive: bool) -> Iterator[tuple[str, ...]] | None:
+    """Return who tries the available commands after each act, or None if nobody does.
+
+    In `make test`, one person does so in `COMMAND_CHECKED_CASE`. In `make test-all`, one person does so in every case of
+    a real act, and everybody in `FULLY_CHECKED_CASES`.
+    """
+    if not exhaustive:
+        return cycle(zip(ALL_HANDLES)) if case == COMMAND_CHECKED_CASE else None
+    if case in FULLY_CHECKED_CASES:
+        return repeat(ALL_HANDLES)
+    return None if case in CASES_OF_TODAY else cycle(zip(Random(str(case)).sample(ALL_HANDLES, len(ALL_HANDLES))))
+
+
+async def check_documents(installation: Installation, driver: ExampleCaseDriver, name: str) -> None:
+    """Check that the ended case has exactly the documents of its act, and that each one's code finds it."""
+    stage, example_case, code = driver.stage, driver.example_case, driver.stage.published.edition.code
     documents = dict[str, bytes]()
     for handle in ("clerk", "secretary", "executor"):
         client = await stage.get_client(handle)
@@ -209,16 +131,38 @@ async def test_every_document_of_an_ended_case_can_be_rendered(
     }
 
 
-@pytest.mark.exhaustive
-@pytest.mark.parametrize("mode", ["kafka"], indirect=True)
-class TestExampleCaseOverKafka:
-    """`make test` plays one example case over Kafka in tests/stack."""
+@pytest.mark.parametrize(("mode", "code", "name"), list(list_runs()), indirect=["mode"])
+async def test_case_matches_its_example_case(
+    installation: Installation, code: str, name: str, exhaustive: bool
+) -> None:
+    """Along the way, every offered command must be accepted, and other commands must be refused or change nothing."""
+    published, example_case = load_example_case(code, name)
+    first, is_embedded = example_case.acts[0], installation.mode == "embedded"
+    stage = await installation.get_stage(code, parse_local_time(first.receipt or first.at, published.edition.act.zone))
+    if (code, name) in CASES_OF_TODAY:
+        await stage.prepare_for_case(example_case)
+    problems: list[str] = []
+    if is_embedded and (people := choose_people_who_try_commands((code, name), exhaustive)):
+        driver = CommandCheckingDriver(stage, example_case, installation=installation, people=people, problems=problems)
+    else:
+        driver = ExampleCaseDriver(stage, example_case)
 
-    @pytest.mark.parametrize(("code", "name"), ALL_EXAMPLE_CASES, ids=str)
-    async def test_case_matches_its_example_case_over_kafka(
-        self, installation: Installation, code: str, name: str
-    ) -> None:
-        await check_example_case(installation, code, name)
+    await play_and_compare(published, example_case, driver)
+
+    assert not problems, "\n".join(dict.fromkeys(problem[:200] for problem in problems))
+    policies = await installation.operator.get("/api/intake/v1/policies")
+    assert not [policy["name"] for policy in policies if policy["provider"] == stage.provider_code and policy["on"]]
+    if is_embedded and (code, name) in BASIC_CASES:
+        await check_documents(installation, driver, name)
+
+
+async def test_unexpected_refusal_names_its_code_and_its_action(installation: Installation) -> None:
+    published, example_case = load_example_case("example-2026/hardship", "refused")
+    acts = tuple(act.model_copy(update={"refused_with": None}) for act in example_case.acts)
+    stage = await installation.get_stage(published.edition.code, parse_local_time(acts[0].at, "Asia/Almaty"))
+    with pytest.raises(Answered, match="not-heard-yet") as refused:
+        await ExampleCaseDriver(stage, example_case.model_copy(update={"acts": acts})).play_all_actions()
+    assert refused.value.__notes__ == ["The script stopped at determine, 2026-03-10 18:00."]
 
 
 @pytest.mark.exhaustive
