@@ -199,7 +199,6 @@ async def test_household_members_own_erasure_is_passed_on(installation: Installa
     assert (after["household"], after["applicant"]["number"]) == ([], case.applicant.number)
 
 
-@pytest.mark.exhaustive
 async def test_lookup_follows_a_stop(installation: Installation) -> None:
     """1 MCI a month is granted from November 2015 to January 2016. A move on 20 December stops it from 1 December."""
     case = await prepare_hardship_case(installation, "currency-fall")
@@ -244,7 +243,6 @@ async def test_online_business_grant_has_its_form_and_its_sum(installation: Inst
     assert await look_up(client, case.applicant.number, year) == [(given["since"], given["since"], False)]
 
 
-@pytest.mark.exhaustive
 async def test_annulled_case_is_about_nobody(installation: Installation) -> None:
     filing = await create_registered_application(installation)
     _, client = await connect_agency(installation, "people", "applications")
@@ -269,7 +267,6 @@ async def test_register_reads_the_name_only_while_its_question_is_open(installat
     assert len(await list_agency_readings(installation, filing.account)) == 1
 
 
-@pytest.mark.exhaustive
 async def test_representative_is_named_in_the_application_and_sees_the_reading(installation: Installation) -> None:
     filing, named = (
         await create_registered_application(installation),
@@ -282,7 +279,6 @@ async def test_representative_is_named_in_the_application_and_sees_the_reading(i
     assert len(await list_agency_readings(installation, await find_account(installation, named["number"]))) == 1
 
 
-@pytest.mark.exhaustive
 async def test_applicant_sees_a_portal_through_which_their_representative_logs_in(installation: Installation) -> None:
     filing, number = await create_registered_application(installation), installation.new_iin()
     named = {"number": number, "name": "Марат", "until": "2020-06-01"}
@@ -301,7 +297,6 @@ async def test_applicant_sees_a_portal_through_which_their_representative_logs_i
     assert await pool.fetch(DISCLOSURES_SQL, later_portal.agency.name) == []
 
 
-@pytest.mark.exhaustive
 async def test_resumption_on_a_list_is_read_and_a_listed_persons_portal_is_told_of_erasure(
     installation: Installation,
 ) -> None:
@@ -326,7 +321,6 @@ async def test_resumption_on_a_list_is_read_and_a_listed_persons_portal_is_told_
     assert await list_told_erasures(installation, portal.agency) == [[case.application]]
 
 
-@pytest.mark.exhaustive
 async def test_benefits_of_a_list_wait_for_its_grants(
     installation: Installation, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -346,7 +340,6 @@ async def test_erasure_finds_the_readings_of_a_person_by_an_index(installation: 
     assert "events_disclosed_people" in str([row[0] for row in plan])
 
 
-@pytest.mark.exhaustive
 async def test_benefit_in_kind_names_its_goods_once_the_case_has_ended(installation: Installation) -> None:
     """The goods are worth 60 MCI of 2015: 60 × 1 982 = 118 920."""
     case = await prepare_hardship_case(installation)
@@ -365,7 +358,6 @@ async def test_benefit_in_kind_names_its_goods_once_the_case_has_ended(installat
     assert (given["goods"], given["sum"]) == ("Екі тонна көмір", "118920.00")
 
 
-@pytest.mark.exhaustive
 async def test_successor_of_an_online_case_links_to_no_signed_form(installation: Installation) -> None:
     case = ExampleCaseDriver(installation.stage, load_example_case(PROCEDURE, "portal-refused")[1])
     await case.play_all_actions()

@@ -1,7 +1,5 @@
 """The executor's check in Karaganda's annex 2 §5.2 keeps its four answers."""
 
-import pytest
-
 from tests.journeys.filing import COMMISSION, INTAKE, create_registered_application
 from tests.journeys.installation import Installation
 from tests.journeys.other_procedures import EXTRACT_ACTS, EXTRACT_PROCEDURE, prepare_case
@@ -24,7 +22,6 @@ async def test_form_asks_the_questions_and_a_member_reads_the_answers(installati
     assert answers == [(code, "annex 2 §5.2", True) for code in QUESTIONS]
 
 
-@pytest.mark.exhaustive
 async def test_refusal_keeps_the_answers_that_were_given(installation: Installation) -> None:
     case = await prepare_case(installation, EXTRACT_PROCEDURE, EXTRACT_ACTS)
     await case.play_until("register")
@@ -37,7 +34,6 @@ async def test_refusal_keeps_the_answers_that_were_given(installation: Installat
     assert ([a["answer"] for a in checklist["answers"]], checklist["note"]) == ([False, None, None, None], "Сауда.")
 
 
-@pytest.mark.exhaustive
 async def test_procedure_without_questions_takes_no_answers(installation: Installation) -> None:
     filing = await create_registered_application(installation)
     body = {"checklist": {"conditions": True}}

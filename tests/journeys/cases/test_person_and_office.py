@@ -3,8 +3,6 @@
 from dataclasses import replace
 from uuid import UUID
 
-import pytest
-
 from reglament.client.client import Client
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.examples.loading import load_example_case
@@ -57,7 +55,6 @@ async def test_earlier_help_and_the_account_are_shown_to_the_provider_only(insta
     assert (len(history["items"]), history["helped_this_year"], history["sum_this_year"]) == (1, False, "0.00")
 
 
-@pytest.mark.exhaustive
 async def test_help_through_a_list_is_earlier_help(installation: Installation) -> None:
     listed = await prepare_example_case(installation, "sozak-2015/memorial-days")
     await listed.play_all_actions()

@@ -80,9 +80,9 @@ async def test_refusal_is_attached_as_it_is_downloaded(
     assert list_attachments(mail) == {"refusal": await download(filing.applicant, f"{filing.path}/refusal/paper")}
 
 
-@pytest.mark.exhaustive
 @pytest.mark.usefixtures("mail_server")
 class TestOtherResults:
+    @pytest.mark.exhaustive
     async def test_contract_comes_with_its_signatures(self, installation: Installation) -> None:
         filing = await take_granted_application(installation)
         await installation.send_ok("clerk", build_path(filing.id), {})
@@ -92,6 +92,7 @@ class TestOtherResults:
         mail = await compose_result_email(installation, filing.id)
         assert list_attachments(mail) == {"contract": await download(filing.applicant, f"{filing.contract_path}/paper")}
 
+    @pytest.mark.exhaustive
     async def test_refusal_of_a_body_is_its_notice_also_when_asked_afterwards(self, installation: Installation) -> None:
         [filing] = (await create_approved_sitting(installation, "against")).applications
         await filing.notify_applicant()
@@ -100,6 +101,7 @@ class TestOtherResults:
         notices = await filing.applicant.get(f"{CABINET}/applications/{filing.id}/papers")
         assert list_attachments(mail) == {"notice": await download(filing.applicant, notices[-1]["href"])}
 
+    @pytest.mark.exhaustive
     async def test_extract_comes_with_its_cover_letter(self, installation: Installation) -> None:
         case = await prepare_case(installation, EXTRACT_PROCEDURE, EXTRACT_ACTS)
         await case.play_all_actions()

@@ -20,7 +20,7 @@ from tests.journeys.filing import (
     take_granted_application,
 )
 from tests.journeys.installation import CASE_SERVICES, Installation, Json
-from tests.journeys.transports import ALSO_OVER_KAFKA
+from tests.journeys.transports import ALSO_OVER_KAFKA, ALSO_OVER_KAFKA_IF_EXHAUSTIVE
 
 
 async def assert_single_end(installation: Installation, filing: ApplicationDriver) -> str:
@@ -46,6 +46,7 @@ def cut_links(installation: Installation) -> AbstractAsyncContextManager[None]:
 
 
 class TestApplicationRefusedByIntake:
+    @ALSO_OVER_KAFKA_IF_EXHAUSTIVE
     async def test_refusal_racing_with_a_withdrawal_ends_the_case_once(self, installation: Installation) -> None:
         filing = await create_registered_application(installation)
         await installation.wait_until_consistent(filing.id)
@@ -96,6 +97,7 @@ class TestApplicationWithdrawnByIntake:
 
 
 class TestApplicationWithdrawnByTheCommission:
+    @ALSO_OVER_KAFKA_IF_EXHAUSTIVE
     async def test_withdrawal_that_arrives_before_the_vote_closes_ends_the_case(
         self, installation: Installation
     ) -> None:
@@ -127,6 +129,7 @@ class TestApplicationWithdrawnByTheCommission:
         await installation.send_ok(filing.applicant, f"{filing.contract_path}/decline", {})
         assert await assert_single_end(installation, filing) == "ContractDeclined"
 
+    @ALSO_OVER_KAFKA_IF_EXHAUSTIVE
     async def test_withdrawal_racing_with_a_registration_correction_ends_the_case_once(
         self, installation: Installation
     ) -> None:
@@ -143,6 +146,7 @@ class TestApplicationWithdrawnByTheCommission:
 
 
 class TestApplicantNotifiedOfARefusal:
+    @ALSO_OVER_KAFKA_IF_EXHAUSTIVE
     async def test_refusal_notice_racing_with_a_withdrawal_ends_the_case_once(self, installation: Installation) -> None:
         filing = (await create_approved_sitting(installation, "against")).applications[0]
         await installation.wait_until_consistent(filing.id)
@@ -154,6 +158,7 @@ class TestApplicantNotifiedOfARefusal:
 
 class TestContractDeclined:
     @pytest.mark.exhaustive
+    @ALSO_OVER_KAFKA_IF_EXHAUSTIVE
     async def test_declined_contract_racing_with_a_withdrawal_ends_the_case_once(
         self, installation: Installation
     ) -> None:
@@ -165,6 +170,7 @@ class TestContractDeclined:
         assert await assert_single_end(installation, filing) == "ContractDeclined"
 
     @pytest.mark.exhaustive
+    @ALSO_OVER_KAFKA_IF_EXHAUSTIVE
     async def test_decline_racing_with_the_last_signature_ends_the_case_once(self, installation: Installation) -> None:
         filing = await take_granted_application(installation)
         for party in ("provider", "applicant"):
@@ -183,6 +189,7 @@ class TestContractDeclined:
 
 
 class TestContractSigned:
+    @ALSO_OVER_KAFKA_IF_EXHAUSTIVE
     async def test_last_signature_racing_with_a_withdrawal_ends_the_case_once(self, installation: Installation) -> None:
         filing = await take_granted_application(installation)
         for party in ("provider", "financial-agency"):
@@ -195,6 +202,7 @@ class TestContractSigned:
 
 
 class TestCaseClosed:
+    @ALSO_OVER_KAFKA_IF_EXHAUSTIVE
     async def test_closure_racing_with_signature_and_withdrawal_ends_the_case_once(
         self, installation: Installation
     ) -> None:
@@ -217,6 +225,7 @@ class TestCaseClosed:
 
 
 class TestDecisionThatDoesNotEndTheCase:
+    @ALSO_OVER_KAFKA_IF_EXHAUSTIVE
     async def test_withdrawal_requested_while_links_are_cut_is_answered_once(self, installation: Installation) -> None:
         sitting = await create_decided_sitting(installation)
         filing = sitting.applications[0]

@@ -3,6 +3,8 @@
 import re
 from typing import Any
 
+import pytest
+
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.journeys.installation import Installation, Json
 from tests.journeys.other_procedures import EXTRACT_ACTS, EXTRACT_PROCEDURE, StepwiseDriver, prepare_case
@@ -21,9 +23,15 @@ def get_field_by_document(result: Json, key: str) -> dict[str, Any]:
 
 
 class TestGrantedByCouncil:
-    async def test_the_applicant_is_given_an_extract_with_a_cover_letter(self, installation: Installation) -> None:
+    async def test_applicant_gets_the_extract_only_once_it_is_issued(self, installation: Installation) -> None:
         case = await prepare_case(installation, EXTRACT_PROCEDURE, EXTRACT_ACTS)
+        await case.play_until("register-result")
+        path = f"{COMMISSION}/results/{case.application}"
+        answer = await installation.send(await case.get_applicant_client(), path, method="GET")
+        assert (answer.status_code, answer.json()["code"]) == (404, "no-result-yet")
+
         state = await case.play_all_actions()
+
         assert (state["status"]["code"], state["result"]["event"], state["open"]) == ("extract", "ResultIssued", [])
         assert state["messages"][-1]["template"] == "result-extract"
         numbers = state["result"]["papers"]
@@ -33,21 +41,11 @@ class TestGrantedByCouncil:
         result: Json = await (await case.get_applicant_client()).get(f"{COMMISSION}/results/{case.application}")
         assert get_field_by_document(result, "number") == numbers
         assert all(paper["intact"] for paper in result["papers"])
-
-    async def test_result_actions_have_the_deadlines_of_the_act(self, installation: Installation) -> None:
-        state = await (await prepare_case(installation, EXTRACT_PROCEDURE, EXTRACT_ACTS)).play_all_actions()
         times = {a["code"]: (a["due_at"][:16], a["completed_at"][:16]) for a in state["actions"]}
         # 2 working days from the decision, Thursday 28 November: Friday 29, (Monday 2 December off) Tuesday 3
         assert times["protocol"] == ("2019-12-03T18:30", "2019-11-29T16:00")
         # 1 from the head's signature, Friday 29 November: Tuesday 3 December
         assert times["extract"] == ("2019-12-03T18:30", "2019-12-03T11:00")
-
-    async def test_applicant_cannot_read_the_result_before_it_is_issued(self, installation: Installation) -> None:
-        case = await prepare_case(installation, EXTRACT_PROCEDURE, EXTRACT_ACTS)
-        await case.play_until("register-result")
-        path = f"{COMMISSION}/results/{case.application}"
-        answer = await installation.send(await case.get_applicant_client(), path, method="GET")
-        assert (answer.status_code, answer.json()["code"]) == (404, "no-result-yet")
 
 
 class TestRefusedByCouncil:
@@ -59,10 +57,18 @@ class TestRefusedByCouncil:
         assert set(state["result"]["papers"]) == {"refusal", "cover-letter"}
 
 
+@pytest.fixture(scope="class")
+async def case(installation: Installation) -> StepwiseDriver:
+    """A case whose result is prepared. Its tests only read it or are refused."""
+    case = await prepare_case(installation, EXTRACT_PROCEDURE, EXTRACT_ACTS)
+    await case.play_until("prepare-result")
+    return case
+
+
 class TestPreparedResult:
-    async def test_only_the_head_signs_and_only_the_current_documents(self, installation: Installation) -> None:
-        case = await prepare_case(installation, EXTRACT_PROCEDURE, EXTRACT_ACTS)
-        await case.play_until("prepare-result")
+    async def test_only_the_head_signs_and_only_the_current_documents(
+        self, installation: Installation, case: StepwiseDriver
+    ) -> None:
         path = f"{COMMISSION}/results/{case.application}/signature"
         digests = get_field_by_document(await get_result(case), "digest")
         clerk, head = await case.stage.get_client("clerk"), await case.stage.get_client("head")
@@ -70,24 +76,22 @@ class TestPreparedResult:
         other = {**digests, "extract": "0" * 64}
         await installation.send_refused(head, path, {"papers": other}, code="papers-changed", status=409)
 
-    async def test_result_cannot_be_registered_before_it_is_signed(self, installation: Installation) -> None:
-        case = await prepare_case(installation, EXTRACT_PROCEDURE, EXTRACT_ACTS)
-        await case.play_until("prepare-result")
+    async def test_result_cannot_be_registered_before_it_is_signed(
+        self, installation: Installation, case: StepwiseDriver
+    ) -> None:
         path = f"{COMMISSION}/results/{case.application}/registration"
         clerk = await case.stage.get_client("clerk")
         await installation.send_refused(clerk, path, {}, code="step-not-open-yet", status=409, key=None)
 
-    async def test_secretary_of_another_body_cannot_read_the_result(self, installation: Installation) -> None:
-        case = await prepare_case(installation, EXTRACT_PROCEDURE, EXTRACT_ACTS)
-        await case.play_until("prepare-result")
+    async def test_secretary_of_another_body_cannot_read_the_result(
+        self, installation: Installation, case: StepwiseDriver
+    ) -> None:
         other = installation.make_client(None, AccountRoleGrant(role=Role.SECRETARY, provider=case.stage.provider_code))
         path = f"{COMMISSION}/results/{case.application}"
         await installation.send_refused(other, path, code="not-your-body", status=403, method="GET")
         assert (await get_result(case, "secretary"))["outcome"] == "granted"
 
-    async def test_result_cannot_be_prepared_twice(self, installation: Installation) -> None:
-        case = await prepare_case(installation, EXTRACT_PROCEDURE, EXTRACT_ACTS)
-        await case.play_until("prepare-result")
+    async def test_result_cannot_be_prepared_twice(self, installation: Installation, case: StepwiseDriver) -> None:
         secretary = await case.stage.get_client("secretary")
         path = f"{COMMISSION}/results/{case.application}"
         await installation.send_refused(secretary, path, {}, code="already-done", status=409)

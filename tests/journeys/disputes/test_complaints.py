@@ -62,7 +62,6 @@ async def test_debt_is_not_asked_for_during_a_complaint_and_goes_with_the_stop(i
     assert [await case.count_events(name) for name in ("GrantResumed", "DecisionCancelled")] == [1, 0]
 
 
-@pytest.mark.exhaustive
 async def test_late_complaint_is_taken_and_lateness_counts_from_the_real_receipt(installation: Installation) -> None:
     case = await ContestedCase.play(installation, REFUSED_ACTS)
     await case.move_clock("2026-06-15 10:00")
@@ -113,7 +112,6 @@ async def test_court_cancels_a_refusal_after_the_complaint_was_dismissed(install
     assert (await case.applicant.file(dismissal["paper"]))[1] == notice
 
 
-@pytest.mark.exhaustive
 async def test_silence_is_complained_of_only_after_the_term_and_starts_no_successor(installation: Installation) -> None:
     case = await ContestedCase.play(installation, HARDSHIP_ACTS)
     await case.move_clock("2026-03-13 18:00")
@@ -127,7 +125,6 @@ async def test_silence_is_complained_of_only_after_the_term_and_starts_no_succes
     assert (await case.count_events("DecisionCancelled"), (await case.read_cabinet())["result"]) == (0, None)
 
 
-@pytest.mark.exhaustive
 async def test_no_complaint_is_taken_before_the_code(installation: Installation) -> None:
     filing = await create_registered_application(installation)
     await filing.refuse()
@@ -135,7 +132,6 @@ async def test_no_complaint_is_taken_before_the_code(installation: Installation)
     await installation.send_refused("clerk", path, {"text": "?"}, code="complaint-law-unknown", status=409)
 
 
-@pytest.mark.exhaustive
 async def test_erasure_waits_for_the_complaint_and_five_years_after_it(installation: Installation) -> None:
     case = await ContestedCase.play(installation, REFUSED_ACTS)
     await case.move_clock("2026-05-04 10:00")
@@ -156,7 +152,6 @@ async def test_erasure_waits_for_the_complaint_and_five_years_after_it(installat
     )
 
 
-@pytest.mark.exhaustive
 async def test_cancelled_stop_waits_for_the_executor_if_some_of_the_debt_was_repaid(installation: Installation) -> None:
     case = await ContestedCase.play(installation, MONTHLY_GRANT_ACTS)
     await case.stop_after_three_payments()
@@ -170,7 +165,6 @@ async def test_cancelled_stop_waits_for_the_executor_if_some_of_the_debt_was_rep
     assert not (await case.read_complaint())["awaits_resumption"]
 
 
-@pytest.mark.exhaustive
 async def test_under_four_eyes_a_second_official_confirms_the_resumption(installation: Installation) -> None:
     case = await ContestedCase.play(installation, MONTHLY_GRANT_ACTS, "complaints")
     await case.stop_after_three_payments()

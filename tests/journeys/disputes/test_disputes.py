@@ -3,8 +3,6 @@
 import re
 from uuid import UUID
 
-import pytest
-
 from reglament.client.client import Client
 from reglament.examples.format import ScriptedCaseAction
 from services.notification.mail.notices import compose_email_to_applicant
@@ -20,7 +18,6 @@ from tests.support.hearing import REASONS, HeardCase, prepare_heard_case
 from tests.support.law_today import HARDSHIP_ACTS
 from tests.support.waiting import eventually
 
-pytestmark = pytest.mark.exhaustive
 OBJECTION, ANSWER = "Мен Созақта қырық жыл тұрамын.", "Тіркеу туралы анықтама берілмеген."
 DECISION_REASONS = "Ауданда тұратыны расталды."
 
@@ -75,7 +72,9 @@ async def test_representative_objects_and_complains_until_the_power_ends(install
     [listed] = (await representative.get(f"{CABINET}/applications"))["items"]
     assert listed["open_complaint"] == {"number": filed["number"], "answer_by": "2026-05-13T18:30:00+05:00"}
     await case.move_clock("2026-05-06 10:00")
-    assert (await installation.send(representative, f"{complaint}/withdrawal", {})).status_code in (403, 404)
+    await installation.send_refused(
+        representative, f"{complaint}/withdrawal", {}, code="unknown-application", status=404
+    )
     assert (await case.read_complaint())["state"] == "registered"
 
 

@@ -98,7 +98,6 @@ async def test_refusal_names_its_ground_and_says_where_and_by_when_to_complain(i
     )
 
 
-@pytest.mark.exhaustive
 @pytest.mark.parametrize(
     ("name", "kind", "call", "last_day"),
     [
@@ -118,7 +117,6 @@ async def test_own_template_without_the_note_gives_six_months(
     assert shown["remedies"]["complain_by"] == last_day
 
 
-@pytest.mark.exhaustive
 async def test_grant_and_its_stop_say_how_to_complain(installation: Installation) -> None:
     case = await play_hardship(installation, "law", GRANT, NOTICE)
     applicant = await case.get_applicant_client()
@@ -135,7 +133,6 @@ async def test_grant_and_its_stop_say_how_to_complain(installation: Installation
     assert "12.06.2026" in next(message["text"] for message in messages if message["template"] == "grant-stopped")
 
 
-@pytest.mark.exhaustive
 async def test_own_part_of_the_protocol_opens_once_it_is_final_and_only_to_its_applicant(
     installation: Installation,
 ) -> None:
@@ -154,7 +151,6 @@ async def test_own_part_of_the_protocol_opens_once_it_is_final_and_only_to_its_a
         assert (await installation.send(stranger, f"{path}/{part}/paper", method="GET")).status_code == 404
 
 
-@pytest.mark.exhaustive
 async def test_chancellery_passes_up_a_file_without_the_whole_protocol_or_the_login_code(
     installation: Installation,
 ) -> None:

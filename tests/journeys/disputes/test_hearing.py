@@ -126,7 +126,6 @@ async def test_another_ground_starts_the_periods_again_and_the_refusal_is_late(i
     assert (await case.fetch_state())["actions"][-1]["late"]
 
 
-@pytest.mark.exhaustive
 async def test_delivery_on_paper_only_lengthens_the_periods(installation: Installation) -> None:
     case = await announce_on_5_march(installation)
     path = f"/api/commission/v1/applications/{case.driver.application}/hearing/delivery"
@@ -141,7 +140,6 @@ async def test_delivery_on_paper_only_lengthens_the_periods(installation: Instal
     assert (await case.refuse())["code"] == "not-heard-yet"
 
 
-@pytest.mark.exhaustive
 async def test_grant_is_corrected_to_a_refusal_only_after_a_hearing(installation: Installation) -> None:
     case = await prepare_heard_case(installation)
     await case.send("determine", f"{case.decision}/grant")
@@ -155,7 +153,6 @@ async def test_grant_is_corrected_to_a_refusal_only_after_a_hearing(installation
     assert (await case.send("notify", notices, channel="cabinet"))["code"] == "accepted"
 
 
-@pytest.mark.exhaustive
 async def test_confirming_the_grant_ends_the_hearing_and_frees_its_notice(installation: Installation) -> None:
     case = await prepare_heard_case(installation)
     await case.send("determine", f"{case.decision}/grant")
@@ -168,7 +165,6 @@ async def test_confirming_the_grant_ends_the_hearing_and_frees_its_notice(instal
     assert (await case.fetch_state())["hearing"]["state"] == "granted"
 
 
-@pytest.mark.exhaustive
 async def test_sending_back_to_the_body_ends_the_hearing(installation: Installation) -> None:
     against = tuple({**act, "in_favour": 0, "against": 5} if act["do"] == "decide" else act for act in HARDSHIP_ACTS)
     case = await prepare_heard_case(installation, acts=against)
@@ -179,7 +175,6 @@ async def test_sending_back_to_the_body_ends_the_hearing(installation: Installat
     assert (await case.reply("waiver"))["code"] == "hearing-over"
 
 
-@pytest.mark.exhaustive
 async def test_withdrawal_ends_the_hearing_and_objections_are_limited(installation: Installation) -> None:
     case = await announce_on_5_march(installation)
     assert (await case.reply("objections"))["code"] == "objection-empty"
@@ -191,7 +186,6 @@ async def test_withdrawal_ends_the_hearing_and_objections_are_limited(installati
     assert (await case.fetch_state())["hearing"]["state"] == "lapsed"
 
 
-@pytest.mark.exhaustive
 async def test_switching_the_policy_off_lifts_the_guard(installation: Installation) -> None:
     published = build_hardship("hearing-off")
     case = await prepare_heard_case(installation, published)

@@ -20,6 +20,7 @@ from tests.journeys.successors import (
     begin_paid_grant,
     build_hardship_acts,
 )
+from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
 from tests.support.law_today import build_grant, prepare_case
 from tests.support.whole_system import PROCEDURE
 
@@ -79,7 +80,6 @@ async def test_successor_of_too_small_a_grant_pays_the_difference(installation: 
     assert [(item["sum"], item["anew_of"] is not None) for item in history["items"]] == [("173000.00", True)]
 
 
-@pytest.mark.exhaustive
 async def test_annulled_successor_gives_the_old_benefit_back(installation: Installation) -> None:
     chain = await begin_paid_grant(installation, "taken-back", is_paid=False)
     old = chain.application
@@ -98,7 +98,7 @@ async def test_annulled_successor_gives_the_old_benefit_back(installation: Insta
     assert await chain.pay() == "259500.00"
 
 
-@pytest.mark.exhaustive
+@ALSO_OVER_KAFKA_IF_EXHAUSTIVE
 async def test_concurrent_cancellations_register_one_successor(installation: Installation) -> None:
     chain = await begin_hardship(installation, PROVIDER, "low-income")
     await chain.play(REFUSAL, {"do": "notify", "at": "2026-03-12 10:00"})
@@ -108,7 +108,6 @@ async def test_concurrent_cancellations_register_one_successor(installation: Ins
     assert len((await (await chain.driver.get_applicant_client()).get("/api/cabinet/v1/applications"))["items"]) == 2
 
 
-@pytest.mark.exhaustive
 async def test_successor_of_a_signed_contract_covers_only_the_difference(installation: Installation) -> None:
     register, *acts = build_grant_acts("2026-03-02")
     chain = Chain(installation, await prepare_case(installation, build_grant("supplement"), [register]))

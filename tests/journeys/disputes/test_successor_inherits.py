@@ -15,7 +15,6 @@ from tests.journeys.installation import Installation
 from tests.journeys.successors import INTAKE, Chain, begin_paid_grant, build_hardship_acts
 from tests.support.law_today import build_grant, prepare_case
 
-pytestmark = pytest.mark.exhaustive
 REGISTER = {"do": "register", "at": "2026-03-02 10:00"}
 REFUSE = {"do": "check", "at": "2026-03-03 10:00", "outcome": "refused", "ground": "unreliable-data"}
 

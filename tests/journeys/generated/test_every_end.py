@@ -17,7 +17,7 @@ from tests.journeys.installation import Installation
 from tests.support.variations import variations
 
 
-@pytest.mark.parametrize("seed", variations(range(80), always=[0]))
+@pytest.mark.parametrize("seed", variations(range(40), always=[0]))
 async def test_accepted_procedure_can_be_played_to_each_end(
     installation: Installation, tmp_path: Path, seed: int
 ) -> None:

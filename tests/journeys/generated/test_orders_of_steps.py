@@ -42,7 +42,6 @@ def hand_over_with_any_part(procedure: Procedure, events: CaseEventSet, event: C
     return done and custody._find_next_responsible_service(procedure, events, event, done.step, done.outcome)
 
 
-@pytest.mark.exhaustive
 @pytest.mark.parametrize(
     ("signing", "steps"),
     [
@@ -73,7 +72,6 @@ async def test_case_that_an_earlier_release_left_stuck_goes_on(
     assert ended.outcome == "contract"
 
 
-@pytest.mark.exhaustive
 async def test_contract_of_a_corrected_grant_is_shown_to_nobody(installation: Installation, tmp_path: Path) -> None:
     """The commission refuses, the official grants by mistake and then refuses too."""
     procedure = build_chain(*SITTING, "determine", "notify", "sign-contract", result="contract")
@@ -89,7 +87,6 @@ async def test_contract_of_a_corrected_grant_is_shown_to_nobody(installation: In
     assert await list_documents(player, "applicant") == ["refusal"]
 
 
-@pytest.mark.exhaustive
 async def test_sitting_cannot_be_corrected_after_the_case_was_passed_on(
     installation: Installation, tmp_path: Path
 ) -> None:
@@ -105,7 +102,6 @@ async def test_sitting_cannot_be_corrected_after_the_case_was_passed_on(
     assert (await player.play()).progress.ended
 
 
-@pytest.mark.exhaustive
 async def test_applicants_days_run_from_a_day_off(installation: Installation, tmp_path: Path) -> None:
     """Ten days from Saturday 30 November end on Tuesday 10 December."""
     procedure = build_chain("bring", "determine", "notify")
@@ -117,7 +113,6 @@ async def test_applicants_days_run_from_a_day_off(installation: Installation, tm
     assert due.date() == date(2019, 12, 10)
 
 
-@pytest.mark.exhaustive
 async def test_ground_that_rests_on_a_skipped_step_says_so(installation: Installation, tmp_path: Path) -> None:
     procedure = build_chain("inquire", {"kind": "report", "only": ["inquire.asked"]}, "determine", "notify")
     procedure["refusal_grounds"].append(assumed("unsafe", shown_by="report.negative"))

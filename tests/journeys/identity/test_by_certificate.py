@@ -113,7 +113,6 @@ async def test_portal_case_matches_its_example_case_and_its_result_is_signed(
         ("sozak-2015/memorial-days", ("decision",)),
     ],
 )
-@pytest.mark.exhaustive
 async def test_reports_and_decisions_of_single_officials_are_signed(
     installation: Installation, code: str, signed: tuple[str, ...]
 ) -> None:

@@ -199,7 +199,6 @@ class TestAccountInUseElsewhere:
         assert [answer.status_code for answer in answers] == [409] * 10 + [429]
         assert "locked-out" in await list_security_log(installation, filing.account)
 
-    @pytest.mark.exhaustive
     async def test_declined_code_is_useless(self, citizen: Citizen) -> None:
         filing = await citizen.register_in_karaganda()
         receipt = await give_code(filing)
@@ -242,7 +241,6 @@ class TestCabinetOpenedByAnotherOffice:
             assert {frame["application"] for frame in live.frames} == {filing.id}
         assert newcomer.sozak.applicant.to_payload()["email"] in {address for address, _ in await newcomer.read_mail()}
 
-    @pytest.mark.exhaustive
     async def test_counter_password_shows_no_decision_or_benefit_of_another_provider(
         self, installation: Installation
     ) -> None:

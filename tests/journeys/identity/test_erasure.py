@@ -8,7 +8,6 @@ from tests.journeys.installation import Installation
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 NAME = "Алия Серікқызы"
-REASONS = "Топтамада бизнес-жоспардың сметасы жоқ."
 AFTER_RETENTION = "2024-12-09 10:00"
 """A time more than five years (the assumed retention period) after these cases ended on Friday 6 December 2019."""
 

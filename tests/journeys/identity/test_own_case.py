@@ -139,7 +139,6 @@ async def name_representative(filing: ApplicationDriver, number: str | None) -> 
     await filing.installation.wait_until_consistent(filing.id)
 
 
-@pytest.mark.exhaustive
 async def test_household_member_is_refused_every_command_and_colleagues_pay(installation: Installation) -> None:
     case = await prepare_example_case(installation, HARDSHIP)
     await play_between(case, "register", "inquire")
@@ -216,7 +215,6 @@ class TestAtTheCounter:
         await installation.send_ok("head", path, {"executor": case.stage.accounts["executor"]})
 
 
-@pytest.mark.exhaustive
 async def test_person_on_a_list_neither_uploads_checks_decides_nor_pays_it(installation: Installation) -> None:
     case = await prepare_example_case(installation, MEMORIAL_DAYS)
     number = case.applicant.people[1][0]

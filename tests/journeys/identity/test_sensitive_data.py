@@ -188,7 +188,6 @@ async def test_erased_case_opens_everywhere_and_shows_nothing(
     await assert_read_models_hold_nothing(installation, case.application, SECRETS)
 
 
-@pytest.mark.exhaustive
 async def test_reason_to_stop_that_is_recorded_after_an_erasure_counts(installation: Installation) -> None:
     case = await play_stopped_benefit(installation)
     await erase_applicant(installation, case)
@@ -210,7 +209,6 @@ async def test_business_keeps_its_title_readable_but_not_a_corrections_reason(in
     assert details["corrections"][0]["reason"] == CORRECTION_REASON
 
 
-@pytest.mark.exhaustive
 @pytest.mark.parametrize("form", ["encrypted", "released"])
 async def test_erased_person_on_a_list_keeps_no_ground(installation: Installation, form: str) -> None:
     since, number = await read_last_positions(installation), installation.new_iin()

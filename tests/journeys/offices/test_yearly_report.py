@@ -54,7 +54,6 @@ def pick(found: Json, *names: str) -> list[Any]:
     return [found[name] for name in names]
 
 
-@pytest.mark.exhaustive
 async def test_successor_counts_as_its_first_application(installation: Installation) -> None:
     head = await play_case(installation, "report", *HARDSHIP_ACTS, *HEARING, *LATE_REFUSAL, COMPLAINT, *SECOND_ROUND)
     own = {"provider": "sozak-report"}
@@ -85,7 +84,6 @@ async def test_successor_counts_as_its_first_application(installation: Installat
     assert pick(ended, "anew_of", "sum") == [complaint["application"], "64875.00"]
 
 
-@pytest.mark.exhaustive
 async def test_open_hearing_and_overdue_complaint_are_listed(installation: Installation) -> None:
     own = {"provider": "sozak-pending"}
     await play_case(installation, "pending", *HARDSHIP_ACTS, *HEARING)

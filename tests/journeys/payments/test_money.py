@@ -117,7 +117,6 @@ async def test_applicant_stays_due_and_is_told_why_until_the_account_can_be_used
     assert (state["given"]["held"], state["messages"][-1]["template"]) == (None, "payment-in-cash")
 
 
-@pytest.mark.exhaustive
 async def test_corrected_account_needs_a_second_official_like_any_other(installation: Installation) -> None:
     case = await play_hardship_case(installation, stop="pass-on")
     clerk, head = [await case.stage.get_client(name) for name in ("clerk", "head")]

@@ -101,6 +101,7 @@ async def test_interrupted_list_import_is_offered_again_until_complete(
     assert not await is_import_offered()
 
 
+@pytest.mark.real_subprocess
 async def test_only_granted_people_get_a_letter(installation: Installation) -> None:
     """5 MCI of 2016 are 5 × 2 121 = 10 605."""
     aigul, bekzat = (installation.new_iin(), "Айгүл Омарова"), (installation.new_iin(), "Бекзат Әлімов")

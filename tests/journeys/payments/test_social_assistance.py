@@ -13,6 +13,7 @@ from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.available_commands import fetch_available_commands
 from tests.journeys.installation import Installation
 from tests.journeys.social_assistance import play_acts, prepare_hardship_case
+from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
 from tests.support.variations import variations
 
 
@@ -131,6 +132,7 @@ async def test_officials_of_other_providers_do_not_learn_the_household_size(inst
 
 
 class TestConcurrentHouseholdApplications:
+    @ALSO_OVER_KAFKA_IF_EXHAUSTIVE
     async def test_spouses_are_not_both_granted_the_same_benefit_concurrently(self, installation: Installation) -> None:
         husband, wife = [await prepare_hardship_case(installation) for _ in range(2)]
         wife.applicant = replace(wife.applicant, number=husband.applicant.relative, relative=husband.applicant.number)

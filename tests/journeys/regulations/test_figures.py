@@ -2,13 +2,10 @@
 
 from pathlib import Path
 
-import pytest
-
 from tests.journeys.social_assistance import prepare_hardship_case
 from tests.support.whole_system import run_installation
 
 
-@pytest.mark.exhaustive
 async def test_running_case_uses_figures_entered_after_it_began(
     mode: str, bootstrap: str | None, tmp_path: Path
 ) -> None:

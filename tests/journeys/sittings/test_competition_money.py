@@ -16,8 +16,6 @@ from tests.journeys.installation import Installation
 from tests.journeys.successors import COMMISSION, INTAKE, Chain
 from tests.support.law_today import build_competition, local_time
 
-pytestmark = pytest.mark.exhaustive
-
 
 async def sign_contract(chain: Chain, day: str) -> None:
     await chain.play(*({"do": "sign-contract", "at": f"{day} 16:00", "party": p} for p in ("applicant", "provider")))
@@ -28,6 +26,7 @@ async def list_templates(chain: Chain, application: str) -> list[str]:
     return [message["template"] for message in state["messages"]]
 
 
+@pytest.mark.exhaustive
 async def test_declined_money_goes_to_the_next_and_the_decliner_cannot_claim_it_back(
     installation: Installation,
 ) -> None:
@@ -84,6 +83,7 @@ async def test_complaint_closes_the_waiting_contract_and_keeps_its_sum_for_the_s
     assert await winner.get_reserved() == "3000000.00"
 
 
+@pytest.mark.exhaustive
 async def test_sum_that_is_kept_for_a_successor_stands_when_the_money_is_lowered(installation: Installation) -> None:
     call, winner, _ = await grant_less_than_asked(installation, "lowered")
     await winner.cancel_on_complaint("2026-03-20 10:00")
@@ -152,6 +152,7 @@ def build_lots(name: str) -> PublishedEdition:
     return published
 
 
+@pytest.mark.exhaustive
 async def test_lot_has_one_contract_whoever_declines_and_complains(installation: Installation) -> None:
     call = await Call.open(installation, build_lots("lots"))
     first, second = [await call.apply(lot="Stall 1") for _ in range(2)]

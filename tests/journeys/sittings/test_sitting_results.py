@@ -2,8 +2,6 @@
 
 from dataclasses import replace
 
-import pytest
-
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.filing import COMMISSION
 from tests.journeys.hardship_sitting import HardshipSitting, convene_hardship_sitting, take_to_sitting
@@ -75,7 +73,6 @@ async def test_members_own_vote_is_never_overwritten(installation: Installation)
     assert recorded["note"] == "Заслушан акт."
 
 
-@pytest.mark.exhaustive
 async def test_case_is_voted_on_again_sent_back_and_granted_after_a_new_sitting(installation: Installation) -> None:
     sitting = await convene_hardship_sitting(installation, 2)
     case = sitting.cases[0]
@@ -116,7 +113,6 @@ async def test_case_is_voted_on_again_sent_back_and_granted_after_a_new_sitting(
         assert ended.outcome == "assistance"
 
 
-@pytest.mark.exhaustive
 async def test_withdrawal_is_accepted_after_a_revote_and_after_a_case_is_sent_back(installation: Installation) -> None:
     sitting = await convene_hardship_sitting(installation, 2)
     sent_back, reopened = sitting.cases
@@ -131,7 +127,6 @@ async def test_withdrawal_is_accepted_after_a_revote_and_after_a_case_is_sent_ba
     assert [(await sitting.get_state(case))["status"]["code"] for case in sitting.cases] == ["withdrawn"] * 2
 
 
-@pytest.mark.exhaustive
 async def test_table_flags_help_that_was_already_granted_this_year(installation: Installation) -> None:
     granted = await prepare_example_case(installation, HARDSHIP)
     await play_between(granted, "register")
