@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Collection
 from dataclasses import dataclass, field
+from functools import partial
 
 import httpx
 
@@ -63,30 +64,29 @@ class AccessMatrix:
                     self._check_answer(operation, scene, caller, answer, is_refused=answer.is_reasoned_refusal)
 
     async def call_as_allowed_callers(self, scene: Scene) -> None:
-        """Call each operation as its allowed callers, until it admits one. A command is sent as a dry run."""
+        """Call each operation as its allowed callers, until it admits one."""
         for operation in self._select_operations(scene):
             for caller in filter(get_expectation(operation).allows, scene.clients):
                 if str(operation) in self.found:
                     break
-                answer = await call_operation(
-                    self.installation.url, operation, scene, scene.clients[caller], dry_run=not operation.is_read
-                )
+                answer = await self._call_as_allowed_caller(operation, scene, caller)
                 self._check_answer(operation, scene, caller, answer, is_refused=False)
                 if _is_admitted(operation, answer):
                     self.admitted.add(str(operation))
                     if answer.status != 404:
                         self.found.add(str(operation))
-                if answer.code == "not-to-be-tried":
-                    await self._check_role_comes_before_dry_run(operation, scene)
 
-    async def _check_role_comes_before_dry_run(self, operation: Operation, scene: Scene) -> None:
-        """That a command has no dry run proves a caller's role only if a caller without a role is told otherwise."""
-        if not get_expectation(operation).allows(STRANGER):
-            answer = await call_operation(
-                self.installation.url, operation, scene, scene.clients[STRANGER], dry_run=True
-            )
-            if not answer.denies_access:
-                self.problems.append(f"{operation} refuses a dry run before it checks the role")
+    async def _call_as_allowed_caller(self, operation: Operation, scene: Scene, caller: str) -> Answer:
+        """Send a command as a dry run. A command without dry runs refuses it, usually after it has checked the role.
+
+        Those that are safe to repeat refuse it even to a caller without a role, so they are really sent.
+        """
+        call = partial(call_operation, self.installation.url, operation, scene)
+        answer = await call(scene.clients[caller], dry_run=not operation.is_read)
+        if answer.code != "not-to-be-tried" or get_expectation(operation).allows(ANONYMOUS):
+            return answer
+        checks_role_first = (await call(scene.clients[STRANGER], dry_run=True)).denies_access
+        return answer if checks_role_first else await call(scene.clients[caller])
 
     def check_every_operation_was_tried(self) -> None:
         for operation in self.operations:
