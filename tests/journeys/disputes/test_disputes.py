@@ -73,7 +73,7 @@ async def test_representative_objects_and_complains_until_the_power_ends(install
     assert listed["open_complaint"] == {"number": filed["number"], "answer_by": "2026-05-13T18:30:00+05:00"}
     await case.move_clock("2026-05-06 10:00")
     await installation.send_refused(
-        representative, f"{complaint}/withdrawal", {}, code="unknown-application", status=404
+        representative, f"{complaint}/withdrawal", {}, code="power-of-attorney-over", status=403
     )
     assert (await case.read_complaint())["state"] == "registered"
 
