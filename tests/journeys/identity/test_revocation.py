@@ -48,7 +48,7 @@ async def test_taken_role_and_ended_session_stop_working_while_no_events_travel(
         await demoted.change("revocations", AUDITOR)
         await logged_out.command(f"{INTAKE}/sessions/current/end")
         assert await page_of_ended_session.wait_closed() == (4401, "token-revoked")
-        assert await page_of_former_auditor.wait_closed() == (4403, "wrong-role")
+        assert await page_of_former_auditor.wait_closed() == (4404, "not-found")
         await wait_for_status_everywhere(installation, former_auditor, 403)
         await wait_for_status_everywhere(installation, logged_out, 401)
         await wait_for_status_everywhere(installation, other_device, 200)
