@@ -31,7 +31,7 @@ LIKE_BY_PORTAL_CALLER = {
 It may do what the caller named here may, except in the routes of the user's own account.
 """
 OUTSIDE_AGENCY, OTHER_OUTSIDE_AGENCY = "outside-agency", "outside-agency@other"
-"""Another agency's program with every right to read and to pay: for the case's procedure, and for another procedure."""
+"""Another agency's program with the rights to read, answer and pay: for the case's procedure, and for another procedure."""
 CALLER_NAMES = (
     *(OUTSIDE_AGENCY, OTHER_OUTSIDE_AGENCY),
     *LIKE_BY_PORTAL_CALLER,

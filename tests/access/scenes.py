@@ -130,9 +130,9 @@ def _make_officials(installation: Installation, driver: ExampleCaseDriver) -> di
 
 async def _add_outside_agency(installation: Installation, procedure: str) -> Client:
     """Add an agency and return its client. The token is issued again, because a scene can outlast five minutes."""
-    rights = [right for right in AgencyRight if right not in (AgencyRight.ANSWERS, AgencyRight.PORTAL)]
+    rights = [right for right in AgencyRight if right != AgencyRight.PORTAL]
     agency, key = (
-        await add_agency(installation.operator, *rights, procedures=[procedure]),
+        await add_agency(installation.operator, *rights, procedures=[procedure], questions=["tax-arrears"]),
         installation.home.private_key,
     )
     caller = verify_token(key.public_key(), (await agency.log_in()).token)
