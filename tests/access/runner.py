@@ -75,6 +75,7 @@ class AccessMatrix:
                     self.admitted.add(str(operation))
                     if answer.status != 404:
                         self.found.add(str(operation))
+                    break
 
     async def _call_as_allowed_caller(self, operation: Operation, scene: Scene, caller: str) -> Answer:
         """Send a command as a dry run. A command without dry runs refuses it, usually after it has checked the role.
