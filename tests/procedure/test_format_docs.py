@@ -21,7 +21,8 @@ from tests.procedure.simulation import SimulatedCase
 from tests.support.api_description import compile_schema
 
 FORMAT_DOCS = "".join(
-    (BUILT_IN_LEGAL_ACTS_DIR.parents[1] / "docs/regulations" / name).read_text() for name in ("example.md", "procedures.md")
+    (BUILT_IN_LEGAL_ACTS_DIR.parents[1] / "docs/regulations" / name).read_text()
+    for name in ("example.md", "procedures.md")
 )
 
 
