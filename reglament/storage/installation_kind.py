@@ -29,6 +29,10 @@ DEMO_STARTED_AS_REAL = (
     "a demo, which cannot run as a real installation: its users have a published password. Set DEMO=1, and use the"
     " demo's home folder. A real installation needs its own home folder and databases."
 )
+IF_DATA_IS_REAL = (
+    "But if they hold real cases, do not start them as a demo, which is permanent: follow the upgrade steps in"
+    " CHANGELOG.md."
+)
 
 
 async def read_stored_kind(dsn: str) -> bool | None:
@@ -60,7 +64,10 @@ async def store_kind(
     for name, is_demo in stored.items():
         _require_same_kind(cluster, name, is_demo, demonstration)
     if set(stored.values()) == {None}:
-        _require_same_kind(cluster, "vault", await find_kind(cluster, is_real_home=is_real_home), demonstration)
+        inferred = await find_kind(cluster, is_real_home=is_real_home)
+        if inferred and not demonstration:
+            raise WrongInstallationKind(f"the databases seem to belong to {DEMO_STARTED_AS_REAL} {IF_DATA_IS_REAL}")
+        _require_same_kind(cluster, "vault", inferred, demonstration)
     for name in (name for name, is_demo in stored.items() if is_demo is None):
         async with open_session(_build_owner_dsn(cluster, name)) as owner:
             await owner.execute(STORE_KIND_SQL.format(role=cluster.database_name_prefix + name, is_demo=demonstration))

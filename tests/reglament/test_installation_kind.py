@@ -115,6 +115,16 @@ async def test_upgraded_installation_keeps_its_kind(deployment, last_start, home
     assert await deployment.read_kinds() == {kind}
 
 
+async def test_real_installation_with_a_demos_secrets_and_clock_can_be_declared_real(deployment):
+    await deployment.imitate_earlier_release(DEMO)
+    with pytest.raises(WrongInstallationKind, match="if they hold real cases, do not start them as a demo"):
+        await deployment.start("provision", REAL, home=DEMO)
+    (token := deployment.secrets[DEMO] / "demonstration-operator").unlink()
+    token.touch()
+    await deployment.start("provision", REAL, home=DEMO)
+    assert await deployment.read_kinds() == {REAL}
+
+
 async def test_nothing_is_served_before_the_kind_is_stored(deployment):
     await deployment.imitate_earlier_release(DEMO)
     for process in SERVERS:
