@@ -29,12 +29,12 @@ class AccessMatrix:
     """The callers who got a successful answer, by operation."""
     settled: set[tuple[str, str]] = field(default_factory=set)
     """The operations and callers about which another scene can show nothing new, so they are not called again."""
-    admitted: set[str] = field(default_factory=set)
-    """The operations that let an allowed caller in."""
+    admitted: dict[str, str] = field(default_factory=dict)
+    """The operations that let an allowed caller in, with the status and code of the last such answer."""
     found: set[str] = field(default_factory=set)
     """Those of them that also found their object."""
-    refused: set[str] = field(default_factory=set)
-    """The operations that refused a forbidden caller."""
+    refusals: dict[str, set[str]] = field(default_factory=lambda: defaultdict(set))
+    """The statuses and codes with which each operation refused forbidden callers."""
 
     async def preempt_command(self, scene: Scene, request: httpx.Request) -> None:
         """Send a command of a running case as each forbidden caller first. It is valid, so only access can refuse it."""
@@ -72,7 +72,7 @@ class AccessMatrix:
                 answer = await self._call_as_allowed_caller(operation, scene, caller)
                 self._check_answer(operation, scene, caller, answer, is_refused=False)
                 if _is_admitted(operation, answer):
-                    self.admitted.add(str(operation))
+                    self.admitted[str(operation)] = f"{answer.status} {answer.code}"
                     if answer.status != 404:
                         self.found.add(str(operation))
                     break
@@ -93,8 +93,9 @@ class AccessMatrix:
         for operation in self.operations:
             if str(operation) not in self.admitted:
                 self.problems.append(f"{operation} admitted nobody: add its object to a scene, or mark it `no-example`")
-            if str(operation) not in self.refused and not get_expectation(operation).allows(ANONYMOUS):
-                self.problems.append(f"{operation} refused nobody")
+            refusals = self.refusals[str(operation)] - {self.admitted.get(str(operation))}
+            if not refusals and not get_expectation(operation).allows(ANONYMOUS):
+                self.problems.append(f"{operation} answered no forbidden caller differently from an allowed one")
 
     def _select_operations(self, scene: Scene) -> list[Operation]:
         return [operation for operation in self.operations if fits_scene(operation, scene)]
@@ -107,7 +108,7 @@ class AccessMatrix:
     ) -> None:
         label, is_allowed = f"{operation} in {scene.name} as {caller}", get_expectation(operation).allows(caller)
         if is_refused and not is_allowed:
-            self.refused.add(str(operation))
+            self.refusals[str(operation)].add(f"{answer.status} {answer.code}")
         if answer.status < 300:
             self.served[str(operation)].add(caller)
         if answer.status == 401 or answer.code == "wrong-role" or (answer.status < 300 and caller in CASE_INSIDERS):

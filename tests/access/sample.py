@@ -17,10 +17,11 @@ class AccessSample(AccessMatrix):
         return [operation for operation in super()._select_operations(scene) if str(operation) not in self.found]
 
     def _select_clients(self, operation: Operation, scene: Scene) -> dict[str, Client]:
-        """Return a caller with an allowed role in the wrong place, and one with a wrong role, if there are such."""
+        """Return callers with an allowed role in the wrong place and at another provider, and one with a wrong role."""
         expectation = get_expectation(operation)
         roles = {caller.partition("@")[0] for caller in expectation.callers}
         forbidden = [c for c in (*OFFICE_ROLES, *CALLER_NAMES) if c in scene.clients and not expectation.allows(c)]
         misplaced = [caller for caller in forbidden if caller.partition("@")[0] in roles]
         others = [caller for caller in forbidden if caller not in misplaced]
-        return {caller: scene.clients[caller] for caller in (*misplaced[:1], *others[:1])}
+        foreign = [caller for caller in misplaced if caller.endswith("@other-provider")]
+        return {caller: scene.clients[caller] for caller in (*misplaced[:1], *foreign[:1], *others[:1])}

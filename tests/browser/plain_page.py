@@ -33,8 +33,11 @@ class _TreeParser(HTMLParser):
 
 
 def read_text(element: Element) -> str:
-    """Return the element's text, with a single space in place of each tag and each run of white space."""
-    return " ".join(" ".join(element.itertext()).split())
+    """Return the text outside `hidden` elements, with one space in place of each tag and each run of white space."""
+    if "hidden" in element.attrib:
+        return ""
+    parts = [element.text or "", *(f"{read_text(child)} {child.tail or ''}" for child in element)]
+    return " ".join(" ".join(parts).split())
 
 
 def select_elements(root: Element, selector: str) -> list[Element]:

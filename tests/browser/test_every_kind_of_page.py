@@ -108,7 +108,7 @@ async def test_page_works_in_a_browser(visitors: Visitors, sample: SamplePage, e
     """The checks share one visit, because opening a page takes longer than checking it.
 
     The length of words matters on a phone, so only that width is repeated in other languages. `make test` checks every
-    page on a phone, and every fifth also on a desktop and for accessibility.
+    fifth page for accessibility.
     """
     language, *other_languages = rotate_languages(sample)
     place, widths = KINDS.index(sample.name), list(VIEWPORT_HEIGHT_BY_WIDTH)
@@ -116,7 +116,7 @@ async def test_page_works_in_a_browser(visitors: Visitors, sample: SamplePage, e
     async with visitors.page(sample.visitor, DisplaySettings(language, 360)) as page:
         await assert_only_style_and_script_are_loaded(page, sample)
         await assert_scripts_cannot_read_the_session(page, sample)
-        for width in widths if is_audited else [360]:
+        for width in widths:
             await resize_screen(page, width)
             assert await page.evaluate(FIND_OVERFLOW_JS) == [], (language, width)
             if exhaustive or (is_audited and width == widths[place % 2]):

@@ -481,6 +481,8 @@ class TestContract:
         application = await office.create_granted_application()
         digest, path = await office.get_contract_digest(application), f"/contracts/{application}/signatures"
         assert await office.post_refused(HEAD, path, party="financial-agency", digest=digest) == "wrong-role"
+        for party in ("provider", "financial-agency"):
+            assert await office.post_refused(application, path, party=party, digest=digest) == "wrong-role"
 
     async def test_another_applicant_cannot_sign_or_read_the_contract(self, office: CommissionDriver) -> None:
         application, stranger = await office.create_granted_application(), uuid4()
@@ -495,8 +497,12 @@ class TestContract:
         application = await office.create_granted_application("paper")
         digest = await office.get_contract_digest(application)
         content = make_sample_scan_pdf("signed")
+        refusal = await office.upload(EXECUTOR, f"/contracts/{application}/paper-signature", content, digest=digest)
+        assert refusal.json()["code"] == "wrong-role"
         response = await office.upload(CLERK, f"/contracts/{application}/paper-signature", content, digest=digest)
         assert response.is_success, response.text
+        [signature] = (await office.get_json(HEAD, f"/contracts/{application}"))["signatures"]
+        assert (signature["party"], signature["by"]) == ("applicant", str(CLERK))
         headers = office._headers(HEAD)
         scan = await office.client.get(f"/api/commission/v1/contracts/{application}/scan", headers=headers)
         assert (scan.content, scan.headers["content-type"]) == (content, "application/pdf")

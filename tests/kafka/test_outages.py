@@ -151,7 +151,6 @@ class TestWipedBroker:
                 await assert_all_received(commission, rows)
 
 
-@pytest.mark.exhaustive
 class TestMoveToAnotherCluster:
     async def test_dead_letters_can_be_retried_after_moving_clusters(
         self,
@@ -176,6 +175,7 @@ class TestMoveToAnotherCluster:
             await retry_dead_letter(commission, location, own_link.cipher)
         await assert_all_received(commission, rows)
 
+    @pytest.mark.exhaustive
     async def test_dead_lettered_event_is_stored_when_new_cluster_redelivers_it(
         self,
         intake: EventStore,

@@ -296,7 +296,6 @@ class TestBackupAndRestore:
         finally:
             again.system.kill()
 
-    @pytest.mark.exhaustive
     async def test_check_finds_a_dump_that_is_older_than_the_others(self, demo: RunningDemo, tmp_path: Path) -> None:
         earlier = Path(demo.run("backup", str(tmp_path / "earlier"), "--service", "intake").stdout.strip())
         assert demo.run("policy", "set", "karaganda-region", "four-eyes", "on").returncode == 0

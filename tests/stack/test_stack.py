@@ -220,7 +220,6 @@ class TestStoppingDuringStartup:
             assert await starting.find_leftover_processes() == set()
 
 
-@pytest.mark.exhaustive
 class TestNonDemoStack:
     @pytest.fixture
     def non_demo_stack(self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[StackProcess]:

@@ -125,8 +125,11 @@ async def assert_progress_page_is_accessible(visitors: Visitors) -> None:
 
 @pytest_asyncio.fixture(loop_scope="session")
 async def filling(installation: Installation, cases: int) -> Json:
-    """The filling, after the command line has asked for it once more."""
-    return await fill_office_and_wait(installation.url, cases)
+    """The filling, after the command line has asked for it once more, and all services have its events."""
+    filling = await fill_office_and_wait(installation.url, cases)
+    for row in await list_register(installation.operator):
+        await installation.wait_until_consistent(row["id"])
+    return filling
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
@@ -238,7 +241,7 @@ async def test_example_office_has_every_stage_and_its_own_time(installation: Ins
     """This test moves the clock to 2026, so it comes after those that count the main office's missed deadlines."""
     if (await installation.operator.get(f"{DEMONSTRATION}/office"))["example_office"] is None:
         assert filling["cases"] == 12
-        return
+        pytest.skip("so small a filling has no example office")
     await installation.http.post(f"{DEMONSTRATION}/fillings", json={"cases": filling["cases"], "example_office": True})
     assert (await read_clock(installation)).date().isoformat() == "2026-10-08"
     session = await installation.http.post(f"{DEMONSTRATION}/people/example-head/sessions")

@@ -231,7 +231,6 @@ async def test_list_pages_and_letters_can_be_filtered_by_rural_district(
     assert [name in pdf_text for name in ("Айгүл", "Бекзат", "Дана")] == [True, False, True]
 
 
-@pytest.mark.exhaustive
 async def test_successor_takes_the_list_over_and_pays_who_was_struck_by_mistake(installation: Installation) -> None:
     people = [(installation.new_iin(), "Айгүл") for _ in range(101)]
     case = await propose_list(installation, *people)

@@ -4,8 +4,6 @@ import csv
 from pathlib import Path
 from uuid import UUID
 
-import pytest
-
 from reglament.client.client import Client
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.examples.format import parse_local_time
@@ -130,7 +128,6 @@ async def test_connector_pays_a_contract_its_corrected_sum(installation: Install
     assert events == [("ordered", "2500000.00"), ("confirmed", "2500000.00")]
 
 
-@pytest.mark.exhaustive
 async def test_person_on_a_list_reads_paid_and_leaves_the_bank_file_when_erased(
     installation: Installation, tmp_path: Path
 ) -> None:

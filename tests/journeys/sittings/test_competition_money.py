@@ -26,7 +26,6 @@ async def list_templates(chain: Chain, application: str) -> list[str]:
     return [message["template"] for message in state["messages"]]
 
 
-@pytest.mark.exhaustive
 async def test_declined_money_goes_to_the_next_and_the_decliner_cannot_claim_it_back(
     installation: Installation,
 ) -> None:
