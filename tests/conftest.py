@@ -2,9 +2,11 @@
 
 import os
 import shutil
+import signal
 import socket
 import subprocess
 from collections.abc import AsyncIterator, Iterator
+from functools import partial
 from pathlib import Path
 from pkgutil import resolve_name
 
@@ -42,13 +44,21 @@ QUICK_KAFKA_INTERVALS = {
     "shared.transport.cluster.CLUSTER_POLL_SECONDS": 0.1,  # after the module that copies it when it is imported
 }
 
+# With the default handler, asyncio installs its own, and Python 3.11 then builds the repr of every async fixture's value.
+signal.signal(signal.SIGINT, partial(signal.default_int_handler))
 tune_interpreter_for_startup()  # Collecting the tests imports all the code.
 settings.register_profile("untimed", deadline=None)  # a loaded machine may pause for a second
 settings.register_profile("sample", settings.get_profile("untimed"), max_examples=25)
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    """Let property tests draw 25 examples, or Hypothesis's default of 100 in an exhaustive run."""
+    """Let property tests draw 25 examples, or Hypothesis's default of 100 in an exhaustive run.
+
+    Only that run lets Hypothesis parse all our modules for constants to draw, which takes each worker over ten seconds.
+    """
+    if not config.getoption("exhaustive"):
+        config.add_cleanup((patch := pytest.MonkeyPatch()).undo)
+        patch.setattr("hypothesis.internal.conjecture.providers.is_local_module_file", lambda _: False)
     settings.load_profile("untimed" if config.getoption("exhaustive") else "sample")
 
 
@@ -62,6 +72,7 @@ def fast_password_hashing() -> Iterator[None]:
     """Make password hashing cheap. Only the password tests use the real, slow parameters."""
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(passwords, "_HASHER", PasswordHasher(time_cost=1, memory_cost=8, parallelism=1))
+        patch.setattr(passwords, "_DUMMY_ARGON2_HASH", passwords._HASHER.hash(os.urandom(16)))
         yield
 
 

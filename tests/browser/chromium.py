@@ -30,7 +30,8 @@ def find_chromium() -> str | None:
 async def launch_chromium(*options: str) -> AsyncIterator[Browser]:
     """Launch the machine's Chromium, or else the one that `make browser` downloaded."""
     async with async_playwright() as playwright:
-        browser = await playwright.chromium.launch(executable_path=find_chromium(), args=[*OFFLINE_FLAGS, *options])
+        flags = [*OFFLINE_FLAGS, "--disable-gpu", *options]  # Emulating a graphics card costs a fifth of the time.
+        browser = await playwright.chromium.launch(executable_path=find_chromium(), args=flags)
         try:
             yield browser
         finally:
