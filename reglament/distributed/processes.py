@@ -79,7 +79,8 @@ async def provision_databases(settings: Settings) -> None:
 
     Raises RequirementsNotMet or WrongInstallationKind.
     """
-    is_real_home = settings.find_secret(DEMO_OPERATOR_TOKEN_FILE) == ""
+    demo_token = settings.find_secret(DEMO_OPERATOR_TOKEN_FILE)
+    is_real_home = None if demo_token is None else not demo_token
     if is_real_home and settings.demo:
         raise WrongInstallationKind(f"the secrets in {settings.secrets} belong to {REAL_STARTED_AS_DEMO}")
     enforce_requirements(await check_postgres_requirements(settings, stores.DATABASES))

@@ -57,7 +57,7 @@ async def require_stored_kind(cluster: PostgresCluster, name: str, demonstration
 
 
 async def store_kind(
-    cluster: PostgresCluster, names: Iterable[str], demonstration: bool, *, is_real_home: bool
+    cluster: PostgresCluster, names: Iterable[str], demonstration: bool, *, is_real_home: bool | None
 ) -> None:
     """Store the kind in the databases that lack it. Raises WrongInstallationKind before it writes to any."""
     stored = {name: await read_stored_kind(_build_owner_dsn(cluster, name)) for name in names}
@@ -75,16 +75,22 @@ async def store_kind(
             _require_same_kind(cluster, name, await owner.fetchval(SELECT_KIND_SQL), demonstration)
 
 
-async def find_kind(cluster: PostgresCluster, *, is_real_home: bool) -> bool | None:
+async def find_kind(cluster: PostgresCluster, *, is_real_home: bool | None) -> bool | None:
     """Return True for a demo's databases, False for real ones, and None for new ones.
 
     Releases up to 6d8ba1e1 stored no kind, but created the clock's table only when they started as a demo. If the home
-    folder is known to be a real installation's, such a start was a mistake.
+    folder is known to be a real installation's, such a start was a mistake. If its kind is unknown (None), nothing
+    tells the two apart, and this raises WrongInstallationKind.
     """
     if (is_demo := await read_stored_kind(_build_owner_dsn(cluster, "vault"))) is not None:
         return is_demo
     if not await _has_table(cluster, "demonstration", "clock"):
         return False if await _has_table(cluster, "vault", "keys") else None
+    if is_real_home is None:
+        raise WrongInstallationKind(
+            "these databases have run as a demo, but may hold real cases. Give `provision` the secret"
+            " demonstration-operator from the home folder, which tells whether the installation is real."
+        )
     if is_real_home:
         log("once-started-as-demo", level=WARNING, says="anyone could log in then; review the security log")
     return not is_real_home

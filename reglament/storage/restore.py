@@ -92,7 +92,8 @@ async def restore_service(home: Path, folder: Path, service: str, key_file: Path
             await require_own_databases(home, postgres)
             await _require_stopped_installation(postgres)
         await stores.create_databases(postgres)
-        is_demo, others = InstallationHome.open(home).demonstration, [n for n in stores.DATABASES if n != service]
+        is_demo = InstallationHome.open(home).demonstration and not await _has_real_databases(postgres)
+        others = [name for name in stores.DATABASES if name != service]
         await store_kind(postgres, others, is_demo, is_real_home=not is_demo)
         await _replace_database(postgres, service, backup, file, is_demo)
         for neighbour in (s for s in SERVICES if s == service or service in READERS[s]):
@@ -154,6 +155,10 @@ async def _require_dump_of_same_kind(backup: BackupFolder, file: str, restored_d
         )
 
 
+async def _has_real_databases(cluster: PostgresCluster) -> bool:
+    return await find_kind(cluster, is_real_home=False) is False
+
+
 async def _settle_restored_kind(
     cluster: PostgresCluster, backup: BackupFolder, files: dict[str, str], path: Path
 ) -> None:
@@ -162,15 +167,17 @@ async def _settle_restored_kind(
     A real installation has a demo's home folder if `reglament secrets` ran without DEMO=0. Its backups must still open.
     """
     home = InstallationHome.open(path)
-    if home.demonstration and await find_kind(cluster, is_real_home=False) is False:
+    if home.demonstration and await _has_real_databases(cluster):
         if "demonstration" not in files:  # Without its clock, an earlier release's demo looks real.
             raise BackupOrRestoreError(f"missing: {backup.locate_file('services/demonstration.dump')}")
+        require_recent_backup(backup, datetime.now(UTC), is_known_real=True)
         home.clear_demo_flag()
         home = InstallationHome.open(path, demonstration=False)
     for name, file in files.items():
         dsn = cluster.build_database_dsn(get_database_name(name))
         await _require_dump_of_same_kind(backup, file, dsn, home.demonstration)
-    await store_kind(cluster, stores.DATABASES, home.demonstration, is_real_home=not home.demonstration)
+    if not home.demonstration:  # An earlier release's demo may be real after all, so its first start decides.
+        await store_kind(cluster, stores.DATABASES, demonstration=False, is_real_home=True)
 
 
 def find_restorable_dumps(backup: BackupFolder) -> dict[str, str]:
@@ -274,14 +281,14 @@ def _resolve_empty_data_folder(home: Path) -> Path:
     return home
 
 
-def require_recent_backup(backup: BackupFolder, now: datetime) -> None:
+def require_recent_backup(backup: BackupFolder, now: datetime, *, is_known_real: bool = False) -> None:
     """Raise BackupOrRestoreError if the backup of the key vault is older than the limit in `backup.yaml`.
 
     An old backup may hold the encryption keys of people whose data has since been erased. A demo's backup never
     expires, because its people are fictional.
     """
     is_demo, taken_at, _ = backup.read_description()
-    if is_demo:
+    if is_demo and not is_known_real:
         return
     days = load_bundled_yaml(Path(__file__).parent / "backup.yaml")["vault_days"]["value"]
     age = now - taken_at

@@ -49,7 +49,7 @@ async def prepare_databases(
     demonstration: bool,
     passwords: Mapping[str, str] | None = None,
     *,
-    is_real_home: bool = False,
+    is_real_home: bool | None = False,
 ) -> dict[str, int]:
     """Create and migrate the databases, repair event stores moved from another server, and detect events lost in a
     restore.

@@ -1,5 +1,6 @@
 """A real installation never starts as a demo, nor a demo as a real one."""
 
+import json
 from functools import partial
 
 import pytest
@@ -13,7 +14,7 @@ from reglament.settings import Settings
 from reglament.stack.compose import load_compose_services
 from reglament.stack.secret_files import copy_selected_secrets, write_secrets
 from reglament.storage import stores
-from reglament.storage.backup import create_backup
+from reglament.storage.backup import BACKUP_TIME_FILE, create_backup
 from reglament.storage.backup_encryption import BackupOrRestoreError
 from reglament.storage.external_postgres import save_server_address_in_data_folder
 from reglament.storage.home import InstallationHome, WrongInstallationKind
@@ -65,6 +66,10 @@ class Deployment:
 
     async def read_kinds(self):
         return {await read_stored_kind(self.admin.build_database_dsn(get_database_name(n))) for n in stores.DATABASES}
+
+    async def restore(self, backup):
+        await restore_full_backup(self.folder / "restored", backup)
+        await self.execute("comment on database kind_reglament_vault is null", ["vault"])  # Other homes use it next.
 
     async def drop_databases(self):
         async with open_session(self.admin.build_database_dsn("postgres")) as admin:
@@ -125,6 +130,14 @@ async def test_real_installation_with_a_demos_secrets_and_clock_can_be_declared_
     assert await deployment.read_kinds() == {REAL}
 
 
+async def test_kind_is_not_guessed_without_the_homes_token_file(deployment):
+    await deployment.imitate_earlier_release(DEMO)
+    (deployment.secrets[REAL] / "demonstration-operator").unlink()
+    with pytest.raises(WrongInstallationKind, match="Give `provision` the secret demonstration-operator"):
+        await processes.provision_databases(deployment.admin.model_copy(update={"demo": DEMO}))
+    assert await deployment.read_kinds() == {None}
+
+
 async def test_nothing_is_served_before_the_kind_is_stored(deployment):
     await deployment.imitate_earlier_release(DEMO)
     for process in SERVERS:
@@ -147,11 +160,38 @@ async def test_demos_dump_does_not_replace_a_real_service(deployment, tmp_path):
     assert await deployment.read_kinds() == {REAL}
 
 
+async def test_real_service_is_restored_from_a_demos_home(deployment, tmp_path):
+    await deployment.provision(REAL)
+    home = deployment.homes[DEMO].path
+    await create_backup(home, tmp_path / "backup", ("scoring",))
+    save_server_address_in_data_folder(home, deployment.admin)
+    assert await restore_service(home, tmp_path / "backup", "scoring") == 0
+    assert await deployment.read_kinds() == {REAL}
+
+
+async def test_restore_leaves_an_inferred_demo_undecided(deployment, tmp_path):
+    await deployment.provision(DEMO)
+    await deployment.imitate_earlier_release(DEMO)
+    await create_backup(deployment.homes[DEMO].path, tmp_path / "backup")
+    await deployment.drop_databases()
+    await deployment.restore(tmp_path / "backup")
+    assert await deployment.read_kinds() == {None}
+
+
+async def test_old_real_keys_are_not_restored_from_a_demos_home(deployment, tmp_path):
+    await deployment.provision(REAL)
+    await create_backup(deployment.homes[DEMO].path, tmp_path / "backup")
+    await deployment.drop_databases()
+    taken = tmp_path / "backup" / "vault" / BACKUP_TIME_FILE
+    taken.write_text(json.dumps(json.loads(taken.read_text()) | {"at": "2020-01-01T00:00:00+00:00"}))
+    with pytest.raises(BackupOrRestoreError, match="the limit is 30 days"):
+        await deployment.restore(tmp_path / "backup")
+
+
 async def test_real_databases_are_not_restored_as_a_demo(deployment, tmp_path):
     await deployment.provision(REAL)
     await create_backup(deployment.homes[DEMO].path, tmp_path / "backup")
     await deployment.drop_databases()
-    await restore_full_backup(tmp_path / "restored", tmp_path / "backup")
-    await deployment.execute("comment on database kind_reglament_vault is null", ["vault"])  # Other homes use it next.
+    await deployment.restore(tmp_path / "backup")
     assert InstallationHome.open(tmp_path / "restored").demonstration is REAL
     assert await deployment.read_kinds() == {REAL}
