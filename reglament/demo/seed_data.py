@@ -2,11 +2,13 @@
 subsistence minimum.
 """
 
+import asyncio
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from datetime import datetime, timedelta
+from time import monotonic
 from typing import Any
 
-from reglament.client.client import Answered, Client
+from reglament.client.client import PATIENCE, PENDING_EVENTS_RETRY_SECONDS, Answered, Client
 from reglament.demo.login import log_in_demo_user
 from reglament.demo.people import DEMO_OFFICIALS, DEMO_PASSWORD, DEMO_USERS, DemoUser
 from reglament.examples.format import COMMISSION_MEMBER_USERNAMES
@@ -18,6 +20,7 @@ DEMO_BUDGET_TENGE = "50000000.00"
 DEMO_SUBSISTENCE_MINIMUM_TENGE = "40000.00"
 DEMO_REFERENCE_AMOUNT_SOURCE = "Demonstration"
 LEGAL_ACTS_API_PATH = "/api/intake/v1/acts"
+UNKNOWN_PROCEDURE_ERROR_CODES = ("unknown-provider", "unknown-kind-of-body")
 DEMO_NAME_BY_USERNAME = {person.handle: person.name for person in DEMO_OFFICIALS}
 COMMISSION_SEAT_BY_USERNAME = {"chair": "chair", "deputy": "deputy", "secretary": "secretary"}
 
@@ -142,7 +145,7 @@ async def ensure_commission_or_council_exists(
         (b["id"] for b in candidates if _get_commission_seats_on_day(b, day.date().isoformat()) == seats.items()), None
     ):
         return str(existing_id)
-    created = await operator.command("/api/commission/v1/bodies", {"kind": kind, "provider": provider})
+    created = await _create_deciding_body(operator, kind, provider)
     since = (day - timedelta(days=365)).date().isoformat()
     handles = {account: handle for handle, account in accounts.items()}
     for account, seat in seats.items():
@@ -150,6 +153,18 @@ async def ensure_commission_or_council_exists(
         appointment = {"account": account, "seat": seat, "since": since, "name": names[handles[account]]}
         await operator.command(path, appointment)
     return str(created["id"])
+
+
+async def _create_deciding_body(operator: Client, kind: str, provider: str) -> dict[str, Any]:
+    """Retry while the commission service has not received the procedure, which may have been published a moment ago."""
+    deadline = monotonic() + PATIENCE
+    while True:
+        try:
+            return await operator.command("/api/commission/v1/bodies", {"kind": kind, "provider": provider})
+        except Answered as error:
+            if error.problem.get("code") not in UNKNOWN_PROCEDURE_ERROR_CODES or monotonic() > deadline:
+                raise
+        await asyncio.sleep(PENDING_EVENTS_RETRY_SECONDS)
 
 
 def _get_demo_commission_seats(accounts: dict[str, str], members: Sequence[str]) -> dict[str, str]:
