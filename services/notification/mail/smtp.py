@@ -136,16 +136,21 @@ def _is_permanent_failure(code: int, reply: bytes | str) -> bool:
     )
 
 
+def _create_tls_context(settings: MailSettings) -> ssl.SSLContext:
+    return allow_self_made_certificate_authority(ssl.create_default_context(cafile=settings.ca))
+
+
 def _open_connection(settings: MailSettings) -> smtplib.SMTP:
-    tls_context = allow_self_made_certificate_authority(ssl.create_default_context(cafile=settings.ca))
     connection = (
-        smtplib.SMTP_SSL(settings.host, settings.port, timeout=SMTP_REPLY_TIMEOUT_SECONDS, context=tls_context)
+        smtplib.SMTP_SSL(
+            settings.host, settings.port, timeout=SMTP_REPLY_TIMEOUT_SECONDS, context=_create_tls_context(settings)
+        )
         if settings.tls
         else smtplib.SMTP(settings.host, settings.port, timeout=SMTP_REPLY_TIMEOUT_SECONDS)
     )
     try:
         if settings.starttls:
-            connection.starttls(context=tls_context)
+            connection.starttls(context=_create_tls_context(settings))
         connection.ehlo_or_helo_if_needed()
         if settings.user:
             _log_in(connection, settings.user, settings.password)
