@@ -24,6 +24,7 @@ from shared.kernel.store.event_store import EventRow
 from shared.kernel.subscriptions.reactions import Reaction
 from shared.transport.cluster import KafkaCluster
 from tests.faults.story import RealTimeDriver, SharedStage
+from tests.journeys.links import PartitionableSystem
 
 PROCEDURE = "karaganda-2019/new-business-ideas"
 TransportWrapper = Callable[[httpx.AsyncBaseTransport], httpx.AsyncBaseTransport]
@@ -73,7 +74,7 @@ async def run_in_process_system(
     """
     home = InstallationHome.open(postgres.home, demonstration=True)
     cluster = KafkaCluster(bootstrap, prefix=f"{uuid4().hex[:8]}.") if bootstrap else None
-    system = EmbeddedSystem(home, postgres, cluster)
+    system = PartitionableSystem(home, postgres, cluster)
     try:
         transport = wrap_transport(httpx.ASGITransport(await system.start()))
         async with httpx.AsyncClient(base_url="http://house", transport=transport, timeout=60) as http:

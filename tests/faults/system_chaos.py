@@ -33,7 +33,6 @@ from tests.faults.story import RealTimeDriver, SharedStage
 from tests.support.waiting import TEST_TIMEOUT_SECONDS, eventually
 
 EXAMPLE_CASE_NAMES = ("granted", "refused-by-commission", "refused", "withdrawn", "declined")
-CLIENT_COUNT = 5
 MAX_COMMANDS_BETWEEN_KILLS = 25
 WHOLE_SYSTEM_TARGETS = ("everything", "everything while it starts")
 PROCESS_TARGETS = {
@@ -57,7 +56,7 @@ class SystemChaosRun:
     cases: list[tuple[str, RealTimeDriver]] = field(default_factory=list)
     finished: asyncio.Event = field(default_factory=asyncio.Event)
 
-    async def run(self, rounds: int) -> None:
+    async def run(self, rounds: int, client_count: int) -> None:
         """Run cases while every target is killed `rounds` times, in random order.
 
         Then finish the open cases and wait until all services have caught up.
@@ -68,7 +67,7 @@ class SystemChaosRun:
             self.stage = SharedStage(http, operator, load_example_case(PROCEDURE, "granted")[0])
             await self.stage.begin(parse_local_time("2019-11-25 09:00", "Asia/Almaty"))
             async with asyncio.TaskGroup() as tasks:
-                for first in range(CLIENT_COUNT):
+                for first in range(client_count):
                     tasks.create_task(self._run_client(first))
                 tasks.create_task(self._kill_randomly(rounds))
             self.states = [(name, story.application, await story.fetch_case_state("")) for name, story in self.cases]

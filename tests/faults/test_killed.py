@@ -24,9 +24,9 @@ from tests.support.waiting import TEST_TIMEOUT_SECONDS
 pytestmark = pytest.mark.server
 
 
-@pytest.mark.parametrize(("mode", "rounds"), [("embedded", 1), exhaustive_case("kafka", 2)])
+@pytest.mark.parametrize(("mode", "rounds", "clients"), [("embedded", 1, 2), exhaustive_case("kafka", 2, 5)])
 async def test_random_kills_lose_no_command_and_every_case_ends_as_expected(
-    mode: str, rounds: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    mode: str, rounds: int, clients: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("reglament.client.client.PATIENCE", TEST_TIMEOUT_SECONDS)
     monkeypatch.setattr("reglament.demo.scripted_case.PATIENCE", TEST_TIMEOUT_SECONDS)
@@ -36,7 +36,7 @@ async def test_random_kills_lose_no_command_and_every_case_ends_as_expected(
     with SystemProcess(tmp_path / "home", mode) as system, Journal(tmp_path / "journal") as journal:
         chaos_run = SystemChaosRun(system, journal, random.Random(seed))
         await system.wait_until_ready()
-        await chaos_run.run(rounds * int(os.environ.get("FAULTS_TIMES") or 1))
+        await chaos_run.run(rounds * int(os.environ.get("FAULTS_TIMES") or 1), clients)
         assert await system.stop(signal.SIGTERM) == 0
         assert await system.find_leftover_processes() == set()
         commands = journal.list_commands()

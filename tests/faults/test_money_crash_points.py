@@ -24,6 +24,7 @@ from tests.commission.office import EXECUTOR, HEAD, SECRET, TOKEN_SIGNING_KEY, C
 from tests.commission.successors import create_successor
 from tests.faults.crashing import IS_CRASH_TARGET, Crash, find_failpoints
 from tests.support.stores import FixedClock, open_empty_store, open_empty_vault
+from tests.support.variations import variations
 
 
 @dataclass
@@ -107,16 +108,21 @@ async def open_crashing_office(
                 await opened.close()
 
 
-async def test_crash_at_any_failpoint_pays_everybody_once(
-    postgres: EmbeddedPostgres, monkeypatch: pytest.MonkeyPatch
+@pytest.mark.parametrize("point", variations(find_failpoints("kernel"), always=["append: committed"]))
+async def test_crash_pays_everybody_once(
+    point: str, postgres: EmbeddedPostgres, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async with open_crashing_office(postgres, monkeypatch) as crashing_office:
-        for crashing_office.point in find_failpoints("kernel"):
-            crashing_office.crash_count = 0
-            await play_one_month(crashing_office, await District(crashing_office.office).set_up())
-            assert crashing_office.crash_count, crashing_office.point
+        crashing_office.point = point
+        await play_one_month(crashing_office, await District(crashing_office.office).set_up())
+        assert crashing_office.crash_count
+
+
+async def test_crash_pays_a_successor_once(postgres: EmbeddedPostgres, monkeypatch: pytest.MonkeyPatch) -> None:
+    async with open_crashing_office(postgres, monkeypatch) as crashing_office:
         crashing_office.point = "append: committed"
         await play_successor(crashing_office, await District(crashing_office.office).set_up())
+        assert crashing_office.crash_count
 
 
 async def play_successor(crashing_office: CrashingOffice, district: District) -> None:

@@ -1,6 +1,6 @@
-"""An installation switches from embedded mode to Kafka, and then to another broker, while cases are in progress."""
+"""An installation switches from embedded mode to Kafka, and then back or to another broker, while cases are in progress."""
 
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Iterator
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -23,6 +23,8 @@ from shared.transport.cluster import KafkaCluster
 from tests.faults import damage
 from tests.faults.in_process import PROCEDURE, make_reactions_fail
 from tests.faults.story import RealTimeDriver, SharedStage
+from tests.journeys.links import PartitionableSystem
+from tests.support.variations import exhaustive_case
 from tests.support.waiting import eventually
 
 ACTS_UNTIL_PROTOCOL = ("register", "check", "convene", "sit", "decide", "draw-protocol")
@@ -42,7 +44,9 @@ class SwitchableTransport(httpx.AsyncBaseTransport):
 
     @asynccontextmanager
     async def run_system(self, cluster: KafkaCluster | None = None) -> AsyncIterator[EmbeddedSystem]:
-        system = EmbeddedSystem(InstallationHome.open(self.postgres.home, demonstration=True), self.postgres, cluster)
+        system = PartitionableSystem(
+            InstallationHome.open(self.postgres.home, demonstration=True), self.postgres, cluster
+        )
         try:
             self.current = httpx.ASGITransport(await system.start())
             yield system
@@ -56,6 +60,16 @@ def failing_subjects(monkeypatch: pytest.MonkeyPatch) -> set[str]:
     return make_reactions_fail(
         monkeypatch, REACTIONS_BY_EVENT_NAME, "ApplicationRegistered", "ExecutorAssigned", "ApplicationAdmitted"
     )
+
+
+@pytest.fixture(params=["back to embedded", exhaustive_case("to another broker")])
+def last_cluster(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[KafkaCluster | None]:
+    if request.param == "back to embedded":
+        yield None
+        return
+    with LocalKafkaBroker(tmp_path / "another") as another:
+        yield KafkaCluster(another.bootstrap_servers)
+        another.kill()  # a clean stop is slow
 
 
 async def play_acts(story: RealTimeDriver, *acts: str) -> None:
@@ -90,7 +104,7 @@ async def list_parked(operator: Client) -> list[tuple[str, str]]:
 
 class TestSwitchMidCase:
     async def test_dead_letter_half_signed_protocol_and_idempotency_key_survive_switch(
-        self, own_postgres: EmbeddedPostgres, kafka: str, failing_subjects: set[str], tmp_path: Path
+        self, own_postgres: EmbeddedPostgres, kafka: str, failing_subjects: set[str], last_cluster: KafkaCluster | None
     ) -> None:
         published, example_case = load_example_case(PROCEDURE, "granted")
         transport, key = SwitchableTransport(own_postgres), str(uuid4())
@@ -116,21 +130,19 @@ class TestSwitchMidCase:
                 await play_acts(signed, "approve-protocol", "notify")
 
             failing_subjects.clear()
-            with LocalKafkaBroker(tmp_path / "another") as another:
-                async with transport.run_system(KafkaCluster(another.bootstrap_servers)) as system:
-                    assert await admit(http, fresh, key) == admitted
-                    retry = f"/api/notification/v1/parked/notification-reactions/{unlucky.application}/retry"
-                    await operator.command(retry)
-                    assert await list_parked(operator) == []
-                    await play_acts(signed, "sign-contract")
-                    assert (await signed.fetch_case_state(""))["result"]["outcome"] == "contract"
-                    report = await Verification(operator, lambda _: None, patience=20).run()
-                    assert report["differences"] == []
-                    stores = {name: node.store for name, node in system.nodes.items()}
-                    assert await damage.find_damage(stores) == []
-                    for story in (unlucky, fresh):
-                        assert await count_event_types(system, story) == ADMITTED_EVENTS
-                another.kill()  # a clean stop is slow
+            async with transport.run_system(last_cluster) as system:
+                assert await admit(http, fresh, key) == admitted
+                retry = f"/api/notification/v1/parked/notification-reactions/{unlucky.application}/retry"
+                await operator.command(retry)
+                assert await list_parked(operator) == []
+                await play_acts(signed, "sign-contract")
+                assert (await signed.fetch_case_state(""))["result"]["outcome"] == "contract"
+                report = await Verification(operator, lambda _: None, patience=20).run()
+                assert report["differences"] == []
+                stores = {name: node.store for name, node in system.nodes.items()}
+                assert await damage.find_damage(stores) == []
+                for story in (unlucky, fresh):
+                    assert await count_event_types(system, story) == ADMITTED_EVENTS
 
 
 async def is_parked(operator: Client, story: RealTimeDriver) -> bool:

@@ -432,8 +432,9 @@ class TestRestrictedAdministrator:
         await create_kafka_topics(build_settings(restricted_admin, tmp_path))
 
     async def test_restricted_administrator_reports_what_is_missing(
-        self, restricted_admin: KafkaCluster, tmp_path: Path
+        self, restricted_admin: KafkaCluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
     ) -> None:
+        monkeypatch.setattr("reglament.distributed.processes.MAX_KAFKA_READY_CHECKS", 1)
         with pytest.raises(RequirementsNotMet) as raised:
             await create_kafka_topics(build_settings(restricted_admin, tmp_path, KAFKA_PREFIX="more."))
         about_topics, about_rights = str(raised.value).splitlines()

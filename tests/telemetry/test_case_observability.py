@@ -10,7 +10,6 @@ from uuid import uuid4
 import pytest
 import pytest_asyncio
 from aiokafka import AIOKafkaConsumer
-from prometheus_client.parser import text_string_to_metric_families
 
 from reglament.client.client import Client
 from reglament.demo.people import DEMO_OFFICIALS, DEMO_PASSWORD
@@ -426,5 +425,5 @@ class TestExposedMetrics:
 
 
 def sum_overdue_steps(exposition: str) -> float:
-    families = text_string_to_metric_families(exposition)
-    return sum(s.value for f in families for s in f.samples if s.name == "reglament_overdue_steps")
+    lines = (line for line in exposition.splitlines() if line.startswith("reglament_overdue_steps{"))
+    return sum(float(line.split()[-1]) for line in lines)
