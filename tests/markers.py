@@ -2,7 +2,7 @@
 
 import json
 import os
-import sys
+import subprocess
 from collections.abc import Generator, Sequence
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -38,7 +38,14 @@ def exhaustive(pytestconfig: pytest.Config) -> bool:
 
 
 def pytest_configure() -> None:
-    sys.addaudithook(_fail_on_server_start)
+    """Check each new process. An audit hook would also run for every call of `id`, and slow all tests down."""
+    start_process = subprocess.Popen.__init__
+
+    def check_and_start(process: subprocess.Popen[Any], args: Any, *more: Any, **options: Any) -> None:
+        fail_on_unmarked_server_start([args] if isinstance(args, str | Path) else args)
+        start_process(process, args, *more, **options)
+
+    subprocess.Popen.__init__ = check_and_start
 
 
 @pytest.hookimpl(wrapper=True)
@@ -125,10 +132,10 @@ def pytest_runtest_teardown() -> None:
     _servers_forbidden = False
 
 
-def _fail_on_server_start(event: str, arguments: tuple[Any, ...]) -> None:
-    """Audit hook: fail a test without the `server` marker just before it starts a server or a browser."""
-    if event != "subprocess.Popen" or not _servers_forbidden:
+def fail_on_unmarked_server_start(command: Sequence[str | Path]) -> None:
+    """Fail a test without the `server` marker just before it starts a server or a browser."""
+    if not _servers_forbidden:
         return
-    words = [Path(os.fsdecode(word)).name for word in arguments[1]]
+    words = [Path(os.fsdecode(word)).name for word in command]
     if words[0] in SERVER_PROGRAMS or ("reglament" in words and SERVER_COMMANDS.intersection(words)):
         pytest.fail(f"This test starts `{' '.join(words[:3])}`. Mark it with @pytest.mark.server.")

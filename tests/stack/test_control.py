@@ -1,6 +1,8 @@
 """Tests of the state and request files through which the CLI and the supervisor communicate."""
 
 import os
+import signal
+import subprocess
 from pathlib import Path
 
 import pytest
@@ -17,6 +19,7 @@ from reglament.stack.control import (
     pop_supervisor_requests,
     read_stack_state,
     send_supervisor_request,
+    stop_stack,
     write_stack_state,
 )
 
@@ -76,3 +79,12 @@ class TestWithoutSupervisor:
         )
         with pytest.raises(StackNotRunning, match="killed"):
             read_stack_state(tmp_path)
+
+
+def test_stopping_names_a_process_that_outlives_the_supervisor(tmp_path: Path) -> None:
+    survivor = ProcessStatus("front", "front", "front", os.getpid(), None, ready=True)
+    with subprocess.Popen(["sleep", "60"]) as supervisor:
+        write_stack_state(tmp_path, StackState(supervisor.pid, get_process_start_time(supervisor.pid), "", [survivor]))
+        with pytest.raises(TimeoutError, match=f"processes still running: {os.getpid()}"):
+            stop_stack(tmp_path, seconds=0.05)
+    assert supervisor.returncode == -signal.SIGTERM

@@ -18,6 +18,7 @@ from pathlib import Path
 from tempfile import TemporaryFile
 from typing import IO
 
+from tests.markers import fail_on_unmarked_server_start
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 REGLAMENT_EXECUTABLE = Path(sys.executable).with_name("reglament")
@@ -31,7 +32,7 @@ class CliProcess:
     ) -> None:
         self.args = ["reglament", *map(str, arguments)]
         self.returncode: int | None = None
-        sys.audit("subprocess.Popen", self.args[0], self.args, None, variables)  # for the check of the `server` marker
+        fail_on_unmarked_server_start(self.args)
         request = json.dumps([self.args[1:], dict(variables), str(Path.cwd())]).encode()
         self._replies, far_end = socket.socketpair(type=socket.SOCK_SEQPACKET)
         with far_end:
