@@ -17,6 +17,7 @@ from tests.commission.office import (
     load_test_edition,
 )
 from tests.commission.regions import Region, open_region
+from tests.support.apis import borrow_routes
 from tests.support.bundled_acts import cached_bundled_acts  # noqa: F401 - a fixture
 from tests.support.in_process_jobs import in_process_jobs  # noqa: F401 - a fixture
 from tests.support.stores import FixedClock, open_empty_store, open_empty_vault
@@ -28,7 +29,7 @@ async def shared_office(postgres: EmbeddedPostgres) -> AsyncIterator[CommissionD
     store, vault = await open_empty_store(postgres, "commission"), await open_empty_vault(postgres)
     node = build(store, vault, FixedClock())
     await node.start()
-    transport = httpx.ASGITransport(app(node, TOKEN_SIGNING_KEY.public_key(), SECRET))
+    transport = httpx.ASGITransport(borrow_routes(app(node, TOKEN_SIGNING_KEY.public_key(), SECRET)))
     async with httpx.AsyncClient(transport=transport, base_url="http://commission") as client:
         office = CommissionDriver(store, vault, node, client)
         await office.prepare()

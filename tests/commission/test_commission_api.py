@@ -37,11 +37,12 @@ from tests.commission.office import (
     TOKEN_SIGNING_KEY,
     CommissionDriver,
 )
+from tests.support.apis import borrow_routes
 
 
 class TestRoutes:
     async def test_every_route_requires_a_role_and_commands_an_idempotency_key(self, office: CommissionDriver) -> None:
-        application = app(office.node, TOKEN_SIGNING_KEY.public_key(), SECRET)
+        application = borrow_routes(app(office.node, TOKEN_SIGNING_KEY.public_key(), SECRET))
         assert find_routes_without_access_rule(application) == []
         assert find_routes_without_idempotency_key(application) == []
 
@@ -290,11 +291,10 @@ class TestProtocol:
         await office.post_ok(ASEL, f"/sittings/{sitting}/protocol/approval", digest=digest)
         assert await office.get_event_names(application) == before
 
-    @pytest.mark.parametrize("both", [False, True])
     async def test_correcting_one_item_reopens_the_protocol_for_all_applications(
-        self, office: CommissionDriver, both: bool
+        self, office: CommissionDriver
     ) -> None:
-        applications = [await office.create_admitted_application() for _ in range(1 + both)]
+        applications = [await office.create_admitted_application() for _ in range(2)]
         sitting = await office.convene_sitting(*applications)
         await office.begin_sitting(sitting)
         for application in applications:

@@ -454,11 +454,15 @@ class TestRegistryTable:
         [error] = (await self.upload_table(district, f"А;{IINS[0]};17.04.2016", ground="moved-away")).json()["errors"]
         assert error["code"] == "of-another-ground"
 
-    @pytest.mark.real_subprocess
     async def test_registry_table_accepts_dates_from_accounting_programs(self, district: District) -> None:
         assert (
             await self.upload_table(district, f"А;{IINS[0]};17.04.2016 0:00", f"Б;{IINS[1]};17.04.2016 г.")
         ).is_success
+
+    @pytest.mark.exhaustive
+    @pytest.mark.real_subprocess
+    async def test_registry_table_is_checked_in_a_subprocess(self, district: District) -> None:
+        assert (await self.upload_table(district, f"А;{IINS[0]};17.04.2016")).is_success
 
     async def test_date_of_birth_in_the_date_of_death_column_is_refused(self, district: District) -> None:
         [error] = (await self.upload_table(district, f"А;{IINS[0]};01.01.1990")).json()["errors"]
@@ -593,6 +597,18 @@ async def test_grant_command_is_shown_as_blocked_when_the_budget_is_empty(
     await district.set_budget("0.00")
     offered = await shared_office.get_json(HEAD, f"/applications/{await district.propose_list([0])}/commands")
     assert [command["name"] for command in offered if command["blocked"]] == ["grant-service"]
+
+
+async def test_blocked_grant_command_names_the_year_that_has_no_budget(
+    shared_office: CommissionDriver, district: District
+) -> None:
+    title = {"kk": "Көмек", "ru": "Помощь", "en": "Help"}
+    await district.publish_edition(False, what=[{"code": "once", "tenge": "5000", "title": title, "assumed": True}])
+    application = await district.create_application(0)
+    shared_office.clock.at = shared_office.clock.at.replace(year=2019)
+    offered = await shared_office.get_json(HEAD, f"/applications/{application}/commands")
+    [blocked] = [command["blocked"] for command in offered if command["name"] == "grant-service"]
+    assert "2019" in blocked["detail"]
 
 
 async def test_new_year_list_uses_the_new_years_index_and_budget(

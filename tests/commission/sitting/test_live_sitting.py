@@ -10,6 +10,7 @@ from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import issue_token
 from shared.web.live_socket import WebSocketTimingSettings
 from tests.commission.office import CLERK, EXECUTOR, MEMBERS, PREFIX, PROVIDER, SECRET, TOKEN_SIGNING_KEY
+from tests.support.apis import borrow_routes
 from tests.support.sockets import open_live_socket, receive_frame, wait_for_close
 
 
@@ -25,7 +26,7 @@ def make_role_token(account, role, provider=PROVIDER):
 
 @pytest.fixture
 def app(office):
-    application = commission(office.node, TOKEN_SIGNING_KEY.public_key(), SECRET)
+    application = borrow_routes(commission(office.node, TOKEN_SIGNING_KEY.public_key(), SECRET))
     application.state.sockets = WebSocketTimingSettings(heartbeat_seconds=60)
     return application
 
