@@ -16,12 +16,6 @@ REFUSED_ACTS = (
     {"do": "determine", "at": "2026-03-11 10:00", "outcome": "refused", "ground": "not-resident"},
     NOTICE,
 )
-MONTHLY_GRANT_ACTS = (
-    *({**act, "what": "taught-at-home"} if "what" in act else act for act in HARDSHIP_ACTS),
-    {"do": "determine", "at": "2026-03-11 10:00", "outcome": "granted"},
-    NOTICE,
-)
-"""A grant of 1 MCI, 4,325 tenge, a month from March on."""
 
 
 @dataclass

@@ -1,15 +1,21 @@
 """Plays Sozak's hardship cases and lists of recipients."""
 
+import json
 from dataclasses import replace
+from functools import cache
 from typing import Any
 
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.examples.format import ExampleCase, parse_local_time
 from reglament.examples.loading import load_example_case
+from shared.contracts.canonical import canonical
+from shared.procedure.editions import PublishedEdition, load_all_editions, parse_edition
 from tests.journeys.installation import Installation
+from tests.support.law_today import prepare_case, shorten_hardship
 
 PAYMENTS = "/api/commission/v1/payments/sozak-social"
 HARDSHIP_PROCEDURE = "sozak-2015/hardship"
+SHORT_PROCEDURE = "sozak-2015/short-hardship"
 MEMORIAL_DAYS_PROCEDURE = "sozak-2015/memorial-days"
 
 
@@ -28,6 +34,27 @@ async def prepare_hardship_case(
         HARDSHIP_PROCEDURE, parse_local_time(example_case.acts[0].at, published.edition.act.zone)
     )
     return ExampleCaseDriver(stage, ExampleCase(**{**dict(example_case), "acts": tuple(acts)}))
+
+
+async def grant_benefit(installation: Installation, what: str) -> ExampleCaseDriver:
+    """Grant a benefit on the days of the example case `granted`, but under `SHORT_PROCEDURE`, which has no sitting."""
+    acts = (
+        {"do": "register", "at": "2015-11-23 10:20"},
+        {"do": "determine", "at": "2015-12-04 10:00", "what": what},
+        {"do": "notify", "at": "2015-12-07 10:00"},
+    )
+    case = await prepare_case(installation, _build_short_edition(), acts)
+    await case.play_all_actions()
+    await installation.wait_until_consistent(case.application)
+    return case
+
+
+@cache
+def _build_short_edition() -> PublishedEdition:
+    edition = json.loads(load_all_editions()[HARDSHIP_PROCEDURE].text)
+    shorten_hardship(edition["procedure"])
+    edition["procedure"]["code"] = SHORT_PROCEDURE.partition("/")[2]
+    return parse_edition(canonical(edition))
 
 
 async def play_acts(driver: ExampleCaseDriver, until: str | None = None) -> dict[str, Any]:

@@ -70,6 +70,9 @@ class Chain:
     async def get_reserved(self) -> str:
         return str((await self.get("head", self.budget_path))["reserved"])
 
+    async def get_budget_left(self) -> str:
+        return str((await self.get("head", self.budget_path))["left"])
+
     async def pay(self) -> str:
         """Pay all that is due, and return the sum that the applicant is told."""
         paid = await self.send("executor", f"{COMMISSION}/entitlements/{self.application}/payments")
@@ -119,13 +122,10 @@ async def begin_hardship(installation: Installation, name: str, what: str, count
     return chain
 
 
-async def begin_paid_grant(
-    installation: Installation, name: str, budget: Decimal = Decimal(1_000_000), *, is_paid: bool = True
-) -> Chain:
+async def begin_paid_grant(installation: Installation, name: str, budget: Decimal = Decimal(1_000_000)) -> Chain:
     """Grant 60 MCI, 259,500 tenge, on 11 March 2026 and pay them. `budget` is what is left before that."""
     chain = await begin_hardship(installation, name, "living-alone", "60")
     await chain.leave_in_budget(budget)
     await chain.decide("2026-03-11")
-    if is_paid:
-        assert await chain.pay() == "259500.00"
+    assert await chain.pay() == "259500.00"
     return chain

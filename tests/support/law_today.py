@@ -63,6 +63,28 @@ def build_hardship(name: str = "today") -> PublishedEdition:
 
 
 @cache
+def build_short_hardship(name: str = "today") -> PublishedEdition:
+    """Return `sozak-short-NAME/hardship`, in which the head decides right after the registration.
+
+    A case takes three commands instead of twenty. Its benefits and the deadline of its decision are Sozak's.
+    """
+    edition = _take_over("sozak-2015/hardship", f"sozak-short-{name}")
+    del edition["act"]["units"], edition["act"]["offices"]
+    shorten_hardship(edition["procedure"])
+    return parse_edition(canonical(edition))
+
+
+def shorten_hardship(procedure: dict[str, Any]) -> None:
+    """Remove the home visit, the income test and the sitting from the JSON data of Sozak's procedure."""
+    register, *_, decision, notice = procedure["actions"]
+    del register["steps"][0]["office"], decision["other_terms"]
+    del procedure["body"], procedure["means"], procedure["contradictions"]
+    decision["steps"][0]["after"] = ["register"]
+    procedure["actions"] = [register, decision, notice]
+    procedure["refusal_grounds"] = [ground for ground in procedure["refusal_grounds"] if "shown_by" not in ground]
+
+
+@cache
 def build_grant(name: str = "today", procedure: str = "new-business-ideas") -> PublishedEdition:
     """Return Karaganda's grant as `karaganda-NAME/PROCEDURE`, of the provider `karaganda-NAME`."""
     return parse_edition(canonical(_take_over(f"karaganda-2019/{procedure}", f"karaganda-{name}")))

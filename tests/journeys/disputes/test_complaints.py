@@ -6,17 +6,22 @@ import re
 import pytest
 
 from tests.documents.pdf_text import extract_pdf_text
-from tests.journeys.complaints import MONTHLY_GRANT_ACTS, REFUSED_ACTS, ContestedCase
+from tests.journeys.disputes.short_cases import (
+    play_case,
+    play_monthly_grant,
+    play_refusal,
+)
 from tests.journeys.filing import COMMISSION, INTAKE, create_registered_application
 from tests.journeys.installation import Installation
 from tests.journeys.officials import apply_policy
-from tests.support.law_today import HARDSHIP_ACTS
+from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
 
 REASONS = {"reasons": "Ауданда тұратыны расталды."}
 
 
+@ALSO_OVER_KAFKA_IF_EXHAUSTIVE
 async def test_complaint_keeps_its_deadlines_and_ends_in_a_successor(installation: Installation) -> None:
-    case = await ContestedCase.play(installation, REFUSED_ACTS)
+    case = await play_refusal(installation)
     await case.move_clock("2026-05-04 10:00")
     path, body = f"{case.path}/complaints", {"text": "Мен ауданда тұрамын."}
     await installation.send_refused(case.applicant, path, {}, code="empty-complaint", status=422)
@@ -44,7 +49,7 @@ async def test_complaint_keeps_its_deadlines_and_ends_in_a_successor(installatio
 
 
 async def test_debt_is_not_asked_for_during_a_complaint_and_goes_with_the_stop(installation: Installation) -> None:
-    case = await ContestedCase.play(installation, MONTHLY_GRANT_ACTS)
+    case = await play_monthly_grant(installation)
     await case.stop_after_three_payments()
     assert "to be repaid" in (await case.read_cabinet())["messages"][-1]["text"]
     await installation.send_refused(
@@ -63,7 +68,7 @@ async def test_debt_is_not_asked_for_during_a_complaint_and_goes_with_the_stop(i
 
 
 async def test_late_complaint_is_taken_and_lateness_counts_from_the_real_receipt(installation: Installation) -> None:
-    case = await ContestedCase.play(installation, REFUSED_ACTS)
+    case = await play_refusal(installation)
     await case.move_clock("2026-06-15 10:00")
     last_day = (await case.applicant.get(case.path))["complaints"]["last_days"]["decision"]
     assert last_day == "2026-06-12"
@@ -92,7 +97,7 @@ async def test_late_complaint_is_taken_and_lateness_counts_from_the_real_receipt
 
 @pytest.mark.exhaustive
 async def test_court_cancels_a_refusal_after_the_complaint_was_dismissed(installation: Installation) -> None:
-    case = await ContestedCase.play(installation, REFUSED_ACTS)
+    case = await play_refusal(installation)
     complaint, decision = await case.complain(), {"scans": [await case.upload_scan()], **REASONS}
     await case.clerk.command(f"{complaint}/decisions", {"outcome": "dismissed", **decision})
     [dismissal] = (await case.read_complaint())["decisions"]
@@ -113,7 +118,7 @@ async def test_court_cancels_a_refusal_after_the_complaint_was_dismissed(install
 
 
 async def test_silence_is_complained_of_only_after_the_term_and_starts_no_successor(installation: Installation) -> None:
-    case = await ContestedCase.play(installation, HARDSHIP_ACTS)
+    case = await play_case(installation)
     await case.move_clock("2026-03-13 18:00")
     await installation.send_refused(
         case.applicant, f"{case.path}/complaints", {"text": "?"}, code="nothing-to-complain-of", status=409
@@ -133,7 +138,7 @@ async def test_no_complaint_is_taken_before_the_code(installation: Installation)
 
 
 async def test_erasure_waits_for_the_complaint_and_five_years_after_it(installation: Installation) -> None:
-    case = await ContestedCase.play(installation, REFUSED_ACTS)
+    case = await play_refusal(installation)
     await case.move_clock("2026-05-04 10:00")
     complaint = await case.complain()
     erasure = f"{INTAKE}/persons/{(await case.clerk.get(case.path))['applicant']['account']}/erasure"
@@ -153,7 +158,7 @@ async def test_erasure_waits_for_the_complaint_and_five_years_after_it(installat
 
 
 async def test_cancelled_stop_waits_for_the_executor_if_some_of_the_debt_was_repaid(installation: Installation) -> None:
-    case = await ContestedCase.play(installation, MONTHLY_GRANT_ACTS)
+    case = await play_monthly_grant(installation)
     await case.stop_after_three_payments()
     await case.executor.command(f"{case.entitlement}/returns", {"sum": "1000"})
     await case.head.command(f"{await case.complain(about='stop')}/satisfaction", REASONS)
@@ -166,12 +171,12 @@ async def test_cancelled_stop_waits_for_the_executor_if_some_of_the_debt_was_rep
 
 
 async def test_under_four_eyes_a_second_official_confirms_the_resumption(installation: Installation) -> None:
-    case = await ContestedCase.play(installation, MONTHLY_GRANT_ACTS, "complaints")
+    case = await play_monthly_grant(installation, "four-eyes")
     await case.stop_after_three_payments()
     complaint = await case.complain(about="stop")
     await installation.wait_until_consistent(case.driver.application)
-    async with apply_policy(installation, "sozak-complaints", "four-eyes"):
-        assert (await case.head.get(f"{COMMISSION}/payments/sozak-complaints"))["disputed"] == "8650.00"
+    async with apply_policy(installation, "sozak-short-four-eyes", "four-eyes"):
+        assert (await case.head.get(f"{COMMISSION}/payments/sozak-short-four-eyes"))["disputed"] == "8650.00"
         await case.head.command(f"{complaint}/satisfaction", REASONS)
         assert (await case.read_complaint())["awaits_resumption"]
         [offer] = [c for c in await case.executor.get(f"{case.entitlement}/commands") if c["name"] == "confirm-request"]

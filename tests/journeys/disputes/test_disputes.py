@@ -10,12 +10,16 @@ from services.notification.settings import MailSettings
 from shared.contracts.intake import RepresentativeNamed
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.documents.pdf_text import extract_pdf_text
-from tests.journeys.complaints import REFUSED_ACTS, ContestedCase
+from tests.journeys.complaints import ContestedCase
+from tests.journeys.disputes.short_cases import (
+    begin_heard_case,
+    play_case,
+    play_refusal,
+)
 from tests.journeys.downloads import download_case_file
 from tests.journeys.filing import CABINET, INTAKE
 from tests.journeys.installation import Installation
-from tests.support.hearing import REASONS, HeardCase, prepare_heard_case
-from tests.support.law_today import HARDSHIP_ACTS
+from tests.support.hearing import REASONS, HeardCase
 from tests.support.waiting import eventually
 
 OBJECTION, ANSWER = "Мен Созақта қырық жыл тұрамын.", "Тіркеу туралы анықтама берілмеген."
@@ -54,7 +58,7 @@ async def compose_latest_email(installation: Installation, applicant: Client, ap
 
 
 async def test_representative_objects_and_complains_until_the_power_ends(installation: Installation) -> None:
-    heard = await prepare_heard_case(installation)
+    heard = await begin_heard_case(installation)
     await heard.set_clock("2026-03-05 15:00")
     representative = await name_representative(heard, until="2026-05-05")
     await heard.announce()
@@ -81,7 +85,7 @@ async def test_representative_objects_and_complains_until_the_power_ends(install
 async def test_nobody_is_erased_during_a_hearing_and_nothing_of_it_outlives_the_erasure(
     installation: Installation,
 ) -> None:
-    heard = await prepare_heard_case(installation)
+    heard = await begin_heard_case(installation)
     await heard.announce()
     await heard.reply("objections", text=OBJECTION, scans=[await heard.upload_scan("applicant")])
     account = (await (await heard.get_client("register")).get(heard.intake))["applicant"]["account"]
@@ -102,7 +106,7 @@ async def test_nobody_is_erased_during_a_hearing_and_nothing_of_it_outlives_the_
 
 
 async def test_emails_and_file_tell_the_whole_dispute(installation: Installation) -> None:
-    heard = await prepare_heard_case(installation)
+    heard = await begin_heard_case(installation)
     await heard.set_clock("2026-03-05 15:00")
     await heard.announce("not-as-required")
     await heard.announce()
@@ -145,7 +149,7 @@ async def test_emails_and_file_tell_the_whole_dispute(installation: Installation
 
 
 async def test_complaints_documents_do_not_change_with_the_applicants_name(installation: Installation) -> None:
-    case = await ContestedCase.play(installation, HARDSHIP_ACTS)
+    case = await play_case(installation)
     await case.move_clock("2026-03-16 09:00")
     await case.applicant.command(f"{await case.complain()}/withdrawal", {})
     filed = await case.read_complaint()
@@ -159,7 +163,7 @@ async def test_complaints_documents_do_not_change_with_the_applicants_name(insta
 
 
 async def test_clerk_retracts_a_mistaken_dismissal_and_records_the_right_decision(installation: Installation) -> None:
-    case = await ContestedCase.play(installation, REFUSED_ACTS)
+    case = await play_refusal(installation)
     await case.move_clock("2026-05-04 10:00")
     complaint, scan = await case.complain(), await case.upload_scan()
     await case.clerk.command(

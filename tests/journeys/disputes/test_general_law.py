@@ -20,14 +20,17 @@ from shared.documents.templates import BUILT_IN_TEMPLATES_DIR
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.procedure.editions import PublishedEdition
 from tests.documents.pdf_text import extract_pdf_text
+from tests.journeys.disputes.short_cases import (
+    REGISTRATION,
+)
 from tests.journeys.downloads import download_case_file
 from tests.journeys.installation import Installation
 from tests.journeys.other_procedures import EXTRACT_ACTS, StepwiseDriver
-from tests.support.law_today import HARDSHIP_ACTS, build_grant, build_hardship, prepare_case
+from tests.support.law_today import HARDSHIP_ACTS, build_grant, build_hardship, build_short_hardship, prepare_case
 
 HIGHER_BODY = {"kk": "Облыстық басқарма", "ru": "Областное управление", "en": "The region's department"}
 REFUSAL = {"do": "determine", "at": "2026-03-11 10:00", "outcome": "refused", "ground": "not-as-required"}
-GRANT = {"do": "determine", "at": "2026-03-11 10:00", "outcome": "granted"}
+GRANT = {"do": "determine", "at": "2026-03-11 10:00", "outcome": "granted", "what": "low-income"}
 NOTICE = {"do": "notify", "at": "2026-03-12 10:00"}
 
 
@@ -46,13 +49,25 @@ async def publish_papers(work: UnitOfWork, published: PublishedEdition, template
     return subject
 
 
-async def play_hardship(
-    installation: Installation, name: str, *acts: dict[str, Any], templates: dict[str, str] | None = None
+async def prepare_with_papers(
+    installation: Installation,
+    published: PublishedEdition,
+    *acts: dict[str, Any],
+    templates: dict[str, str] | None = None,
 ) -> StepwiseDriver:
-    case = await prepare_case(installation, build_hardship(name), (*HARDSHIP_ACTS, *acts))
-    publish = partial(publish_papers, published=build_hardship(name), templates=templates or {})
+    """Publish the higher body and these templates, in place of the earlier ones, and return a driver for a new case."""
+    case = await prepare_case(installation, published, acts)
+    publish = partial(publish_papers, published=published, templates=templates or {})
     await installation.system.nodes["intake"].execute_command(publish, SYSTEM_ACTOR)
-    await installation.wait_until_consistent(build_subject_id_for_legal_act(f"sozak-{name}"))
+    await installation.wait_until_consistent(build_subject_id_for_legal_act(published.edition.act.code))
+    return case
+
+
+async def play_decision(
+    installation: Installation, decision: dict[str, Any], templates: dict[str, str] | None = None
+) -> StepwiseDriver:
+    published = build_short_hardship("law")
+    case = await prepare_with_papers(installation, published, REGISTRATION, decision, NOTICE, templates=templates)
     await case.play_all_actions()
     await installation.wait_until_consistent(case.application)
     return case
@@ -69,8 +84,22 @@ async def read_pdf(installation: Installation, reader: Client, href: str) -> str
     return extract_pdf_text(response.content)
 
 
-async def test_refusal_names_its_ground_and_says_where_and_by_when_to_complain(installation: Installation) -> None:
-    case = await play_hardship(installation, "law", REFUSAL, NOTICE)
+@pytest.fixture(scope="module")
+async def refused_case(installation: Installation) -> StepwiseDriver:
+    """A case that was refused after a sitting and a message from its applicant. Its tests only read it."""
+    case = await prepare_with_papers(installation, build_hardship("law"), *HARDSHIP_ACTS, REFUSAL, NOTICE)
+    await case.play_until("sign-protocol")
+    path = f"/api/intake/v1/applications/{case.application}/messages"
+    await installation.send_ok(await case.get_applicant_client(), path, {"text": "Қашан шешесіздер?"})
+    await case.play_all_actions()
+    await installation.wait_until_consistent(case.application)
+    return case
+
+
+async def test_refusal_names_its_ground_and_says_where_and_by_when_to_complain(
+    installation: Installation, refused_case: StepwiseDriver
+) -> None:
+    case = refused_case
     applicant = await case.get_applicant_client()
     href = await list_documents(applicant, case)
     for kind, last_day in (("refusal", "11.06.2026"), ("notice", "12.06.2026")):
@@ -99,26 +128,26 @@ async def test_refusal_names_its_ground_and_says_where_and_by_when_to_complain(i
 
 
 @pytest.mark.parametrize(
-    ("name", "kind", "call", "last_day"),
+    ("kind", "call", "last_day"),
     [
-        ("silent-refusal", "refusal", "// #remedies()", "2026-09-14"),
-        ("silent-notice", "notice", "", "2026-09-14"),
-        ("own-refusal", "refusal", "#remedies()", "2026-06-12"),
+        ("refusal", "// #remedies()", "2026-09-14"),
+        ("notice", "", "2026-09-14"),
+        ("refusal", "#remedies()", "2026-06-12"),
     ],
 )
 async def test_own_template_without_the_note_gives_six_months(
-    installation: Installation, name: str, kind: str, call: str, last_day: str
+    installation: Installation, kind: str, call: str, last_day: str
 ) -> None:
     built_in = (BUILT_IN_TEMPLATES_DIR / f"{kind}.typ").read_text()
     template, count = re.subn(r"#(remedies|closing)\(\)", call, built_in)
     assert count == 1
-    case = await play_hardship(installation, name, REFUSAL, NOTICE, templates={f"papers/{kind}.typ": template})
+    case = await play_decision(installation, REFUSAL, templates={f"papers/{kind}.typ": template})
     shown = await (await case.get_applicant_client()).get(f"/api/intake/v1/applications/{case.application}")
     assert shown["remedies"]["complain_by"] == last_day
 
 
 async def test_grant_and_its_stop_say_how_to_complain(installation: Installation) -> None:
-    case = await play_hardship(installation, "law", GRANT, NOTICE)
+    case = await play_decision(installation, GRANT)
     applicant = await case.get_applicant_client()
     href = await list_documents(applicant, case)
     for kind in ("decision", "notice"):
@@ -152,17 +181,15 @@ async def test_own_part_of_the_protocol_opens_once_it_is_final_and_only_to_its_a
 
 
 async def test_chancellery_passes_up_a_file_without_the_whole_protocol_or_the_login_code(
-    installation: Installation,
+    installation: Installation, refused_case: StepwiseDriver
 ) -> None:
-    case = await prepare_case(installation, build_hardship("law"), HARDSHIP_ACTS)
-    await case.play_all_actions()
+    case = refused_case
     clerk, path = await case.stage.get_client("clerk"), f"/api/intake/v1/applications/{case.application}"
-    await installation.send_ok(await case.get_applicant_client(), f"{path}/messages", {"text": "Қашан шешесіздер?"})
     files = await download_case_file(installation, clerk, case)
-    texts = {name[3:]: extract_pdf_text(content) for name, content in files.items() if name.endswith(".pdf")}
-    assert "Protocol.pdf" not in texts
-    assert "Annex to the protocol.pdf" in texts
-    assert "Қашан шешесіздер?" in texts["Messages and objections.pdf"]
+    pdfs = {name[3:]: content for name, content in files.items() if name.endswith(".pdf")}
+    assert "Protocol.pdf" not in pdfs
+    assert "Annex to the protocol.pdf" in pdfs
+    assert "Қашан шешесіздер?" in extract_pdf_text(pdfs["Messages and objections.pdf"])
     assert files["00 Index.html"].decode().count("<a href") == len(files) - 1
     listed = await clerk.get(f"{path}/papers", scope="file")
     assert f"{path}/receipt/paper?for_file=true" in [document["href"] for document in listed]

@@ -8,16 +8,19 @@ import pytest
 from reglament.examples.format import ScriptedCaseAction
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.documents.pdf_text import extract_pdf_text
+from tests.journeys.disputes.short_cases import (
+    begin_heard_case,
+)
 from tests.journeys.installation import Installation
 from tests.support.hearing import REASONS, HeardCase, prepare_heard_case, switch_hearing
-from tests.support.law_today import HARDSHIP_ACTS, build_grant, build_hardship
+from tests.support.law_today import HARDSHIP_ACTS, build_grant
 
 OBJECTION, ANSWER = "Мен Созақта қырық жыл тұрамын.", "Тіркеу туралы анықтама берілмеген."
 GRANT_ACTS = ({"do": "register", "receipt": "2026-03-05 10:00", "at": "2026-03-05 10:10"},)
 
 
 async def announce_on_5_march(installation: Installation) -> HeardCase:
-    case = await prepare_heard_case(installation)
+    case = await begin_heard_case(installation)
     await case.set_clock("2026-03-05 15:00")
     assert (await case.announce())["code"] == "accepted"
     return case
@@ -83,7 +86,7 @@ async def test_objection_convinces_and_the_grant_is_not_held_up(installation: In
     await case.set_clock("2026-03-10 11:00")
     await case.reply("objections", text=OBJECTION)
     await case.set_clock("2026-03-10 12:00")
-    assert (await case.send("determine", f"{case.decision}/grant"))["code"] == "accepted"
+    assert (await case.send("determine", f"{case.decision}/grant", what="low-income"))["code"] == "accepted"
     instead = await case.refuse(route="corrections/refusal", correction="Қате")
     assert instead["code"] == "not-heard-yet"
     await notify(case, "2026-03-10 15:00")
@@ -141,8 +144,8 @@ async def test_delivery_on_paper_only_lengthens_the_periods(installation: Instal
 
 
 async def test_grant_is_corrected_to_a_refusal_only_after_a_hearing(installation: Installation) -> None:
-    case = await prepare_heard_case(installation)
-    await case.send("determine", f"{case.decision}/grant")
+    case = await begin_heard_case(installation)
+    await case.send("determine", f"{case.decision}/grant", what="low-income")
     assert {"intend-refusal", "refuse-instead"} & (await case.list_commands("determine")).keys() == {"intend-refusal"}
     await case.announce()
     notices = f"/api/notification/v1/applications/{case.driver.application}/notices"
@@ -154,12 +157,14 @@ async def test_grant_is_corrected_to_a_refusal_only_after_a_hearing(installation
 
 
 async def test_confirming_the_grant_ends_the_hearing_and_frees_its_notice(installation: Installation) -> None:
-    case = await prepare_heard_case(installation)
-    await case.send("determine", f"{case.decision}/grant")
+    case = await begin_heard_case(installation)
+    await case.send("determine", f"{case.decision}/grant", what="low-income")
     await case.announce()
     [blocked] = [c["blocked"] for c in (await case.list_commands("notify", "notification")).values() if c["step"]]
     assert blocked["title"] == "The decision is being reconsidered"
-    confirmed = await case.send("determine", f"{case.decision}/corrections/grant", correction="Дұрыс")
+    confirmed = await case.send(
+        "determine", f"{case.decision}/corrections/grant", what="low-income", correction="Дұрыс"
+    )
     assert confirmed["code"] == "accepted"
     await notify(case, "2026-03-04 15:00")
     assert (await case.fetch_state())["hearing"]["state"] == "granted"
@@ -187,8 +192,8 @@ async def test_withdrawal_ends_the_hearing_and_objections_are_limited(installati
 
 
 async def test_switching_the_policy_off_lifts_the_guard(installation: Installation) -> None:
-    published = build_hardship("hearing-off")
-    case = await prepare_heard_case(installation, published)
+    case = await begin_heard_case(installation)
+    published = case.driver.stage.published
     await switch_hearing(installation, published, on=False)
     assert "answers" not in (await case.list_commands("determine"))["refuse-service"]["form"]["properties"]
     await switch_hearing(installation, published, on=True)

@@ -7,6 +7,10 @@ from typing import Any
 
 from reglament.examples.loading import load_example_case
 from shared.case.money.payment_orders import find_payment_order_of_case
+from tests.journeys.disputes.short_cases import (
+    begin_chain,
+    begin_unpaid_grant,
+)
 from tests.journeys.installation import Installation
 from tests.journeys.successors import (
     COMMISSION,
@@ -14,7 +18,6 @@ from tests.journeys.successors import (
     PROVIDER,
     REFUSAL,
     Chain,
-    begin_hardship,
     begin_paid_grant,
     build_hardship_acts,
 )
@@ -22,11 +25,12 @@ from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
 from tests.support.law_today import build_grant, prepare_case
 from tests.support.whole_system import PROCEDURE
 
+NEW_DECISION = {"do": "determine", "at": "2026-05-20 10:00"}
+
 
 async def test_cancelled_refusal_is_granted_from_the_month_of_applying(installation: Installation) -> None:
     """Cancelled on 13 May, the decision is due in 8 working days. March to December are 10 months, of which 3 are due."""
-    chain = await begin_hardship(installation, PROVIDER, "taught-at-home")
-    await chain.leave_in_budget(Decimal(43_250))
+    chain = await begin_chain(installation, budget=43_250)
     await chain.play(REFUSAL, {"do": "notify", "at": "2026-03-12 10:00"})
     old, documents = chain.application, await chain.download_documents(chain.application)
     state = await chain.cancel_refusal("2026-05-13 11:00")
@@ -34,11 +38,10 @@ async def test_cancelled_refusal_is_granted_from_the_month_of_applying(installat
     assert [earlier["id"] for earlier in state["succession"]["predecessors"]] == [old]
     assert [message["template"] for message in state["messages"]] == ["registered-anew"]
 
-    await chain.play(*build_hardship_acts("2026-05-14", "taught-at-home"))
-    await chain.decide("2026-05-20")
+    await chain.play(NEW_DECISION | {"what": "taught-at-home"}, {"do": "notify", "at": "2026-05-20 11:00"})
     entitlement = await chain.get("executor", f"{COMMISSION}/entitlements/{chain.application}")
     assert (entitlement["due"], entitlement["months"][0]) == ("12975.00", "2026-03-01")
-    assert (await chain.get("head", chain.budget_path))["left"] == "0.00"
+    assert await chain.get_budget_left() == "0.00"
 
     assert await chain.download_documents(old) == documents
     assert (await chain.get("head", f"{INTAKE}/applications/{old}"))["remedies"] is None
@@ -70,7 +73,7 @@ async def test_successor_of_too_small_a_grant_pays_the_difference(installation: 
 
     assert await chain.get_reserved() == reserved
     await chain.decide("2026-05-20")
-    assert (await chain.get("head", chain.budget_path))["left"] == "567500.00"
+    assert await chain.get_budget_left() == "567500.00"
     assert await chain.pay() == "173000.00"
     assert await chain.send_refused("executor", f"{COMMISSION}/entitlements/{old}/payments") == "nothing-due"
     history = await chain.get("head", f"{INTAKE}/applications/{old}/history")
@@ -78,26 +81,27 @@ async def test_successor_of_too_small_a_grant_pays_the_difference(installation: 
 
 
 async def test_annulled_successor_gives_the_old_benefit_back(installation: Installation) -> None:
-    chain = await begin_paid_grant(installation, "taken-back", is_paid=False)
+    """Of a million, 100 MCI leave 567,500 tenge, and 60 MCI leave 740,500."""
+    chain, benefit = await begin_unpaid_grant(installation), {"what": "living-alone", "count": "100"}
     old = chain.application
     await chain.cancel_on_complaint("2026-05-13 11:00")
-    await chain.play(
-        *build_hardship_acts("2026-05-14", "living-alone", "100"), {"do": "determine", "at": "2026-05-20 10:00"}
+    await chain.play(NEW_DECISION | benefit)
+    await chain.send(
+        "head", f"{COMMISSION}/determinations/{chain.application}/corrections/grant", correction="-", **benefit
     )
-    await chain.send("head", f"{COMMISSION}/determinations/{chain.application}/corrections/grant", correction="-")
-    assert await chain.get_reserved() == "432500.00"
+    assert await chain.get_budget_left() == "567500.00"
     assert await chain.send_refused("executor", f"{COMMISSION}/entitlements/{old}/payments") == "nothing-due"
 
     await chain.send("head", f"{INTAKE}/applications/{chain.application}/annulment", reason="-")
     await installation.wait_until_consistent(chain.application)
-    assert await chain.get_reserved() == "259500.00"
+    assert await chain.get_budget_left() == "740500.00"
     chain.driver.application = old
     assert await chain.pay() == "259500.00"
 
 
 @ALSO_OVER_KAFKA_IF_EXHAUSTIVE
 async def test_concurrent_cancellations_register_one_successor(installation: Installation) -> None:
-    chain = await begin_hardship(installation, PROVIDER, "low-income")
+    chain = await begin_chain(installation)
     await chain.play(REFUSAL, {"do": "notify", "at": "2026-03-12 10:00"})
     head, path = await chain.driver.stage.get_client("head"), f"{INTAKE}/applications/{chain.application}/cancellation"
     responses = await asyncio.gather(*(installation.send(head, path, {"reason": "-"}) for _ in range(4)))

@@ -17,17 +17,11 @@ from tests.journeys.officials import (
     play_between,
     prepare_example_case,
 )
+from tests.journeys.social_assistance import grant_benefit
 
 COMMISSION, PROVIDER = "/api/commission/v1", "sozak-social"
 PAYMENTS = f"{COMMISSION}/payments/{PROVIDER}"
 OTHER_ACCOUNT = "KZ86125KZT5004100100"
-
-
-async def play_hardship_case(installation: Installation, stop: str | None = None) -> ExampleCaseDriver:
-    case = await prepare_example_case(installation, HARDSHIP)
-    await play_between(case, "register", stop)
-    await installation.wait_until_consistent(case.application)
-    return case
 
 
 async def read_state(installation: Installation, case: ExampleCaseDriver) -> Json:
@@ -60,7 +54,7 @@ async def confirm_offered(official: Client, resource: str, **body: str) -> dict[
 
 async def test_one_executor_cannot_pay_a_grant_again_into_another_account(installation: Installation) -> None:
     """The executor's word alone changes nothing. With the head's confirmations, the honest repeat goes through."""
-    case = await play_hardship_case(installation)
+    case = await grant_benefit(installation, "sanatorium")
     executor, head = [await case.stage.get_client(name) for name in ("executor", "head")]
     entitlement, own = f"{COMMISSION}/entitlements/{case.application}", make_fictional_iban(case.applicant.number)
     assert await draw_pay_list(installation, case) == [own]
@@ -96,7 +90,7 @@ async def test_applicant_stays_due_and_is_told_why_until_the_account_can_be_used
     installation: Installation, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(FictionalApplicant, "build_payment_fields", lambda *_: {})
-    case = await play_hardship_case(installation)
+    case = await grant_benefit(installation, "sanatorium")
     executor, entitlement = await case.stage.get_client("executor"), f"{COMMISSION}/entitlements/{case.application}"
     assert await draw_pay_list(installation, case) == []
     state = await read_state(installation, case)
@@ -118,7 +112,9 @@ async def test_applicant_stays_due_and_is_told_why_until_the_account_can_be_used
 
 
 async def test_corrected_account_needs_a_second_official_like_any_other(installation: Installation) -> None:
-    case = await play_hardship_case(installation, stop="pass-on")
+    case = await prepare_example_case(installation, HARDSHIP)
+    await play_between(case, "register", "pass-on")
+    await installation.wait_until_consistent(case.application)
     clerk, head = [await case.stage.get_client(name) for name in ("clerk", "head")]
     [href] = [
         command["href"]

@@ -11,8 +11,9 @@ from shared.identity.roles import AccountRoleGrant, Role
 from shared.texts.amounts import format_money
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.available_commands import fetch_available_commands
+from tests.journeys.hardship_sitting import HardshipSitting, take_to_sitting
 from tests.journeys.installation import Installation
-from tests.journeys.social_assistance import play_acts, prepare_hardship_case
+from tests.journeys.social_assistance import grant_benefit, play_acts, prepare_hardship_case
 from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
 from tests.support.variations import variations
 
@@ -24,9 +25,8 @@ class TestMonthlyBenefit:
         The applicant moved away on 20 December, so December and January were overpaid. The applicant repays 1 000, and
         then the bank sends January back.
         """
-        case = await prepare_hardship_case(installation, "currency-fall")
-        state = await play_acts(case)
-        assert state["given"]["gives"]["sum"] == "1\N{NO-BREAK SPACE}982 tenge, every month, payments: 3"
+        case = await grant_benefit(installation, "currency-fall")
+        assert case.state["given"]["gives"]["sum"] == "1\N{NO-BREAK SPACE}982 tenge, every month, payments: 3"
         executor, path = await case.stage.get_client("executor"), f"/api/commission/v1/entitlements/{case.application}"
         await case.stage.move_demo_clock(case.parse_local_time("2016-01-05 10:00"))
         await executor.command(f"{path}/payments", {})
@@ -41,10 +41,8 @@ class TestMonthlyBenefit:
 
     async def test_benefit_resumes_after_a_mistaken_stop_and_blocks_erasure(self, installation: Installation) -> None:
         """November and December are paid on 7 December; January is still to come."""
-        case = await prepare_hardship_case(installation, "currency-fall")
-        await play_acts(case)
+        case = await grant_benefit(installation, "currency-fall")
         executor, path = await case.stage.get_client("executor"), f"/api/commission/v1/entitlements/{case.application}"
-        await installation.wait_until_consistent(case.application)
         await executor.command(f"{path}/payments", {})
         request = {"number": case.applicant.number, "ground": "death", "since": "2015-12-05"}
         done = await executor.command("/api/commission/v1/payments/sozak-social/circumstances", request)
@@ -136,8 +134,10 @@ class TestConcurrentHouseholdApplications:
     async def test_spouses_are_not_both_granted_the_same_benefit_concurrently(self, installation: Installation) -> None:
         husband, wife = [await prepare_hardship_case(installation) for _ in range(2)]
         wife.applicant = replace(wife.applicant, number=husband.applicant.relative, relative=husband.applicant.number)
-        for entry in (husband, wife):
-            await play_acts(entry, until="determine")
+        await take_to_sitting(installation, [husband, wife])
+        sitting = await HardshipSitting(installation, [husband, wife]).convene()
+        await sitting.record(*[{"what": "hardship", "count": "60", "votes": "for"}] * 2)
+        await sitting.sign(await sitting.draft_protocol())
         await husband.stage.move_demo_clock(husband.parse_local_time("2015-12-04 10:00"))
         head, details = await husband.stage.get_client("head"), list[str]()
 

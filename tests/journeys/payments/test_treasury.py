@@ -14,13 +14,12 @@ from tests.journeys.filing import INTAKE
 from tests.journeys.installation import Installation, Json
 from tests.journeys.outside_agencies import connect_agency, find_account
 from tests.journeys.social_assistance import (
-    HARDSHIP_PROCEDURE,
     MEMORIAL_DAYS_PROCEDURE,
     PAYMENTS,
+    SHORT_PROCEDURE,
     approve_list,
+    grant_benefit,
     pay_list,
-    play_acts,
-    prepare_hardship_case,
     propose_list,
 )
 from tests.support.agencies import AGENCIES_API, AddedAgency
@@ -69,9 +68,8 @@ async def run_connector(installation: Installation, agency: AddedAgency, folder:
 
 async def test_payment_returned_twice_is_on_the_next_pay_list_once_and_then_paid(installation: Installation) -> None:
     """A sanatorium in 2015 is 26 MCI: 26 × 1,982 = 51,532."""
-    case = await prepare_hardship_case(installation, "sanatorium", "26")
-    await play_acts(case)
-    _, treasury = await connect_agency(installation, "pay", procedures=[HARDSHIP_PROCEDURE])
+    case = await grant_benefit(installation, "sanatorium")
+    _, treasury = await connect_agency(installation, "pay", procedures=[SHORT_PROCEDURE])
     applicant, executor = await case.get_applicant_client(), await case.stage.get_client("executor")
     await case.stage.move_demo_clock(case.parse_local_time("2015-12-10 10:00"))
     first, [line] = await draw_pay_list(installation, case, treasury)
