@@ -1,4 +1,4 @@
-"""A test driver for the example act's competition, at a provider of its own. The call has 3,000,000 tenge."""
+"""A test driver for the example act's competition, at a provider of its own."""
 
 import json
 from collections.abc import Mapping
@@ -13,6 +13,12 @@ from shared.procedure.editions import PublishedEdition, parse_edition
 from tests.journeys.installation import Installation
 from tests.journeys.successors import COMMISSION, Chain
 from tests.support.law_today import local_time, prepare_case, prepare_stage
+
+
+def replace_call_money(published: PublishedEdition, tenge: str) -> PublishedEdition:
+    edition = json.loads(published.text)
+    edition["procedure"]["calls"]["announced"][0]["tenge"] = tenge
+    return parse_edition(canonical(edition))
 
 
 @dataclass
@@ -33,10 +39,10 @@ class Call:
         await chain.play(register, {"do": "check", "at": at, "outcome": "admitted"})
         return chain
 
-    async def rank(
+    async def close_ranking(
         self, day: str, totals: Mapping[str, int], *chains: Chain, first_sum: str | None = None
     ) -> list[tuple[str, str | None]]:
-        """Hold a sitting, approve its protocol and tell the applicants. Return each one's points, and sum or ground.
+        """Hold a sitting up to its closed ranking. Return each one's points, and sum or ground.
 
         `totals` is what every member gives, by application. Successors are admitted first, and keep their points.
         `first_sum` is what the secretary proposes for the first application.
@@ -53,16 +59,24 @@ class Call:
         first.driver.sitting, first.driver.present = convened["id"], COMMISSION_MEMBER_USERNAMES
         await self.stage.move_demo_clock(local_time(f"{day} 10:00"))
         await self._score_and_close(first, totals, first_sum)
+        return [await self._get_result(chain) for chain in chains]
+
+    async def rank(
+        self, day: str, totals: Mapping[str, int], *chains: Chain, first_sum: str | None = None
+    ) -> list[tuple[str, str | None]]:
+        """Like `close_ranking`, but also approve the protocol and tell the applicants."""
+        await self.close_ranking(day, totals, *chains, first_sum=first_sum)
         steps = ("draw-protocol", "sign-protocol", "approve-protocol")
-        await first.play(*({"do": do, "at": f"{day} 1{hour}:00"} for hour, do in enumerate(steps, 1)))
-        results = []
+        await chains[0].play(*({"do": do, "at": f"{day} 1{hour}:00"} for hour, do in enumerate(steps, 1)))
         for chain in chains:
             await self.installation.wait_until_consistent(chain.application)
             await chain.play({"do": "notify", "at": f"{day} 15:00"})
-            vote = (await self.installation.load_case("commission", chain.application)).standing_vote
-            assert vote
-            results.append((str(vote.points), vote.sum or vote.ground))
-        return results
+        return [await self._get_result(chain) for chain in chains]
+
+    async def _get_result(self, chain: Chain) -> tuple[str, str | None]:
+        vote = (await self.installation.load_case("commission", chain.application)).standing_vote
+        assert vote
+        return str(vote.points), vote.sum or vote.ground
 
     async def _score_and_close(self, chain: Chain, totals: Mapping[str, int], proposed: str | None) -> None:
         path, members = f"{COMMISSION}/sittings/{chain.driver.sitting}", COMMISSION_MEMBER_USERNAMES
@@ -79,9 +93,7 @@ class Call:
         await chain.send("secretary", f"{path}/ranking")
 
     async def publish_money(self, tenge: str) -> None:
-        edition = json.loads(self.stage.published.text)
-        edition["procedure"]["calls"]["announced"][0]["tenge"] = tenge
-        published = parse_edition(canonical(edition))
+        published = replace_call_money(self.stage.published, tenge)
         await publish_editions(self.installation.system.nodes["intake"], [published])
         await self.installation.wait_until_consistent(published.digest)
 

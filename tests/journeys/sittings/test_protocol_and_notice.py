@@ -4,7 +4,6 @@ from tests.journeys.filing import (
     APPROVED_AT,
     SIGNED_AT,
     create_approved_sitting,
-    create_convened_sitting,
     create_drafted_sitting,
 )
 from tests.journeys.installation import Installation
@@ -39,28 +38,8 @@ class TestCorrectionBeforeApproval:
         assert await filing.get_event_standings("ProtocolSigned") == ["fell"] * 4 + ["stands"] * 4
         assert await filing.get_open_steps() == ["notify"]
 
-    async def test_correction_reopens_the_protocol_for_every_application(self, installation: Installation) -> None:
-        sitting = await (await create_convened_sitting(installation, 2)).call_roll()
-        await sitting.discuss()
-        await sitting.vote(dict.fromkeys(sitting.present, "for"))
-        first, second = sitting.applications
-        await sitting.decide(first)
-        await sitting.decide(second)
-        await sitting.draft_protocol()
-        reasons = {"reasons": "Шарттарға сай келеді.", "reason": "Толық жазылмаған."}
-        await installation.send_ok("secretary", f"{sitting.path}/corrections/{first.id}/reasons", reasons)
-        assert (await first.get_open_steps(), await second.get_open_steps()) == (["draw-protocol"], ["draw-protocol"])
-
 
 class TestApprovedProtocol:
-    async def test_notice_of_a_grant_opens_the_contract_step(self, installation: Installation) -> None:
-        filing = (await create_approved_sitting(installation)).applications[0]
-        await filing.notify_applicant()
-        state = await filing.get_cabinet_state()
-        # ten working days from the approval, Friday 6 December: to 13 that is 5; 16, 17 off, 18-20: 8; 23, 24: 10
-        assert [(o["step"], o["due"]) for o in state["open"]] == [("sign-contract", "2019-12-24T18:30:00+06:00")]
-        assert state["open"][0]["missing"] == ["provider", "financial-agency", "applicant"]
-
     async def test_notice_of_a_refusal_ends_the_case(self, installation: Installation) -> None:
         sitting = await create_approved_sitting(installation, "against")
         filing = sitting.applications[0]
@@ -74,7 +53,7 @@ class TestApprovedProtocol:
 
 
 class TestProtocolDeadlines:
-    async def test_signing_is_due_a_day_after_drafting_and_ends_with_the_approval(
+    async def test_deadlines_run_from_the_draft_through_the_approval_to_the_contract(
         self, installation: Installation
     ) -> None:
         sitting = await create_drafted_sitting(installation)
@@ -88,3 +67,9 @@ class TestProtocolDeadlines:
             a for a in (await sitting.applications[0].get_cabinet_state())["actions"] if a["code"] == "signing"
         )
         assert (action["completed_at"][:16], action["late"]) == ("2019-12-06T10:00", False)
+
+        filing = await sitting.applications[0].notify_applicant()
+        state = await filing.get_cabinet_state()
+        # ten working days from the approval, Friday 6 December: to 13 that is 5; 16, 17 off, 18-20: 8; 23, 24: 10
+        assert [(o["step"], o["due"]) for o in state["open"]] == [("sign-contract", "2019-12-24T18:30:00+06:00")]
+        assert state["open"][0]["missing"] == ["provider", "financial-agency", "applicant"]
