@@ -312,24 +312,11 @@ async def create_approved_sitting(installation: Installation, choice: str = "for
 
 
 async def take_granted_application(installation: Installation) -> ApplicationDriver:
-    """Return a granted and notified application whose contract is open. It comes from a pool that one sitting fills."""
-    if not installation.granted_pool:
-        installation.granted_pool += await _grant_in_one_sitting(installation, 5)
+    """Return a new application that is granted and notified, so that its contract is open."""
+    filing = await (await create_approved_sitting(installation)).applications[0].notify_applicant()
+    await installation.wait_until_consistent(filing.id)
     await installation.set_clock("2019-12-09 10:00")
-    taken: ApplicationDriver = installation.granted_pool.pop()
-    return taken
-
-
-async def _grant_in_one_sitting(installation: Installation, count: int) -> list[ApplicationDriver]:
-    sitting = await (await create_convened_sitting(installation, count)).call_roll()
-    await sitting.discuss()
-    await sitting.vote({"chair": "for"})
-    for filing in sitting.applications:
-        await sitting.decide(filing, silent=PRESENT_MEMBERS[1:])
-    await sitting.draft_protocol()
-    await sitting.sign("member-1", "member-2")
-    await sitting.approve()
-    return [await filing.notify_applicant() for filing in sitting.applications]
+    return filing
 
 
 async def form_separate_body(installation: Installation, members: Iterable[str], *, chair: str = "chair") -> str:

@@ -48,8 +48,6 @@ class Installation:
     system: PartitionableSystem
     http: httpx.AsyncClient
     stage: DemoEnvironment
-    granted_pool: list[Any] = field(default_factory=list)
-    """Granted applications with open contracts. Each test that needs one takes it from here."""
     stages: dict[str, DemoEnvironment] = field(default_factory=dict)
     """The demo officials of other procedures, by procedure code."""
     _next_iin_base: int = field(default=70010130000)

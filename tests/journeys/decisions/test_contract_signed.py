@@ -9,6 +9,7 @@ import pytest
 
 from tests.journeys.filing import ApplicationDriver, take_granted_application
 from tests.journeys.installation import Installation, format_karaganda_time
+from tests.support.variations import exhaustive_case
 
 SIGNING_ORDERS = list(permutations(["provider", "financial-agency", "applicant"]))
 AFTER_SIGNING_DEADLINE = "2019-12-25 09:00"
@@ -22,7 +23,7 @@ async def contract_command_refused(
 
 
 class TestContractSigning:
-    @pytest.mark.parametrize("order", SIGNING_ORDERS[::2], ids="-".join)
+    @pytest.mark.parametrize("order", [SIGNING_ORDERS[4], *map(exhaustive_case, SIGNING_ORDERS[:4:2])], ids="-".join)
     async def test_contract_is_in_force_with_the_third_signature_in_any_order(
         self, installation: Installation, order: tuple[str, ...]
     ) -> None:
@@ -57,9 +58,12 @@ class TestContractSigning:
 
 
 class TestContractDeclining:
-    async def test_declining_ends_the_case_and_prevents_signing(self, installation: Installation) -> None:
+    async def test_only_the_applicant_can_end_the_case_by_declining(self, installation: Installation) -> None:
         filing = await take_granted_application(installation)
         await filing.sign_contract("provider")
+        await contract_command_refused(installation, "head", filing, "decline", {}, "wrong-role", 403)
+        stranger = installation.make_applicant_client(installation.get_account_id("clerk"))
+        await contract_command_refused(installation, stranger, filing, "decline", {}, "signs-for-another", 403)
         await installation.send_ok(
             filing.applicant, f"{filing.contract_path}/decline", {"reason": "Басқа қаржы табылды."}
         )
@@ -67,12 +71,6 @@ class TestContractDeclining:
         assert (state["status"]["code"], state["result"]["event"]) == ("declined", "ContractDeclined")
         request = {"party": "financial-agency", "digest": (await filing.get_contract())["digest"]}
         await contract_command_refused(installation, "agency", filing, "signatures", request, "contract-over", 409)
-
-    async def test_only_the_applicant_can_decline(self, installation: Installation) -> None:
-        filing = await take_granted_application(installation)
-        await contract_command_refused(installation, "head", filing, "decline", {}, "wrong-role", 403)
-        stranger = installation.make_applicant_client(installation.get_account_id("clerk"))
-        await contract_command_refused(installation, stranger, filing, "decline", {}, "signs-for-another", 403)
 
 
 class TestOverdueContract:

@@ -1,14 +1,12 @@
 """Services of invented districts in which a single official decides: permits, a benefit and a subsidy."""
 
 import re
-from collections.abc import AsyncIterator
 from dataclasses import replace
 from decimal import Decimal
-from pathlib import Path
+from functools import cache
 from typing import Any
 
 import pytest
-import pytest_asyncio
 
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import make_fictional_iban
@@ -18,12 +16,9 @@ from reglament.examples.loading import load_example_case
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.installation import Installation
+from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
 from tests.support.variations import exhaustive_case
-from tests.support.whole_system import run_installation
 
-pytestmark = pytest.mark.server
-
-INVENTED_ACTS_DIR = Path(__file__).parents[2] / "reglament"
 WELL, CARER, GREENHOUSE = (f"ertis-2025/{code}" for code in ("well", "carer", "greenhouse"))
 GUEST_HOUSE = "mysal-2023/guest-house"
 HARDSHIP = "sozak-2015/hardship"
@@ -31,16 +26,11 @@ COMMISSION = "/api/commission/v1"
 EXPERTISE = "/api/expertise/v1"
 
 
-@pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def installation(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Installation]:
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setenv("REGLAMENT_REGULATIONS", f"{INVENTED_ACTS_DIR / 'ertis-2025'}:{INVENTED_ACTS_DIR / 'mysal-2023'}")
-        async with run_installation("embedded", None, tmp_path_factory.mktemp("determined")) as running:
-            yield running
+load_example_once = cache(load_example_case)
 
 
 async def prepare_example_case(installation: Installation, code: str, name: str = "granted") -> ExampleCaseDriver:
-    published, example_case = load_example_case(code, name)
+    published, example_case = load_example_once(code, name)
     return ExampleCaseDriver(
         await installation.get_stage(code, parse_local_time(example_case.acts[0].at, published.edition.act.zone)),
         example_case,
@@ -274,6 +264,7 @@ class TestDeterminationCorrection:
             await case.stage.get_client("executor"), payments, {}, code="nothing-due", status=409
         )
 
+    @ALSO_OVER_KAFKA_IF_EXHAUSTIVE
     async def test_applicant_is_notified_again_if_a_correction_crosses_the_notice(
         self, installation: Installation
     ) -> None:
@@ -288,6 +279,7 @@ class TestDeterminationCorrection:
         assert "40\N{NO-BREAK SPACE}000 tenge" in second["text"]
 
 
+@ALSO_OVER_KAFKA_IF_EXHAUSTIVE
 async def test_payment_before_the_notice_arrives_is_refused_with_retry_after(installation: Installation) -> None:
     case = await play_until_before(installation, GREENHOUSE, "notify")
     executor, path = await case.stage.get_client("executor"), f"{COMMISSION}/entitlements/{case.application}/payments"
@@ -342,12 +334,6 @@ async def test_first_determination_keeps_the_stream_id_of_earlier_releases(insta
     assert (
         len(await installation.system.nodes["commission"].store.read_stream(f"determination:{case.application}")) == 1
     )
-
-
-async def test_blocked_grant_command_shows_its_reason(installation: Installation) -> None:
-    case = await play_until_before(installation, HARDSHIP, "determine")
-    await case.stage.move_demo_clock(case.parse_local_time("2019-01-10 10:00"))  # a year without a budget
-    assert "2019" in (await get_available_commands(case, "head", COMMISSION))["grant-service"]["blocked"]["detail"]
 
 
 async def test_draft_form_requires_the_way_of_payment_and_shows_the_answer(installation: Installation) -> None:

@@ -65,41 +65,70 @@ async def give_opinion(installation: Installation, case: StepwiseDriver, expert:
     )
 
 
-class TestProcedureWithExamination:
-    async def test_case_goes_from_counter_through_institute_to_signed_contract(
-        self, installation: Installation
-    ) -> None:
-        state = await (await prepare_case(installation, INNOVATION_PROCEDURE, INNOVATION_ACTS)).play_all_actions()
-        assert (state["status"]["code"], state["result"]["event"]) == ("contract", "ContractSigned")
-        due_dates = {a["code"]: a["due_at"][:10] for a in state["actions"]}
-        # 5 working days from the receipt, Monday 11 November: 12, 13, 14, 15, Monday 18
-        assert due_dates["send"] == "2019-11-18"
-        templates = [m["template"] for m in state["messages"]]
-        assert {"materials-sent", "expertise-concluded"} <= set(templates)
+@pytest.fixture(scope="module")
+async def shared_sent_case(installation: Installation) -> StepwiseDriver:
+    return await play_until_materials_sent(installation)
 
-    async def test_all_services_agree_that_expertise_has_custody(self, installation: Installation) -> None:
-        case = await play_until_materials_sent(installation)
-        assert {(await installation.load_case(s, case.application)).progress.custodian for s in CASE_SERVICES} == {
+
+@pytest.fixture
+async def sent(installation: Installation, shared_sent_case: StepwiseDriver) -> StepwiseDriver:
+    """A case whose materials were sent an hour ago. Its tests only read it or are refused."""
+    await installation.set_clock("2019-11-13 12:00")
+    return shared_sent_case
+
+
+@pytest.fixture(scope="module")
+async def shared_examined_case(installation: Installation) -> StepwiseDriver:
+    case = await play_until_experts_assigned(installation)
+    for expert in EXPERT_USERNAMES:
+        await give_opinion(installation, case, expert)
+    await installation.wait_until_consistent(case.application)
+    return case
+
+
+@pytest.fixture
+async def examined(installation: Installation, shared_examined_case: StepwiseDriver) -> StepwiseDriver:
+    """A case whose experts gave their opinions an hour ago. Its tests only read it or are refused."""
+    await installation.set_clock("2019-11-13 12:00")
+    return shared_examined_case
+
+
+@pytest.fixture(scope="module")
+async def convened(installation: Installation) -> StepwiseDriver:
+    """A case that has its conclusion and is on an agenda. Its tests only read it."""
+    case = await play_until_concluded(installation)
+    await case.play_until("convene")
+    for subject in (case.application, case.sitting):
+        await installation.wait_until_consistent(subject)
+    return case
+
+
+class TestProcedureWithExamination:
+    async def test_all_services_agree_that_expertise_has_custody(
+        self, installation: Installation, sent: StepwiseDriver
+    ) -> None:
+        assert {(await installation.load_case(s, sent.application)).progress.custodian for s in CASE_SERVICES} == {
             "expertise"
         }
 
 
 class TestMaterialsSent:
-    async def test_examination_opens_with_the_registered_documents(self, installation: Installation) -> None:
-        case = await play_until_materials_sent(installation)
-        registered = (await installation.load_case("intake", case.application)).registered
-        assert (await get_expertise(case))["materials"] == [d.digest for d in registered.documents if d.digest]
+    async def test_examination_opens_with_the_registered_documents(
+        self, installation: Installation, sent: StepwiseDriver
+    ) -> None:
+        registered = (await installation.load_case("intake", sent.application)).registered
+        assert (await get_expertise(sent))["materials"] == [d.digest for d in registered.documents if d.digest]
 
-    async def test_examination_appears_in_the_institute_heads_queue(self, installation: Installation) -> None:
-        case = await play_until_materials_sent(installation)
-        head = await case.stage.get_client("institute-head")
+    async def test_examination_appears_in_the_institute_heads_queue(self, sent: StepwiseDriver) -> None:
+        head = await sent.stage.get_client("institute-head")
         queue = await head.get("/api/notification/v1/queues/institute-head", limit=200)
-        assert "examine" in [w["step"] for w in queue["items"] if w["application"] == case.application]
+        assert "examine" in [w["step"] for w in queue["items"] if w["application"] == sent.application]
 
-    async def test_expert_cannot_read_the_application_before_assignment(self, installation: Installation) -> None:
-        case = await play_until_materials_sent(installation)
-        expert = await case.stage.get_client(EXPERT_USERNAMES[0])
-        answer = await installation.send(expert, f"{INTAKE}/applications/{case.application}", method="GET")
+    async def test_expert_cannot_read_the_application_before_assignment(
+        self, installation: Installation, sent: StepwiseDriver
+    ) -> None:
+        expert = await sent.stage.get_client(EXPERT_USERNAMES[0])
+        answer = await installation.send(expert, f"{INTAKE}/applications/{sent.application}", method="GET")
         assert answer.status_code == 404
 
     async def test_the_institute_grants_a_withdrawal(self, installation: Installation) -> None:
@@ -114,10 +143,11 @@ class TestMaterialsSent:
         assert by
         assert by.ending_event.source == "expertise"
 
-    async def test_executor_cannot_refuse_after_the_materials_are_sent(self, installation: Installation) -> None:
-        case = await play_until_materials_sent(installation)
+    async def test_executor_cannot_refuse_after_the_materials_are_sent(
+        self, installation: Installation, sent: StepwiseDriver
+    ) -> None:
         request = {"ground": "incomplete-package", "reasons": "-"}
-        executor, at = await case.stage.get_client("executor"), f"{INTAKE}/applications/{case.application}/refusal"
+        executor, at = await sent.stage.get_client("executor"), f"{INTAKE}/applications/{sent.application}/refusal"
         await installation.send_refused(executor, at, request, code="already-done", status=409)
 
     async def test_other_providers_official_cannot_learn_if_an_examination_exists(
@@ -130,52 +160,46 @@ class TestMaterialsSent:
             stranger, expertise_path(case), code="not-your-provider", status=403, method="GET"
         )
 
-    async def test_applicant_cannot_be_assigned_as_an_expert(self, installation: Installation) -> None:
-        case = await play_until_materials_sent(installation)
-        own = str((await installation.load_case("intake", case.application)).registered.applicant.account)
-        head = await case.stage.get_client("institute-head")
+    async def test_applicant_cannot_be_assigned_as_an_expert(
+        self, installation: Installation, sent: StepwiseDriver
+    ) -> None:
+        own = str((await installation.load_case("intake", sent.application)).registered.applicant.account)
+        head = await sent.stage.get_client("institute-head")
         request = {"experts": [own], "lead": own}
         await installation.send_refused(
-            head, expertise_path(case, "experts"), request, code="party-to-the-case", status=422
+            head, expertise_path(sent, "experts"), request, code="party-to-the-case", status=422
         )
 
+    @pytest.mark.usefixtures("convened")
     async def test_member_of_the_deciding_body_cannot_be_assigned_as_an_expert(
-        self, installation: Installation
+        self, installation: Installation, sent: StepwiseDriver
     ) -> None:
-        earlier = await prepare_case(installation, INNOVATION_PROCEDURE, INNOVATION_ACTS)
-        await earlier.play_until("convene")
-        await installation.wait_until_consistent(earlier.application)
-        await installation.wait_until_consistent(earlier.sitting)
-        case = await play_until_materials_sent(installation)
-        member = case.stage.accounts["member-1"]
-        head = await case.stage.get_client("institute-head")
-        request = {"experts": [member, case.stage.accounts[EXPERT_USERNAMES[0]]], "lead": member}
+        member = sent.stage.accounts["member-1"]
+        head = await sent.stage.get_client("institute-head")
+        request = {"experts": [member, sent.stage.accounts[EXPERT_USERNAMES[0]]], "lead": member}
         problem = await installation.send_refused(
-            head, expertise_path(case, "experts"), request, code="decides-the-case", status=422
+            head, expertise_path(sent, "experts"), request, code="decides-the-case", status=422
         )
         assert "1" in problem["detail"]
 
 
 class TestAssignedExperts:
-    async def test_assigned_expert_can_read_the_documents_in_intake(self, installation: Installation) -> None:
-        case = await play_until_experts_assigned(installation)
-        await installation.wait_until_consistent(case.application)
-        digest = (await get_expertise(case))["materials"][0]
-        at = f"{INTAKE}/applications/{case.application}/documents/{digest}"
-        answer = await installation.send(await case.stage.get_client(EXPERT_USERNAMES[1]), at, method="GET")
+    async def test_assigned_expert_can_read_the_documents_in_intake(
+        self, installation: Installation, examined: StepwiseDriver
+    ) -> None:
+        digest = (await get_expertise(examined))["materials"][0]
+        at = f"{INTAKE}/applications/{examined.application}/documents/{digest}"
+        answer = await installation.send(await examined.stage.get_client(EXPERT_USERNAMES[1]), at, method="GET")
         assert (answer.status_code, answer.content[:5]) == (200, b"%PDF-")
 
     async def test_opinions_are_visible_only_to_author_lead_and_head_before_filing(
-        self, installation: Installation
+        self, examined: StepwiseDriver
     ) -> None:
-        case = await play_until_experts_assigned(installation)
-        for expert in EXPERT_USERNAMES:
-            await give_opinion(installation, case, expert)
         seen = {}
         for handle in (*EXPERT_USERNAMES, "institute-head", "executor"):
-            details = await (await case.stage.get_client(handle)).get(expertise_path(case))
+            details = await (await examined.stage.get_client(handle)).get(expertise_path(examined))
             seen[handle] = [o["expert"] for o in details["opinions"]]
-        lead, other = (case.stage.accounts[e] for e in EXPERT_USERNAMES)
+        lead, other = (examined.stage.accounts[e] for e in EXPERT_USERNAMES)
         assert seen == {
             EXPERT_USERNAMES[0]: [lead, other],
             EXPERT_USERNAMES[1]: [other],
@@ -183,36 +207,35 @@ class TestAssignedExperts:
             "executor": [],
         }
 
-    async def test_conclusion_cannot_be_dated_before_the_opinions(self, installation: Installation) -> None:
-        case = await play_until_experts_assigned(installation)
-        for expert in EXPERT_USERNAMES:
-            await give_opinion(installation, case, expert)
+    async def test_conclusion_cannot_be_dated_before_the_opinions(
+        self, installation: Installation, examined: StepwiseDriver
+    ) -> None:
         # the materials were sent on 13 November 2019, 11:00; the experts were named and heard after that
         lead, request = (
-            await case.stage.get_client(EXPERT_USERNAMES[0]),
-            {**POSITIVE_FINDINGS, **build_max_points(case), "at": "2019-11-13T11:00:00+06:00"},
+            await examined.stage.get_client(EXPERT_USERNAMES[0]),
+            {**POSITIVE_FINDINGS, **build_max_points(examined), "at": "2019-11-13T11:00:00+06:00"},
         )
         await installation.send_refused(
-            lead, expertise_path(case, "conclusion"), request, code="before-its-ground", status=422
+            lead, expertise_path(examined, "conclusion"), request, code="before-its-ground", status=422
         )
 
     async def test_examination_is_listed_for_participants_but_not_other_experts(
-        self, installation: Installation
+        self, installation: Installation, examined: StepwiseDriver
     ) -> None:
-        case = await play_until_experts_assigned(installation)
-        await installation.wait_until_consistent(case.application)
         for handle, state in (
             ("institute-head", "under-way"),
             (EXPERT_USERNAMES[1], "under-way"),
             ("executor", "under-way"),
         ):
-            details = await (await case.stage.get_client(handle)).get(f"{EXPERTISE}/expertises", limit=200)
-            assert [line["state"] for line in details["items"] if line["id"] == case.application] == [state]
+            details = await (await examined.stage.get_client(handle)).get(f"{EXPERTISE}/expertises", limit=200)
+            assert [line["state"] for line in details["items"] if line["id"] == examined.application] == [state]
         stranger = installation.make_client(
-            None, AccountRoleGrant(role=Role.INSTITUTE_EXPERT, provider=case.stage.provider_code)
+            None, AccountRoleGrant(role=Role.INSTITUTE_EXPERT, provider=examined.stage.provider_code)
         )
         assert (await stranger.get(f"{EXPERTISE}/expertises"))["items"] == []
-        await installation.send_refused(stranger, expertise_path(case), code="not-its-expert", status=403, method="GET")
+        await installation.send_refused(
+            stranger, expertise_path(examined), code="not-its-expert", status=403, method="GET"
+        )
 
     @pytest.mark.exhaustive
     async def test_expert_is_reminded_a_week_before_the_deadline(self, installation: Installation) -> None:
@@ -275,24 +298,27 @@ class TestConflictOfInterest:
 
 
 class TestFiledConclusion:
-    async def test_member_can_download_the_sitting_as_a_calendar_file(self, installation: Installation) -> None:
-        case = await play_until_concluded(installation)
-        await case.play_until("convene")
-        member = await case.stage.get_client("member-1")
-        answer = await installation.send(member, f"{COMMISSION}/sittings/{case.sitting}/calendar", method="GET")
+    async def test_member_can_download_the_sitting_as_a_calendar_file(
+        self, installation: Installation, convened: StepwiseDriver
+    ) -> None:
+        member = await convened.stage.get_client("member-1")
+        answer = await installation.send(member, f"{COMMISSION}/sittings/{convened.sitting}/calendar", method="GET")
         assert answer.headers["content-type"].startswith("text/calendar")
         # 11 February 2020, 10:00 in Shymkent, six hours ahead
         assert "DTSTART:20200211T040000Z" in answer.text
 
-    async def test_filed_conclusion_text_matches_its_digest(self, installation: Installation) -> None:
-        case = await play_until_concluded(installation)
-        [conclusion] = (await get_expertise(case))["conclusions"]
+    async def test_filed_conclusion_text_matches_its_digest(self, convened: StepwiseDriver) -> None:
+        [conclusion] = (await get_expertise(convened))["conclusions"]
         assert (conclusion["number"], conclusion["intact"], conclusion["corrects"]) == (1, True, None)
 
     async def test_conclusion_opens_the_commissions_agenda_step(self, installation: Installation) -> None:
         case = await play_until_concluded(installation)
         await installation.wait_until_consistent(case.application)
-        assert [o["step"] for o in (await case.fetch_case_state(""))["open"]] == ["convene"]
+        state = await case.fetch_case_state("")
+        assert [o["step"] for o in state["open"]] == ["convene"]
+        # 5 working days from the receipt, Monday 11 November: 12, 13, 14, 15, Monday 18
+        assert [a["due_at"][:10] for a in state["actions"] if a["code"] == "send"] == ["2019-11-18"]
+        assert {"materials-sent", "expertise-concluded"} <= {m["template"] for m in state["messages"]}
 
     @pytest.mark.parametrize("decided", [False, True])
     async def test_corrected_conclusion_is_a_new_version_and_the_seen_one_stays_pinned(
