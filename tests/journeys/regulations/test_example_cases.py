@@ -46,14 +46,12 @@ PAPERS_SAMPLE = [
 ENDINGS_SAMPLE = [
     ("example-2026/competition", "granted"),
     ("example-2026/hardship", "complaint"),
-    ("karaganda-2019/new-business-ideas", "declined"),
     ("karaganda-2019/new-business-ideas", "late-sitting-and-protocol"),
     ("shymkent-2019/innovation-projects", "granted"),
-    ("shymkent-2019/new-business-ideas", "refused-by-commission"),
     ("sozak-2015/hardship", "by-akim"),
     ("sozak-2015/memorial-days", "withdrawn"),
 ]
-"""With `PAPERS_SAMPLE`, `make test` plays one case for each way in which a case can end."""
+"""`make test` also plays these cases, whose steps or endings no other journey has."""
 
 
 ALL_HANDLES = ("applicant", *(person.handle for person in DEMO_OFFICIALS))
@@ -113,9 +111,9 @@ async def check_documents(installation: Installation, driver: ExampleCaseDriver,
                 documents[paper["kind"]] = (await client.file(paper["href"]))[1]
     tables = {kind: documents.pop(kind) for kind in TABLE_DOCUMENTS & documents.keys()}
     assert tables.keys() == (TABLE_DOCUMENTS if (code, name) == ("sozak-2015/memorial-days", "granted") else set())
-    assert {extract_pdf_text(paper)[:13] for paper in documents.values()} == {"ҮЛГІ · ОБРАЗЕЦ"[:13]}
-    for paper in documents.values():
-        [printed_code] = set(re.findall(r"[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{5}", extract_pdf_text(paper)))
+    for text in map(extract_pdf_text, documents.values()):
+        assert text[:13] == "ҮЛГІ · ОБРАЗЕЦ"[:13]
+        [printed_code] = set(re.findall(r"[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{5}", text))
         urls = [f"/api/{service}/v1/papers/codes/{printed_code}/file" for service in SERVICES]
         answers = [await installation.http.get(url) for url in urls]
         assert sorted(answer.status_code for answer in answers) == [200, 404, 404, 404]
@@ -133,10 +131,12 @@ async def check_documents(installation: Installation, driver: ExampleCaseDriver,
 
 @pytest.mark.parametrize(("mode", "code", "name"), list(list_runs()), indirect=["mode"])
 async def test_case_matches_its_example_case(
-    installation: Installation, code: str, name: str, exhaustive: bool
+    installation: Installation, code: str, name: str, exhaustive: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Along the way, every offered command must be accepted, and other commands must be refused or change nothing."""
     published, example_case = load_example_case(code, name)
+    if any(act.do == "overdue" for act in example_case.acts):
+        monkeypatch.setattr("services.notification.queues.sweep.POLL_SECONDS", 0.1)
     first, is_embedded = example_case.acts[0], installation.mode == "embedded"
     stage = await installation.get_stage(code, parse_local_time(first.receipt or first.at, published.edition.act.zone))
     if (code, name) in CASES_OF_TODAY:
@@ -152,7 +152,7 @@ async def test_case_matches_its_example_case(
     assert not problems, "\n".join(dict.fromkeys(problem[:200] for problem in problems))
     policies = await installation.operator.get("/api/intake/v1/policies")
     assert not [policy["name"] for policy in policies if policy["provider"] == stage.provider_code and policy["on"]]
-    if is_embedded and (code, name) in BASIC_CASES:
+    if is_embedded and (code, name) in (BASIC_CASES if exhaustive else PAPERS_SAMPLE):
         await check_documents(installation, driver, name)
 
 

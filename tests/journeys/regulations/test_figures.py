@@ -1,30 +1,25 @@
 """The expertise and commission services calculate with the figures that the operator enters in intake."""
 
-from pathlib import Path
+from tests.journeys.installation import Installation
+from tests.support.law_today import HARDSHIP_ACTS, build_hardship, prepare_case
 
-from tests.journeys.social_assistance import prepare_hardship_case
-from tests.support.whole_system import run_installation
+GRANT = ({"do": "determine", "at": "2026-03-11 10:00"}, {"do": "notify", "at": "2026-03-12 10:00"})
 
 
-async def test_running_case_uses_figures_entered_after_it_began(
-    mode: str, bootstrap: str | None, tmp_path: Path
-) -> None:
-    """60 % of 30 000 is 18 000, and 60 MCI of 2 000 is 120 000.
+async def test_running_case_uses_figures_entered_after_it_began(installation: Installation) -> None:
+    """60 % of 30 000 is 18 000, and 15 MCI of 5 000 is 75 000.
 
-    The test has its own installation, because entered figures apply to every case.
+    The test has its own act, because entered figures apply to all cases of an act.
     """
-    async with run_installation(mode, bootstrap, tmp_path) as installation:
-        case = await prepare_hardship_case(installation)
-        first, *rest = case.example_case.acts
-        state = await case.perform_action(first)
-        for figure, tenge in (("mci", "2000"), ("minimum-south-kazakhstan", "30000")):
-            request = {"figure": figure, "tenge": tenge, "since": "2015-11-25", "source": "an invented law"}
-            await installation.operator.command("/api/intake/v1/acts/sozak-2015/figures", request)
-        await installation.wait_until_consistent("figures:sozak-2015")
-        for act in rest:
-            state = await case.perform_action(act)
-        secretary = await case.stage.get_client("secretary")
-        sitting = await secretary.get(f"/api/commission/v1/sittings/{state['sitting']['id']}")
-    assert sitting["items"][0]["proposed"].endswith("60 MCI")
-    assert state["given"]["gives"]["sum"].startswith("120\N{NO-BREAK SPACE}000 tenge")
+    case = await prepare_case(installation, build_hardship("figures"), (*HARDSHIP_ACTS, *GRANT))
+    await case.play_until("register")
+    for figure, tenge in (("mci", "5000"), ("regional-minimum", "30000")):
+        request = {"figure": figure, "tenge": tenge, "since": "2026-03-03", "source": "an invented law"}
+        await installation.operator.command("/api/intake/v1/acts/sozak-figures/figures", request)
+    await installation.wait_until_consistent("figures:sozak-figures")
+    state = await case.play_all_actions()
+    secretary = await case.stage.get_client("secretary")
+    sitting = await secretary.get(f"/api/commission/v1/sittings/{state['sitting']['id']}")
+    assert sitting["items"][0]["proposed"].endswith("15 MCI")
+    assert state["given"]["gives"]["sum"].startswith("75\N{NO-BREAK SPACE}000 tenge")
     assert state["reports"][-1]["income"]["at_most"] == "18000.00"

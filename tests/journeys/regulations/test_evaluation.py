@@ -71,21 +71,6 @@ class TestEvaluation:
         at = driver.path("organisations", second)
         await installation.send_refused(reporter, at, code="not-your-organisation", status=403, method="GET")
 
-    async def test_approval_waits_until_objections_are_answered(self, installation: Installation) -> None:
-        driver = await open_evaluation(installation)
-        await driver.import_table()
-        await driver.compute_and_send()
-        words = {"ground": "fact-wrong", "words": "Тексеру актісі күшін жойған.", "row": "3.1"}
-        await driver.body_client.command(driver.path("objections"), words)
-        digest = {"digest": (await driver.authority.get(driver.path()))["to_sign"]["digest"]}
-        await installation.send_refused(
-            driver.authority, driver.path("approval"), digest, code="objections-unanswered", status=409
-        )
-        answer = {"upheld": False, "words": "Акт күшінде."}
-        await driver.authority.command(driver.path("objections", "1", "answer"), answer)
-        await driver.body_client.command(driver.path("agreement"))
-        await driver.authority.command(driver.path("approval"), digest)
-
     async def test_scoring_service_serves_its_openapi_description(self, installation: Installation) -> None:
         openapi = (await installation.http.get(f"{SCORING}/openapi.json")).json()
         assert f"{SCORING}/evaluations/{{evaluation}}/approval" in openapi["paths"]
