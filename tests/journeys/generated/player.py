@@ -43,6 +43,8 @@ class CasePlayer(ExampleCaseDriver):
     installation: Installation = field(kw_only=True)
     outcomes: OutcomesByStepCode = field(kw_only=True)
     random: Random = field(default_factory=lambda: Random(0), kw_only=True)
+    unchecked_kinds: tuple[str, ...] = field(default=(), kw_only=True)
+    """The kinds of steps that only prepare a test. Neither their offers nor the case after them are checked."""
     step: ProcedureStep = field(init=False)
     now: datetime = field(default=datetime.fromisoformat(f"{DAY} 10:00"), init=False)
 
@@ -56,7 +58,8 @@ class CasePlayer(ExampleCaseDriver):
             await self._act(counter=None if counter in ("done", "provider") else counter)
         while True:
             case = await self._load_settled_case()
-            await self._check_case(case)
+            if self.step.kind not in self.unchecked_kinds:
+                await self._check_case(case)
             if case.progress.ended or (until and case.progress.get_open_step(until)):
                 return case
             await self.do_step(case, self._choose_open_step(case))
@@ -121,9 +124,10 @@ class CasePlayer(ExampleCaseDriver):
             assert answer.is_success == bool(is_reached), f"the contract after {self.step.code}: {answer.status_code}"
 
     async def send_command(self, handle: str, path: str, body: Any = None, **options: Any) -> str:
-        client = await self.stage.get_client(handle)
-        offers = await fetch_available_commands(client, self.application, path.split("/")[2])
-        assert any(o["href"] == path and not o["blocked"] for o in offers), f"{handle} is not offered {path}"
+        if self.step.kind not in self.unchecked_kinds:
+            client = await self.stage.get_client(handle)
+            offers = await fetch_available_commands(client, self.application, path.split("/")[2])
+            assert any(o["href"] == path and not o["blocked"] for o in offers), f"{handle} is not offered {path}"
         return await super().send_command(handle, path, body, **options)
 
     def find_username_for_step_kind(self, kind: str) -> str:

@@ -14,13 +14,16 @@ from tests.journeys.available_commands import fetch_available_commands
 from tests.journeys.generated.player import CasePlayer, publish_act
 from tests.journeys.generated.procedures import SITTING, Data, assumed, build_chain, lint_procedure_data
 from tests.journeys.installation import Installation
+from tests.support.variations import exhaustive_case
 
 
 async def start_case(installation: Installation, folder: Path, procedure: Data, **outcomes: str) -> CasePlayer:
     published = lint_procedure_data(folder, procedure)
     stage = await publish_act(installation, folder, published)
     chosen = dict.fromkeys(published.edition.procedure.steps, "done") | outcomes
-    return CasePlayer(stage, installation=installation, outcomes=chosen)
+    return CasePlayer(
+        stage, installation=installation, outcomes=chosen, unchecked_kinds=("convene", "sit", "decide", "draw-protocol")
+    )
 
 
 async def list_documents(player: CasePlayer, handle: str) -> list[str]:
@@ -45,7 +48,7 @@ def hand_over_with_any_part(procedure: Procedure, events: CaseEventSet, event: C
 @pytest.mark.parametrize(
     ("signing", "steps"),
     [
-        ("sign-protocol", ("pass-on", "approve-protocol", "notify", "sign-contract")),
+        exhaustive_case("sign-protocol", ("pass-on", "approve-protocol", "notify", "sign-contract")),
         ("sign-protocol", ("examine", "approve-protocol", "notify", "sign-contract")),
         ("sign-contract", ("approve-protocol", "notify", "sign-contract", "bring")),
     ],
