@@ -23,8 +23,9 @@ class Source:
     def text(self) -> str:
         return self.path.read_text()
 
-    @cached_property
+    @property
     def tree(self) -> ast.Module:
+        """Not cached: with all trees in memory, the garbage collector takes longer than the parser."""
         return ast.parse(self.text)
 
     @property

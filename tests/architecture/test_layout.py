@@ -59,6 +59,7 @@ def test_no_code_branches_on_a_procedure_name() -> None:
     violations = {
         str(s): {t for t in s.compared_strings() if names & set(t.split("/"))}
         for s in list_sources("services", "shared")
+        if any(name in s.text for name in names)
     }
     assert {path: texts for path, texts in violations.items() if texts} == {}
 

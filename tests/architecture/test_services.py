@@ -26,7 +26,9 @@ def service_definition(service: str) -> ServiceDefinition:
 def declared_event_classes(service: str) -> set[type[Any]]:
     """Return the event classes of all aggregates of a service."""
     events = [
-        (s.module, *event.split(".")) for s in list_sources(f"services/{service}") for event in s.declared_events()
+        (s.module, *event.split("."))
+        for s in list_sources(f"services/{service}", containing="    class ")
+        for event in s.declared_events()
     ]
     return {getattr(getattr(importlib.import_module(module), outer), inner) for module, outer, inner in events}
 
