@@ -25,7 +25,7 @@ from tests.support.waiting import TEST_TIMEOUT_SECONDS
 UNUSED_ID = "00000000-0000-4000-8000-000000000000"
 SCENE_PARAMETERS = {"application", "draft", "evaluation", "sitting", "entitlement", "account", "subject", "bin"}
 SCENE_PARAMETERS |= {"provider", "body", "executor", "act", "digest", "step", "notice", "paper", "year", "confirmation"}
-SCENE_PARAMETERS |= {"office", "complaint", "call"}
+SCENE_PARAMETERS |= {"office", "complaint", "call", "package"}
 """An operation whose path has one of these runs only in the scenes that have it."""
 DEFAULT_PARAMETERS = {"role": "executor", "of": "intake", "number": "1", "period": "2022", "name": "four-eyes"}
 DEFAULT_PARAMETERS |= {"ordinal": "1", "position": "1", "diagram": "directory"}
@@ -67,11 +67,15 @@ class Answer(NamedTuple):
         return self.denies_access or (self.status in (409, 422) and self.code != "invalid-input")
 
 
+def list_scene_parameters(operation: Operation) -> set[str]:
+    return SCENE_PARAMETERS.intersection(re.findall(r"{(\w+)}", operation.path))
+
+
 def fits_scene(operation: Operation, scene: Scene) -> bool:
     """Return whether the scene has the objects that the operation's path names."""
     if (operation.api == "scoring") != ("evaluation" in scene.parameters):
         return False
-    named = SCENE_PARAMETERS.intersection(re.findall(r"{(\w+)}", operation.path))
+    named = list_scene_parameters(operation)
     return named <= scene.parameters.keys() and ("draft" in named or "draft" not in scene.parameters)
 
 

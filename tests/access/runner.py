@@ -51,31 +51,33 @@ class AccessMatrix:
                     self._check_answer(operation, scene, caller, answer, is_refused=answer.denies_access)
                     self.settled.add((str(operation), caller))
 
-    async def call_operations(self, scene: Scene) -> None:
-        """Call each operation that fits the scene. Callers who may send a command do not, because it would count."""
+    async def visit_scene(self, scene: Scene) -> None:
+        await self.call_operations(scene)
         for operation in self._select_operations(scene):
-            expectation = get_expectation(operation)
-            for caller, client in self._select_clients(operation, scene).items():
-                if (operation.is_read or not expectation.allows(caller)) and (
-                    str(operation),
-                    caller,
-                ) not in self.settled:
-                    answer = await call_operation(self.installation.url, operation, scene, client)
-                    self._check_answer(operation, scene, caller, answer, is_refused=answer.is_reasoned_refusal)
+            if str(operation) not in self.found:
+                await self._call_until_admitted(operation, scene)
 
-    async def call_as_allowed_callers(self, scene: Scene) -> None:
-        """Call each operation as its allowed callers, until it admits one."""
+    async def call_operations(self, scene: Scene) -> None:
         for operation in self._select_operations(scene):
-            for caller in filter(get_expectation(operation).allows, scene.clients):
-                if str(operation) in self.found:
-                    break
-                answer = await self._call_as_allowed_caller(operation, scene, caller)
-                self._check_answer(operation, scene, caller, answer, is_refused=False)
-                if _is_admitted(operation, answer):
-                    self.admitted[str(operation)] = f"{answer.status} {answer.code}"
-                    if answer.status != 404:
-                        self.found.add(str(operation))
-                    break
+            await self._call_as_selected_callers(operation, scene)
+
+    async def _call_as_selected_callers(self, operation: Operation, scene: Scene) -> None:
+        """Callers who may send a command do not, because it would count."""
+        expectation = get_expectation(operation)
+        for caller, client in self._select_clients(operation, scene).items():
+            if (operation.is_read or not expectation.allows(caller)) and (str(operation), caller) not in self.settled:
+                answer = await call_operation(self.installation.url, operation, scene, client)
+                self._check_answer(operation, scene, caller, answer, is_refused=answer.is_reasoned_refusal)
+
+    async def _call_until_admitted(self, operation: Operation, scene: Scene) -> None:
+        for caller in self._select_allowed_callers(operation, scene):
+            answer = await self._call_as_allowed_caller(operation, scene, caller)
+            self._check_answer(operation, scene, caller, answer, is_refused=False)
+            if _is_admitted(operation, answer):
+                self.admitted[str(operation)] = f"{answer.status} {answer.code}"
+                if answer.status != 404:
+                    self.found.add(str(operation))
+                return
 
     async def _call_as_allowed_caller(self, operation: Operation, scene: Scene, caller: str) -> Answer:
         """Send a command as a dry run. A command without dry runs refuses it, usually after it has checked the role.
@@ -99,6 +101,9 @@ class AccessMatrix:
 
     def _select_operations(self, scene: Scene) -> list[Operation]:
         return [operation for operation in self.operations if fits_scene(operation, scene)]
+
+    def _select_allowed_callers(self, operation: Operation, scene: Scene) -> list[str]:
+        return list(filter(get_expectation(operation).allows, scene.clients))
 
     def _select_clients(self, operation: Operation, scene: Scene) -> dict[str, Client]:
         return {caller: client for caller, client in scene.clients.items() if caller in self.callers}

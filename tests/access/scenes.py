@@ -49,6 +49,7 @@ CHECK_REFUSED_AFTER_HEARING = (
     {"do": "waive-hearing", "at": "2026-03-04 10:00"},
     {"do": "check", "at": "2026-03-04 11:00", "outcome": "refused"},
 )
+COMPLAINT = {"do": "complain", "at": "2026-05-04 10:00"}
 DISMISSAL = {"do": "decide-complaint", "at": "2026-05-13 11:00", "outcome": "dismissed"}
 OTHER_PROVIDER = "atyrau-entrepreneurship"
 DEMO_HANDLES = {"member": "member-1", "expert": "expert-1"}
@@ -147,14 +148,14 @@ async def _add_outside_agency(installation: Installation, procedure: str) -> Cli
     return Client(installation.http, token)
 
 
-def list_disputed_cases() -> list[tuple[str, ExampleCase]]:
-    """Return cases of the example act. Together they have both kinds of hearing, a ranking and a decided complaint."""
+def list_disputed_cases(*, with_hardship: bool) -> list[tuple[str, ExampleCase]]:
+    """Return cases of the example act. The competitions have both kinds of hearing, a ranking and a decided complaint."""
     hardship, competition = "example-2026/hardship", "example-2026/competition"
     complaint, ranked = load_example_case(hardship, "complaint")[1], load_example_case(competition, "refused")[1]
     dismissed = (*takewhile(lambda act: act.do != "decide-complaint", complaint.acts), ScriptedCaseAction(**DISMISSAL))
-    checked = tuple(ScriptedCaseAction(**act) for act in CHECK_REFUSED_AFTER_HEARING)
+    checked = tuple(ScriptedCaseAction(**act) for act in (*CHECK_REFUSED_AFTER_HEARING, COMPLAINT, DISMISSAL))
     return [
-        (hardship, complaint.model_copy(update={"acts": dismissed})),
+        *([(hardship, complaint.model_copy(update={"acts": dismissed}))] if with_hardship else []),
         (competition, ranked),
         (competition, ranked.model_copy(update={"acts": checked})),
     ]

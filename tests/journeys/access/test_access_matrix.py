@@ -19,12 +19,12 @@ from tests.access.scenes import (
 from tests.journeys.installation import Installation
 
 
-async def play_scenes(installation: Installation, observe: RequestObserver) -> AsyncIterator[Scene]:
+async def play_scenes(installation: Installation, observe: RequestObserver, exhaustive: bool) -> AsyncIterator[Scene]:
     for procedure, example in CASE_EXAMPLES.items():
         yield (scene := await play_case(installation, procedure, observe))
         if example == "portal-granted":
             yield await fill_draft(installation, scene)
-    for procedure, case in list_disputed_cases():
+    for procedure, case in list_disputed_cases(with_hardship=exhaustive):
         yield await play_case(installation, procedure, observe, case)
     yield await approve_evaluation(installation)
 
@@ -33,8 +33,7 @@ async def play_scenes(installation: Installation, observe: RequestObserver) -> A
 async def test_every_operation_serves_only_its_stated_callers(installation: Installation, exhaustive: bool) -> None:
     matrix_class = AccessMatrix if exhaustive else AccessSample
     matrix = matrix_class(installation, await fetch_operations(installation), CALLER_NAMES)
-    async for scene in play_scenes(installation, matrix.preempt_command):
-        await matrix.call_operations(scene)
-        await matrix.call_as_allowed_callers(scene)
+    async for scene in play_scenes(installation, matrix.preempt_command, exhaustive):
+        await matrix.visit_scene(scene)
     matrix.check_every_operation_was_tried()
     assert not matrix.problems, "\n".join(matrix.problems)

@@ -11,8 +11,9 @@ import pytest_asyncio
 
 from reglament.client import explain, papers
 from reglament.client.client import Answered, Client
-from tests.access.callers import OPERATOR_AND_CLERK, OUTSIDE_AGENCY
-from tests.access.runner import AccessMatrix, fetch_operations
+from tests.access.callers import OPERATOR_AND_CLERK
+from tests.access.runner import fetch_operations
+from tests.access.sample import LeakSearch
 from tests.access.scenes import COMMISSION, HARDSHIP, IBAN, INTAKE, NOTIFICATION, Scene, play_case
 from tests.journeys.installation import Installation
 from tests.journeys.live import watch_cabinet
@@ -150,15 +151,8 @@ async def test_portals_token_does_not_carry_its_users_seat_in_the_commission(cas
 async def test_no_read_shows_the_case_to_outsiders_or_its_account_to_a_clerk(case: PaidCase) -> None:
     """A slice of the access matrix. It leaves out the commands, and the checks that read the whole event store."""
     reads = [o for o in await fetch_operations(case.installation) if o.is_read and not o.path.startswith("/checks/")]
-    callers = (
-        OPERATOR_AND_CLERK,
-        "applicant@other",
-        "executor@other-settlement",
-        "clerk",
-        "portal@secretary",
-        OUTSIDE_AGENCY,
-    )
-    matrix = AccessMatrix(case.installation, reads, callers)
+    callers = (OPERATOR_AND_CLERK, "applicant@other", "executor@other-settlement", "clerk")
+    matrix = LeakSearch(case.installation, reads, callers)
     await matrix.call_operations(case.scene)
     assert not matrix.problems, "\n".join(matrix.problems)
     assert "clerk" in matrix.served["commission: GET /entitlements/{entitlement}"]
