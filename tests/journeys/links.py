@@ -12,6 +12,8 @@ from starlette.types import ASGIApp
 
 from reglament.embedded.system import EmbeddedSystem
 from reglament.service_apps import build_service_apps
+from shared.calendar.clock import Clock
+from shared.eds.notary import SignatureVerifier
 from shared.kernel.runtime.cancellation import cancel_and_wait
 from tests.support.apis import borrow_routes
 
@@ -58,6 +60,7 @@ class PartitionableSystem(EmbeddedSystem):
     """The embedded installation, with a `links` switch around each loop that sends events between services."""
 
     links: ServiceLinks
+    notary: SignatureVerifier
 
     async def _connect_services(self) -> None:
         self.links = ServiceLinks()
@@ -66,9 +69,10 @@ class PartitionableSystem(EmbeddedSystem):
             for name in [n for n in node.loops if n.startswith(SENDER_LOOP_PREFIXES)]:
                 node.loops[name] = partial(self.links.run_while_connected, node.loops[name])
 
-    def _build_gateway(self, *arguments: Any) -> ASGIApp:
+    def _build_gateway(self, clock: Clock, notary: SignatureVerifier) -> ASGIApp:
+        self.notary = notary
         with patch("reglament.embedded.system.build_service_apps", _build_apps_with_borrowed_routes):
-            return super()._build_gateway(*arguments)
+            return super()._build_gateway(clock, notary)
 
 
 def _build_apps_with_borrowed_routes(*arguments: Any) -> dict[str, ASGIApp]:

@@ -355,6 +355,7 @@ class TestWhenAPersonIsErased:
         application = await counter.register_application()
         refused = await self._erase(counter, application)
         assert (refused.status_code, refused.json()["code"]) == (409, "cases-open")
+        assert "KRG/2019/000001" in refused.json()["detail"]
 
     async def test_erasure_is_refused_during_the_retention_period(self, counter: IntakeClient) -> None:
         application = await counter.register_application()

@@ -106,22 +106,27 @@ async def test_lookup_of_a_stranger_is_shown_once_they_have_an_account(installat
 
 
 async def test_erasure_reaches_exactly_the_agencies_that_had_the_person(installation: Installation) -> None:
-    """A sanatorium is 26 MCI of 2015, once: 26 × 1 982 = 51 532. It is granted on 4 December."""
-    case = await prepare_hardship_case(installation, "sanatorium")
-    await play_acts(case)
-    await (await case.stage.get_client("executor")).command(
-        f"/api/commission/v1/entitlements/{case.application}/payments", {}
-    )
+    """Goods worth 60 MCI of 2015 are granted once, in December: 60 × 1 982 = 118 920."""
+    case = await prepare_hardship_case(installation)
+    await play_acts(case, until="determine")
+    grant = f"/api/commission/v1/determinations/{case.application}/grant"
+    await case.send_signed_command(case.find_username_for_step_kind("determine"), grant, {"in_kind": "Екі тонна көмір"})
     await installation.wait_until_consistent(case.application)
     rights, path = ("people", "lookup", "benefits", "applications"), f"{CASES}/{case.application}"
     connected = [await connect_agency(installation, right, procedures=SOZAK) for right in (*rights, "people")]
     agencies, (tax_office, district, e_sobes, workplace, idle) = zip(*connected, strict=True)
+    assert (await e_sobes.get(f"{path}/benefits"))["items"] == []  # the case has not ended yet
+    await case.perform_action(case.example_case.acts[-1])
+    await case.send_command("executor", f"/api/commission/v1/entitlements/{case.application}/payments", {})
+    await installation.wait_until_consistent(case.application)
+
     for _ in range(2):
         await tax_office.get(f"{path}/people")
     assert await look_up(district, case.applicant.number, 2015) == [("2015-12-01", "2015-12-31", False)]
     assert await look_up(district, case.applicant.number, 2016) == []
     [given] = (await e_sobes.get(f"{path}/benefits"))["items"]
-    assert (given["kind"], given["sum"], given["months"]) == ("sanatorium", "51532.00", ["2015-12-01"])
+    assert (given["kind"], given["sum"], given["months"]) == ("hardship", "118920.00", ["2015-12-01"])
+    assert given["goods"] == "Екі тонна көмір"
     assert (await workplace.get(f"{path}/application"))["household"][0]["number"] == case.applicant.relative
     await agencies[0].change(rights=["cases"], procedures=[PROCEDURE])
 
@@ -315,47 +320,22 @@ async def test_resumption_on_a_list_is_read_and_a_listed_persons_portal_is_told_
     assert [given["stop"] for given in (await client.get(path))["items"]] == [None, None]
     assert await look_up(client, number, 2016) == [("2016-05-01", "2016-05-31", False)]
 
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(grants, "part_of", lambda application, _: f"{application}:2")  # a batch that has not arrived
+        response = await installation.send(client, path, method="GET")
+    assert (response.status_code, response.json()["code"]) == (409, "list-still-being-granted")
+    assert response.headers["Retry-After"] == "2"
+
     portal = await add_portal(installation.operator)
     await portal.log_in(portal_user)
     await erase_applicant(installation, case, await find_account(installation, portal_user))
     assert await list_told_erasures(installation, portal.agency) == [[case.application]]
 
 
-async def test_benefits_of_a_list_wait_for_its_grants(
-    installation: Installation, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    case = await propose_list(installation, (installation.new_iin(), "Айгүл"))
-    await approve_list(case)
-    await installation.wait_until_consistent(case.application)
-    _, client = await connect_agency(installation, "benefits", procedures=SOZAK)
-    monkeypatch.setattr(grants, "part_of", lambda application, _: f"{application}:2")  # a batch that has not arrived
-    response = await installation.send(client, f"{CASES}/{case.application}/benefits", method="GET")
-    assert (response.status_code, response.json()["code"]) == (409, "list-still-being-granted")
-    assert response.headers["Retry-After"] == "2"
-
-
 async def test_erasure_finds_the_readings_of_a_person_by_an_index(installation: Installation) -> None:
     pool = installation.system.nodes["intake"].store.pool
     plan = await pool.fetch(f"explain {SELECT_EVENTS_DISCLOSING_PERSON_SQL}", f'["{uuid4()}"]')
     assert "events_disclosed_people" in str([row[0] for row in plan])
-
-
-async def test_benefit_in_kind_names_its_goods_once_the_case_has_ended(installation: Installation) -> None:
-    """The goods are worth 60 MCI of 2015: 60 × 1 982 = 118 920."""
-    case = await prepare_hardship_case(installation)
-    await play_acts(case, until="determine")
-    _, e_sobes = await connect_agency(installation, "benefits", procedures=SOZAK)
-    grant, head = (
-        f"/api/commission/v1/determinations/{case.application}/grant",
-        case.find_username_for_step_kind("determine"),
-    )
-    await case.send_signed_command(head, grant, {"in_kind": "Екі тонна көмір"})
-    await installation.wait_until_consistent(case.application)
-    assert (await e_sobes.get(f"{CASES}/{case.application}/benefits"))["items"] == []
-    await case.perform_action(case.example_case.acts[-1])
-    await installation.wait_until_consistent(case.application)
-    [given] = (await e_sobes.get(f"{CASES}/{case.application}/benefits"))["items"]
-    assert (given["goods"], given["sum"]) == ("Екі тонна көмір", "118920.00")
 
 
 async def test_successor_of_an_online_case_links_to_no_signed_form(installation: Installation) -> None:

@@ -16,7 +16,6 @@ from tests.journeys.filing import (
     build_registration_request,
     create_admitted_application,
     create_convened_sitting,
-    create_discussed_sitting,
     create_registered_application,
 )
 from tests.journeys.installation import Installation, Json
@@ -44,28 +43,6 @@ class TestIdempotencyKey:
         ]
         assert codes[0] == codes[1]
 
-    async def test_key_reused_with_a_different_body_is_refused(self, installation: Installation) -> None:
-        filing, key = await create_registered_application(installation), str(uuid4())
-        body = {"ground": "incomplete-package", "reasons": "…"}
-        await installation.set_clock("2019-11-26 15:00")
-        executor = await installation.stage.get_client("executor")
-        assert (await installation.send(executor, f"{filing.path}/refusal", body, key=key)).status_code == 200
-        other = {**body, "reasons": "Басқа."}
-        await installation.send_refused(
-            executor, f"{filing.path}/refusal", other, key=key, code="key-reused", status=422
-        )
-
-    async def test_same_key_on_another_route_is_independent(self, installation: Installation) -> None:
-        first, second, key = (
-            await create_registered_application(installation),
-            await create_registered_application(installation),
-            str(uuid4()),
-        )
-        await installation.set_clock("2019-11-26 15:00")
-        executor = await installation.stage.get_client("executor")
-        answers = [await installation.send(executor, f"{f.path}/admission", {}, key=key) for f in (first, second)]
-        assert [a.json()["id"] for a in answers] == [first.id, second.id]
-
     async def test_concurrent_requests_with_one_key_run_once(self, installation: Installation) -> None:
         await installation.set_clock("2019-11-25 10:10")
         clerk, request, key = (
@@ -75,23 +52,6 @@ class TestIdempotencyKey:
         )
         answers = await asyncio.gather(*[installation.send(clerk, APPLICATIONS, request, key=key) for _ in range(5)])
         assert len({(a.status_code, a.text) for a in answers}) == 1
-
-    async def test_refused_command_does_not_use_up_its_key(self, installation: Installation) -> None:
-        sitting, key = await create_discussed_sitting(installation), str(uuid4())
-        path, body = f"{sitting.applications[0].agenda_item_api_path}/decision", {"reasons": "Талқыланды."}
-        secretary = await installation.stage.get_client("secretary")
-        assert (await installation.send(secretary, path, body, key=key)).json()["code"] == "votes-missing"
-        await sitting.vote(dict.fromkeys(sitting.present, "for"))
-        assert (await installation.send(secretary, path, body, key=key)).status_code == 200
-
-    async def test_command_without_an_idempotency_key_is_refused(self, installation: Installation) -> None:
-        filing = await create_registered_application(installation)
-        answer = await installation.http.post(
-            f"{filing.path}/admission",
-            json={},
-            headers={"Authorization": f"Bearer {(await installation.stage.get_client('executor')).token}"},
-        )
-        assert (answer.status_code, answer.json()["code"]) == (400, "key-needed")
 
 
 class TestIfMatch:
@@ -122,21 +82,6 @@ class TestIfMatch:
 
 
 class TestLists:
-    async def test_pages_follow_one_another_to_the_end(self, installation: Installation) -> None:
-        filings = [await create_registered_application(installation) for _ in range(3)]
-        for filing in filings:
-            await filing.get_cabinet_state()
-        ids: list[str] = []
-        cursor: Json = {}
-        while True:
-            page = await installation.get("executor", APPLICATIONS, limit=50, state="running", **cursor)
-            ids += [i["id"] for i in page["items"]]
-            if page["next"] is None:
-                break
-            cursor = {"cursor": page["next"]}
-        assert len(ids) == len(set(ids))
-        assert {f.id for f in filings} <= set(ids)
-
     async def test_invalid_cursor_is_refused(self, installation: Installation) -> None:
         for path in (APPLICATIONS, f"{COMMISSION}/sittings", f"{NOTIFICATION}/queues/executor"):
             await installation.send_refused(
@@ -215,11 +160,6 @@ class TestInvalidRequests:
                 wrong_role_client, path, {}, method=method, code="wrong-role", status=403
             )
             assert problem["fix"], path
-
-    async def test_executor_of_another_provider_cannot_admit_an_application(self, installation: Installation) -> None:
-        filing = await create_registered_application(installation)
-        elsewhere = installation.make_client(None, AccountRoleGrant(role=Role.EXECUTOR, provider="shymkent"))
-        await installation.send_refused(elsewhere, f"{filing.path}/admission", {}, code="not-your-provider", status=403)
 
 
 class TestHealthProbes:

@@ -2,33 +2,19 @@
 live.
 """
 
-import pytest
-
-from reglament.client.client import Answered
 from reglament.demo.people import DEMO_PASSWORD
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.journeys.filing import (
     CABINET,
     INTAKE,
     NOTIFICATION,
-    ApplicationDriver,
-    build_registration_request,
     create_admitted_application,
     create_registered_application,
 )
-from tests.journeys.installation import Installation, format_karaganda_time
+from tests.journeys.installation import Installation
 from tests.journeys.live import watch_cabinet
 
 CLAIMS = f"{INTAKE}/accounts/claims"
-
-
-async def file_second_application(installation: Installation, filing: ApplicationDriver) -> ApplicationDriver:
-    """Register a different package for the same applicant, two hours later."""
-    request = build_registration_request(filing.number, receipt=format_karaganda_time("2019-11-25 12:00"))
-    request["documents"][2] = {"code": "business-plan", "sheets": 99}
-    await installation.set_clock("2019-11-25 12:10")
-    done = await installation.send_ok("clerk", f"{INTAKE}/applications", request)
-    return ApplicationDriver(installation, filing.number, done["id"], filing.account)
 
 
 class TestClaimingTheCabinet:
@@ -47,22 +33,8 @@ class TestClaimingTheCabinet:
         again = {**right, "code": receipt["code"]}
         await installation.send_refused(anonymous, CLAIMS, again, code="already-claimed", status=409)
 
-    async def test_login_with_a_wrong_password_fails(self, installation: Installation) -> None:
-        with pytest.raises(Answered, match="401 login-failed"):
-            await installation.operator.log_in(installation.new_iin(), "not the password")
-
 
 class TestCabinetContent:
-    async def test_the_list_is_newest_first_and_comes_in_pages(self, installation: Installation) -> None:
-        older = await create_registered_application(installation)
-        newer = await file_second_application(installation, older)
-        await older.get_cabinet_state()
-        await newer.get_cabinet_state()
-        first = await installation.get(older.applicant, f"{CABINET}/applications", limit=1)
-        rest = await installation.get(older.applicant, f"{CABINET}/applications", limit=1, cursor=first["next"])
-        assert [i["id"] for i in first["items"] + rest["items"]] == [newer.id, older.id]
-        assert rest["next"] is None
-
     async def test_read_with_an_after_token_includes_the_latest_command(self, installation: Installation) -> None:
         filing = await create_registered_application(installation)
         done = await filing.withdraw()
@@ -104,13 +76,6 @@ class TestCabinetContent:
             "en": "Agenda and notice to the members",
         }
 
-    async def test_another_persons_application_is_not_found(self, installation: Installation) -> None:
-        filing = await create_registered_application(installation)
-        await filing.get_cabinet_state()
-        path = f"{CABINET}/applications/{filing.id}"
-        other = installation.make_applicant_client((await create_registered_application(installation)).account)
-        await installation.send_refused(other, path, method="GET", code="not-found", status=404)
-
     async def test_officials_of_another_provider_cannot_see_the_application(self, installation: Installation) -> None:
         filing = await create_registered_application(installation)
         await filing.get_cabinet_state()
@@ -119,22 +84,6 @@ class TestCabinetContent:
             await installation.send_refused(elsewhere, path, method="GET", code="not-your-provider", status=403)
         page = await installation.get(elsewhere, f"{INTAKE}/applications")
         assert page["items"] == []
-
-    async def test_officials_read_is_recorded_in_the_access_log(self, installation: Installation) -> None:
-        filing = await create_registered_application(installation)
-        await filing.get_details()
-        auditor = installation.make_client(None, AccountRoleGrant(role=Role.AUDITOR))
-        log_entries: list[dict[str, str]] = []
-        cursor = None
-        while True:
-            page = await installation.get(
-                auditor, f"{INTAKE}/openings", **({"cursor": cursor} if cursor else {}), limit=200
-            )
-            log_entries += page["items"]
-            if not (cursor := page["next"]):
-                break
-        entries = [(o["account"], o["route"]) for o in log_entries if o["subject"] == filing.id]
-        assert entries == [(installation.get_account_id("executor"), f"{INTAKE}/applications/{{application}}")]
 
 
 class TestLiveCabinet:

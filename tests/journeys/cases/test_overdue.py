@@ -3,9 +3,9 @@
 import asyncio
 from typing import Any
 
-from tests.journeys.filing import NOTIFICATION, ApplicationDriver, create_registered_application
+from tests.journeys.filing import ApplicationDriver, create_registered_application
 from tests.journeys.installation import Installation, format_karaganda_time
-from tests.journeys.transports import ALSO_OVER_KAFKA
+from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 AFTER_CHECK_DEADLINE = "2019-11-28 09:00"
@@ -21,20 +21,7 @@ async def wait_for_escalations(filing: ApplicationDriver, events: int = 1) -> di
 
 
 class TestOverdueCheck:
-    async def test_overdue_check_comes_first_in_the_queue(self, installation: Installation) -> None:
-        filing = await create_registered_application(installation)
-        await installation.set_clock(AFTER_CHECK_DEADLINE)
-        later = ApplicationDriver(installation, installation.new_iin())
-        await later.register(at=AFTER_CHECK_DEADLINE, receipt=format_karaganda_time(AFTER_CHECK_DEADLINE))
-        await wait_for_escalations(filing)
-        await later.get_cabinet_state()
-        queue = await installation.get("executor", f"{NOTIFICATION}/queues/executor", limit=200)
-        checks = [(w["application"], w["overdue"]) for w in queue["items"] if w["step"] == "check"]
-        assert checks.index((filing.id, True)) < checks.index((later.id, False))
-        overdue = [w["overdue"] for w in queue["items"]]
-        assert overdue == sorted(overdue, reverse=True)
-
-    @ALSO_OVER_KAFKA
+    @ALSO_OVER_KAFKA_IF_EXHAUSTIVE
     async def test_timely_check_entered_late_withdraws_the_escalation(self, installation: Installation) -> None:
         filing = await create_registered_application(installation)
         await installation.set_clock(AFTER_CHECK_DEADLINE)

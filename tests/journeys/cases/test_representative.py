@@ -2,8 +2,6 @@
 
 import json
 
-import pytest
-
 from reglament.demo.people import DEMO_PASSWORD
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.filing import CABINET, POWER_OF_ATTORNEY_DOCUMENTS, ApplicationDriver, take_granted_application
@@ -65,22 +63,14 @@ async def test_representative_who_is_also_a_head_signs_in_the_applicant_role(ins
     assert (signed.type, json.loads(signed.meta)["role"]) == ("ContractPartySigned", "applicant")
 
 
-@pytest.mark.parametrize(
-    ("day", "code"), [("2019-12-10 18:00", "not-to-be-signed"), ("2019-12-11 09:00", "power-of-attorney-over")]
-)
-async def test_representative_cannot_sign_beyond_the_power_of_attorney(
-    installation: Installation, day: str, code: str
-) -> None:
+async def test_representative_has_no_rights_beyond_the_power_of_attorney(installation: Installation) -> None:
     filing, account = await create_represented_application(installation, signs=False)
-    await installation.set_clock(day)
     request = {"party": "applicant", "digest": (await filing.get_contract())["digest"]}
     cabinet = installation.make_applicant_client(account)
-    await installation.send_refused(cabinet, f"{filing.contract_path}/signatures", request, code=code, status=403)
-
-
-async def test_representative_sees_nothing_after_the_power_of_attorney_expires(installation: Installation) -> None:
-    _, account = await create_represented_application(installation, signs=True)
-    await installation.set_clock("2019-12-11 09:00")
-    assert (await installation.get(installation.make_applicant_client(account), f"{CABINET}/applications"))[
-        "items"
-    ] == []
+    for day, code, visible in (
+        ("2019-12-10 18:00", "not-to-be-signed", [filing.id]),
+        ("2019-12-11 09:00", "power-of-attorney-over", []),
+    ):
+        await installation.set_clock(day)
+        await installation.send_refused(cabinet, f"{filing.contract_path}/signatures", request, code=code, status=403)
+        assert [item["id"] for item in (await cabinet.get(f"{CABINET}/applications"))["items"]] == visible

@@ -25,7 +25,7 @@ from tests.journeys.filing import (
 from tests.journeys.installation import Installation, parse_karaganda_time
 from tests.journeys.other_procedures import EXTRACT_ACTS, EXTRACT_PROCEDURE, prepare_case
 from tests.journeys.successors import REFUSAL, begin_hardship
-from tests.journeys.transports import ALSO_OVER_KAFKA
+from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
 from tests.support.waiting import eventually
 
 SETTINGS = MailSettings(host="127.0.0.1", sender="cabinet@reglament.example")
@@ -63,7 +63,7 @@ def list_attachments(mail: EmailMessage) -> dict[str, bytes]:
     return {(file.get_filename() or "").partition("-KRG")[0]: file.get_content() for file in mail.iter_attachments()}
 
 
-@ALSO_OVER_KAFKA
+@ALSO_OVER_KAFKA_IF_EXHAUSTIVE
 @pytest.mark.usefixtures("mail_server")
 async def test_refusal_is_attached_as_it_is_downloaded(
     installation: Installation, monkeypatch: pytest.MonkeyPatch
@@ -78,6 +78,11 @@ async def test_refusal_is_attached_as_it_is_downloaded(
     mail = await compose_result_email(installation, filing.id)
     assert mail["To"] == "aliya@example.kz"
     assert list_attachments(mail) == {"refusal": await download(filing.applicant, f"{filing.path}/refusal/paper")}
+
+    # An order that is still unsent after a week has failed.
+    case = await installation.load_case("notification", filing.id)
+    days = ("2019-12-03 14:00", "2019-12-03 16:00")
+    assert [get_result_mail_state(case, parse_karaganda_time(day)) for day in days] == ["sending", "failed"]
 
 
 @pytest.mark.usefixtures("mail_server")
@@ -150,16 +155,6 @@ class TestOtherResults:
         work = await installation.system.nodes["notification"].begin_unit_of_work()
         assert await compose_email_to_applicant(work, SETTINGS, refused, order.id) is None
         assert get_result_mail_state(case, work.now) == "not-asked"
-
-    async def test_order_that_is_too_old_to_be_sent_has_failed(self, installation: Installation) -> None:
-        filing = await create_registered_application(installation)
-        await filing.refuse()
-        await installation.wait_until_consistent(filing.id)
-        await installation.send_ok(filing.applicant, build_path(filing.id), {})
-        await compose_result_email(installation, filing.id)
-        case = await installation.load_case("notification", filing.id)
-        days = ("2019-12-03 14:00", "2019-12-03 16:00")
-        assert [get_result_mail_state(case, parse_karaganda_time(day)) for day in days] == ["sending", "failed"]
 
     async def test_clerk_sees_only_the_address_of_the_application_in_full(self, installation: Installation) -> None:
         filing = await create_registered_application(installation)

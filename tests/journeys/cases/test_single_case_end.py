@@ -20,7 +20,7 @@ from tests.journeys.filing import (
     take_granted_application,
 )
 from tests.journeys.installation import CASE_SERVICES, Installation, Json
-from tests.journeys.transports import ALSO_OVER_KAFKA, ALSO_OVER_KAFKA_IF_EXHAUSTIVE
+from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
 
 
 async def assert_single_end(installation: Installation, filing: ApplicationDriver) -> str:
@@ -65,7 +65,7 @@ class TestApplicationRefusedByIntake:
             "ApplicantNotified" if refused else "ApplicationWithdrawn"
         )
 
-    @ALSO_OVER_KAFKA
+    @ALSO_OVER_KAFKA_IF_EXHAUSTIVE
     async def test_refused_application_cannot_be_scheduled_while_links_are_cut(
         self, installation: Installation
     ) -> None:
@@ -81,7 +81,7 @@ class TestApplicationRefusedByIntake:
 
 
 class TestApplicationWithdrawnByIntake:
-    @ALSO_OVER_KAFKA
+    @ALSO_OVER_KAFKA_IF_EXHAUSTIVE
     async def test_withdrawal_racing_with_the_admission_ends_the_case_once(self, installation: Installation) -> None:
         filing = await create_registered_application(installation)
         await installation.wait_until_consistent(filing.id)
@@ -109,7 +109,7 @@ class TestApplicationWithdrawnByTheCommission:
             await sitting.vote(dict.fromkeys(sitting.present, "for"))
         assert await assert_single_end(installation, filing) == "ApplicationWithdrawn"
 
-    @ALSO_OVER_KAFKA
+    @ALSO_OVER_KAFKA_IF_EXHAUSTIVE
     async def test_withdrawal_that_arrives_after_the_vote_closed_is_declined(self, installation: Installation) -> None:
         sitting = await create_discussed_sitting(installation)
         filing = sitting.applications[0]
@@ -129,6 +129,7 @@ class TestApplicationWithdrawnByTheCommission:
         await installation.send_ok(filing.applicant, f"{filing.contract_path}/decline", {})
         assert await assert_single_end(installation, filing) == "ContractDeclined"
 
+    @pytest.mark.exhaustive
     @ALSO_OVER_KAFKA_IF_EXHAUSTIVE
     async def test_withdrawal_racing_with_a_registration_correction_ends_the_case_once(
         self, installation: Installation

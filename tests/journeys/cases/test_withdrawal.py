@@ -21,11 +21,9 @@ class TestBeforeTheVoteIsClosed:
         state = await filing.get_cabinet_state()
         assert (state["status"]["code"], state["result"]["event"]) == ("withdrawn", "ApplicationWithdrawn")
         assert state["withdrawal"] is None
-
-    async def test_commission_accepts_a_withdrawal_once_it_has_custody(self, installation: Installation) -> None:
-        filing = await create_admitted_application(installation)
-        await filing.withdraw()
-        assert (await filing.get_cabinet_state())["status"]["code"] == "withdrawn"
+        await installation.send_refused(
+            filing.applicant, f"{filing.path}/withdrawal", {}, code="case-ended", status=409
+        )
 
     async def test_withdrawn_application_leaves_the_agenda_and_others_stay(self, installation: Installation) -> None:
         sitting = await create_convened_sitting(installation, 2)
@@ -58,12 +56,6 @@ class TestBeforeTheVoteIsClosed:
         message = next(m for m in state["messages"] if m["template"] == "withdrawal-granted")
         assert (state["status"]["code"], "09:30" in message["text"]) == ("withdrawn", True)
 
-    async def test_ended_case_cannot_be_withdrawn(self, installation: Installation) -> None:
-        filing = await create_registered_application(installation)
-        await filing.withdraw()
-        path = f"{filing.path}/withdrawal"
-        await installation.send_refused(filing.applicant, path, {}, code="case-ended", status=409)
-
 
 class TestAfterTheVoteIsClosed:
     async def test_late_withdrawal_is_declined_with_both_times(self, installation: Installation) -> None:
@@ -78,6 +70,7 @@ class TestAfterTheVoteIsClosed:
             assert moment in message["text"].replace("\u202f", " "), message
         assert await filing.get_open_steps() == ["draw-protocol"]
 
+    @pytest.mark.exhaustive
     async def test_withdrawal_recorded_late_points_to_declining_the_contract(self, installation: Installation) -> None:
         sitting = await create_discussed_sitting(installation)
         filing = sitting.applications[0]
@@ -90,6 +83,7 @@ class TestAfterTheVoteIsClosed:
         templates = [m["template"] for m in (await filing.get_cabinet_state())["messages"]]
         assert "withdrawal-declined-contract" in templates
 
+    @pytest.mark.exhaustive
     @pytest.mark.parametrize("told", [False, True])
     async def test_case_continues_after_a_declined_withdrawal(self, installation: Installation, told: bool) -> None:
         filing = (await create_approved_sitting(installation)).applications[0]

@@ -5,25 +5,16 @@ from datetime import datetime, timedelta
 from typing import Any
 
 import pytest
-import pytest_asyncio
 
 from reglament.demo import playback
 from reglament.demo.people import DEMO_APPLICANT
 from tests.journeys.filing import CABINET, INTAKE, NOTIFICATION, create_registered_application
 from tests.journeys.installation import Installation, Json, parse_karaganda_time
 from tests.support.waiting import eventually
-from tests.support.whole_system import PROCEDURE, run_installation
+from tests.support.whole_system import PROCEDURE
 
 DEMONSTRATION = "/api/demonstration/v1"
 RUSSIAN = {"Accept-Language": "ru"}
-pytestmark = pytest.mark.own_installation
-
-
-@pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def installation(mode, bootstrap, tmp_path_factory):
-    """A fresh installation, because the next deadline depends on every case in it."""
-    async with run_installation(mode, bootstrap, tmp_path_factory.mktemp("demo")) as running:
-        yield running
 
 
 async def log_in_as(installation: Installation, handle: str) -> dict[str, str]:

@@ -8,12 +8,12 @@ from shared.procedure.editions import load_all_editions
 from tests.journeys.installation import Installation, parse_karaganda_time
 from tests.support.whole_system import PROCEDURE
 
-EARLIER = parse_karaganda_time("2018-11-01 09:00")
+EARLIER = parse_karaganda_time("2017-11-01 09:00")
 """A time before any other seat in this installation begins."""
 
 
 class TestDemoBodyAmongOthers:
-    async def test_demo_people_are_appointed_to_their_own_body(self, installation: Installation) -> None:
+    async def test_demo_people_get_their_own_body_once(self, installation: Installation) -> None:
         published = load_all_editions()[PROCEDURE]
         procedure = published.edition.procedure
         request = {"kind": procedure.body.kind, "provider": procedure.provider.code}
@@ -28,10 +28,5 @@ class TestDemoBodyAmongOthers:
         }
         assert {seat["since"] for seat in body["seats"]} == {(EARLIER - timedelta(days=365)).date().isoformat()}
 
-    async def test_second_demo_setup_reuses_the_same_body(self, installation: Installation) -> None:
-        published = load_all_editions()[PROCEDURE]
-        first = await DemoEnvironment(installation.http, installation.operator, published).prepare_demo_data(EARLIER)
-        again = await DemoEnvironment(installation.http, installation.operator, published).prepare_demo_data(
-            EARLIER + timedelta(days=10)
-        )
-        assert again.body == first.body
+        again = DemoEnvironment(installation.http, installation.operator, published)
+        assert (await again.prepare_demo_data(EARLIER + timedelta(days=10))).body == stage.body

@@ -1,21 +1,17 @@
 """An installation with `signatures: eds`: every signature uses a certificate, and documents can be verified offline."""
 
 import re
-from collections.abc import AsyncIterator
 from dataclasses import replace
 from io import StringIO
 from pathlib import Path
-from typing import Any
 
 import pytest
-import pytest_asyncio
 from rich.console import Console
 from typer.testing import CliRunner
 
 from reglament.cli import app
 from reglament.client.papers import SERVICES
 from reglament.demo import signing
-from reglament.demo.certificate_authority import DemoCertificateAuthority
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.people import DEMO_USERS, EXPERT_USERNAMES
 from reglament.embedded import demo_commands
@@ -23,15 +19,12 @@ from reglament.examples.format import parse_local_time
 from reglament.examples.loading import load_example_case
 from shared.documents.embedded_signatures import verify_embedded_signatures
 from shared.eds.evidence import DigitalSignatureEvidence
-from shared.eds.notary import SignatureVerifier
 from tests.documents.pdf_text import extract_pdf_text
 from tests.eds.keys import BIN
 from tests.journeys.example_cases import PORTAL_CASES, play_and_compare
 from tests.journeys.installation import Installation
 from tests.support.variations import exhaustive_case, variations
-from tests.support.whole_system import PROCEDURE, run_installation
-
-pytestmark = pytest.mark.server
+from tests.support.whole_system import PROCEDURE
 
 GRANT_SIGNATURE_COUNTS = {"notice": 1, "contract": 3}
 SIGNATURE_COUNTS = {
@@ -50,16 +43,11 @@ FROM_HOME_SAMPLE = [
 ]
 
 
-@pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def installation(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Installation]:
-    def build_strict_notary(node: Any, secret: bytes) -> SignatureVerifier:
-        trust = DemoCertificateAuthority(secret, node.clock).trust_configuration
-        return SignatureVerifier(replace(trust, signatures="eds"))
-
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr("reglament.embedded.system.build_signature_verifier", build_strict_notary)
-        async with run_installation("embedded", None, tmp_path_factory.mktemp("certified")) as running:
-            yield running
+@pytest.fixture(autouse=True)
+def require_certificates(installation: Installation, monkeypatch: pytest.MonkeyPatch) -> None:
+    """All services share one verifier, which is frozen."""
+    notary = installation.system.notary
+    monkeypatch.setitem(vars(notary), "trust", replace(notary.trust, signatures="eds"))
 
 
 async def prepare_example_case(installation: Installation, code: str, name: str) -> ExampleCaseDriver:

@@ -32,6 +32,7 @@ from tests.journeys.live import watch_cabinet
 from tests.journeys.login_attempts import new_address, post_from
 from tests.journeys.social_assistance import play_acts, prepare_hardship_case
 from tests.notification.fake_smtp import FakeSmtpServer
+from tests.support.variations import exhaustive_case
 from tests.support.whole_system import PROCEDURE
 
 CLERKS_PASSWORD = "only the clerk knows it"
@@ -148,7 +149,7 @@ async def list_security_log(installation: Installation, account: str) -> list[st
 
 
 class TestAccountInUseElsewhere:
-    @pytest.mark.parametrize("as_representative", [True, False])
+    @pytest.mark.parametrize("as_representative", [True, exhaustive_case(False)])
     async def test_one_clerk_replaces_neither_password_nor_name_and_the_holder_is_told(
         self, installation: Installation, citizen: Citizen, as_representative: bool
     ) -> None:

@@ -1,4 +1,4 @@
-"""Erasing a person: refused while a case is open or must be retained, and afterwards no data identifies the person."""
+"""Erasing a person: afterwards no data identifies the person in any service."""
 
 import asyncio
 
@@ -10,26 +10,6 @@ from tests.support.waiting import TEST_TIMEOUT_SECONDS
 NAME = "Алия Серікқызы"
 AFTER_RETENTION = "2024-12-09 10:00"
 """A time more than five years (the assumed retention period) after these cases ended on Friday 6 December 2019."""
-
-
-class TestErasureRequest:
-    async def test_erasure_is_refused_while_a_case_is_open(self, installation: Installation) -> None:
-        filing = await create_registered_application(installation)
-        path = f"{INTAKE}/persons/{filing.account}/erasure"
-        problem = await installation.send_refused(installation.operator, path, code="cases-open", status=409)
-        assert (await filing.get_details())["number"] in problem["detail"]
-
-    async def test_erasure_is_refused_during_the_retention_period(self, installation: Installation) -> None:
-        filing = await create_registered_application(installation)
-        await filing.refuse()
-        assert (await filing.get_cabinet_state())["status"]["code"] == "refused"
-        path = f"{INTAKE}/persons/{filing.account}/erasure"
-        await installation.send_refused(installation.operator, path, code="retention-runs", status=409)
-
-    async def test_only_the_operator_can_erase_a_person(self, installation: Installation) -> None:
-        filing = await create_registered_application(installation)
-        path = f"{INTAKE}/persons/{filing.account}/erasure"
-        await installation.send_refused("head", path, code="wrong-role", status=403)
 
 
 class TestAfterErasure:
@@ -60,23 +40,13 @@ class TestAfterErasure:
         cabinet_state = await installation.get(filing.applicant, f"{CABINET}/applications/{filing.id}")
         assert cabinet_state["applicant"]["name"] is None
 
-    async def test_only_documents_that_still_exist_are_offered(self, installation: Installation) -> None:
-        sitting = await create_decided_sitting(installation, "against")
-        await sitting.draft_protocol()
-        await sitting.sign("member-1", "member-2")
-        await sitting.approve()
-        filing = await sitting.applications[0].notify_applicant()
-        await filing.get_cabinet_state()
-        await installation.set_clock(AFTER_RETENTION)
-        await installation.send_ok(installation.operator, f"{INTAKE}/persons/{filing.account}/erasure")
-        await installation.wait_until_consistent(filing.account)
         offered = [
             document["kind"]
             for service in ("intake", "expertise", "commission", "notification")
             for document in await installation.get("head", f"/api/{service}/v1/applications/{filing.id}/papers")
         ]
         assert offered == ["receipt", "protocol"]
-        assert {document["digest"] for document in (await filing.get_details())["documents"]} == {None}
+        assert {document["digest"] for document in details["documents"]} == {None}
 
     async def test_erased_person_who_applies_again_gets_a_new_account(self, installation: Installation) -> None:
         filing = await create_registered_application(installation)

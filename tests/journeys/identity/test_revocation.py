@@ -16,7 +16,7 @@ from tests.journeys.filing import (
 from tests.journeys.identity.role_holders import AUDITOR, EXECUTOR, Official
 from tests.journeys.installation import Installation
 from tests.journeys.live import watch_cabinet
-from tests.journeys.transports import ALSO_OVER_KAFKA
+from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
 from tests.support.waiting import eventually
 
 OUTDATED = "Reglament-Token-Outdated"
@@ -32,7 +32,7 @@ async def wait_for_status_everywhere(installation: Installation, client: Client,
     await eventually(is_answered_so)
 
 
-@ALSO_OVER_KAFKA
+@ALSO_OVER_KAFKA_IF_EXHAUSTIVE
 async def test_taken_role_and_ended_session_stop_working_while_no_events_travel(installation: Installation) -> None:
     filing = await create_registered_application(installation)
     await installation.wait_until_consistent(filing.id)

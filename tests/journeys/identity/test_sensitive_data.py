@@ -25,7 +25,6 @@ from tests.journeys.erasure import erase_applicant, open_path
 from tests.journeys.filing import create_registered_application
 from tests.journeys.installation import DRY_RUN_HEADERS, Installation
 from tests.journeys.social_assistance import PAYMENTS, approve_list, pay_list, prepare_hardship_case, propose_list
-from tests.journeys.transports import ALSO_OVER_KAFKA
 from tests.support.variations import exhaustive_case
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
@@ -87,7 +86,7 @@ async def read_kafka_records(cluster: KafkaCluster, topics: tuple[str, ...], app
     return list(records.values())
 
 
-@ALSO_OVER_KAFKA
+@pytest.mark.parametrize("mode", [exhaustive_case("embedded"), "kafka"], indirect=True)
 async def test_no_event_store_or_topic_holds_the_diagnosis(installation: Installation) -> None:
     since = await read_last_positions(installation)
     case = await play_stopped_benefit(installation)
@@ -187,16 +186,10 @@ async def test_erased_case_opens_everywhere_and_shows_nothing(
     assert await readers[0].get(budget) == budget_before
     await assert_read_models_hold_nothing(installation, case.application, SECRETS)
 
-
-async def test_reason_to_stop_that_is_recorded_after_an_erasure_counts(installation: Installation) -> None:
-    case = await play_stopped_benefit(installation)
-    await erase_applicant(installation, case)
-    executor, reason = (
-        await case.stage.get_client("executor"),
-        {"number": case.applicant.number, "ground": "institution"},
-    )
+    # A reason to stop that is recorded after the erasure counts, so it can be lifted.
+    reason = {"number": case.applicant.number, "ground": "institution"}
     await executor.command(f"{PAYMENTS}/circumstances", reason | {"since": "2015-12-05"})
-    await executor.command(f"{PAYMENTS}/circumstances/lifted", reason | {"why": "mistaken", "reason": "-"})
+    await executor.command(lifted, reason | {"why": "mistaken", "reason": "-"})
 
 
 async def test_business_keeps_its_title_readable_but_not_a_corrections_reason(installation: Installation) -> None:

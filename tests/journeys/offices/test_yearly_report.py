@@ -86,12 +86,20 @@ async def test_successor_counts_as_its_first_application(installation: Installat
 
 async def test_open_hearing_and_overdue_complaint_are_listed(installation: Installation) -> None:
     own = {"provider": "sozak-pending"}
-    await play_case(installation, "pending", *HARDSHIP_ACTS, *HEARING)
-    head = await play_case(installation, "pending", *HARDSHIP_ACTS, *GRANT, COMPLAINT)
+    published = build_hardship("pending")
+    driver = await prepare_case(installation, published, (*HARDSHIP_ACTS, *HEARING, *LATE_REFUSAL, COMPLAINT))
+    await switch_hearing(installation, published, on=True)
+    await driver.play_until("object")
+    await installation.wait_until_consistent(driver.application)
+    head = await driver.stage.get_client("head")
     [heard] = (await head.get(REGISTER, **own, hearing="now"))["items"]
     assert heard["refuse_from"] == "2026-03-17T09:00:00+05:00"  # 13 and 16 March are the days to object
-    [granted] = (await head.get(REGISTER, **own, outcome="granted"))["items"]
-    assert (granted["has_open_complaint"], heard["has_open_complaint"]) == (True, False)
+
+    await driver.play_until("complain")
+    await installation.wait_until_consistent(driver.application)
+    assert (await head.get(REGISTER, **own, hearing="now"))["items"] == []
+    [refused] = (await head.get(REGISTER, **own, outcome="refused"))["items"]
+    assert (refused["has_open_complaint"], heard["has_open_complaint"]) == (True, False)
     assert (await head.get(f"{REGISTER}/complaints", **own, late="true"))["total"] == 0
     await installation.stage.move_demo_clock(local_time("2026-05-12 09:00"))
     [complaint] = (await head.get(f"{REGISTER}/complaints", **own, late="true", state="open"))["items"]
