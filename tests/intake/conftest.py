@@ -8,7 +8,7 @@ import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.demo.certificate_authority import DemoCertificateAuthority
-from services.intake.main import app, build, publish_editions
+from services.intake.main import app, build
 from shared.eds.notary import SignatureVerifier
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.vault import KeyVault
@@ -16,7 +16,8 @@ from shared.procedure.editions import PublishedEdition, load_all_editions
 from tests.intake.cases.sample_requests import HARDSHIP_PROCEDURE
 from tests.intake.intake_client import MONDAY, SECRET, SIGNING_KEY, IntakeClient, applicant_body, package_body
 from tests.intake.online_applicant import OnlineApplicant
-from tests.support.apis import reuse_routes
+from tests.intake.published_editions import publish_or_copy_editions
+from tests.support.apis import build_with_reused_routes
 from tests.support.bundled_acts import cached_bundled_acts  # noqa: F401 - a fixture
 from tests.support.in_process_jobs import in_process_jobs  # noqa: F401 - a fixture
 from tests.support.stores import FixedClock, open_empty_vault
@@ -41,7 +42,7 @@ async def node(
 ) -> AsyncIterator[ServiceNode]:
     async with warm_stores.lend("intake") as store:
         node = build(store, intake_vault, FixedClock(MONDAY))
-        await publish_editions(node, procedures.values())
+        await publish_or_copy_editions(node, procedures.values())
         await node.start()
         yield node
         await node.stop()
@@ -50,7 +51,7 @@ async def node(
 @pytest.fixture
 async def counter(node: ServiceNode) -> AsyncIterator[IntakeClient]:
     """A REST client for the intake service."""
-    async with IntakeClient.connect(reuse_routes(app(node, SIGNING_KEY, SECRET)), node) as counter:
+    async with IntakeClient.connect(build_with_reused_routes(app, node, SIGNING_KEY, SECRET), node) as counter:
         yield counter
 
 

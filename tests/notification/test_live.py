@@ -27,11 +27,13 @@ from shared.texts.languages import Language
 from shared.web.live_socket import WebSocketTimingSettings
 from tests.notification.harness import SECRET, SIGNING_KEY, NotificationHarness, make_token
 from tests.notification.story import CaseStory
-from tests.support.apis import reuse_routes
+from tests.support.apis import build_with_reused_routes
 from tests.support.sockets import receive_frame, record_socket_expiries, renew_token, wait_for_close
 from tests.support.waiting import eventually
 
 ALIYA = UUID(int=101)
+SOCKET_BUFFER_BYTES = 128 * 1024
+"""Fixed, so that a state of two megabytes fills the buffers of a client that does not read."""
 NO_HEARTBEAT_SETTINGS = WebSocketTimingSettings(heartbeat_seconds=600, send_seconds=30)
 FAST_HEARTBEAT_SETTINGS = WebSocketTimingSettings(heartbeat_seconds=0.05, send_seconds=30)
 SHORT_SEND_TIMEOUT_SETTINGS = WebSocketTimingSettings(heartbeat_seconds=600, send_seconds=0.3, close_seconds=60)
@@ -48,6 +50,7 @@ class CabinetServer:
     async def open_socket(self, **hello: str) -> AsyncIterator[ClientConnection]:
         address = f"ws://127.0.0.1:{self.port}/api/cabinet/v1/live"
         async with connect(address, max_size=None, compression=None) as ws:
+            ws.transport.get_extra_info("socket").setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, SOCKET_BUFFER_BYTES)
             await ws.send(json.dumps({"token": make_token(ALIYA, Role.APPLICANT), **hello}))
             yield ws
 
@@ -56,24 +59,20 @@ class CabinetServer:
 async def serve_cabinet(
     harness: NotificationHarness, settings: WebSocketTimingSettings
 ) -> AsyncIterator[CabinetServer]:
-    app = reuse_routes(create_applicant_account_api_app(harness.node, SIGNING_KEY.public_key(), SECRET))
+    app = build_with_reused_routes(create_applicant_account_api_app, harness.node, SIGNING_KEY.public_key(), SECRET)
     app.state.sockets = settings
     listener = socket.create_server(("127.0.0.1", 0))
-    server = uvicorn.Server(
-        uvicorn.Config(app, log_config=None, http="h11", lifespan="off", timeout_graceful_shutdown=5)
-    )
-    running = asyncio.create_task(server.serve([listener]))
-
-    async def has_started() -> bool:
-        return server.started
-
-    await eventually(has_started)
+    listener.setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, SOCKET_BUFFER_BYTES)
+    config = uvicorn.Config(app, log_config=None, http="h11", lifespan="off")
+    config.load()
+    server = uvicorn.Server(config)
+    server.lifespan = config.lifespan_class(config)
+    await server.startup([listener])  # `serve` would sleep for 0.2 seconds when it stops
     try:
         yield CabinetServer(listener.getsockname()[1], app.state.live.dispatcher)
     finally:
-        server.should_exit = True
-        await running
-        listener.close()
+        server.servers[0].close()
+        await eventually(lambda: asyncio.sleep(0, not (server.server_state.tasks or server.server_state.connections)))
 
 
 @pytest.fixture
@@ -300,7 +299,7 @@ class TestLiveCabinet:
         assert ping["cursor"] == last["cursor"]
 
     async def test_slow_client_is_disconnected_with_a_resume_cursor(self, harness: NotificationHarness) -> None:
-        huge_state_sql = """('{"fat":"' || repeat('x', 30000000) || '",' || substr(state, 2))"""
+        huge_state_sql = """('{"fat":"' || repeat('x', 2000000) || '",' || substr(state, 2))"""
         await harness.store.pool.execute(f"update views.cabinet set state = {huge_state_sql}")
         async with serve_cabinet(harness, SHORT_SEND_TIMEOUT_SETTINGS) as impatient:
             async with impatient.open_socket() as ws:

@@ -14,7 +14,7 @@ from shared.contracts.personal import Personal
 from shared.identity.roles import Role
 from tests.notification.harness import SECRET, SIGNING_KEY, make_token
 from tests.notification.story import PROVIDER, advance_watermarks, utc
-from tests.support.apis import reuse_routes
+from tests.support.apis import build_with_reused_routes
 
 ERLAN, DANA, GULNAR = (UUID(int=n) for n in (93, 94, 95))
 CHECK_TITLE = "Checking the documents"
@@ -24,7 +24,7 @@ CHECK_TITLE = "Checking the documents"
 async def get_work(harness):
     """A function that fetches the task list of an account with the given roles."""
     transport = httpx.ASGITransport(
-        reuse_routes(create_notification_app(harness.node, SIGNING_KEY.public_key(), SECRET))
+        build_with_reused_routes(create_notification_app, harness.node, SIGNING_KEY.public_key(), SECRET)
     )
     async with httpx.AsyncClient(transport=transport, base_url="http://test") as http:
 

@@ -1,9 +1,24 @@
 """Lets tests share the analysed routes of a service's API, because analysing them takes longer than most tests do."""
 
-from fastapi import FastAPI
+from collections.abc import Callable
+from typing import Any
+from unittest.mock import patch
+
+from fastapi import APIRouter, FastAPI
 
 _shared_apis: dict[str, FastAPI] = {}
 _route_owners: dict[str, FastAPI] = {}
+_used_builders: set[Callable[..., FastAPI]] = set()
+
+
+def build_with_reused_routes(build: Callable[..., FastAPI], *arguments: Any) -> FastAPI:
+    """Return `reuse_routes(build(*arguments))`. Later calls skip declaring the routes, which would be thrown away."""
+    if build not in _used_builders:
+        api = reuse_routes(build(*arguments))
+        _used_builders.add(build)
+        return api
+    with patch.multiple(APIRouter, add_api_route=lambda *_, **__: None, include_router=lambda *_, **__: None):
+        return reuse_routes(build(*arguments))
 
 
 def reuse_routes(fresh_api: FastAPI) -> FastAPI:

@@ -142,33 +142,28 @@ class TestRegister:
 
 
 class TestSearch:
-    @pytest.mark.parametrize(
-        ("search_text", "titles"),
-        [
-            ("Серікқызы", [SCHOOL]),
-            ("алия сериккызы", [SCHOOL]),
-            ("АСКАР", [SMITHY, BAKERY]),
-            ("наубай", [BAKERY]),
-            ("аскар уста", [SMITHY]),
-            ("Асқар Қадам", []),
-            ("000001", [BAKERY]),
-            ("KRG/2019/000003", [SCHOOL]),
-            ("крг/2019/000003", []),
-            (" krg / 2019 / 000003", [SCHOOL]),
-            (IIN, [SMITHY, BAKERY]),
-            ("900101 800019", [SCHOOL]),
-            ("900101300018", []),
-            (f"ЖСН: {IIN}", [SMITHY, BAKERY]),
-            ("№ KRG-2019-3", [SCHOOL]),
-            ("№2", [SMITHY]),
-            ("%_\\?!", []),
-            ("'a' | 'b':*", []),
-        ],
-    )
-    async def test_search_finds_applications_by_name_title_or_number(
-        self, counter, sample_applications, search_text, titles
-    ):
-        assert await search_titles(counter, search_text) == titles
+    async def test_search_finds_applications_by_name_title_or_number(self, counter, sample_applications):
+        expected = {
+            "Серікқызы": [SCHOOL],
+            "алия сериккызы": [SCHOOL],
+            "АСКАР": [SMITHY, BAKERY],
+            "наубай": [BAKERY],
+            "аскар уста": [SMITHY],
+            "Асқар Қадам": [],
+            "000001": [BAKERY],
+            "KRG/2019/000003": [SCHOOL],
+            "крг/2019/000003": [],
+            " krg / 2019 / 000003": [SCHOOL],
+            IIN: [SMITHY, BAKERY],
+            "900101 800019": [SCHOOL],
+            "900101300018": [],
+            f"ЖСН: {IIN}": [SMITHY, BAKERY],
+            "№ KRG-2019-3": [SCHOOL],
+            "№2": [SMITHY],
+            "%_\\?!": [],
+            "'a' | 'b':*": [],
+        }
+        assert {text: await search_titles(counter, text) for text in expected} == expected
 
     async def test_search_supports_the_registers_filters_and_sorting(self, counter, sample_applications):
         assert await search_titles(counter, IIN, state="running") == [BAKERY]

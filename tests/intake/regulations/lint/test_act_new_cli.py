@@ -14,6 +14,7 @@ from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR, load_all_editions
 from tests.intake.regulations.lint.command_line import run_cli
 from tests.support.cli import REGLAMENT_EXECUTABLE
 from tests.support.terminal import run_in_terminal
+from tests.support.variations import variations
 
 DEFAULT_OPTIONS = {
     "name-kk": "Абай басқармасы",
@@ -41,7 +42,11 @@ def run_act_new(folder: Path, source: str = IDEAS, **overrides: str) -> tuple[in
 
 
 @pytest.mark.parametrize(
-    "source", [code for code in load_all_editions() if (BUILT_IN_LEGAL_ACTS_DIR / code.split("/")[0]).is_dir()]
+    "source",
+    variations(
+        [code for code in load_all_editions() if (BUILT_IN_LEGAL_ACTS_DIR / code.split("/")[0]).is_dir()],
+        always=["example-2026/competition", "shymkent-2019/innovation-projects", "sozak-2015/hardship"],
+    ),
 )
 def test_copy_of_any_procedure_passes_lint_once_its_markers_are_removed(source: str, tmp_path: Path) -> None:
     folder = tmp_path / "abai-2027"
