@@ -1,5 +1,6 @@
-"""Play an example case in the browser: at each step, the actors open their work list and do what it offers."""
+"""Play an example case through the pages: at each step, the actors open their work list and do what it offers."""
 
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from itertools import chain, repeat
 from typing import Any
@@ -7,7 +8,7 @@ from typing import Any
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
 from reglament.demo.legal_clock import are_overdue_steps_escalated
-from reglament.demo.people import DEMO_OFFICIALS, DEMO_PASSWORD, DEMO_USERNAME_BY_ROLE, EXPERT_USERNAMES, VOTING_ORDER
+from reglament.demo.people import DEMO_OFFICIALS, DEMO_USERNAME_BY_ROLE, EXPERT_USERNAMES, VOTING_ORDER
 from reglament.examples.format import (
     CASE_OUTCOME_BY_ENDING_ACTION,
     COMMISSION_MEMBER_USERNAMES,
@@ -16,6 +17,7 @@ from reglament.examples.format import (
     ScriptedCaseAction,
 )
 from shared.procedure.kinds import SIGNER_ROLE_BY_CONTRACT_PARTY
+from tests.browser.input_methods import PointerInput
 from tests.browser.walker import PageWalker, WalkerStuck
 from tests.journeys.installation import Installation
 from tests.support.waiting import eventually
@@ -37,22 +39,25 @@ class BrowserCasePlayer:
     stage: DemoEnvironment
     example_case: ExampleCase
     walker: PageWalker
+    choose_input_method: Callable[[ScriptedCaseAction], PointerInput | None]
+    """Returns None for an act that is done over plain HTTP."""
     driver: ExampleCaseDriver = field(init=False)
 
     def __post_init__(self) -> None:
         self.driver = ExampleCaseDriver(self.stage, self.example_case)
         applicant_data = self.driver.applicant.to_payload()
-        self.walker.answers = {
+        self.walker.filler.answers = {
             "numeric": applicant_data["number"],
             "tel": applicant_data["phone"],
             "email": applicant_data["email"],
         }
-        self.walker.answers["decimal"] = "3000000"
+        self.walker.filler.answers["decimal"] = "3000000"
 
     async def play(self) -> dict[str, Any]:
         """Perform each act of the example case at its time, and return the final state of the case."""
         for act in self.example_case.acts:
             await self.stage.move_demo_clock(self.driver.parse_local_time(act.at))
+            self.walker.input_method = self.choose_input_method(act)
             self.prepare_answers(act)
             await self.perform_act(act)
             await self.installation.wait_until_consistent(self.application)
@@ -68,13 +73,15 @@ class BrowserCasePlayer:
             NAME_BY_HANDLE[member]
             for member in COMMISSION_MEMBER_USERNAMES[: len(COMMISSION_MEMBER_USERNAMES) - act.absent]
         ]
-        self.walker.preferred_choices = tuple(
+        self.walker.filler.preferred_choices = tuple(
             filter(None, (act.ground, act.what, act.counter, self.application, *present_members))
         )
         is_wanted_by_field = {"counter": act.counter is not None, "asked": act.outcome == "asked"}
-        self.walker.optional_fields = tuple(name for name, is_wanted in is_wanted_by_field.items() if is_wanted)
-        self.walker.is_backdated = act.stated is not None
-        self.walker.answers["datetime-local"] = (act.receipt or act.sitting or act.stated or act.at).replace(" ", "T")
+        self.walker.filler.optional_fields = tuple(name for name, is_wanted in is_wanted_by_field.items() if is_wanted)
+        self.walker.filler.is_backdated = act.stated is not None
+        self.walker.filler.answers["datetime-local"] = (act.receipt or act.sitting or act.stated or act.at).replace(
+            " ", "T"
+        )
 
     async def perform_act(self, act: ScriptedCaseAction) -> None:
         if act.do == "register":
@@ -106,7 +113,7 @@ class BrowserCasePlayer:
         receipt = await self.walker.do_task("clerk", f"/services/{code}")
         self.walker.case = receipt.removesuffix("/receipt")
         if self.stage.published.edition.procedure.people:
-            self.walker.table = self.driver.applicant.build_beneficiary_csv()
+            self.walker.filler.table = self.driver.applicant.build_beneficiary_csv()
             await self.walker.run_named_command("clerk", "propose-people")
 
     async def perform_step(self, act: ScriptedCaseAction, *people: str) -> None:
@@ -114,12 +121,14 @@ class BrowserCasePlayer:
         votes = chain(["for"] * act.in_favour, ["against"] * act.against, repeat("abstain"))
         if act.do == "pay":  # wait until the system has granted the benefit to everyone on the list
             await eventually(lambda: self.find_next_task(act.do, people))
-        task_count, preferences = 0, self.walker.preferred_choices
+        task_count, preferences = 0, self.walker.filler.preferred_choices
         while task := await self.find_next_task(act.do, people):
-            self.walker.preferred_choices = (next(votes), *preferences)
+            self.walker.filler.preferred_choices = (next(votes), *preferences)
             await self.walker.do_task(*task, button=int(act.outcome == "refused"))
             await self.installation.wait_until_consistent(self.application)
             task_count += 1
+            first = people.index(task[0])
+            people = people[first:] + people[:first]  # Those who have finished are asked last.
         if not task_count:
             raise WalkerStuck(f"nobody of {', '.join(people)} finds {act.do} in the own work")
 
@@ -134,23 +143,13 @@ class BrowserCasePlayer:
 
     async def open_cabinet(self) -> None:
         """Open the applicant's cabinet with the code on the receipt."""
-        visitors, look = self.walker.visitors, self.walker.look
-        async with visitors.page("clerk", look) as page:
-            await page.goto(f"{self.walker.case}/receipt")
-            number, code = [await page.locator(selector).inner_text() for selector in ("h1 .num", "[data-code]")]
+        visitors = self.walker.visitors
         visitors.numbers["applicant"] = self.driver.applicant.number
-        async with visitors.page("", look) as page:
-            await page.goto("/cabinet")
-            form_values = {
-                "number": visitors.numbers["applicant"],
-                "application": number,
-                "code": code,
-                "password": DEMO_PASSWORD,
-            }
-            for name, value in form_values.items():
-                await page.fill(f"[name={name}]", value)
-            await page.press("[name=password]", "Enter")
-            await page.locator("main .work").wait_for()
+        receipt = await visitors.open_plain("clerk", f"{self.walker.case}/receipt")
+        printed = {"application": receipt.read("h1 .num"), "code": receipt.read("[data-code]")}
+        page = await visitors.open_plain("", "/cabinet", self.walker.look.language)
+        await page.submit(visitors.get_credentials("applicant") | printed)
+        assert page.select("main .work")
 
     async def get_state(self) -> dict[str, Any]:
         """Return the state of the case as officials see it."""

@@ -8,9 +8,11 @@ import pytest_asyncio
 from playwright.async_api import Browser, expect
 
 from tests.browser.chromium import launch_chromium
+from tests.browser.page_checks import LayoutChecker
 from tests.browser.visitors import ACTION_TIMEOUT_MILLISECONDS, Visitors
 from tests.journeys.installation import Installation
 from tests.support.area_installations import get_area_installation
+from tests.support.in_process_jobs import in_process_jobs  # noqa: F401 - a fixture
 
 
 @pytest_asyncio.fixture(scope="session", loop_scope="session")
@@ -18,6 +20,11 @@ async def browser() -> AsyncIterator[Browser]:
     expect.set_options(timeout=ACTION_TIMEOUT_MILLISECONDS)  # the default is five seconds
     async with launch_chromium() as browser:
         yield browser
+
+
+@pytest.fixture(scope="session")
+def layout(browser: Browser) -> LayoutChecker:
+    return LayoutChecker(browser)
 
 
 @pytest.fixture(scope="module")

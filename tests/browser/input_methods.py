@@ -15,8 +15,8 @@ class PointerInput:
     async def write(self, target: Locator, text: str) -> None:
         await target.fill(text)
 
-    async def tick(self, target: Locator) -> None:
-        await target.check()
+    async def toggle(self, target: Locator) -> None:
+        await target.click()
 
     async def choose(self, target: Locator, value: str) -> None:
         await target.select_option(value)
@@ -35,7 +35,7 @@ class KeyboardInput(PointerInput):
             await self._type_datetime(target, text)
         else:
             await target.page.keyboard.press("Control+A")
-            await target.page.keyboard.type(text)
+            await target.page.keyboard.insert_text(text)
 
     async def _type_datetime(self, target: Locator, text: str) -> None:
         """Type a date and time in the order of the browser's locale, which may put the month first and use AM and
@@ -52,10 +52,9 @@ class KeyboardInput(PointerInput):
                 await target.page.keyboard.press("ArrowLeft")
         raise AssertionError(f"{text} can't be typed: {await target.input_value()}")
 
-    async def tick(self, target: Locator) -> None:
+    async def toggle(self, target: Locator) -> None:
         await self._move_focus_to(target)
-        if not await target.is_checked():
-            await target.page.keyboard.press("Space")
+        await target.page.keyboard.press("Space")
 
     async def choose(self, target: Locator, value: str) -> None:
         await self._move_focus_to(target)

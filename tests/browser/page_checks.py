@@ -1,9 +1,11 @@
 """Checks of a page's layout, accessibility and size."""
 
 from axe_playwright_python.async_playwright import Axe
-from playwright.async_api import Page
+from playwright.async_api import Browser, Page
 
+from services.portal.static_files import STYLE_SHEET
 from tests.browser.plain_page import PlainPage
+from tests.browser.visitors import VIEWPORT_HEIGHT_BY_WIDTH
 
 MAX_TRANSFERRED_BYTES = 40_000
 MAX_PAGE_BYTES = 50_000
@@ -12,6 +14,7 @@ MAX_AGENDA_ITEM_BYTES = 7_500
 AXE_OPTIONS = {
     "runOnly": ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"],
     "resultTypes": ["violations"],
+    "iframes": False,  # They hold only PDF files and scans.
 }
 FIND_OVERFLOW_JS = """() => {
   document.querySelectorAll('details').forEach(d => { d.open = true });
@@ -21,12 +24,59 @@ FIND_OVERFLOW_JS = """() => {
   return wide.map(e => `${e.tagName} ${e.className}: ${e.textContent.trim().slice(0, 60)}`);
 }"""
 """A script that lists the elements that are wider than their box or than the screen. An input may scroll its value."""
+RUN_AXE_JS = """async options => (await axe.run(options)).violations.flatMap(
+  ({id, nodes}) => nodes.map(node => `${id}: ${node.target} ${node.html.slice(0, 120)}`))"""
+ADOPT_STYLE_JS = "async text => { document.adoptedStyleSheets = [await new CSSStyleSheet().replace(text)] }"
+SHOW_MARKUP_JS = """markup => {
+  const page = new DOMParser().parseFromString(markup, 'text/html');
+  page.querySelectorAll('link, script, noscript').forEach(e => e.remove());
+  page.querySelectorAll('iframe').forEach(e => e.removeAttribute('src'));
+  document.documentElement.lang = page.documentElement.lang;
+  document.documentElement.replaceChildren(page.head, page.body);
+}"""
+CHECK_MARKUP_JS = f"""async ([markup, axeOptions]) => {{
+  ({SHOW_MARKUP_JS})(markup);
+  const faults = [...({FIND_OVERFLOW_JS})(), ...axeOptions ? await ({RUN_AXE_JS})(axeOptions) : []];
+  document.body.replaceChildren();  // This saves painting the page.
+  return faults;
+}}"""
 
 
 async def find_accessibility_violations(page: Page) -> list[str]:
     """Return the violations of WCAG 2.2 AA that axe-core finds on the page."""
-    violations = (await Axe().run(page, options=AXE_OPTIONS)).response["violations"]
-    return [f"{v['id']}: {node['target']} {node['html'][:120]}" for v in violations for node in v["nodes"]]
+    await page.evaluate(Axe().axe_script)
+    return list(await page.evaluate(RUN_AXE_JS, AXE_OPTIONS))
+
+
+class LayoutChecker:
+    """Lays out in Chromium a page that was read over plain HTTP, without its script and pictures.
+
+    This is much cheaper than a visit, because each width has one tab that keeps the style sheet and axe-core loaded.
+    """
+
+    def __init__(self, browser: Browser) -> None:
+        self._browser = browser
+        self._tabs: dict[int, Page] = {}
+
+    async def assert_fits(self, page: PlainPage, width: int = 360) -> None:
+        await self._check(page, width, is_audited=False)
+
+    async def assert_fits_and_is_accessible(self, page: PlainPage, width: int = 360) -> None:
+        await self._check(page, width, is_audited=True)
+
+    async def _check(self, page: PlainPage, width: int, is_audited: bool) -> None:
+        tab = await self._get_tab(width)
+        faults = await tab.evaluate(CHECK_MARKUP_JS, [page.response.text, AXE_OPTIONS if is_audited else None])
+        assert not faults, f"{page.response.url} in {page.root.get('lang')} at {width} px: {faults}"
+
+    async def _get_tab(self, width: int) -> Page:
+        if width not in self._tabs:
+            tab = await self._browser.new_page(viewport={"width": width, "height": VIEWPORT_HEIGHT_BY_WIDTH[width]})
+            await tab.set_content("<!doctype html>")
+            await tab.evaluate(ADOPT_STYLE_JS, STYLE_SHEET.content.decode())
+            await tab.evaluate(Axe().axe_script)
+            self._tabs[width] = tab
+        return self._tabs[width]
 
 
 def assert_page_is_small(page: PlainPage) -> None:

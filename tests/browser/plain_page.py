@@ -32,6 +32,12 @@ class _TreeParser(HTMLParser):
         self.builder.data(data)
 
 
+def parse_html(markup: str) -> Element:
+    parser = _TreeParser()
+    parser.feed(markup)
+    return parser.builder.close()
+
+
 def read_text(element: Element) -> str:
     """Return the text outside `hidden` elements, with one space in place of each tag and each run of white space."""
     if "hidden" in element.attrib:
@@ -67,7 +73,7 @@ class PlainPage:
         self.http = http
 
     def select(self, selector: str, text: str = "") -> list[Element]:
-        return [element for element in select_elements(self.root, selector) if text in read_text(element)]
+        return [element for element in select_elements(self.root, selector) if not text or text in read_text(element)]
 
     def find(self, selector: str, text: str = "") -> Element:
         """Return the first match, preferring one that has exactly this text."""
@@ -77,6 +83,11 @@ class PlainPage:
 
     def read(self, selector: str = "main") -> str:
         return read_text(self.find(selector))
+
+    def read_row(self, address: str) -> str:
+        """Return the text of the table's row that links to this address."""
+        [row] = [row for row in self.select("tr") if select_elements(row, f"a[href={address}]")]
+        return read_text(row)
 
     async def goto(self, address: str | httpx.URL, status: int = 200) -> None:
         self._show(await self.http.get(address), status)
@@ -99,7 +110,9 @@ class PlainPage:
         """
         buttons = [each for each in self.select("main form button", button) if each.get("type") != "button"]
         assert buttons, f"no button {button!r} in: {self.read()}"
-        pressed = buttons[0]
+        await self.press(buttons[0], answers, status)
+
+    async def press(self, pressed: Element, answers: Mapping[str, Any], status: int = 200) -> None:
         form = next(form for form in self.root.iter("form") if pressed in form.iter())
         fields = [*select_elements(form, "[name]"), *self.select(f"[name][form={form.get('id')}]")]
         values = _fill_fields([f for f in fields if f is pressed or not _is_button(f)], answers)
@@ -114,9 +127,7 @@ class PlainPage:
         self._show(response, status)
 
     def _show(self, response: httpx.Response, status: int) -> None:
-        parser = _TreeParser()
-        parser.feed(response.text)
-        self.response, self.root = response, parser.builder.close()
+        self.response, self.root = response, parse_html(response.text)
         assert response.status_code == status, f"{response.status_code} from {response.url}: {self.read()}"
 
 
@@ -131,7 +142,7 @@ def _fill_fields(fields: list[Element], answers: Mapping[str, Any]) -> dict[str,
     fields = [field for field in fields if "disabled" not in field.attrib]
     for field in fields:
         name = field.attrib["name"]
-        values.setdefault(name, []).extend(_read_initial_values(field))
+        values.setdefault(name, []).extend(read_initial_values(field))
         for choice in [field] if field.get("type") in ("radio", "checkbox") else field.iter("option"):
             choices.setdefault(name, []).append(choice.get("value", "on"))
     for name, answer in answers.items():
@@ -143,7 +154,7 @@ def _fill_fields(fields: list[Element], answers: Mapping[str, Any]) -> dict[str,
     return values
 
 
-def _read_initial_values(field: Element) -> list[str]:
+def read_initial_values(field: Element) -> list[str]:
     if field.tag == "textarea":
         return [field.text or ""]
     if field.tag == "select":

@@ -3,6 +3,7 @@
 import re
 from collections import defaultdict
 from collections.abc import AsyncIterator
+from urllib.parse import urljoin
 from uuid import uuid4
 
 import httpx
@@ -10,21 +11,28 @@ import pytest
 from playwright.async_api import Page, Request
 
 from services.portal import main as portal
+from services.portal.static_files import SCRIPT
 from shared.texts.languages import LANGUAGES, Language
-from tests.browser.page_checks import FIND_OVERFLOW_JS, assert_page_is_small, find_accessibility_violations
+from tests.browser.page_checks import (
+    FIND_OVERFLOW_JS,
+    LayoutChecker,
+    assert_page_is_small,
+)
+from tests.browser.plain_page import PlainPage
 from tests.browser.sample_pages import MARKUP_INPUT, SAMPLE_PAGES, SamplePage, prepare_sample_pages
-from tests.browser.visitors import VIEWPORT_HEIGHT_BY_WIDTH, DisplaySettings, Visitors, resize_screen
+from tests.browser.visitors import SESSION_COOKIES, VIEWPORT_HEIGHT_BY_WIDTH, DisplaySettings, Visitors, resize_screen
 from tests.journeys.installation import Installation
+from tests.support.variations import variations
 from tests.support.whole_system import run_installation
 
 pytestmark = pytest.mark.own_installation
 
 KINDS = [page.name for page in SAMPLE_PAGES]
+KINDS_WITH_PICTURES = ("service", "help-guide", "case", "application")
 PICTURE_PATTERN = re.compile(r"/diagrams/(wide|narrow)\.svg|/help/\w+/[\w-]+\.webp")
 READ_BROWSER_STORAGE_JS = (
     "() => JSON.stringify([location, document.cookie, {...localStorage}, {...sessionStorage}, history.state, name])"
 )
-SESSION_COOKIES = ("session", "renewal")
 LOAD_VISIBLE_DIAGRAMS_JS = """async () => {
   const images = [...document.querySelectorAll('.diagram img')].filter(image => image.checkVisibility());
   await Promise.all(images.map(image => { image.loading = 'eager'; return image.decode() }));
@@ -79,9 +87,8 @@ async def all_pages(installation: Installation, visitors: Visitors) -> dict[str,
     return await prepare_sample_pages(installation, visitors.numbers, MARKUP_INPUT)
 
 
-@pytest.fixture(scope="module", params=KINDS)
+@pytest.fixture
 def sample(all_pages: dict[str, SamplePage], request: pytest.FixtureRequest) -> SamplePage:
-    """The scope makes pytest run all checks of one page before it goes on to the next, in the order of the list."""
     return all_pages[request.param]
 
 
@@ -90,42 +97,69 @@ def rotate_languages(sample: SamplePage) -> list[Language]:
     return [LANGUAGES[(len(sample.name) + shift) % len(LANGUAGES)] for shift in range(len(LANGUAGES))]
 
 
-async def test_markup_is_small_and_safe(visitors: Visitors, sample: SamplePage, exhaustive: bool) -> None:
-    """`make test` reads the page in one language, and checks its layout in another."""
-    for language in LANGUAGES if exhaustive else rotate_languages(sample)[-1:]:
-        page = await visitors.open_plain(sample.visitor, sample.address, language, sample.status)
-        assert not page.response.history
-        assert page.root.get("lang") == language or sample.name == "help-guide"
-        assert_page_is_small(page)
-        assert page.select("#hurt") + page.select("[onerror]") == []
-        if sample.name in PAGES_SHOWING_INPUT:
-            assert MARKUP_INPUT in page.read()
-        if sample.visitor:
-            assert [name for name in SESSION_COOKIES if page.http.cookies[name] in page.response.text] == []
+@pytest.mark.parametrize("sample", KINDS, indirect=True)
+async def test_page_is_small_safe_and_readable(
+    visitors: Visitors, layout: LayoutChecker, sample: SamplePage, exhaustive: bool
+) -> None:
+    """`make test` reads the page in one language, and checks every fifth page for accessibility.
 
-
-async def test_page_works_in_a_browser(visitors: Visitors, sample: SamplePage, exhaustive: bool) -> None:
-    """The checks share one visit, because opening a page takes longer than checking it.
-
-    The length of words matters on a phone, so only that width is repeated in other languages. `make test` checks every
-    fifth page for accessibility.
+    The length of words matters on a phone, so only that width is repeated in other languages.
     """
     language, *other_languages = rotate_languages(sample)
     place, widths = KINDS.index(sample.name), list(VIEWPORT_HEIGHT_BY_WIDTH)
-    is_audited = exhaustive or place % 5 == 0
-    async with visitors.page(sample.visitor, DisplaySettings(language, 360)) as page:
-        await assert_only_style_and_script_are_loaded(page, sample)
-        await assert_scripts_cannot_read_the_session(page, sample)
-        for width in widths:
-            await resize_screen(page, width)
-            assert await page.evaluate(FIND_OVERFLOW_JS) == [], (language, width)
-            if exhaustive or (is_audited and width == widths[place % 2]):
-                assert await find_accessibility_violations(page) == [], (language, width)
+    page = await open_and_check_markup(visitors, sample, language)
+    for width in widths:
+        if exhaustive or (place % 5 == 0 and width == widths[place % 2]):
+            await layout.assert_fits_and_is_accessible(page, width)
+        else:
+            await layout.assert_fits(page, width)
     for language in other_languages if exhaustive else ():
+        await layout.assert_fits(await open_and_check_markup(visitors, sample, language))
+
+
+async def open_and_check_markup(visitors: Visitors, sample: SamplePage, language: Language) -> PlainPage:
+    page = await visitors.open_plain(sample.visitor, sample.address, language, sample.status)
+    assert not page.response.history
+    assert page.root.get("lang") == language or sample.name == "help-guide"
+    assert_page_is_small(page)
+    assert page.select("#hurt") + page.select("[onerror]") == []
+    assert [link.get("rel") for link in page.root.iter("link")] == ["icon", "stylesheet"]
+    eager = [
+        urljoin(sample.address, each.get("src"))
+        for each in page.root.iterfind(".//*[@src]")
+        if each.get("loading") != "lazy"
+    ]
+    assert [url for url in eager if not (url.startswith("data:") or PICTURE_PATTERN.search(url))] == [SCRIPT.url]
+    if sample.name in PAGES_SHOWING_INPUT:
+        assert MARKUP_INPUT in page.read()
+    if sample.visitor:
+        assert [name for name in SESSION_COOKIES if page.http.cookies[name] in page.response.text] == []
+    return page
+
+
+@pytest.mark.parametrize(
+    ("added", "fault"), [("<button></button>", "button-name"), ("<p style='width: 400px'>Too wide</p>", "Too wide")]
+)
+async def test_layout_checker_finds_a_fault(visitors: Visitors, layout: LayoutChecker, added: str, fault: str) -> None:
+    page = await visitors.open_plain("", "/papers")
+    spoiled = page.response.text.replace("</main>", f"{added}</main>")
+    page.response = httpx.Response(200, text=spoiled, request=page.response.request)
+    with pytest.raises(AssertionError, match=fault):
+        await layout.assert_fits_and_is_accessible(page)
+
+
+@pytest.mark.parametrize("sample", variations(KINDS, always=KINDS_WITH_PICTURES), indirect=True)
+async def test_page_works_with_its_script_and_pictures(
+    visitors: Visitors, sample: SamplePage, exhaustive: bool
+) -> None:
+    has_pictures = sample.name in KINDS_WITH_PICTURES
+    for language in LANGUAGES if exhaustive and has_pictures else rotate_languages(sample)[-1:]:
         async with visitors.page(sample.visitor, DisplaySettings(language, 360)) as page:
-            await page.goto(sample.address)
-            assert await page.evaluate(LOAD_VISIBLE_DIAGRAMS_JS) == [], language
-            assert await page.evaluate(FIND_OVERFLOW_JS) == [], language
+            await assert_only_style_and_script_are_loaded(page, sample)
+            await assert_scripts_cannot_read_the_session(page, sample)
+            for width in VIEWPORT_HEIGHT_BY_WIDTH if has_pictures else [360]:
+                await resize_screen(page, width)
+                assert await page.evaluate(FIND_OVERFLOW_JS) == [], (language, width)
 
 
 async def assert_only_style_and_script_are_loaded(page: Page, sample: SamplePage) -> None:

@@ -1,13 +1,13 @@
 """Play enough example cases in a browser to submit every form. The journeys play all of them through the API."""
 
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator, Collection, Iterator
 from datetime import UTC, datetime
 
 import pytest
 import pytest_asyncio
 
 from reglament.demo.case_runner import build_example_case_json_output, compare_case_with_expected_result
-from reglament.examples.format import parse_local_time
+from reglament.examples.format import ExampleCase, ScriptedCaseAction, parse_local_time
 from reglament.examples.loading import find_example_case_files, load_example_case
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.procedure.editions import load_all_editions
@@ -50,22 +50,26 @@ PLAYED_CASES = [
 STEPS_THAT_STATE_THE_DECISION = ("decide", "approve-protocol", "prepare-result", "sign-result", "issue", "notify")
 
 
-def list_submitted_forms(cases: list[tuple[str, str]]) -> set[tuple[object, ...]]:
-    """Identify each form by its step and by what changes its fields. Every procedure has its own registration form."""
-    return {
-        (
-            act.do,
-            act.party,
-            act.outcome,
-            act.stated and "backdated",
-            act.counter and "at another counter",
-            act.what and "with a benefit",
-            act.do == "register" and code,
-            act.do in STEPS_THAT_STATE_THE_DECISION and example.expect.outcome == "refused",
-        )
-        for code, example in ((code, load_example_case(code, name)[1]) for code, name in cases)
-        for act in example.acts
-    }
+Form = tuple[object, ...]
+
+
+def identify_form(code: str, example: ExampleCase, act: ScriptedCaseAction) -> Form:
+    """Identify a form by its step and by what changes its fields. Every procedure has its own registration form."""
+    return (
+        act.do,
+        act.party,
+        act.outcome,
+        act.stated and "backdated",
+        act.counter and "at another counter",
+        act.what and "with a benefit",
+        act.do == "register" and code,
+        act.do in STEPS_THAT_STATE_THE_DECISION and example.expect.outcome == "refused",
+    )
+
+
+def list_submitted_forms(cases: list[tuple[str, str]]) -> set[Form]:
+    examples = [(code, load_example_case(code, name)[1]) for code, name in cases]
+    return {identify_form(code, example, act) for code, example in examples for act in example.acts}
 
 
 def test_played_cases_submit_every_form_of_all_cases() -> None:
@@ -99,12 +103,24 @@ async def installation(
 
 
 async def play_and_compare(
-    installation: Installation, visitors: Visitors, code: str, name: str, look: DisplaySettings
+    installation: Installation,
+    visitors: Visitors,
+    code: str,
+    name: str,
+    look: DisplaySettings,
+    plain_forms: Collection[Form] = (),
 ) -> None:
+    """Submit `plain_forms` over plain HTTP, and all others in Chromium."""
     hands = KeyboardInput() if (code, name) in CASES_BY_KEYBOARD else PointerInput()
     published, example_case = load_example_case(code, name)
     stage = await installation.get_stage(code, parse_local_time("2015-01-05 09:00", "Asia/Almaty"))  # before any case
-    state = await BrowserCasePlayer(installation, stage, example_case, PageWalker(visitors, look, hands)).play()
+
+    def choose_input_method(act: ScriptedCaseAction) -> PointerInput | None:
+        return None if identify_form(code, example_case, act) in plain_forms else hands
+
+    state = await BrowserCasePlayer(
+        installation, stage, example_case, PageWalker(visitors, look), choose_input_method
+    ).play()
     assert (
         compare_case_with_expected_result(
             build_example_case_json_output(state, published, seconds=0), published, example_case
@@ -114,14 +130,23 @@ async def play_and_compare(
     assert state["status"]["code"] == example_case.expect.outcome
 
 
-@pytest.mark.parametrize(("code", "name"), variations(PLAYED_CASES, always=[CASE_WITHOUT_JAVASCRIPT, SHORT_CASE]))
+async def test_whole_case_needs_only_links_and_forms(installation: Installation, visitors: Visitors) -> None:
+    forms = list_submitted_forms([CASE_WITHOUT_JAVASCRIPT])
+    await play_and_compare(installation, visitors, *CASE_WITHOUT_JAVASCRIPT, DisplaySettings(), plain_forms=forms)
+
+
+@pytest.mark.parametrize(("code", "name"), variations(PLAYED_CASES, always=[SHORT_CASE]))
 async def test_example_case_gives_the_expected_result(
     installation: Installation, visitors: Visitors, code: str, name: str
 ) -> None:
-    """The cases take turns at the languages and the screen widths."""
+    """The cases take turns at the languages and the screen widths.
+
+    A form that an earlier case of the list submits in Chromium is repeated there only by keyboard.
+    """
     place, widths = PLAYED_CASES.index((code, name)), list(VIEWPORT_HEIGHT_BY_WIDTH)
     look = DisplaySettings(LANGUAGES[place % 3], widths[place % 2], has_script=(code, name) != CASE_WITHOUT_JAVASCRIPT)
-    await play_and_compare(installation, visitors, code, name, look)
+    repeated = () if (code, name) in CASES_BY_KEYBOARD else list_submitted_forms(PLAYED_CASES[:place])
+    await play_and_compare(installation, visitors, code, name, look, plain_forms=repeated)
 
 
 @pytest.mark.exhaustive

@@ -15,6 +15,7 @@ from tests.browser.plain_page import PlainPage
 
 VIEWPORT_HEIGHT_BY_WIDTH = {360: 740, 1280: 900}
 ACTION_TIMEOUT_MILLISECONDS = 20_000
+SESSION_COOKIES = ("session", "renewal")
 
 
 @dataclass(frozen=True)
@@ -60,7 +61,7 @@ class Visitors:
             return self._clients[number]
         client = httpx.AsyncClient(base_url=self.url, transport=self._transport, follow_redirects=True, timeout=60)
         if number:
-            credentials = {"number": number, "password": DEMO_PASSWORD}
+            credentials = self.get_credentials(handle)
             assert (await client.post("/login", data=credentials, follow_redirects=False)).status_code == 303
             self._clients[number] = client
         return client
@@ -71,7 +72,7 @@ class Visitors:
         number = handle and self.numbers[handle]
         async with self._borrow_tab(look) as page:
             if number and number not in self._cookies:
-                credentials = {"number": number, "password": DEMO_PASSWORD}
+                credentials = self.get_credentials(handle)
                 assert (await page.request.post("/login", form=credentials, max_redirects=0)).status == 303
             language = {"name": "lang", "value": look.language, "url": self.url}
             await page.context.add_cookies([*self._cookies.get(number, ()), language])
@@ -84,7 +85,9 @@ class Visitors:
         if idle := self._idle_tabs[look.has_script]:
             page = idle.pop()
         else:
-            page = await self.browser.new_page(base_url=self.url, java_script_enabled=look.has_script)
+            page = await self.browser.new_page(
+                base_url=self.url, java_script_enabled=look.has_script, reduced_motion="reduce"
+            )
             page.set_default_timeout(ACTION_TIMEOUT_MILLISECONDS)
         try:
             await resize_screen(page, look.width)
@@ -97,17 +100,19 @@ class Visitors:
             raise
         idle.append(page)
 
-    async def submit_credentials(self, page: Page, handle: str) -> None:
-        """Fill in and submit the login form on the current page."""
-        await page.fill("[name=number]", self.numbers[handle])
-        await page.fill("[name=password]", DEMO_PASSWORD)
-        await page.press("[name=password]", "Enter")
+    def get_credentials(self, handle: str) -> dict[str, str]:
+        return {"number": self.numbers[handle], "password": DEMO_PASSWORD}
 
     async def aclose(self) -> None:
         await self._transport.aclose()
         for tabs in self._idle_tabs.values():
             for page in tabs:
                 await page.context.close()
+
+
+def end_session(page: PlainPage) -> None:
+    for name in SESSION_COOKIES:
+        del page.http.cookies[name]
 
 
 async def resize_screen(page: Page, width: int) -> None:

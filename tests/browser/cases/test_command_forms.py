@@ -6,12 +6,11 @@ import pytest
 from playwright.async_api import Route
 
 from reglament.demo.driver import ExampleCaseDriver
-from tests.browser.sample_pages import create_waiting_case, fill_refusal_form
+from tests.browser.sample_pages import REFUSAL_REASONS, create_waiting_case, fill_refusal_form
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.journeys.installation import Installation
 
 CLICK_THREE_TIMES_JS = "button => { button.click(); button.click(); button.click() }"
-READ_FORM_DATA_JS = "() => Object.fromEntries(new FormData(document.querySelector('main form')))"
 
 
 async def count_refusals(installation: Installation, case: ExampleCaseDriver) -> int:
@@ -53,11 +52,11 @@ class TestCommandRunsOnce:
     ) -> None:
         """A browser without the portal's script does this when the user reloads the response."""
         case = await create_waiting_case(installation)
-        async with visitors.page("executor", DisplaySettings()) as page:
-            await fill_refusal_form(page, case.application)
-            form_data, action = await page.evaluate(READ_FORM_DATA_JS), f"/cases/{case.application}/refuse"
-            responses = [await page.request.post(action, multipart=form_data, max_redirects=0) for _ in range(2)]
-        assert [response.status for response in responses] == [303, 303]
+        page = await visitors.open_plain("executor", f"/cases/{case.application}/refuse")
+        await page.submit({"ground": "incomplete-package", "reasons": REFUSAL_REASONS})
+        first = page.response.history[0]
+        second = await page.http.send(first.request, follow_redirects=False)
+        assert (first.status_code, second.status_code) == (303, 303)
         assert await count_refusals(installation, case) == 1
 
     async def test_command_runs_once_when_its_response_is_lost(

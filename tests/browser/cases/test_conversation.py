@@ -12,6 +12,7 @@ from tests.browser.visitors import DisplaySettings, Visitors
 from tests.journeys.filing import INTAKE, NOTIFICATION, REGISTERED_AT
 from tests.journeys.installation import Installation
 from tests.journeys.officials import HARDSHIP, play_between, prepare_example_case
+from tests.support.variations import variations
 from tests.support.whole_system import PROCEDURE
 
 TYPED_AT_COUNTER = {
@@ -75,7 +76,7 @@ async def test_question_clears_after_a_reply_and_a_replaced_card_moves_no_deadli
     assert await get_deadlines(installation, case) == deadlines
 
 
-@pytest.mark.parametrize("has_script", [True, False])
+@pytest.mark.parametrize("has_script", variations([True, False], always=[True]))
 async def test_back_after_a_registration_shows_an_empty_form(
     installation: Installation, visitors: Visitors, has_script: bool
 ) -> None:

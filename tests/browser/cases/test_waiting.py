@@ -7,7 +7,8 @@ from playwright.async_api import Page, Route, expect
 from tests.browser.visitors import DisplaySettings, Visitors
 
 REPORT_PANEL_JS = """() => {
-  const panel = document.getElementById("waiting");
+  const panel = document.getElementById("waiting"), now = performance.now.bind(performance);
+  performance.now = () => 10 * now();  // This shortens the panel's delay.
   new MutationObserver(() => panel.className && reportPanel(panel.innerText)).observe(panel, {attributes: true});
 }"""
 """The page reports by itself, because Playwright cannot query it while a navigation is pending."""

@@ -3,6 +3,7 @@
 import asyncio
 from collections import Counter
 from collections.abc import AsyncIterator, Iterator
+from copy import copy
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from decimal import Decimal
@@ -12,7 +13,6 @@ from typing import Any
 import pytest
 import pytest_asyncio
 from openpyxl import load_workbook
-from playwright.async_api import expect
 
 from reglament.client.client import Client
 from reglament.demo.certificates import CertificateWithKey
@@ -21,8 +21,12 @@ from reglament.demo.filling.command_line import fill_office_and_wait
 from reglament.demo.filling.office import load_demo_office
 from reglament.demo.filling.schedule import Action
 from reglament.demo.filling.sender import ActionSender
-from tests.browser.page_checks import FIND_OVERFLOW_JS, assert_page_is_small, find_accessibility_violations
-from tests.browser.visitors import DisplaySettings, Visitors
+from tests.browser.page_checks import (
+    LayoutChecker,
+    assert_page_is_small,
+)
+from tests.browser.plain_page import PlainPage
+from tests.browser.visitors import Visitors
 from tests.journeys.filing import INTAKE
 from tests.journeys.installation import Installation, Json
 from tests.support.variations import exhaustive_case
@@ -32,7 +36,8 @@ from tests.support.whole_system import PROCEDURE, run_installation
 pytestmark = pytest.mark.own_installation
 
 DEMONSTRATION = "/api/demonstration/v1"
-FILLING_TIMEOUT_MILLISECONDS = 800_000
+FILLING_TIMEOUT_SECONDS = 800
+OPEN_OVERVIEW = "Open the head's overview"
 OFFICE_DAY = "2016-04-29"
 LISTS_BY_PERSON = {
     "office-head": ("/overview", f"/overview?from=2016-01-01&to={OFFICE_DAY}", "/cases", "/budgets", "/work"),
@@ -61,13 +66,6 @@ class Interruption:
         patch.setattr(ActionSender, "grant_or_refuse_application", determine_and_fail_once)
 
 
-@pytest.fixture
-def interruption(monkeypatch: pytest.MonkeyPatch) -> Iterator[Interruption]:
-    (interruption := Interruption()).install(monkeypatch)
-    yield interruption
-    interruption.may_fail.set()  # After a failed test, the later tests would otherwise wait for the held filling.
-
-
 @pytest.fixture(scope="module", params=[12, exhaustive_case(300)])
 def cases(request: pytest.FixtureRequest) -> Iterator[int]:
     with pytest.MonkeyPatch.context() as patch:
@@ -83,24 +81,42 @@ async def installation(cases: int, tmp_path_factory: pytest.TempPathFactory) -> 
         yield installation
 
 
+@pytest_asyncio.fixture(scope="module", loop_scope="session", autouse=True)
+async def seen_pages(installation: Installation, module_visitors: Visitors) -> dict[str, PlainPage]:
+    """Fill the office with the start page's button, pressed again after an interruption. Return the pages by stage."""
+    page = await module_visitors.open_plain("", "/")
+    seen = {"start": copy(page)}
+    with pytest.MonkeyPatch.context() as patch:
+        (interruption := Interruption()).install(patch)
+        async with asyncio.timeout(FILLING_TIMEOUT_SECONDS):
+            await page.submit(button=OPEN_OVERVIEW)
+            await interruption.is_reached.wait()
+            seen["progress"] = await module_visitors.open_plain("", page.response.url.path, "ru")
+            await assert_clock_is_taken(installation)
+            interruption.may_fail.set()
+            await follow_refreshes(page)
+            seen["interrupted"] = copy(page)
+            await page.submit(button=OPEN_OVERVIEW)
+            await follow_refreshes(page)
+    return seen | {"end": page}
+
+
+async def follow_refreshes(page: PlainPage) -> None:
+    """Reload the page for as long as it tells a browser without JavaScript to do so."""
+    while page.select("noscript meta[http-equiv=refresh]"):
+        await asyncio.sleep(0.2)
+        await page.reload()
+
+
 async def test_one_button_fills_the_office_even_after_an_interruption(
-    installation: Installation, module_visitors: Visitors, cases: int, interruption: Interruption
+    seen_pages: dict[str, PlainPage], layout: LayoutChecker, cases: int
 ) -> None:
-    """This test must come first: the others then find the office filled."""
-    async with module_visitors.page("", DisplaySettings("en", 360, has_script=False)) as page:
-        await page.goto("/")
-        assert await page.locator("main button").count() == {12: 6, 300: 11}[cases]
-        await page.get_by_role("button", name="Open the head's overview").click()
-        await expect(page.get_by_role("progressbar")).to_be_visible()
-        await interruption.is_reached.wait()
-        await expect(page.get_by_role("progressbar")).to_have_attribute("max", str(cases), timeout=60_000)
-        await assert_clock_is_taken(installation)
-        await assert_progress_page_is_accessible(module_visitors)
-        interruption.may_fail.set()
-        await expect(page.get_by_role("alert")).to_contain_text("The filling stopped at", timeout=60_000)
-        await page.get_by_role("button", name="Open the head's overview").click()
-        await page.wait_for_url("**/overview", timeout=FILLING_TIMEOUT_MILLISECONDS)
-        await expect(page.locator("main")).to_contain_text("April 2016")
+    assert len(seen_pages["start"].select("main button")) == {12: 6, 300: 11}[cases]
+    assert seen_pages["progress"].find("main progress").get("max") == str(cases)
+    await layout.assert_fits_and_is_accessible(seen_pages["progress"])
+    assert "The filling stopped at" in seen_pages["interrupted"].read("[role=alert]")
+    assert seen_pages["end"].response.url.path == "/overview"
+    assert "April 2016" in seen_pages["end"].read()
 
 
 async def assert_clock_is_taken(installation: Installation) -> None:
@@ -115,15 +131,7 @@ async def assert_clock_is_taken(installation: Installation) -> None:
         )
 
 
-async def assert_progress_page_is_accessible(visitors: Visitors) -> None:
-    async with visitors.page("", DisplaySettings("ru", 360)) as page:
-        await page.goto("/demonstration/filling")
-        await expect(page.get_by_role("progressbar")).to_be_visible()
-        assert await page.evaluate(FIND_OVERFLOW_JS) == []
-        assert await find_accessibility_violations(page) == []
-
-
-@pytest_asyncio.fixture(loop_scope="session")
+@pytest_asyncio.fixture(scope="module", loop_scope="session")
 async def filling(installation: Installation, cases: int) -> Json:
     """The filling, after the command line has asked for it once more, and all services have its events."""
     filling = await fill_office_and_wait(installation.url, cases)
@@ -146,25 +154,19 @@ async def read_clock(installation: Installation) -> datetime:
     return datetime.fromisoformat((await installation.operator.get(f"{DEMONSTRATION}/clock"))["now"])
 
 
-async def test_filling_twice_gives_each_case_once_and_the_figures_agree(
-    filling: Json, head: Client, cases: int
+async def test_office_keeps_every_kind_of_work_through_visits_to_other_years(
+    installation: Installation, filling: Json, head: Client, cases: int
 ) -> None:
-    expected = {"state": "ended", "done": cases, "abandoned": 0, "from": "2016-02-01", "to": OFFICE_DAY}
-    assert {name: filling[name] for name in expected} == expected
-    period = {name: filling[name] for name in ("provider", "from", "to")}
-    rows, totals = (
-        await list_register(head, **period),
-        (await head.get(f"{INTAKE}/register/report", **period))["totals"],
-    )
-    _, export = await head.file(f"{INTAKE}/register/export?provider={filling['provider']}")
-    exported = list(load_workbook(BytesIO(export)).worksheets[0].iter_rows(min_row=2, values_only=True))
-    assert len(rows) == totals["all"] == len(exported) == cases
-    assert len({row["applicant"] for row in rows}) >= cases * 2 // 3
-    assert sum(Decimal(row["sum"] or 0) for row in rows) == Decimal(totals["sum"]) > 0
-    assert sum(Decimal(str(row[10] or 0)) for row in exported) == Decimal(totals["sum"])
+    """The checks are one test, because a visit to a later year makes the open cases miss their deadlines."""
+    await assert_every_kind_of_work_exists(filling, head, cases)
+    await assert_office_is_unchanged_by_another_year(installation, filling, head, cases)
+    has_example_office = (await installation.operator.get(f"{DEMONSTRATION}/office"))["example_office"] is not None
+    assert has_example_office == {12: False, 300: True}[cases]
+    if has_example_office:
+        await assert_example_office_has_every_stage(installation, filling)
 
 
-async def test_filled_office_has_every_kind_of_work(filling: Json, head: Client, cases: int) -> None:
+async def assert_every_kind_of_work_exists(filling: Json, head: Client, cases: int) -> None:
     report = await head.get(f"{INTAKE}/register/report", provider=filling["provider"])
     sittings = (await head.get("/api/commission/v1/sittings", limit=200))["items"]
     assert all(report["totals"][kind] for kind in ("running", "granted", "refused", "withdrawn", "overdue"))
@@ -178,23 +180,7 @@ async def test_filled_office_has_every_kind_of_work(filling: Json, head: Client,
     assert [s["state"] for s in sittings if s["state"] != "signed" and s["starts_at"] < "2017"] == ["begun"]
 
 
-async def test_pages_of_the_filled_office_are_small(
-    installation: Installation, module_visitors: Visitors, filling: Json
-) -> None:
-    """The pages are read in Russian, which takes two bytes a letter."""
-    for person, addresses in LISTS_BY_PERSON.items():
-        session = await installation.http.post(f"{DEMONSTRATION}/people/{person}/sessions")
-        page = await module_visitors.open_plain("", "/help", "ru")
-        page.http.cookies["session"] = session.json()["token"]
-        for address in addresses:
-            await page.goto(address)
-            assert not page.response.history
-            assert_page_is_small(page)
-        await page.follow("main a[href*=/sittings/]" if person == "secretary" else "main a[data-kind]")
-        assert_page_is_small(page)
-
-
-async def test_office_is_as_it_was_left_after_a_visit_to_another_year(
+async def assert_office_is_unchanged_by_another_year(
     installation: Installation, filling: Json, head: Client, cases: int
 ) -> None:
     async def count_escalated_steps() -> int:
@@ -217,6 +203,53 @@ async def test_office_is_as_it_was_left_after_a_visit_to_another_year(
     assert (await head.get("/api/notification/v1/work"))["counts"] == work
 
 
+async def assert_example_office_has_every_stage(installation: Installation, filling: Json) -> None:
+    await installation.http.post(f"{DEMONSTRATION}/fillings", json={"cases": filling["cases"], "example_office": True})
+    assert (await read_clock(installation)).date().isoformat() == "2026-10-08"
+    session = await installation.http.post(f"{DEMONSTRATION}/people/example-head/sessions")
+    head = Client(installation.http, session.json()["token"])
+    rows = await list_register(head)
+    assert Counter(row["outcome"] for row in rows) == {"running": 9, "granted": 6, "refused": 8}
+    marks = ("refuse_from", "has_open_complaint", "anew_of")
+    assert [sum(bool(row[mark]) for row in rows) for mark in marks] == [3, 4, 2]
+    await installation.http.post(f"{DEMONSTRATION}/fillings", json={"cases": filling["cases"]})
+    assert (await read_clock(installation)).date().isoformat() == OFFICE_DAY
+
+
+async def test_filling_twice_gives_each_case_once_and_the_figures_agree(
+    filling: Json, head: Client, cases: int
+) -> None:
+    expected = {"state": "ended", "done": cases, "abandoned": 0, "from": "2016-02-01", "to": OFFICE_DAY}
+    assert {name: filling[name] for name in expected} == expected
+    period = {name: filling[name] for name in ("provider", "from", "to")}
+    rows, totals = (
+        await list_register(head, **period),
+        (await head.get(f"{INTAKE}/register/report", **period))["totals"],
+    )
+    _, export = await head.file(f"{INTAKE}/register/export?provider={filling['provider']}")
+    exported = list(load_workbook(BytesIO(export)).worksheets[0].iter_rows(min_row=2, values_only=True))
+    assert len(rows) == totals["all"] == len(exported) == cases
+    assert len({row["applicant"] for row in rows}) >= cases * 2 // 3
+    assert sum(Decimal(row["sum"] or 0) for row in rows) == Decimal(totals["sum"]) > 0
+    assert sum(Decimal(str(row[10] or 0)) for row in exported) == Decimal(totals["sum"])
+
+
+async def test_pages_of_the_filled_office_are_small(
+    installation: Installation, module_visitors: Visitors, filling: Json
+) -> None:
+    """The pages are read in Russian, which takes two bytes a letter."""
+    for person, addresses in LISTS_BY_PERSON.items():
+        session = await installation.http.post(f"{DEMONSTRATION}/people/{person}/sessions")
+        page = await module_visitors.open_plain("", "/help", "ru")
+        page.http.cookies["session"] = session.json()["token"]
+        for address in addresses:
+            await page.goto(address)
+            assert not page.response.history
+            assert_page_is_small(page)
+        await page.follow("main a[href*=/sittings/]" if person == "secretary" else "main a[data-kind]")
+        assert_page_is_small(page)
+
+
 async def test_demo_login_survives_a_jump_of_the_clock(installation: Installation, monkeypatch) -> None:
     build_response, jumps = CertificateWithKey.build_ocsp_response, [timedelta(days=1)]
 
@@ -234,21 +267,3 @@ async def test_filling_with_another_number_of_cases_is_refused(installation: Ins
         installation.operator, f"{DEMONSTRATION}/fillings", body, code="office-already-filled", status=409
     )
     assert str(filling["cases"]) in problem["detail"]
-
-
-@pytest.mark.exhaustive
-async def test_example_office_has_every_stage_and_its_own_time(installation: Installation, filling: Json) -> None:
-    """This test moves the clock to 2026, so it comes after those that count the main office's missed deadlines."""
-    if (await installation.operator.get(f"{DEMONSTRATION}/office"))["example_office"] is None:
-        assert filling["cases"] == 12
-        pytest.skip("so small a filling has no example office")
-    await installation.http.post(f"{DEMONSTRATION}/fillings", json={"cases": filling["cases"], "example_office": True})
-    assert (await read_clock(installation)).date().isoformat() == "2026-10-08"
-    session = await installation.http.post(f"{DEMONSTRATION}/people/example-head/sessions")
-    head = Client(installation.http, session.json()["token"])
-    rows = await list_register(head)
-    assert Counter(row["outcome"] for row in rows) == {"running": 9, "granted": 6, "refused": 8}
-    marks = ("refuse_from", "has_open_complaint", "anew_of")
-    assert [sum(bool(row[mark]) for row in rows) for mark in marks] == [3, 4, 2]
-    await installation.http.post(f"{DEMONSTRATION}/fillings", json={"cases": filling["cases"]})
-    assert (await read_clock(installation)).date().isoformat() == OFFICE_DAY

@@ -1,29 +1,57 @@
-"""An applicant objects in Kazakh, and the head answers in the refusal."""
+"""Officials follow a hearing or a payment from the work queue, and the applicant objects: in Kazakh, on a phone."""
+
+import pytest
 
 from reglament.examples.format import ScriptedCaseAction
 from shared.documents.sample_scan import make_sample_scan_pdf
+from tests.browser.page_checks import LayoutChecker
+from tests.browser.plain_page import PlainPage, read_text
 from tests.browser.visitors import Visitors
 from tests.journeys.installation import Installation
-from tests.support.hearing import REASONS, prepare_heard_case
+from tests.journeys.officials import hire_official
+from tests.support.hearing import REASONS, HeardCase, prepare_heard_case
 
 OBJECTION, ANSWER = "Мен Созақта қырық жыл тұрамын.", "Анықтамада басқа мекенжай көрсетілген."
 
 
-async def test_applicant_objects_and_reads_the_answer(installation: Installation, visitors: Visitors) -> None:
-    case = await prepare_heard_case(installation)
-    path, head = f"/cases/{case.driver.application}", case.driver.find_username_for_step_kind("determine")
+@pytest.fixture
+async def case(installation: Installation, visitors: Visitors) -> HeardCase:
+    """A case that is due on 13 March 2026, with officials whose queues hold no other provider's cases."""
+    heard = await prepare_heard_case(installation)
+    for role in ("head", "executor"):
+        visitors.numbers[role] = (await hire_official(installation, [role], [heard.driver.stage.provider_code])).number
+    return heard
+
+
+async def open_task(page: PlainPage, layout: LayoutChecker, case: HeardCase, kind: str) -> str:
+    """Follow the case's task from the work queue, and return what the queue says about it."""
+    await case.installation.wait_until_consistent(case.driver.application)
+    await page.goto("/work")
+    await layout.assert_fits(page)
+    task = page.find(f"a[data-kind={kind}]", (await case.fetch_state())["number"])
+    await page.goto(task.attrib["href"])
+    return read_text(task)
+
+
+async def test_head_answers_an_objection_while_the_queue_shows_each_stage(
+    installation: Installation, case: HeardCase, visitors: Visitors, layout: LayoutChecker
+) -> None:
+    path = f"/cases/{case.driver.application}"
     visitors.numbers["objector"] = case.driver.applicant.number
     await case.set_clock("2026-03-05 15:00")
-    official = await visitors.open_plain(head, path, "kk")
+    official = await visitors.open_plain("head", "/work", "kk")
+    assert "хабарлаудың соңғы күні: 10 наурыз" in await open_task(official, layout, case, "determine")
     await official.follow("[data-command=intend-refusal]")
     await official.submit({"ground": "not-resident", "reasons": REASONS})
     assert official.select("#hearing")
-    await installation.wait_until_consistent(case.driver.application)
+    dates = await open_task(official, layout, case, "determine")
+    assert all(day in dates for day in ("10 наурыз, 18:30", "11 наурыз, 09:00", "13 наурыз, 18:30"))
 
     objector = await visitors.open_plain("objector", "/", "kk")
     assert "10 наурыз" in objector.read(".objection-awaited")
     await objector.follow(text=objector.read(".objection-awaited"))
     assert "10 наурыз" in objector.read(".hearing-date")
+    await case.set_clock("2026-03-10 11:00")
     await objector.follow("[data-command=object]")
     assert REASONS in objector.read("main form")
     await objector.submit({"text": OBJECTION, "scans.files.scan": ("a.pdf", make_sample_scan_pdf("Residence"))})
@@ -32,12 +60,28 @@ async def test_applicant_objects_and_reads_the_answer(installation: Installation
     await installation.wait_until_consistent(case.driver.application)
 
     await case.set_clock("2026-03-11 09:00")
-    await official.goto(path)
+    assert "қарсылық түсті" in await open_task(official, layout, case, "determine")
     await official.follow("[data-command=refuse-service]")
     await official.submit({official.find("textarea[name*=answers]").get("name"): ANSWER})
     assert official.select("#hearing")
     await installation.wait_until_consistent(case.driver.application)
+    state = await case.fetch_state()
+    assert state["hearing"]["state"] == "refused"
+    await official.goto("/work")
+    assert not official.select("a[data-kind=determine]", state["number"])
     await case.driver.perform_action(ScriptedCaseAction(do="notify", at="2026-03-11 10:00"))
 
     await objector.goto(path)
     assert ANSWER in objector.read("#hearing")
+
+
+async def test_executor_finds_the_payment_and_its_date_in_the_queue(
+    case: HeardCase, visitors: Visitors, layout: LayoutChecker
+) -> None:
+    await case.driver.perform_action(ScriptedCaseAction(do="determine", at="2026-03-10 12:00", outcome="granted"))
+    await case.driver.perform_action(ScriptedCaseAction(do="notify", at="2026-03-10 15:00"))
+    page = await visitors.open_plain("executor", "/work", "kk")
+    assert "17 наурыз, 18:30" in await open_task(page, layout, case, "carry_out")
+    for path in (page.response.url, f"/entitlements/{case.driver.application}", f"/cases/{case.driver.application}"):
+        await page.goto(path)
+        assert "17 наурыз, 18:30" in page.read()

@@ -2,17 +2,25 @@
 
 import asyncio
 import re
+from collections.abc import AsyncIterator, Callable
+from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import httpx
 import pytest
 
+from reglament.client.first_operator import told_if_needed
 from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
+from reglament.storage.home import InstallationHome
 from tests.browser.plain_page import PlainPage
 from tests.faults.process import SystemProcess
+from tests.journeys.links import PartitionableSystem
 from tests.journeys.login_attempts import generate_totp_code
+from tests.support.stores import run_postgres_without_fsync
+from tests.support.variations import exhaustive_case
 from tests.support.waiting import eventually
+from tests.support.whole_system import serve_on_free_port
 
 OPERATOR_IIN = make_valid_iin_or_bin("64040430004")
 CLERK_IIN = make_valid_iin_or_bin("85031545001")
@@ -22,14 +30,36 @@ PROVIDER = "Department of Abai"
 SERVICE = "Grant for a new business idea"
 
 
-@pytest.mark.own_installation
-async def test_new_operator_gets_from_the_printed_code_to_a_first_receipt(tmp_path: Path) -> None:
-    with SystemProcess(tmp_path / "home", demonstration=False) as system:
+@asynccontextmanager
+async def run_in_this_process(folder: Path) -> AsyncIterator[tuple[str, str]]:
+    """Yield the URL of a new real installation, and what it tells its operator."""
+    home = InstallationHome.open(folder, demonstration=False)
+    with run_postgres_without_fsync(folder) as postgres:
+        system = PartitionableSystem(home, postgres)
+        try:
+            async with serve_on_free_port(await system.start()) as url:
+                yield url, await told_if_needed(url, home)
+        finally:
+            await system.stop()
+
+
+@asynccontextmanager
+async def run_from_the_command_line(folder: Path) -> AsyncIterator[tuple[str, str]]:
+    with SystemProcess(folder, demonstration=False) as system:
         await system.wait_until_ready()
         await eventually(lambda: asyncio.to_thread(lambda: "with the code" in system.read_output()))
-        [printed] = re.findall(f"with the code ({ONE_TIME_CODE_PATTERN.pattern})", system.read_output())
+        yield system.url, system.read_output()
+
+
+@pytest.mark.own_installation
+@pytest.mark.parametrize("run", [run_in_this_process, exhaustive_case(run_from_the_command_line)])
+async def test_new_operator_gets_from_the_printed_code_to_a_first_receipt(
+    tmp_path: Path, run: Callable[[Path], AbstractAsyncContextManager[tuple[str, str]]]
+) -> None:
+    async with run(tmp_path / "home") as (url, output):
+        [printed] = re.findall(f"with the code ({ONE_TIME_CODE_PATTERN.pattern})", output)
         async with httpx.AsyncClient(
-            base_url=system.url, headers={"Accept-Language": "en"}, follow_redirects=True, timeout=60
+            base_url=url, headers={"Accept-Language": "en"}, follow_redirects=True, timeout=60
         ) as http:
             page = PlainPage(http)
             await page.goto("/")

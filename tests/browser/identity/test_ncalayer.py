@@ -100,7 +100,7 @@ FAILED, CANCELLED = {"status": False, "code": "INVOCATION_ERROR"}, {"status": Tr
     ("replies", "expected"),
     [
         ([FAILED, CANCELLED], "Вы не подписали"),
-        ([CANCELLED], "Вы не подписали"),
+        ([CANCELLED], "Вы не подписали, ничего не отправлено"),
         pytest.param([{"status": False, "code": "action.canceled"}], "Вы не подписали", marks=pytest.mark.exhaustive),
         pytest.param([FAILED, FAILED], "NCALayer не смог подписать", marks=pytest.mark.exhaustive),
         pytest.param([{"success": False}], "NCALayer не смог подписать", marks=pytest.mark.exhaustive),
@@ -146,22 +146,13 @@ class TestNcalayerErrorMessages:
             await page.click("[data-eds]")
             await page.get_by_text("Браузер не пускает этот сайт к NCALayer").wait_for()
 
-    @pytest.mark.parametrize(
-        ("reply", "expected"),
-        [
-            ({"status": True, "body": {}}, "Вы не подписали, ничего не отправлено"),
-            ({"status": False, "code": "INVOCATION_ERROR", "message": ""}, "NCALayer не смог подписать"),
-        ],
-    )
-    async def test_page_explains_that_signing_was_cancelled_or_failed(
-        self, public_site: PublicSite, reply: Any, expected: str
-    ) -> None:
+    async def test_page_explains_that_signing_failed(self, public_site: PublicSite) -> None:
         async def send_reply(_: Any) -> Any:
-            return reply
+            return FAILED
 
         async with (
             fake_ncalayer(public_site, send_reply),
             open_login_page(public_site, *LOCAL_NETWORK_PERMISSIONS) as (_, page),
         ):
             await page.click("[data-eds]")
-            await page.get_by_text(expected).wait_for()
+            await page.get_by_text("NCALayer не смог подписать").wait_for()

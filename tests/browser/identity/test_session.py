@@ -16,7 +16,9 @@ async def test_form_input_survives_logging_in_again_after_the_session_ends(
         await page.locator("main form button").last.click()
         await page.locator("main [name=password]").wait_for()
         assert REFUSAL_REASONS not in page.url
-        await visitors.submit_credentials(page, "executor")
+        for name, text in visitors.get_credentials("executor").items():
+            await page.fill(f"[name={name}]", text)
+        await page.press("[name=password]", "Enter")
         assert await page.locator("[name=reasons]").input_value() == REFUSAL_REASONS
         assert await page.locator("[name=ground][value=incomplete-package]").is_checked()
         await page.locator("main form button").last.click()

@@ -11,7 +11,7 @@ from openpyxl import load_workbook
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.examples.format import ScriptedCaseAction, parse_local_time
 from reglament.examples.loading import load_example_case
-from tests.browser.page_checks import FIND_OVERFLOW_JS, find_accessibility_violations
+from tests.browser.page_checks import LayoutChecker
 from tests.browser.plain_page import PlainPage, read_text
 from tests.browser.sample_pages import create_paid_list_case
 from tests.browser.visitors import DisplaySettings, Visitors
@@ -129,10 +129,10 @@ async def test_each_figure_opens_its_rows(visitors: Visitors, address: str) -> N
 
 @pytest.mark.exhaustive
 @pytest.mark.parametrize("look", [DisplaySettings("kk", 360), DisplaySettings("ru", 1280)], ids=str)
-async def test_overview_with_every_figure_fits_and_is_accessible(visitors: Visitors, look: DisplaySettings) -> None:
-    async with visitors.page("head", look) as page:
-        await page.goto(QUARTER)
-        assert (await page.evaluate(FIND_OVERFLOW_JS), await find_accessibility_violations(page)) == ([], [])
+async def test_overview_with_every_figure_fits_and_is_accessible(
+    visitors: Visitors, layout: LayoutChecker, look: DisplaySettings
+) -> None:
+    await layout.assert_fits_and_is_accessible(await visitors.open_plain("head", QUARTER, look.language), look.width)
 
 
 async def test_figures_of_a_chosen_period_open_their_rows(installation: Installation, visitors: Visitors) -> None:

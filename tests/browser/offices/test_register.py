@@ -6,11 +6,10 @@ from io import BytesIO
 import pytest
 import pytest_asyncio
 from openpyxl import load_workbook
-from playwright.async_api import expect
 
 from reglament.demo.driver import ExampleCaseDriver
-from tests.browser.page_checks import FIND_OVERFLOW_JS, find_accessibility_violations
-from tests.browser.visitors import DisplaySettings, Visitors
+from tests.browser.page_checks import LayoutChecker
+from tests.browser.visitors import Visitors
 from tests.journeys.installation import Installation
 from tests.journeys.officials import hire_official
 from tests.journeys.register_cases import play_register_cases
@@ -32,33 +31,34 @@ async def hire_head(installation: Installation, cases: Cases, visitors: Visitors
     visitors.numbers["register"] = (await hire_official(installation, ["head", "executor"], ["sozak-social"])).number
 
 
-async def test_head_finds_overdue_and_late_cases_and_takes_them_away(cases: Cases, visitors: Visitors) -> None:
-    rows = {name: f'tr:has(a[href="/cases/{case.application}"])' for name, case in cases.items()}
-    async with visitors.page("register", DisplaySettings("ru", 1280)) as page:
-        await page.goto("/cases?from=2015-11-23&to=2015-11-23&sort=due")
-        await expect(page.locator(rows["asked"])).to_contain_text("До 24.12.2015")
-        await page.locator(".tabs").get_by_role("link", name="Просрочено").click()
-        await expect(page.locator(rows["overdue"])).to_contain_text("Срок истёк 04.12.2015")
-        await expect(page.locator(f"{rows['granted']}, {rows['asked']}")).to_have_count(0)
-        await page.locator(".tabs").get_by_role("link", name="Срок нарушен").click()
-        await expect(page.locator(rows["granted"])).to_contain_text("51 532 ₸")
-        assert (await page.evaluate(FIND_OVERFLOW_JS), await find_accessibility_violations(page)) == ([], [])
-        address = await page.get_by_role("link", name="Скачать в Excel").get_attribute("href")
-        workbook = load_workbook(BytesIO(await (await page.request.get(address or "")).body()))
-        assert {"Петрова Нина", "Әбдіров Серік"} <= {row[0] for row in workbook.worksheets[0].values}
-        await page.get_by_role("link", name="Печать").click()
-        await expect(page.locator("tbody tr")).to_have_count(workbook.worksheets[0].max_row - 1)
+async def test_head_finds_overdue_and_late_cases_and_takes_them_away(
+    cases: Cases, visitors: Visitors, layout: LayoutChecker
+) -> None:
+    paths = {name: f"/cases/{case.application}" for name, case in cases.items()}
+    page = await visitors.open_plain("register", "/cases?from=2015-11-23&to=2015-11-23&sort=due", "ru")
+    assert "До 24.12.2015" in page.read_row(paths["asked"])
+    await page.follow(".tabs a", "Просрочено")
+    assert "Срок истёк 04.12.2015" in page.read_row(paths["overdue"])
+    assert [name for name in ("granted", "asked") if page.select(f"a[href={paths[name]}]")] == []
+    await page.follow(".tabs a", "Срок нарушен")
+    assert "51 532 ₸" in page.read_row(paths["granted"])
+    await layout.assert_fits_and_is_accessible(page, 1280)
+    sheet = load_workbook(BytesIO(await page.download(text="Скачать в Excel"))).worksheets[0]
+    assert {"Петрова Нина", "Әбдіров Серік"} <= {row[0] for row in sheet.values}
+    await page.follow(text="Печать")
+    assert len(page.select("tbody tr")) == sheet.max_row - 1
 
 
-async def test_lateness_is_shown_in_the_queue_and_stays_on_the_case(cases: Cases, visitors: Visitors) -> None:
-    async with visitors.page("register", DisplaySettings("ru", 360)) as page:
-        await page.goto("/work?part=overdue")  # Its open step is still on time.
-        row = page.locator(f'.queue a[href="/cases/{cases["overdue"].application}"]')
-        await expect(row.locator("strong")).to_contain_text("Әбдіров Серік")
-        await expect(row).to_contain_text("срок истёк 04.12.2015")
-        assert (await page.evaluate(FIND_OVERFLOW_JS), await find_accessibility_violations(page)) == ([], [])
-        await row.click()
-        await expect(page.locator("div.missed")).to_contain_text("Дело просрочено")
-        await expect(page.locator(".way .done.late")).to_contain_text("Выполнено с опозданием. Срок истёк 25.11.2015")
-        await page.goto(f"/cases/{cases['granted'].application}")
-        await expect(page.locator("div.missed")).to_contain_text("Дело завершено с нарушением срока")
+async def test_lateness_is_shown_in_the_queue_and_stays_on_the_case(
+    cases: Cases, visitors: Visitors, layout: LayoutChecker
+) -> None:
+    page = await visitors.open_plain("register", "/work?part=overdue", "ru")  # Its open step is still on time.
+    row = f".queue a[href=/cases/{cases['overdue'].application}]"
+    assert "Әбдіров Серік" in page.read(f"{row} strong")
+    assert "срок истёк 04.12.2015" in page.read(row)
+    await layout.assert_fits_and_is_accessible(page)
+    await page.follow(row)
+    assert "Дело просрочено" in page.read("div.missed")
+    assert "Выполнено с опозданием. Срок истёк 25.11.2015" in page.read(".way .done.late")
+    await page.goto(f"/cases/{cases['granted'].application}")
+    assert "Дело завершено с нарушением срока" in page.read("div.missed")

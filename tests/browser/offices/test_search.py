@@ -3,7 +3,7 @@
 from urllib.parse import unquote
 
 from reglament.demo.driver import ExampleCaseDriver
-from tests.browser.page_checks import FIND_OVERFLOW_JS, find_accessibility_violations
+from tests.browser.page_checks import LayoutChecker
 from tests.browser.sample_pages import create_waiting_case
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.journeys.installation import Installation
@@ -12,10 +12,13 @@ APPLICANT_NAME = "Қарлығаш Нұрсейіт"
 
 
 async def test_search_by_name_keeps_it_out_of_urls_and_survives_going_back(
-    installation: Installation, visitors: Visitors
+    installation: Installation, visitors: Visitors, layout: LayoutChecker
 ) -> None:
     cases = [await create_waiting_case(installation, APPLICANT_NAME) for _ in range(2)]
     await wait_until_listed(installation, *cases)
+    found = await visitors.open_plain("clerk", "/cases", "ru")
+    await found.submit({"sought": "карлыгаш"})
+    await layout.assert_fits_and_is_accessible(found)
     async with visitors.page("clerk", DisplaySettings("ru", 360)) as page:
         addresses: list[str] = []
         page.on("request", lambda request: addresses.append(unquote(request.url)))
@@ -24,7 +27,6 @@ async def test_search_by_name_keeps_it_out_of_urls_and_survives_going_back(
         await page.press("[name=sought]", "Enter")
         rows = page.locator("tbody th", has_text=APPLICANT_NAME).locator("a")
         assert await rows.count() == 2
-        assert (await page.evaluate(FIND_OVERFLOW_JS), await find_accessibility_violations(page)) == ([], [])
         await rows.first.click()
         await page.wait_for_url("**/cases/*-*")
         await page.go_back()

@@ -1,15 +1,14 @@
-"""In 2026 a district changes 15 MCI to 20 and imports 45 officials, without YAML."""
+"""In 2026 a district changes 15 MCI to 20 and imports its officials, without YAML."""
 
 import re
 from io import BytesIO
 
 from openpyxl import load_workbook
-from playwright.async_api import Page, expect
 
 from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
-from shared.tables.xlsx import XLSX_MEDIA_TYPE
-from tests.browser.page_checks import FIND_OVERFLOW_JS, find_accessibility_violations
-from tests.browser.visitors import DisplaySettings, Visitors
+from tests.browser.page_checks import LayoutChecker
+from tests.browser.plain_page import PlainPage, read_text
+from tests.browser.visitors import Visitors, end_session
 from tests.journeys.installation import Installation
 
 INTAKE = "/api/intake/v1"
@@ -34,14 +33,17 @@ IINS = [make_valid_iin_or_bin(f"{50 + n}072745001") for n in range(len(POSTS))]
 LOW_INCOME = "[id='hardship/gives/low-income']"
 
 
-async def test_district_introduces_its_own_amount_and_its_staff(installation: Installation, visitors: Visitors) -> None:
+async def test_district_introduces_its_own_amount_and_its_staff(
+    installation: Installation, visitors: Visitors, layout: LayoutChecker, exhaustive: bool
+) -> None:
+    """`make test` imports only the last settlement's staff and the department's."""
     await installation.set_clock("2026-03-02 10:00")
     released = await list_editions(installation)
-    async with visitors.page("operator", DisplaySettings("ru", 360)) as page:
-        await fill_first_page(page)
-        await change_amount(page, installation)
-        code = await import_staff(page)
-        await amend_time_limit(page, visitors)
+    page = await visitors.open_plain("operator", "/acts/sozak-2015", "ru")
+    await fill_first_page(page)
+    await change_amount(page, layout, installation)
+    code = await import_staff(page, layout, POSTS if exhaustive else POSTS[-9:])
+    await amend_time_limit(page, visitors)
     official = await visitors.open_plain("", "/password", "ru")
     await official.submit({"number": IINS[0], "code": code, "password": DEMO_PASSWORD})
     assert "Сәуле Ахметова" in official.read("header")
@@ -55,73 +57,64 @@ async def list_editions(district: Installation) -> dict[str, str]:
     return {item["code"]: item["edition"] for item in await district.get(district.operator, f"{INTAKE}/procedures")}
 
 
-async def submit(page: Page, **typed: str) -> None:
-    for name, text in typed.items():
-        await page.fill(f'main [name="{name}"]', text)
-    await page.locator("main form button").first.click()
-
-
-async def audit(page: Page) -> None:
-    assert await page.evaluate(FIND_OVERFLOW_JS) == []
-    assert await find_accessibility_violations(page) == []
-
-
-async def fill_first_page(page: Page) -> None:
-    await page.goto("/acts/sozak-2015")
-    await page.click("a[href='/services/sozak-2015/hardship/take-over-act']")
-    await page.uncheck("[value=strong-login]")
-    await page.check("[value=memorial-days]")
+async def fill_first_page(page: PlainPage) -> None:
+    await page.follow("a[href=/services/sozak-2015/hardship/take-over-act]")
+    policies = [box.get("value") for box in page.select("[name=policies][checked]")]
+    policies.remove("strong-login")
+    ticked = {"policies": policies, page.find("[value=memorial-days]").get("name"): "memorial-days"}
     titles = {"name": DEPARTMENT, "offices.akimat": "Акимат Аксуатского района"}
     names = {f"{field}.{language}": title for field, title in titles.items() for language in ("kk", "ru", "en")}
     days = dict.fromkeys(("adopted", "registered", "since"), "2026-02-02")
     act = {"code": "aqsuat-2026", "prefix": "AQS", "number": "12/3", "registered_as": "7001"}
-    await submit(page, units="\n".join(SETTLEMENTS), **act, **names, **days)
+    await page.submit({"units": "\r\n".join(SETTLEMENTS)} | ticked | act | names | days)
 
 
-async def change_amount(page: Page, district: Installation) -> None:
-    await expect(page.locator(LOW_INCOME)).to_contain_text(re.compile(r"64\s875"), timeout=30_000)
-    await submit(page, **{"hardship/gives/low-income/amount": "двадцать"})
-    await expect(page.locator(f"{LOW_INCOME} .why")).to_be_visible()
-    await page.check("[name=compared]")
-    await submit(page, **{"hardship/gives/low-income/amount": "2", "hardship/total/term.count": "8"})
-    await expect(page.locator("[id='hardship/total'] .finding")).to_contain_text("не сходится со сроками шагов")
-    await submit(page, **{"hardship/gives/low-income/amount": "20"})  # changed after the check, so it is checked again
-    await expect(page.locator("#changes")).to_contain_text(re.compile(r"20\sМРП.*86\s500"))
+async def change_amount(page: PlainPage, layout: LayoutChecker, district: Installation) -> None:
+    amount = "hardship/gives/low-income/amount"
+    assert "64 875" in page.read(LOW_INCOME)
+    await page.submit({amount: "двадцать"}, status=422)
+    assert page.read(f"{LOW_INCOME} .why")
+    await page.submit({amount: "2", "hardship/total/term.count": "8", "compared": "yes"})
+    assert "не сходится со сроками шагов" in page.read("[id='hardship/total'] .finding")
+    await page.submit({amount: "20"})  # changed after the check, so it is checked again
+    assert re.search("20 МРП.*86 500", page.read("#changes"))
     assert "aqsuat-2026/hardship" not in await list_editions(district)
-    await audit(page)
-    await submit(page)
-    await page.wait_for_selector("p.done")
-    assert "yaml" not in await page.inner_text("main")
+    await layout.assert_fits_and_is_accessible(page)
+    await page.submit()
+    assert page.select("p.done")
+    folded = [read_text(details) for details in page.select("main details") if "open" not in details.attrib]
+    assert page.read().count("yaml") == "".join(folded).count("yaml")
 
 
-async def import_staff(page: Page) -> str:
+async def import_staff(page: PlainPage, layout: LayoutChecker, posts: list[tuple[str, str]]) -> str:
     """Fill in the template, correct a wrong cell, and return the first official's one-time code."""
     await page.goto("/people")
-    await page.click("[data-command=import-staff]")
-    template = await page.request.get(await page.get_attribute("a[href$='table.xlsx']", "href") or "")
-    book = load_workbook(BytesIO(await template.body()))
-    for iin, (role, office) in zip(IINS, POSTS, strict=True):
+    await page.follow("[data-command=import-staff]")
+    book = load_workbook(BytesIO(await page.download("a[href*=table.xlsx]")))
+    for iin, (role, office) in zip(IINS, posts, strict=False):
         book.worksheets[0].append([iin, "Сәуле Ахметова", role, office])
-    for role, selector, count in (("оператор", ".mistakes dt", 1), ("канцелярия", ".slips li", 45)):
+    for role, status, selector, count in (
+        ("оператор", 422, ".mistakes dt", 1),
+        ("канцелярия", 200, ".slips li", len(posts)),
+    ):
         book.worksheets[0]["C2"] = role
         book.save(content := BytesIO())
-        file = {"name": "staff.xlsx", "mimeType": XLSX_MEDIA_TYPE, "buffer": content.getvalue()}
-        await page.set_input_files("[name=file]", file)
-        await submit(page)
-        await expect(page.locator(selector)).to_have_count(count, timeout=30_000)
-    await audit(page)
-    return await page.locator(".slips strong").first.inner_text()
+        await page.submit({"file": ("staff.xlsx", content.getvalue())}, status=status)
+        assert len(page.select(selector)) == count
+    await layout.assert_fits_and_is_accessible(page)
+    return page.read(".slips strong")
 
 
-async def amend_time_limit(page: Page, visitors: Visitors) -> None:
+async def amend_time_limit(page: PlainPage, visitors: Visitors) -> None:
     """Amend the act on the same page. The session ends meanwhile, and nothing typed is lost."""
     await page.goto("/acts/aqsuat-2026")
-    await page.click("a.button[href='/acts/aqsuat-2026/hardship/values']")
-    await page.context.clear_cookies(name=re.compile("^(?!lang$)"))
-    await submit(page, **{"hardship/terms/notice/term.count": "5"})
-    await visitors.submit_credentials(page, "operator")
-    await expect(page.locator("#changes li")).to_have_text([re.compile("5 рабочих дней.*3 рабочих дня", re.DOTALL)])
-    await submit(page)
-    await page.wait_for_selector("p.done")
+    await page.follow("a.button[href=/acts/aqsuat-2026/hardship/values]")
+    end_session(page)
+    await page.submit({"hardship/terms/notice/term.count": "5"}, status=401)
+    await page.submit(visitors.get_credentials("operator"))
+    [change] = page.select("#changes li")
+    assert re.search("5 рабочих дней.*3 рабочих дня", read_text(change))
+    await page.submit()
+    assert page.select("p.done")
     await page.goto("/acts/aqsuat-2026/hardship/values")
-    await expect(page.locator("[name='hardship/terms/notice/term.count']")).to_have_value("5")
+    assert page.find("[name=hardship/terms/notice/term.count]").get("value") == "5"

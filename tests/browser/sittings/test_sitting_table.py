@@ -1,17 +1,17 @@
-"""A secretary records a whole sitting by a show of hands, in the browser. The MCI of 2015 is 1,982 tenge."""
+"""A secretary records a whole sitting by a show of hands. The MCI of 2015 is 1,982 tenge."""
 
 import re
 
 import pytest
-from playwright.async_api import FilePayload, Locator, Page, expect
+from playwright.async_api import expect
 
 from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.browser.page_checks import (
-    FIND_OVERFLOW_JS,
+    LayoutChecker,
     assert_page_is_small,
-    find_accessibility_violations,
 )
-from tests.browser.visitors import VIEWPORT_HEIGHT_BY_WIDTH, DisplaySettings, Visitors
+from tests.browser.plain_page import read_text
+from tests.browser.visitors import DisplaySettings, Visitors, end_session
 from tests.journeys.hardship_sitting import (
     APPLICANT_NAMES,
     HELD_AT,
@@ -22,42 +22,23 @@ from tests.journeys.hardship_sitting import (
 from tests.journeys.installation import Installation
 from tests.support.variations import variations
 
-RUSSIAN = DisplaySettings("ru", 1280)
-WITHOUT_SCRIPT = DisplaySettings("ru", 1280, has_script=False)
+CHECK, RECORD_AND_DRAW = "Проверить и записать", "Записать и оформить протокол"
+SCAN = make_sample_scan_pdf("protocol")
 
 
-def find_row(page: Page, place: int) -> Locator:
-    return page.locator(".agenda tbody", has_text=APPLICANT_NAMES[place])
-
-
-async def press(page: Page, name: str) -> None:
-    async with page.expect_navigation():
-        await page.get_by_role("button", name=name, exact=True).click()
-
-
-async def read_main(page: Page) -> str:
-    return " ".join((await page.locator("main").inner_text()).split())
+def fill_row(sitting: HardshipSitting, place: int, **answers: str) -> dict[str, str]:
+    return {f"{name}.{sitting.cases[place].application}": answer for name, answer in answers.items()}
 
 
 async def convene_all_waiting_cases(visitors: Visitors, sitting: HardshipSitting) -> None:
     """Convene from the first case. Every waiting case is ticked already; those of other tests are taken off."""
-    async with visitors.page("executor", WITHOUT_SCRIPT) as page:
-        await page.goto(f"/cases/{sitting.cases[0].application}")
-        await page.get_by_role("link", name="Назначить заседание").click()
-        own = {case.application for case in sitting.cases}
-        for box in await page.locator("[name=agenda]").all():
-            if await box.get_attribute("value") not in own:
-                await box.uncheck()
-        await page.fill("[name=starts_at]", HELD_AT.replace(" ", "T"))
-        await page.fill("[name=place]", "3-кабинет")
-        await press(page, "Назначить заседание")
+    own = [case.application for case in sitting.cases]
+    page = await visitors.open_plain("executor", f"/cases/{own[0]}", "ru")
+    await page.follow(text="Назначить заседание")
+    assert set(own) <= {box.get("value") for box in page.select("[name=agenda][checked]")}
+    await page.submit({"agenda": own, "starts_at": HELD_AT.replace(" ", "T"), "place": "3-кабинет"})
     sitting.id = (await sitting.get_state(sitting.cases[0]))["sitting"]["id"]
     await sitting.set_clock(HELD_AT)
-
-
-async def propose_hardship_benefit(page: Page, count: str) -> None:
-    await find_row(page, 0).get_by_label("Вид помощи").select_option("hardship")
-    await find_row(page, 0).get_by_label("Размер помощи").fill(count)
 
 
 @pytest.mark.parametrize("size", variations([2, 30], always=[2]))
@@ -66,47 +47,36 @@ async def test_sitting_is_recorded_in_two_submissions_and_one_item_is_voted_on_a
 ) -> None:
     sitting = HardshipSitting(installation, await create_cases_awaiting_sitting(installation, size))
     await convene_all_waiting_cases(visitors, sitting)
-    assert_page_is_small(await visitors.open_plain("secretary", f"/sittings/{sitting.id}", "ru"))
-    async with visitors.page("secretary", WITHOUT_SCRIPT) as page:
-        await page.goto("/")
-        await page.locator(f'a[href="/sittings/{sitting.id}"]').first.click()
-        await propose_hardship_benefit(page, "10")
-        await page.get_by_label("По вопросам без отметки").check()
-        await page.get_by_label("Какая помощь").select_option("low-income")
-        await press(page, "Проверить и записать")
-        total = f"{(10 + 15 * (size - 1)) * 1982:,}".replace(",", " ")
-        text = await read_main(page)
-        assert (text.count("19 820 ₸"), text.count("29 730 ₸")) == (1, size - 1)
-        assert f"Поддержано на {total} ₸" in text
-        await press(page, "Записать и оформить протокол")
-        assert "протокол оформлен" in await read_main(page)
-        assert await sitting.get_open_steps() == [["sign-protocol"]] * size
+    first_row = f"#item-{sitting.cases[0].application}"
+    page = await visitors.open_plain("secretary", "/", "ru")
+    await page.follow(f"a[href=/sittings/{sitting.id}]")
+    assert_page_is_small(page)
+    rest = {"rest": "yes", "rest-what": "low-income"}
+    await page.submit(fill_row(sitting, 0, what="hardship", count="10") | rest, CHECK)
+    total = f"{(10 + 15 * (size - 1)) * 1982:,}".replace(",", " ")
+    assert (page.read().count("19 820 ₸"), page.read().count("29 730 ₸")) == (1, size - 1)
+    assert f"Поддержано на {total} ₸" in page.read()
+    await page.submit(button=RECORD_AND_DRAW)
+    assert "протокол оформлен" in page.read()
+    assert await sitting.get_open_steps() == [["sign-protocol"]] * size
 
-        await find_row(page, 0).get_by_role("link", name="Переголосовать").click()
-        await page.get_by_label("Почему голосуют заново").fill("Записано 10 МРП вместо 100.")
-        await press(page, "Переголосовать")
-        await propose_hardship_benefit(page, "100")
-        await find_row(page, 0).get_by_label("Все за").check()
-        await press(page, "Проверить и записать")
-        assert "198 200 ₸" in await read_main(page)
-        await press(page, "Записать и оформить протокол")
+    await page.follow(f"{first_row} a", "Переголосовать")
+    await page.submit({"reason": "Записано 10 МРП вместо 100."}, "Переголосовать")
+    await page.submit(fill_row(sitting, 0, what="hardship", count="100", vote="for"), CHECK)
+    assert "198 200 ₸" in page.read()
+    await page.submit(button=RECORD_AND_DRAW)
 
-        await page.get_by_role("link", name="Внести подписи с бумаги").click()
-        scan = make_sample_scan_pdf("protocol")
-        await page.set_input_files("[name=scan]", FilePayload(name="a.pdf", mimeType="application/pdf", buffer=scan))
-        await press(page, "Внести подписи с бумаги")
-        assert "Протокол подписали 5 из 5" in await read_main(page)
-        scan_url = await page.get_by_role("link", name="Скан подписанного протокола").get_attribute("href")
-        assert await (await page.request.get(str(scan_url))).body() == scan
+    await page.follow(text="Внести подписи с бумаги")
+    await page.submit({"scan": ("a.pdf", SCAN)}, "Внести подписи с бумаги")
+    assert "Протокол подписали 5 из 5" in page.read()
+    assert await page.download(text="Скан подписанного протокола") == SCAN
     assert await sitting.get_open_steps() == [["determine"]] * size
 
-    async with visitors.page("head", WITHOUT_SCRIPT) as page:
-        await page.goto(f"/cases/{sitting.cases[0].application}")
-        await page.get_by_role("link", name="Вернуть в комиссию").click()
-        await page.get_by_label("Что комиссии нужно пересмотреть").fill("Уточнить размер ущерба.")
-        await press(page, "Вернуть в комиссию")
-        await page.goto(f"/sittings/{sitting.id}")
-        await expect(find_row(page, 0)).to_contain_text("Уточнить размер ущерба.")
+    page = await visitors.open_plain("head", f"/cases/{sitting.cases[0].application}", "ru")
+    await page.follow(text="Вернуть в комиссию")
+    await page.submit({"reason": "Уточнить размер ущерба."}, "Вернуть в комиссию")
+    await page.goto(f"/sittings/{sitting.id}")
+    assert "Уточнить размер ущерба." in page.read(first_row)
     assert await sitting.get_open_steps() == [["convene"]] + [["determine"]] * (size - 1)
 
 
@@ -114,72 +84,69 @@ async def test_member_adds_a_dissenting_opinion_to_a_paper_signature(
     installation: Installation, visitors: Visitors
 ) -> None:
     sitting = await convene_hardship_sitting(installation, 1)
-    async with visitors.page("secretary", WITHOUT_SCRIPT) as page:
+    page = await visitors.open_plain("secretary", f"/sittings/{sitting.id}", "ru")
+    await page.submit(fill_row(sitting, 0, what="hardship", count="10", vote="for"), CHECK)
+    await page.submit(button=RECORD_AND_DRAW)
+    await page.follow(text="Внести подписи с бумаги")
+    await page.submit({"members": sitting.members[1:], "scan": ("a.pdf", SCAN)})
+
+    page = await visitors.open_plain("member-1", f"/sittings/{sitting.id}", "ru")
+    await page.follow(text="Добавить особое мнение")
+    await page.submit({"dissent": "  "}, "Подписать без ЭЦП", status=422)
+    assert page.select("[name=dissent][aria-invalid=true]")
+    await page.submit({"dissent": "Ущерб больше."}, "Подписать без ЭЦП")
+    assert len(page.select(".voters li", "с особым мнением")) == 1
+
+
+async def assert_table_reacts_to_input(visitors: Visitors, sitting: HardshipSitting) -> None:
+    """The script converts MCI to tenge and hides absent members, and the style reveals the fields of each choice."""
+    async with visitors.page("secretary", DisplaySettings("ru", 1280)) as page:
         await page.goto(f"/sittings/{sitting.id}")
-        await propose_hardship_benefit(page, "10")
-        await find_row(page, 0).get_by_label("Все за").check()
-        await press(page, "Проверить и записать")
-        await press(page, "Записать и оформить протокол")
-        await page.get_by_role("link", name="Внести подписи с бумаги").click()
-        await page.locator(f"[name=members][value='{installation.stage.accounts['chair']}']").uncheck()
-        scan = FilePayload(name="a.pdf", mimeType="application/pdf", buffer=make_sample_scan_pdf("protocol"))
-        await page.set_input_files("[name=scan]", scan)
-        await press(page, "Внести подписи с бумаги")
-
-    async with visitors.page("member-1", WITHOUT_SCRIPT) as page:
-        await page.goto(f"/sittings/{sitting.id}")
-        await page.get_by_role("link", name="Добавить особое мнение").click()
-        await page.fill("[name=dissent]", "  ")
-        await press(page, "Подписать без ЭЦП")
-        await expect(page.locator("[name=dissent]")).to_have_attribute("aria-invalid", "true")
-        await page.fill("[name=dissent]", "Ущерб больше.")
-        await press(page, "Подписать без ЭЦП")
-        await expect(page.locator(".voters li", has_text="с особым мнением")).to_have_count(1)
-
-
-async def assert_page_fits_and_is_accessible(page: Page) -> None:
-    for width, height in VIEWPORT_HEIGHT_BY_WIDTH.items():
-        await page.set_viewport_size({"width": width, "height": height})
-        overflowing = await page.evaluate(FIND_OVERFLOW_JS)
-        assert [element for element in overflowing if not element.startswith(("SELECT", "INPUT"))] == []
-    assert await find_accessibility_violations(page) == []
+        row = page.locator(".agenda tbody", has_text=APPLICANT_NAMES[0])
+        await page.uncheck(f'[name="present.{sitting.members[4]}"]')
+        await row.get_by_label("Вид помощи").select_option("hardship")
+        await row.get_by_label("Размер помощи").fill("301")
+        await expect(row.locator("output")).to_have_text(re.compile(r"596\s582\s₸"))
+        for vote, hands in (("Все против", 0), ("Поимённо", 4)):
+            await row.get_by_label(vote).check()
+            await expect(row.locator(".hands select:visible")).to_have_count(hands)
+            await expect(row.get_by_label("Обоснование")).to_be_visible()
+        await page.get_by_label("По вопросам без отметки").check()
+        await expect(page.get_by_label("Какая помощь")).to_be_visible()
 
 
 async def test_nothing_typed_is_lost_after_wrong_rows_a_change_of_mind_or_a_new_login(
-    installation: Installation, visitors: Visitors
+    installation: Installation, visitors: Visitors, layout: LayoutChecker
 ) -> None:
     sitting = await convene_hardship_sitting(installation, 4)
-    async with visitors.page("secretary", RUSSIAN) as page:
-        await page.goto(f"/sittings/{sitting.id}")
-        await page.uncheck(f'[name="present.{sitting.members[4]}"]')
-        await propose_hardship_benefit(page, "301")
-        await expect(find_row(page, 0).locator("output")).to_have_text(re.compile(r"596\s582\s₸"))
-        await find_row(page, 1).get_by_label("Все против").check()
-        await find_row(page, 2).get_by_label("Вид помощи").select_option("currency-fall")
-        await find_row(page, 2).get_by_label("Поимённо").check()
-        await find_row(page, 2).locator(".hands select").nth(1).select_option("against")
-        await find_row(page, 2).get_by_label("Обоснование").fill("Доход <ниже> порога.")
-        await find_row(page, 3).get_by_label("Отложить").check()
-        await press(page, "Проверить и записать")
-        assert {line.partition(".")[0] for line in await page.locator("#errors li").all_inner_texts()} == {
-            *APPLICANT_NAMES[:2]
-        }
-        await find_row(page, 0).get_by_label("Все за").check()
-        await press(page, "Проверить и записать")
-        await expect(find_row(page, 0).get_by_label("Размер помощи")).to_have_attribute("aria-invalid", "true")
-        await assert_page_fits_and_is_accessible(page)
+    await assert_table_reacts_to_input(visitors, sitting)
+    page = await visitors.open_plain("secretary", f"/sittings/{sitting.id}", "ru")
+    typed = {
+        f"present.{sitting.members[4]}": [],
+        **fill_row(sitting, 0, what="hardship", count="301"),
+        **fill_row(sitting, 1, vote="against"),
+        **fill_row(sitting, 2, what="currency-fall", vote="split", reasons="Доход <ниже> порога."),
+        f"hand.{sitting.cases[2].application}.{sitting.members[1]}": "against",
+        **fill_row(sitting, 3, vote="later"),
+    }
+    await page.submit(typed, CHECK, status=422)
+    assert {read_text(line).partition(".")[0].strip() for line in page.select("#errors li")} == {*APPLICANT_NAMES[:2]}
+    await page.submit(fill_row(sitting, 0, vote="for"), CHECK, status=422)
+    assert page.select(f"[name=count.{sitting.cases[0].application}][aria-invalid=true]")
+    await layout.assert_fits(page)
+    await layout.assert_fits_and_is_accessible(page, 1280)
 
-        await propose_hardship_benefit(page, "30")
-        await find_row(page, 1).get_by_label("Обоснование").fill("Доход выше порога.")
-        await page.context.clear_cookies(name=re.compile("session|renewal"))
-        await press(page, "Проверить и записать")
-        await visitors.submit_credentials(page, "secretary")
-        await press(page, "Проверить и записать")
-        await press(page, "Изменить")
-        await press(page, "Проверить и записать")
-        assert "1 982 ₸ каждый месяц" in await read_main(page)
-        await assert_page_fits_and_is_accessible(page)
-        await press(page, "Только записать")
+    end_session(page)
+    await page.submit(
+        fill_row(sitting, 0, count="30") | fill_row(sitting, 1, reasons="Доход выше порога."), CHECK, status=401
+    )
+    await page.submit(visitors.get_credentials("secretary"))
+    for button in (CHECK, "Изменить", CHECK):
+        await page.submit(button=button)
+    assert "1 982 ₸ каждый месяц" in page.read()
+    await layout.assert_fits(page)
+    await layout.assert_fits_and_is_accessible(page, 1280)
+    await page.submit(button="Только записать")
     items = await sitting.get_items()
     assert [item["state"] for item in items] == ["granted", "refused", "granted", "taken-off"]
     assert (items[0]["benefit"]["payment"], items[2]["reasons"]) == ("59460.00", "Доход <ниже> порога.")
