@@ -1,0 +1,28 @@
+"""An e-mail cannot be erased, so an e-mailed agenda says nothing about a citizen's circumstances."""
+
+import json
+from datetime import timedelta
+
+from shared.contracts.intake import AnyApplicant, AnyRegistered
+from tests.notification.fake_smtp import FakeSmtpServer
+from tests.notification.harness import NotificationHarness
+from tests.notification.sitting import CONVENED_AT, SittingScenario
+from tests.notification.story import CaseStory
+
+
+async def test_agenda_omits_the_title_of_a_citizens_application(harness: NotificationHarness, story: CaseStory) -> None:
+    registered = story.build_registration(timedelta())
+    citizen = AnyApplicant.model_validate(dict(registered.applicant) | {"kind": "citizen"})
+    await story.vault.create_key(story.person)
+    story.hold_back_events = True
+    row = await story.add_event("intake", AnyRegistered.model_validate(dict(registered) | {"applicant": citizen}))
+    await story.deliver(row._replace(meta=json.dumps({"class_version": AnyRegistered.version})))
+    async with FakeSmtpServer().open() as server:
+        scenario = SittingScenario(harness, story, server)
+        await scenario.give_address(scenario.asel, "asel@example.kz")
+        await scenario.schedule_sitting()
+        await scenario.run_mail_round(CONVENED_AT)
+    [mail] = server.accepted
+    text = mail.get_body(("plain",))
+    assert text is not None
+    assert text.get_content().splitlines()[-2:] == ["Agenda:", "1. KRG/2019/000001 · Grant for a new business idea"]
