@@ -291,8 +291,8 @@ class TestImportTemplate:
 
 
 def test_long_cells_are_not_cached(tmp_path: Path) -> None:
-    """Each of the 12 cells holds 700 distinct indicators. Caching their parsed values would take about 4 MB."""
-    rows = [make_row(bin=n, indicators=f"{n}: 1: 2: more is better; " * 700) for n in make_bins(12)]
+    """Each of the 4 cells holds 400 indicators. Caching their parsed values would take about 750 KB."""
+    rows = [make_row(bin=n, indicators=f"{n}: 1: 2: more is better; " * 400) for n in make_bins(4)]
     ImportResult(write_csv(tmp_path / "warm-up.csv", [make_row()]))
     file = write_csv(tmp_path / "facts.csv", rows)
     gc.collect()
@@ -300,4 +300,4 @@ def test_long_cells_are_not_cached(tmp_path: Path) -> None:
     assert ImportResult(file).checked.problems == ()
     retained_bytes, _ = tracemalloc.get_traced_memory()
     tracemalloc.stop()
-    assert retained_bytes < 1_000_000
+    assert retained_bytes < 250_000

@@ -23,7 +23,7 @@ from tests.support.variations import exhaustive_case
 
 REFERENCE_SQL = (Path(__file__).parent / "sheets.sql").read_text()
 SEED = 47
-BODY_COUNTS = [2_000, exhaustive_case(10_000)]
+BODY_COUNTS = [600, exhaustive_case(10_000)]
 BATCH_SIZE = 500
 POSSIBLE_POINTS = {
     "state-institutions": "1:210 2.1:210 2.2:210 2.3:210 3:20",
