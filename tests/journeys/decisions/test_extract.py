@@ -22,6 +22,7 @@ def get_field_by_document(result: Json, key: str) -> dict[str, Any]:
     return {paper["paper"]: paper[key] for paper in result["papers"]}
 
 
+@pytest.mark.usefixtures("paper_sittings")
 class TestGrantedByCouncil:
     async def test_applicant_gets_the_extract_only_once_it_is_issued(self, installation: Installation) -> None:
         case = await prepare_case(installation, EXTRACT_PROCEDURE, EXTRACT_ACTS)
@@ -48,6 +49,7 @@ class TestGrantedByCouncil:
         assert times["extract"] == ("2019-12-03T18:30", "2019-12-03T11:00")
 
 
+@pytest.mark.usefixtures("paper_sittings")
 class TestRefusedByCouncil:
     async def test_the_applicant_is_given_a_reasoned_refusal(self, installation: Installation) -> None:
         case = await prepare_case(installation, EXTRACT_PROCEDURE, EXTRACT_ACTS, decide=ALL_VOTES_AGAINST)

@@ -40,6 +40,7 @@ async def read_listed_time_to_object(case: HeardCase) -> str | None:
     return {item["id"]: item["object_until"] for item in listed["items"]}[case.driver.application]
 
 
+@pytest.mark.usefixtures("paper_sittings")
 async def test_refusal_waits_for_the_hearing_and_answers_the_objection(installation: Installation) -> None:
     case = await prepare_heard_case(installation)
     await case.set_clock("2026-03-05 15:00")
@@ -170,6 +171,7 @@ async def test_confirming_the_grant_ends_the_hearing_and_frees_its_notice(instal
     assert (await case.fetch_state())["hearing"]["state"] == "granted"
 
 
+@pytest.mark.usefixtures("paper_sittings")
 async def test_sending_back_to_the_body_ends_the_hearing(installation: Installation) -> None:
     against = tuple({**act, "in_favour": 0, "against": 5} if act["do"] == "decide" else act for act in HARDSHIP_ACTS)
     case = await prepare_heard_case(installation, acts=against)

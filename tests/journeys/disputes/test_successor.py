@@ -5,6 +5,8 @@ import re
 from decimal import Decimal
 from typing import Any
 
+import pytest
+
 from reglament.examples.loading import load_example_case
 from shared.case.money.payment_orders import find_payment_order_of_case
 from tests.journeys.disputes.short_cases import (
@@ -55,6 +57,7 @@ async def test_cancelled_refusal_is_granted_from_the_month_of_applying(installat
     assert found.json()["cancelled"] == {"on": "2026-05-13", "replaced_by": state["number"]}
 
 
+@pytest.mark.usefixtures("paper_sittings")
 async def test_successor_of_too_small_a_grant_pays_the_difference(installation: Installation) -> None:
     """60 MCI were paid, 259,500. Of 100 MCI, 432,500, another 173,000 are due, and 567,500 of a million are left."""
     chain = await begin_paid_grant(installation, PROVIDER)

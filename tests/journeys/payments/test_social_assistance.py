@@ -62,6 +62,7 @@ class TestMonthlyBenefit:
         )
 
 
+@pytest.mark.usefixtures("paper_sittings")
 async def test_decision_made_on_paper_last_year_uses_last_years_index(installation: Installation) -> None:
     """60 × 1 982 = 118 920; by the index of 2016 it would be 127 260."""
     case = await prepare_hardship_case(installation)
@@ -156,6 +157,7 @@ class TestConcurrentHouseholdApplications:
         assert await grant((husband, wife)[answers.index("given-already")]) == "granted"
 
 
+@pytest.mark.usefixtures("paper_sittings")
 async def test_deciding_official_is_told_the_real_last_day_and_why_a_ground_does_not_apply(
     installation: Installation,
 ) -> None:

@@ -4,6 +4,8 @@ import csv
 from pathlib import Path
 from uuid import UUID
 
+import pytest
+
 from reglament.client.client import Client
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.examples.format import parse_local_time
@@ -98,6 +100,7 @@ async def test_payment_returned_twice_is_on_the_next_pay_list_once_and_then_paid
     await eventually(are_both_readings_shown)
 
 
+@pytest.mark.usefixtures("paper_sittings")
 async def test_connector_pays_a_contract_its_corrected_sum(installation: Installation, tmp_path: Path) -> None:
     published, example = load_example_case(PROCEDURE, "granted")
     day = parse_local_time(example.acts[0].receipt or example.acts[0].at, published.edition.act.zone)

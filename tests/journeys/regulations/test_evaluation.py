@@ -6,8 +6,6 @@ import asyncio
 import json
 from typing import Any
 
-import pytest
-
 from reglament.demo import evaluation as demonstration
 from tests.journeys.evaluations import (
     CODE,
@@ -36,7 +34,6 @@ async def wait_for_copied_events(installation: Installation, evaluation: str) ->
 
 
 class TestEvaluation:
-    @pytest.mark.real_subprocess
     async def test_evaluation_goes_from_an_imported_table_to_a_published_approval(
         self, installation: Installation
     ) -> None:

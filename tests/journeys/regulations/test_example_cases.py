@@ -5,6 +5,7 @@ The cases assume an installation in which no other test has changed the figures,
 
 import re
 from collections.abc import Iterator
+from decimal import Decimal
 from itertools import cycle, repeat
 from pathlib import Path
 from random import Random
@@ -17,7 +18,7 @@ from reglament.client.papers import SERVICES
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
 from reglament.demo.people import DEMO_OFFICIALS
-from reglament.examples.format import parse_local_time
+from reglament.examples.format import ScriptedCaseAction, parse_local_time
 from reglament.examples.loading import load_example_case, read_example_case
 from services.intake.regulations.lint.report import load_procedures_for_lint
 from shared.procedure.editions import to_published_edition
@@ -157,12 +158,12 @@ async def test_case_matches_its_example_case(
 
 
 async def test_unexpected_refusal_names_its_code_and_its_action(installation: Installation) -> None:
-    published, example_case = load_example_case("example-2026/hardship", "refused")
-    acts = tuple(act.model_copy(update={"refused_with": None}) for act in example_case.acts)
+    published, example_case = load_example_case("example-2026/competition", "granted")
+    acts = (ScriptedCaseAction(do="register", at="2026-03-02 10:00", amount=Decimal(2_000_000)),)
     stage = await installation.get_stage(published.edition.code, parse_local_time(acts[0].at, "Asia/Almaty"))
-    with pytest.raises(Answered, match="not-heard-yet") as refused:
-        await ExampleCaseDriver(stage, example_case.model_copy(update={"acts": acts})).play_all_actions()
-    assert refused.value.__notes__ == ["The script stopped at determine, 2026-03-10 18:00."]
+    with pytest.raises(Answered, match="sum-above-ceiling") as refused:
+        await ExampleCaseDriver(stage, example_case.model_copy(update={"acts": acts, "rivals": ()})).play_all_actions()
+    assert refused.value.__notes__ == ["The script stopped at register, 2026-03-02 10:00."]
 
 
 @pytest.mark.exhaustive

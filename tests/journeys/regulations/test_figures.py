@@ -1,11 +1,14 @@
 """The expertise and commission services calculate with the figures that the operator enters in intake."""
 
+import pytest
+
 from tests.journeys.installation import Installation
 from tests.support.law_today import HARDSHIP_ACTS, build_hardship, prepare_case
 
 GRANT = ({"do": "determine", "at": "2026-03-11 10:00"}, {"do": "notify", "at": "2026-03-12 10:00"})
 
 
+@pytest.mark.usefixtures("paper_sittings")
 async def test_running_case_uses_figures_entered_after_it_began(installation: Installation) -> None:
     """60 % of 30 000 is 18 000, and 15 MCI of 5 000 is 75 000.
 

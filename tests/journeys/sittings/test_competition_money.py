@@ -17,6 +17,8 @@ from tests.journeys.successors import COMMISSION, INTAKE, Chain
 from tests.support.law_today import build_competition, local_time
 from tests.support.variations import exhaustive_case
 
+pytestmark = pytest.mark.usefixtures("paper_sittings")
+
 
 async def sign_contract(chain: Chain, day: str) -> None:
     await chain.play(*({"do": "sign-contract", "at": f"{day} 16:00", "party": p} for p in ("applicant", "provider")))

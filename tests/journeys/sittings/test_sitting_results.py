@@ -2,6 +2,8 @@
 
 from dataclasses import replace
 
+import pytest
+
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.filing import COMMISSION
 from tests.journeys.hardship_sitting import HardshipSitting, convene_hardship_sitting, take_to_sitting
@@ -127,6 +129,7 @@ async def test_withdrawal_is_accepted_after_a_revote_and_after_a_case_is_sent_ba
     assert [(await sitting.get_state(case))["status"]["code"] for case in sitting.cases] == ["withdrawn"] * 2
 
 
+@pytest.mark.usefixtures("paper_sittings")
 async def test_table_flags_help_that_was_already_granted_this_year(installation: Installation) -> None:
     granted = await prepare_example_case(installation, HARDSHIP)
     await play_between(granted, "register")
