@@ -12,6 +12,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from fastapi import FastAPI
 from httpx import ASGITransport, AsyncClient, Response
 from starlette.types import Receive, Scope, Send
+from uvicorn.middleware.proxy_headers import ProxyHeadersMiddleware
 
 from reglament.client.client import Client
 from reglament.gateway.router import PrefixRouter
@@ -85,7 +86,7 @@ class IntakeClient:
         async def call_agencies_app(scope: Scope, receive: Receive, send: Send) -> None:
             await get_agencies_app()(scope, receive, send)
 
-        router = PrefixRouter({AGENCIES_API: call_agencies_app}, app)
+        router = ProxyHeadersMiddleware(PrefixRouter({AGENCIES_API: call_agencies_app}, app))  # as under Uvicorn
         async with AsyncClient(transport=ASGITransport(router), base_url="http://intake") as client:
             yield cls(client, node, key, app)
 

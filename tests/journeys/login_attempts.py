@@ -8,13 +8,19 @@ from typing import Any
 import httpx
 
 from reglament.client.client import Client
+from reglament.demo.people import make_valid_iin_or_bin
 from services.intake.identity.account.strong_login.codes import TOTP_STEP_SECONDS, build_totp_generator
-from tests.journeys.filing import INTAKE
-from tests.journeys.installation import Installation, Json
+from tests.intake.intake_client import PREFIX, IntakeClient
+from tests.journeys.installation import Json
 
 PASSWORD = "жусан иісі мен ескі қайық"
 PROVIDER = "karaganda-region"
 _address_numbers = count(1)
+_iin_bases = count(71010130000, 10)
+
+
+def new_iin() -> str:
+    return make_valid_iin_or_bin(str(next(_iin_bases)))
 
 
 def new_address() -> str:
@@ -22,9 +28,13 @@ def new_address() -> str:
     return f"2001:db8:{next(_address_numbers):x}::1"
 
 
-async def post_from(installation: Installation, address: str, path: str, **body: Any) -> httpx.Response:
+async def post_from(http: httpx.AsyncClient, address: str, path: str, **body: Any) -> httpx.Response:
     headers = {"X-Forwarded-For": address, "Accept-Language": "en", "Idempotency-Key": new_address()}
-    return await installation.http.post(INTAKE + path, json=body, headers=headers)
+    return await http.post(PREFIX + path, json=body, headers=headers)
+
+
+async def set_strong_login(operator: Client, provider: str, *, on: bool) -> None:
+    await operator.command(f"{PREFIX}/providers/{provider}/policies/strong-login", {"on": on}, method="PUT")
 
 
 def get_outcome(response: httpx.Response) -> str:
@@ -37,7 +47,7 @@ def generate_totp_code(secret: str, steps_ahead: int = 0) -> str:
 
 @dataclass
 class Official:
-    installation: Installation
+    counter: IntakeClient
     number: str
     account: str
     address: str = field(default_factory=new_address)
@@ -45,10 +55,8 @@ class Official:
     recovery_codes: list[str] = field(default_factory=list)
 
     @classmethod
-    async def create(
-        cls, installation: Installation, role: str = "head", provider: str | None = PROVIDER
-    ) -> "Official":
-        number = installation.new_iin()
+    async def create(cls, counter: IntakeClient, role: str = "head", provider: str | None = PROVIDER) -> "Official":
+        number = new_iin()
         body = {
             "number": number,
             "name": "Гүлнар Мұқанова",
@@ -57,14 +65,14 @@ class Official:
             "password": PASSWORD,
             "grants": [{"role": role, "provider": provider}],
         }
-        return cls(installation, number, (await installation.operator.command(f"{INTAKE}/accounts", body))["id"])
+        return cls(counter, number, (await counter.operator.command(f"{PREFIX}/accounts", body))["id"])
 
     async def post(self, path: str, **body: Any) -> httpx.Response:
-        return await post_from(self.installation, self.address, path, **body)
+        return await post_from(self.counter.client, self.address, path, **body)
 
     async def log_in(self, address: str | None = None, **overrides: str) -> httpx.Response:
         body = {"number": self.number, "password": PASSWORD, **overrides}
-        return await post_from(self.installation, address or self.address, "/sessions", **body)
+        return await post_from(self.counter.client, address or self.address, "/sessions", **body)
 
     async def enrol(self, ticket: str | None = None) -> Json:
         """Set up a second factor, and return the session that this starts."""
@@ -78,11 +86,11 @@ class Official:
         return dict(response.json())
 
     def make_client(self, session: Json) -> Client:
-        return Client(self.installation.http, session["token"])
+        return Client(self.counter.client, session["token"])
 
     async def list_security_entries(self) -> list[tuple[str, str | None]]:
         """Return the kind and way of each entry about this official that came from their address."""
-        rows = await self.installation.system.nodes["intake"].store.pool.fetch(
+        rows = await self.counter.node.store.pool.fetch(
             "select kind, way from security_log where subject::text = $1 and source::text like $2 || '%' order by at",
             self.account,
             self.address,

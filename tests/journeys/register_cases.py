@@ -1,5 +1,6 @@
 """Four of Sozak's cases, all registered on 23 November 2015, that the tests of the register share."""
 
+from collections.abc import Iterable
 from dataclasses import replace
 
 from reglament.demo.driver import ExampleCaseDriver
@@ -42,12 +43,15 @@ SCRIPTS = {
 }
 
 
-async def play_register_cases(installation: Installation) -> dict[str, ExampleCaseDriver]:
-    """Play the cases side by side, because they share one clock. It is left at 10 December."""
+async def play_register_cases(
+    installation: Installation, keys: Iterable[str] = SCRIPTS
+) -> dict[str, ExampleCaseDriver]:
+    """Play the cases side by side, because they share one clock. With all cases, it is left at 10 December."""
     published, example = load_example_case(HARDSHIP, "granted")
     stage = await installation.get_stage(HARDSHIP, parse_local_time("2015-11-23 09:00", published.edition.act.zone))
     cases = {}
-    for key, (name, title, script) in SCRIPTS.items():
+    for key in keys:
+        name, title, script = SCRIPTS[key]
         acts = tuple(ScriptedCaseAction.model_validate(act | {"at": f"2015-{act['at']}"}) for act in script)
         case = cases[key] = ExampleCaseDriver(stage, ExampleCase(**{**dict(example), "acts": acts}))
         case.applicant = replace(case.applicant, name=name, project={"title": title})

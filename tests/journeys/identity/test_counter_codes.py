@@ -111,8 +111,12 @@ async def citizen(newcomer: Citizen) -> Citizen:
     """A citizen who has opened the cabinet with Sozak's receipt and has given an address."""
     cabinet = await newcomer.sozak.get_applicant_client()
     await cabinet.command(f"{INTAKE}/accounts/me/contact", {"email": OWN_ADDRESS, "language": "en"})
-    await newcomer.read_mail()
     return newcomer
+
+
+@pytest.fixture
+async def earlier_mail_sent(citizen: Citizen) -> None:
+    await citizen.read_mail()
 
 
 async def give_code(filing: ApplicationDriver, **fields: Any) -> Json:
@@ -149,6 +153,7 @@ async def list_security_log(installation: Installation, account: str) -> list[st
 
 
 class TestAccountInUseElsewhere:
+    @pytest.mark.usefixtures("earlier_mail_sent")
     @pytest.mark.parametrize("as_representative", [True, exhaustive_case(False)])
     async def test_one_clerk_replaces_neither_password_nor_name_and_the_holder_is_told(
         self, installation: Installation, citizen: Citizen, as_representative: bool
@@ -163,6 +168,7 @@ class TestAccountInUseElsewhere:
         assert await citizen.read_mail() == []
         assert "code-requested" in await list_security_log(installation, account["account"])
 
+    @pytest.mark.usefixtures("earlier_mail_sent")
     async def test_second_official_confirms_a_code_which_still_opens_only_that_office(
         self, installation: Installation, citizen: Citizen
     ) -> None:
@@ -194,7 +200,7 @@ class TestAccountInUseElsewhere:
         receipt = await (get_receipt if is_original_code else give_code)(filing)
         claim = {"number": citizen.number, "application": receipt["number"], "code": receipt["code"]}
         answers = [
-            await post_from(installation, address, "/accounts/claims", **claim, password=password)
+            await post_from(installation.http, address, "/accounts/claims", **claim, password=password)
             for password in (*[CLERKS_PASSWORD] * 10, DEMO_PASSWORD)
         ]
         assert [answer.status_code for answer in answers] == [409] * 10 + [429]
@@ -381,6 +387,7 @@ class TestPasswordThatAClerkChose:
         assert limits[0] == limits[1]
 
 
+@pytest.mark.usefixtures("earlier_mail_sent")
 async def test_holder_is_told_when_the_operator_sets_address_and_password(
     installation: Installation, citizen: Citizen
 ) -> None:

@@ -207,12 +207,11 @@ class TestAtTheCounter:
         await filing.admit()
 
     async def test_party_cannot_be_assigned(self, installation: Installation) -> None:
-        case = await prepare_example_case(installation, "shymkent-2019/new-business-ideas")
-        await play_between(case, "register", "assign")
-        applicant = await hire_for_case(installation, case, case.applicant.number, "executor")
-        path, request = f"{INTAKE}/applications/{case.application}/executor", {"executor": applicant.account}
+        filing = await create_registered_application(installation)
+        applicant = await hire_in_karaganda(installation, "executor", number=filing.number)
+        path, request = f"{filing.path}/executor", {"executor": applicant.account}
         await installation.send_refused("head", path, request, code="assignee-is-party", status=422)
-        await installation.send_ok("head", path, {"executor": case.stage.accounts["executor"]})
+        await installation.send_ok("head", path, {"executor": installation.get_account_id("executor")})
 
 
 async def test_person_on_a_list_neither_uploads_checks_decides_nor_pays_it(installation: Installation) -> None:

@@ -86,14 +86,17 @@ async def read_kafka_records(cluster: KafkaCluster, topics: tuple[str, ...], app
     return list(records.values())
 
 
-@pytest.mark.parametrize("mode", [exhaustive_case("embedded"), "kafka"], indirect=True)
-async def test_no_event_store_or_topic_holds_the_diagnosis(installation: Installation) -> None:
-    since = await read_last_positions(installation)
+@pytest.mark.exhaustive
+@pytest.mark.parametrize("mode", ["kafka"], indirect=True)
+async def test_no_topic_holds_the_diagnosis(installation: Installation) -> None:
     case = await play_stopped_benefit(installation)
-    assert {kind for kind, text in await read_stored_events(installation, since) if SECRETS.search(text)} == set()
-    if cluster := installation.system.cluster:
-        records = await read_kafka_records(cluster, CASE_TOPICS + MONEY_TOPICS, case.application)
-        assert not SECRETS.findall("".join(records))
+    assert installation.system.cluster
+    records = await read_kafka_records(installation.system.cluster, CASE_TOPICS + MONEY_TOPICS, case.application)
+    assert not SECRETS.findall("".join(records))
+    await assert_applicant_sees_the_secrets(case)
+
+
+async def assert_applicant_sees_the_secrets(case: ExampleCaseDriver) -> None:
     state = await case.fetch_case_state("")
     assert (state["project"]["title"], state["given"]["returned"]) == (TITLE, MONTHLY_SUM)
     assert SECRETS.search(state["given"]["gives"]["what"])
@@ -161,11 +164,16 @@ async def assert_read_models_hold_nothing(installation: Installation, subject: s
 
 @pytest.mark.parametrize("every_role", [False, pytest.param(True, marks=pytest.mark.exhaustive)])
 @pytest.mark.parametrize("form", ["encrypted", exhaustive_case("released")])
-async def test_erased_case_opens_everywhere_and_shows_nothing(
+async def test_diagnosis_is_stored_encrypted_and_shown_nowhere_after_erasure(
     installation: Installation, form: str, every_role: bool
 ) -> None:
+    since = await read_last_positions(installation)
     with store_events_in(form):
         case = await play_stopped_benefit(installation)
+    readable = {kind for kind, text in await read_stored_events(installation, since) if SECRETS.search(text)}
+    assert bool(readable) == (form == "released"), readable
+    await assert_applicant_sees_the_secrets(case)
+
     readers = [await case.stage.get_client("head"), installation.make_client(None, AccountRoleGrant(role=Role.AUDITOR))]
     if every_role:
         readers += [await case.stage.get_client(handle) for handle in ("executor", "secretary", "clerk", "chair")]

@@ -4,7 +4,7 @@ The dates follow Sozak's rules. The decision is due 8 working days after the reg
 is a holiday, so that is 4 December. The MCI is 1,982 tenge.
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from io import BytesIO
 from typing import Any
@@ -156,7 +156,7 @@ async def test_search_finds_a_name_in_another_spelling(office: Office) -> None:
 
 
 async def test_erased_person_counts_without_a_name(office: Office) -> None:
-    """This test is the last, because the others need the name."""
+    office = replace(office, cases=await play_register_cases(office.installation, ["granted"]))
     case, installation = office.cases["granted"], office.installation
     before = await office.head.get(f"{REGISTER}/counts", **RECEIVED_DAY, outcome="granted")
     executor = await case.stage.get_client("executor")
