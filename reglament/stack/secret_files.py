@@ -41,11 +41,10 @@ def write_secrets(home: InstallationHome, agencies: Iterable[str] = ()) -> Path:
             write_secret(folder / name, "")
     write_secret(folder / "secret", home.secret.hex())
     write_secret(folder / "portal-secret", home.portal_form_signing_key)
-    if not (folder / DEMO_OPERATOR_TOKEN_FILE).exists():
-        write_secret(
-            folder / DEMO_OPERATOR_TOKEN_FILE,
-            home.issue_operator_token(timedelta(days=3650)) if home.demonstration else "",
-        )
+    if not home.demonstration:
+        write_secret(folder / DEMO_OPERATOR_TOKEN_FILE, "")
+    elif not (folder / DEMO_OPERATOR_TOKEN_FILE).exists():
+        write_secret(folder / DEMO_OPERATOR_TOKEN_FILE, home.issue_operator_token(timedelta(days=3650)))
     write_secret(folder / "signing-key.pem", (home.path / "signing-key.pem").read_text())
     write_secret(
         folder / "signing-key.pub",

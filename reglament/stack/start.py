@@ -29,6 +29,7 @@ from reglament.foreground import (
 )
 from reglament.gateway.upstreams import UPSTREAM_NAMES
 from reglament.operator_files import validate_operator_files_and_warn
+from reglament.settings import Settings
 from reglament.stack.compose import load_compose_services
 from reglament.stack.control import (
     SUPERVISOR_REQUESTS_FOLDER,
@@ -124,7 +125,8 @@ def _load_agency_listener_and_warn(brokers: int) -> AgencyListener | None:
 
 
 def _open_data_folder() -> InstallationHome:
-    return InstallationHome.open(None, os.environ.get("DEMO") != "0")
+    """Read DEMO as the processes do under Compose, where it is 1 by default. Raises ConfigurationError."""
+    return InstallationHome.open(None, Settings.from_environment({"DEMO": os.environ.get("DEMO") or "1"}).demo)
 
 
 @track_progress("Starting the stack", is_logged=True)

@@ -38,6 +38,7 @@ from reglament.storage.backup_encryption import (
 from reglament.storage.external_postgres import find_external_postgres, require_no_foreign_databases
 from reglament.storage.home import SECRET_LENGTH_BYTES, parse_demo_flag
 from reglament.storage.home_folder import TEMPORARY_FILE_SUFFIX, write_owner_only_file
+from reglament.storage.installation_kind import read_stored_kind
 from reglament.storage.postgres import open_postgres
 from shared.contracts.services import SERVICES
 from shared.identity.tokens import load_private_key
@@ -72,6 +73,8 @@ async def create_backup(
         await require_connection(cluster)
         if isinstance(cluster, Settings):
             await require_no_foreign_databases(home, cluster)
+        if is_full:
+            await _require_restorable_kind(home, cluster)
         with lock_backup_folder(folder), _use_staging_folder(folder) as staging:
             taken_at, files = await _dump_databases(home, cluster, services, staging, keys)
             if is_full:
@@ -143,6 +146,16 @@ def _require_intact_secrets(home: Path) -> None:
         raise BackupOrRestoreError(
             f"installation.json, the secret or the signing key in {home} is missing or damaged; "
             "copy it from the last backup's folder vault"
+        )
+
+
+async def _require_restorable_kind(home: Path, cluster: PostgresCluster) -> None:
+    """Raise BackupOrRestoreError for a demo's databases in a home that says it is real. No restore accepts that pair."""
+    has_demo_databases = await read_stored_kind(cluster.build_database_dsn(get_database_name("vault")))
+    if has_demo_databases and not parse_demo_flag((home / "installation.json").read_bytes()):
+        raise BackupOrRestoreError(
+            f"the databases belong to a demo, but installation.json in {home} describes a real installation;"
+            " such a backup could not be restored"
         )
 
 

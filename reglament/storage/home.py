@@ -12,6 +12,7 @@ from time import time
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey, Ed25519PublicKey
 
 from reglament.storage.home_folder import InstallationHomeUnusable, find_data_folder, write_owner_only_file
+from reglament.storage.passwords import SECRETS_FOLDER
 from shared.identity.digests import derive_portal_signing_key
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.server_token import SERVER_TOKEN_ACCOUNT
@@ -139,13 +140,27 @@ def _read_or_set_demo_flag(folder: Path, demonstration: bool) -> bool:
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     info_file = folder / "installation.json"
     if not info_file.exists():
+        if demonstration and _has_been_used(folder):
+            raise ValueError(
+                "installation.json is missing, and the folder may hold a real installation;"
+                " copy the file from the last backup's folder vault"
+            )
         write_owner_only_file(info_file, json.dumps({"demonstration": demonstration}))
     return parse_demo_flag(info_file.read_bytes())
+
+
+def _has_been_used(folder: Path) -> bool:
+    return (folder / "signing-key.pem").exists() and any(
+        (folder / name).exists() for name in ("postgres", SECRETS_FOLDER)
+    )
 
 
 def parse_demo_flag(installation_json: bytes) -> bool:
     """Return True if the content of `installation.json` describes a demo. Raises ValueError if it is damaged."""
     try:
-        return bool(json.loads(installation_json)["demonstration"])
+        is_demo = json.loads(installation_json)["demonstration"]
     except (ValueError, KeyError, TypeError):
         raise ValueError("installation.json is damaged") from None
+    if is_demo not in (True, False):
+        raise ValueError('installation.json is damaged: "demonstration" must be true or false, without quotes')
+    return bool(is_demo)

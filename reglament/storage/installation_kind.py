@@ -29,9 +29,10 @@ DEMO_STARTED_AS_REAL = (
     "a demo, which cannot run as a real installation: its users have a published password. Set DEMO=1, and use the"
     " demo's home folder. A real installation needs its own home folder and databases."
 )
-IF_DATA_IS_REAL = (
-    "But if they hold real cases, do not start them as a demo, which is permanent: follow the upgrade steps in"
-    " CHANGELOG.md."
+PROBABLE_DEMO_STARTED_AS_REAL = (
+    "the databases have run as a demo, and the secret demonstration-operator is not empty. If they hold real cases, do not"
+    " start them as a demo, which is permanent: follow the upgrade steps in CHANGELOG.md. Otherwise they belong to"
+    f" {DEMO_STARTED_AS_REAL}"
 )
 
 
@@ -66,7 +67,7 @@ async def store_kind(
     if set(stored.values()) == {None}:
         inferred = await find_kind(cluster, is_real_home=is_real_home)
         if inferred and not demonstration:
-            raise WrongInstallationKind(f"the databases seem to belong to {DEMO_STARTED_AS_REAL} {IF_DATA_IS_REAL}")
+            raise WrongInstallationKind(PROBABLE_DEMO_STARTED_AS_REAL)
         _require_same_kind(cluster, "vault", inferred, demonstration)
     for name in (name for name, is_demo in stored.items() if is_demo is None):
         async with open_session(_build_owner_dsn(cluster, name)) as owner:

@@ -4,10 +4,12 @@ import json
 from functools import partial
 
 import pytest
+from typer.testing import CliRunner
 
 from deploy.postgres.provision import get_database_name
 from deploy.postgres.session import open_session
 from deploy.requirements import RequirementsNotMet
+from reglament.cli import app
 from reglament.distributed import processes
 from reglament.embedded.system import EmbeddedSystem
 from reglament.settings import Settings
@@ -77,6 +79,10 @@ class Deployment:
                 await admin.execute(f"drop database if exists kind_{get_database_name(name)} with (force)")
 
 
+def run_secrets_command(home, demo):
+    return CliRunner().invoke(app, ["secrets"], env={"REGLAMENT_HOME": str(home), "DEMO": demo, "COLUMNS": "300"})
+
+
 @pytest.fixture
 def deployment(tmp_path, embedded_postgres, monkeypatch):
     deployment = Deployment(tmp_path, embedded_postgres)
@@ -122,10 +128,12 @@ async def test_upgraded_installation_keeps_its_kind(deployment, last_start, home
 
 async def test_real_installation_with_a_demos_secrets_and_clock_can_be_declared_real(deployment):
     await deployment.imitate_earlier_release(DEMO)
-    with pytest.raises(WrongInstallationKind, match="if they hold real cases, do not start them as a demo"):
+    with pytest.raises(WrongInstallationKind, match="If they hold real cases, do not start them as a demo"):
         await deployment.start("provision", REAL, home=DEMO)
-    (token := deployment.secrets[DEMO] / "demonstration-operator").unlink()
-    token.touch()
+    (deployment.homes[DEMO].path / "installation.json").write_text('{"demonstration": false}')
+    assert run_secrets_command(deployment.homes[DEMO].path, "0").exit_code == 0
+    with pytest.raises(WrongInstallationKind, match=REFUSAL[REAL]):
+        await deployment.start("provision", DEMO, home=DEMO)
     await deployment.start("provision", REAL, home=DEMO)
     assert await deployment.read_kinds() == {REAL}
 
@@ -195,3 +203,34 @@ async def test_real_databases_are_not_restored_as_a_demo(deployment, tmp_path):
     await deployment.restore(tmp_path / "backup")
     assert InstallationHome.open(tmp_path / "restored").demonstration is REAL
     assert await deployment.read_kinds() == {REAL}
+
+
+async def test_demos_databases_are_not_backed_up_as_real(deployment, tmp_path):
+    await deployment.provision(DEMO)
+    with pytest.raises(BackupOrRestoreError, match="could not be restored"):
+        await create_backup(deployment.homes[REAL].path, tmp_path / "backup")
+    assert not (tmp_path / "backup").exists()
+
+
+@pytest.mark.parametrize(("demo", "kind"), [("0", REAL), ("false", REAL), ("off", REAL), ("", DEMO), (None, DEMO)])
+def test_home_gets_the_kind_that_compose_would_start(tmp_path, demo, kind):
+    assert run_secrets_command(tmp_path, demo).exit_code == 0
+    assert InstallationHome.open(tmp_path).demonstration is kind
+
+
+@pytest.mark.parametrize("demo", ["0\r", '"0"', "real"])
+def test_unclear_variable_creates_no_home(tmp_path, demo):
+    result = run_secrets_command(tmp_path, demo)
+    assert (result.exit_code, "DEMO" in result.stderr, list(tmp_path.iterdir())) == (2, True, [])
+
+
+@pytest.mark.parametrize(
+    ("content", "message"), [(None, "is missing"), ('{"demonstration": "false"}', "without quotes")]
+)
+def test_real_home_with_a_lost_or_mistyped_kind_does_not_become_a_demo(tmp_path, content, message):
+    run_secrets_command(tmp_path, "0")
+    (file := tmp_path / "installation.json").unlink()
+    if content:
+        file.write_text(content)
+    result = run_secrets_command(tmp_path, None)
+    assert (result.exit_code, message in result.stderr, file.exists()) == (2, True, bool(content))
