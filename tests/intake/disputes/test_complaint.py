@@ -67,6 +67,13 @@ def test_complaint_is_passed_on_in_three_working_days_and_answered_in_five_or_fi
     assert complaint.extended_until == local_time("2026-05-28 18:30")
 
 
+def test_complaint_is_passed_on_only_once() -> None:
+    complaint = file_complaint()
+    complaint.pass_on(None, local_time("2026-05-05 10:00"), CALENDAR)
+    with pytest.raises(refusals.ComplaintAlreadyPassedOn):
+        complaint.pass_on(None, local_time("2026-05-06 10:00"), CALENDAR)
+
+
 @pytest.mark.parametrize("until", [date(2026, 5, 13), date(2026, 5, 29)])
 def test_extension_adds_at_least_a_day_and_at_most_ten_working_days(until: date) -> None:
     complaint = file_complaint()
