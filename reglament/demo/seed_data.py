@@ -7,6 +7,7 @@ from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from datetime import datetime, timedelta
 from time import monotonic
 from typing import Any
+from uuid import uuid4
 
 from reglament.client.client import PATIENCE, PENDING_EVENTS_RETRY_SECONDS, Answered, Client
 from reglament.demo.login import log_in_demo_user
@@ -157,10 +158,10 @@ async def ensure_commission_or_council_exists(
 
 async def _create_deciding_body(operator: Client, kind: str, provider: str) -> dict[str, Any]:
     """Retry while the commission service has not received the procedure, which may have been published a moment ago."""
-    deadline = monotonic() + PATIENCE
+    deadline, key = monotonic() + PATIENCE, str(uuid4())
     while True:
         try:
-            return await operator.command("/api/commission/v1/bodies", {"kind": kind, "provider": provider})
+            return await operator.command("/api/commission/v1/bodies", {"kind": kind, "provider": provider}, key=key)
         except Answered as error:
             if error.problem.get("code") not in UNKNOWN_PROCEDURE_ERROR_CODES or monotonic() > deadline:
                 raise

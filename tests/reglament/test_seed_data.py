@@ -11,11 +11,13 @@ from tests.support.stores import MARCH_2019
 
 async def form_commission(*refusals: str) -> str:
     """Form the commission at a service that first refuses with these error codes."""
-    codes = iter(refusals)
+    codes, keys = iter(refusals), set()
 
     def respond(request: httpx.Request) -> httpx.Response:
         if request.method == "GET":
             return httpx.Response(200, json=[])
+        keys.add((request.url.path, request.headers["Idempotency-Key"]))
+        assert len(keys) == len(dict(keys)), "a retry must keep its key"
         if code := next(codes, None):
             return httpx.Response(422, json={"code": code})
         return httpx.Response(201, json={"id": "formed"})
