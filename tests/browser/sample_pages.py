@@ -154,7 +154,6 @@ SAMPLE_PAGES = (
     SamplePage("staff-table", "operator", "/people/import-staff"),
     SamplePage("not-found", "", "/nowhere", 404),
     SamplePage("no-such-case", "executor", "/cases?number=KRG%2F2019%2F999999", 404),
-    # must be last: they form all bodies, and then no page offers to form one
     SamplePage("demonstration", "", "/demonstration"),
     SamplePage("demonstration-not-filling", "", "/demonstration/filling"),
     SamplePage("demonstration-examples", "", "/demonstration/examples"),

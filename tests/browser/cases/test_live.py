@@ -1,5 +1,7 @@
 """Browser tests that an open page updates when its case, sitting or work queue changes."""
 
+import pytest
+
 from reglament.examples.format import COMMISSION_MEMBER_USERNAMES
 from reglament.examples.loading import load_example_case
 from tests.browser.sample_pages import REFUSAL_REASONS, create_waiting_case, fill_refusal_form
@@ -13,19 +15,10 @@ SET_VISIBILITY_JS = """there => {
 }"""
 
 
-async def test_refusal_appears_on_the_applicants_open_page(installation: Installation, visitors: Visitors) -> None:
+async def test_hidden_page_disconnects_and_catches_up_when_shown_again(installation, visitors):
     case = await create_waiting_case(installation)
     visitors.numbers["refused"] = case.applicant.number
     async with visitors.page("refused", DisplaySettings("kk", 360)) as page:
-        await page.goto(f"/cases/{case.application}")
-        refusal = {"ground": "incomplete-package", "reasons": REFUSAL_REASONS}
-        await case.send_command("executor", f"/api/intake/v1/applications/{case.application}/refusal", refusal)
-        await page.locator(".now").get_by_text(REFUSAL_REASONS).wait_for()
-
-
-async def test_hidden_page_disconnects_and_catches_up_when_shown_again(installation, visitors):
-    case = await create_waiting_case(installation)
-    async with visitors.page("executor", DisplaySettings("kk", 360)) as page:
         async with page.expect_request("**/live"):
             await page.goto(f"/cases/{case.application}")
         async with page.expect_event("requestfailed", lambda request: request.url.endswith("/live")):
@@ -33,7 +26,7 @@ async def test_hidden_page_disconnects_and_catches_up_when_shown_again(installat
         refusal = {"ground": "incomplete-package", "reasons": REFUSAL_REASONS}
         await case.send_command("executor", f"/api/intake/v1/applications/{case.application}/refusal", refusal)
         await page.evaluate(SET_VISIBILITY_JS, True)
-        await page.locator(".way .done").nth(1).wait_for()
+        await page.locator(".now").get_by_text(REFUSAL_REASONS).wait_for()
 
 
 async def test_ballot_appears_on_a_members_open_page_after_the_discussion(installation, visitors):
@@ -70,7 +63,10 @@ async def test_confirmation_stays_when_an_update_reloads_the_page(
         assert await page.locator("p.done").all_inner_texts() == [confirmation]
 
 
-async def test_new_work_appears_on_the_open_page(installation: Installation, visitors: Visitors) -> None:
+async def test_new_work_appears_on_the_open_page(
+    installation: Installation, visitors: Visitors, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("services.notification.queues.live.MIN_UPDATE_INTERVAL_SECONDS", 0.1)
     async with visitors.page("executor", DisplaySettings("kk", 1280)) as page:
         async with page.expect_response("**/live"):
             await page.goto("/")

@@ -2,13 +2,13 @@
 
 from tests.browser.visitors import Visitors
 from tests.journeys.installation import Installation
-from tests.journeys.successors import PROVIDER, REFUSAL, begin_hardship
+from tests.journeys.successors import REFUSAL, begin_hardship
 
 REASON = "Табыс екі рет есептелген."
 
 
 async def test_both_cases_link_to_each_other(installation: Installation, visitors: Visitors) -> None:
-    chain = await begin_hardship(installation, PROVIDER, "low-income")
+    chain = await begin_hardship(installation, "today", "low-income")
     await chain.play(REFUSAL, {"do": "notify", "at": "2026-03-12 10:00"})
     old = f"/cases/{chain.application}"
     visitors.numbers["refused"] = chain.driver.applicant.number
