@@ -1,6 +1,9 @@
 """The commission's printable documents: protocols, annexes and contracts."""
 
+from collections.abc import AsyncIterator
+
 import httpx
+import pytest
 
 from shared.contracts.intake import ActPapersPublished, OfficialNamed
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
@@ -102,7 +105,16 @@ class TestContractDocument:
 
 
 class TestActWithOwnTemplates:
-    async def test_contract_is_rendered_with_the_acts_own_template(self, office: CommissionDriver) -> None:
+    @pytest.fixture
+    async def act(self, office: CommissionDriver) -> AsyncIterator[str]:
+        """The subject of the act's events. Other tests share the act, so it gets the built-in templates back."""
+        subject = build_subject_id_for_legal_act(PROCEDURE.partition("/")[0])
+        yield subject
+        await office.deliver_event(
+            "intake", subject, ActPapersPublished(happened_at=office.clock.at, templates={}, requisites={})
+        )
+
+    async def test_contract_is_rendered_with_the_acts_own_template(self, office: CommissionDriver, act: str) -> None:
         template = '#import "house.typ": *\n#show: paper.with("Шарт")\n= ӨЗ ШАРТЫМЫЗ\n#said.parties.at(0).signs.name'
         signing = Personal(
             person=derive_provider_encryption_key_id(PROVIDER), text='{"provider": {"signatory": "Гүлнар Омарова"}}'
@@ -112,7 +124,7 @@ class TestActWithOwnTemplates:
             templates={"papers/contract.typ": template},
             requisites={PROVIDER: signing},
         )
-        await office.deliver_event("intake", build_subject_id_for_legal_act(PROCEDURE.partition("/")[0]), own)
+        await office.deliver_event("intake", act, own)
         application = await office.create_granted_application()
         pdf_text = extract_pdf_text((await office.get_ok(HEAD, f"/contracts/{application}/paper")).content)
         assert "ӨЗ ШАРТЫМЫЗ Гүлнар Омарова" in pdf_text
