@@ -20,22 +20,26 @@ from tests.commission.regions import Region, open_region
 from tests.support.apis import borrow_routes
 from tests.support.bundled_acts import cached_bundled_acts  # noqa: F401 - a fixture
 from tests.support.in_process_jobs import in_process_jobs  # noqa: F401 - a fixture
-from tests.support.stores import FixedClock, open_empty_store, open_empty_vault
+from tests.support.stores import FixedClock, open_empty_vault
+from tests.support.warm_stores import WarmStores
 
 
-@pytest.fixture(scope="session")
-async def shared_office(postgres: EmbeddedPostgres) -> AsyncIterator[CommissionDriver]:
-    """One commission service with its own database, shared by the whole test session."""
-    store, vault = await open_empty_store(postgres, "commission"), await open_empty_vault(postgres)
-    node = build(store, vault, FixedClock())
-    await node.start()
-    transport = httpx.ASGITransport(borrow_routes(app(node, TOKEN_SIGNING_KEY.public_key(), SECRET)))
-    async with httpx.AsyncClient(transport=transport, base_url="http://commission") as client:
-        office = CommissionDriver(store, vault, node, client)
-        await office.prepare()
-        yield office
-    await node.stop()
-    await store.close()
+@pytest.fixture(scope="module")
+async def shared_office(postgres: EmbeddedPostgres, warm_stores: WarmStores) -> AsyncIterator[CommissionDriver]:
+    """One commission service for the tests of a file.
+
+    Many tests publish editions, and all files together publish more than `parse_edition` caches.
+    """
+    vault = await open_empty_vault(postgres)
+    async with warm_stores.lend("commission") as store:
+        node = build(store, vault, FixedClock())
+        await node.start()
+        transport = httpx.ASGITransport(borrow_routes(app(node, TOKEN_SIGNING_KEY.public_key(), SECRET)))
+        async with httpx.AsyncClient(transport=transport, base_url="http://commission") as client:
+            office = CommissionDriver(store, vault, node, client)
+            await office.prepare()
+            yield office
+        await node.stop()
     await vault.pool.close()
 
 

@@ -1,7 +1,7 @@
 """When the head has assigned an executor, only that executor or a deputy can convene a sitting for the application."""
 
 from datetime import date
-from uuid import UUID
+from uuid import UUID, uuid4
 
 from shared.contracts.intake import Absence, AbsencesRecorded, ExecutorAssigned
 from shared.identity.roles import AccountRoleGrant, Role
@@ -53,16 +53,18 @@ class TestAssignedExecutor:
         assert await office.post_ok(GULNAR, "/sittings", **build_convene_request(office, application))
 
     async def test_deputy_convenes_on_behalf_of_the_absent_executor(self, office: CommissionDriver) -> None:
-        application = await create_assigned_application(office, EXECUTOR)
-        await record_absence(office, EXECUTOR, GULNAR, until=date(2019, 12, 2))
+        absent = uuid4()
+        application = await create_assigned_application(office, absent)
+        await record_absence(office, absent, GULNAR, until=date(2019, 12, 2))
         await office.post_ok(GULNAR, "/sittings", **build_convene_request(office, application))
         meta = await office.get_last_event_metadata(application)
-        assert (meta["account"], meta["on_behalf"]) == (str(GULNAR), str(EXECUTOR))
+        assert (meta["account"], meta["on_behalf"]) == (str(GULNAR), str(absent))
 
     async def test_deputy_cannot_convene_once_the_executor_is_back(self, office: CommissionDriver) -> None:
-        application = await create_assigned_application(office, EXECUTOR)
+        absent = uuid4()
+        application = await create_assigned_application(office, absent)
         # everything here happens on 26 November
-        await record_absence(office, EXECUTOR, GULNAR, until=date(2019, 11, 26))
+        await record_absence(office, absent, GULNAR, until=date(2019, 11, 26))
         assert (
             await office.post_refused(GULNAR, "/sittings", **build_convene_request(office, application))
             == "assigned-to-another"
