@@ -130,6 +130,10 @@ class TestDemoPlay:
         path = f"{INTAKE}/applications/{stopped.json()['application']}/admission"
         await installation.send_ok("executor", path, {})
 
+        # An open case would change the installation's next deadline.
+        await installation.send_ok("clerk", path.replace("/admission", "/withdrawal"), {})
+        await installation.wait_until_consistent(stopped.json()["application"])
+
     async def test_second_play_is_refused_while_one_is_running(self, installation: Installation) -> None:
         play = await self.start_play(installation, "refused", by_itself=False)
         request = {"procedure": PROCEDURE, "case": "granted"}
