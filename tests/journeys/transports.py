@@ -4,5 +4,4 @@ import pytest
 
 from tests.support.variations import exhaustive_case
 
-ALSO_OVER_KAFKA = pytest.mark.parametrize("mode", ["embedded", "kafka"], indirect=True)
 ALSO_OVER_KAFKA_IF_EXHAUSTIVE = pytest.mark.parametrize("mode", ["embedded", exhaustive_case("kafka")], indirect=True)
