@@ -64,6 +64,11 @@ class InstallationHome:
         """
         (self.path / "installation.json").unlink()
 
+    def declare_real(self) -> "InstallationHome":
+        """Correct a demo's home folder whose databases have proved to be real."""
+        write_owner_only_file(self.path / "installation.json", json.dumps({"demonstration": False}))
+        return InstallationHome(self.path, demonstration=False)
+
     @property
     def has_played_sample_case(self) -> bool:
         """True if this demo installation has already played the example case that it shows on its first start."""
@@ -140,9 +145,9 @@ def _read_or_set_demo_flag(folder: Path, demonstration: bool) -> bool:
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     info_file = folder / "installation.json"
     if not info_file.exists():
-        if demonstration and _has_been_used(folder):
+        if _has_been_used(folder):
             raise ValueError(
-                "installation.json is missing, and the folder may hold a real installation;"
+                "installation.json is missing, so it is unknown whether this installation is real or a demo;"
                 " copy the file from the last backup's folder vault"
             )
         write_owner_only_file(info_file, json.dumps({"demonstration": demonstration}))

@@ -171,8 +171,7 @@ async def _settle_restored_kind(
         if "demonstration" not in files:  # Without its clock, an earlier release's demo looks real.
             raise BackupOrRestoreError(f"missing: {backup.locate_file('services/demonstration.dump')}")
         require_recent_backup(backup, datetime.now(UTC), is_known_real=True)
-        home.clear_demo_flag()
-        home = InstallationHome.open(path, demonstration=False)
+        home = home.declare_real()
     for name, file in files.items():
         dsn = cluster.build_database_dsn(get_database_name(name))
         await _require_dump_of_same_kind(backup, file, dsn, home.demonstration)

@@ -227,10 +227,11 @@ def test_unclear_variable_creates_no_home(tmp_path, demo):
 @pytest.mark.parametrize(
     ("content", "message"), [(None, "is missing"), ('{"demonstration": "false"}', "without quotes")]
 )
-def test_real_home_with_a_lost_or_mistyped_kind_does_not_become_a_demo(tmp_path, content, message):
-    run_secrets_command(tmp_path, "0")
+@pytest.mark.parametrize(("before", "after"), [("0", None), ("1", "0")])
+def test_lost_or_mistyped_kind_of_a_home_is_not_guessed(tmp_path, before, after, content, message):
+    run_secrets_command(tmp_path, before)
     (file := tmp_path / "installation.json").unlink()
     if content:
         file.write_text(content)
-    result = run_secrets_command(tmp_path, None)
+    result = run_secrets_command(tmp_path, after)
     assert (result.exit_code, message in result.stderr, file.exists()) == (2, True, bool(content))
