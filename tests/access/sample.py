@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from reglament.client.client import Client
-from tests.access.callers import ANONYMOUS, CALLER_NAMES, OFFICE_ROLES, OPERATOR_AND_CLERK
+from tests.access.callers import ANONYMOUS, CALLER_NAMES, OFFICE_ROLES, OPERATOR_AND_CLERK, OUTSIDE_AGENCY
 from tests.access.calls import list_scene_parameters
 from tests.access.matrix import Operation, get_expectation
 from tests.access.runner import AccessMatrix
@@ -47,7 +47,8 @@ class AccessSample(AccessMatrix):
 class LeakSearch(AccessMatrix):
     """Calls the reads that serve each caller, whose answers must not show what the caller may not see.
 
-    It also tries the refusals that `AccessSample` seldom picks: of two roles together, of another settlement and of a portal.
+    It also tries the refusals that `AccessSample` seldom picks: of two roles together, an agency, another settlement
+    and a portal.
     """
 
     def _select_clients(self, operation: Operation, scene: Scene) -> dict[str, Client]:
@@ -56,8 +57,7 @@ class LeakSearch(AccessMatrix):
             return {ANONYMOUS: scene.clients[ANONYMOUS]}
         callers = list(filter(expectation.allows, self.callers))
         if list_scene_parameters(operation):
-            if expectation.allows("clerk"):
-                callers.append(OPERATOR_AND_CLERK)
+            callers += [OPERATOR_AND_CLERK, OUTSIDE_AGENCY]
             if expectation.allows("executor@settlement"):
                 callers.append("executor@other-settlement")
         if operation.api == "commission" and expectation.allows("secretary"):

@@ -1,7 +1,7 @@
 """The whole system crashes at each kernel failpoint between a cancellation and the successor's payment.
 
-There is one successor, the applicant gets the new sum once, and a budget with no tenge to spare is enough. This repeats
-across all services what `test_crash_points.py` shows for any reaction and `test_money_crash_points.py` for a successor.
+There is one successor, the applicant gets the new sum once, and a budget with no tenge to spare is enough. The
+transport's failpoints are reached only over Kafka, and `test_crash_points.py` covers them.
 """
 
 import asyncio
@@ -26,8 +26,9 @@ from tests.journeys.installation import Installation
 from tests.journeys.links import PartitionableSystem
 from tests.journeys.successors import COMMISSION, INTAKE, Chain, begin_paid_grant, build_hardship_acts
 from tests.support.law_today import build_hardship, local_time
+from tests.support.variations import variations
 
-pytestmark = [pytest.mark.own_installation, pytest.mark.server, pytest.mark.exhaustive]
+pytestmark = [pytest.mark.own_installation, pytest.mark.server]
 
 
 @dataclass
@@ -85,7 +86,7 @@ async def crashing(
             await running.installation.system.stop()
 
 
-@pytest.mark.parametrize("point", find_failpoints("kernel"))
+@pytest.mark.parametrize("point", variations(find_failpoints("kernel"), always=["append: committed"]))
 async def test_crash_leaves_one_successor_and_one_payment(crashing: CrashingInstallation, point: str) -> None:
     """60 MCI, 259,500, were paid. The successor grants 100 MCI, 432,500, so another 173,000 are paid."""
     IS_CRASH_TARGET.set(True)

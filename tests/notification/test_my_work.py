@@ -17,7 +17,6 @@ from tests.notification.story import PROVIDER, advance_watermarks, utc
 from tests.support.apis import build_with_reused_routes
 
 ERLAN, DANA, GULNAR = (UUID(int=n) for n in (93, 94, 95))
-CHECK_TITLE = "Checking the documents"
 
 
 @pytest.fixture

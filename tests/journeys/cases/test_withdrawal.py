@@ -70,7 +70,6 @@ class TestAfterTheVoteIsClosed:
             assert moment in message["text"].replace("\u202f", " "), message
         assert await filing.get_open_steps() == ["draw-protocol"]
 
-    @pytest.mark.exhaustive
     async def test_withdrawal_recorded_late_points_to_declining_the_contract(self, installation: Installation) -> None:
         sitting = await create_discussed_sitting(installation)
         filing = sitting.applications[0]
@@ -83,7 +82,6 @@ class TestAfterTheVoteIsClosed:
         templates = [m["template"] for m in (await filing.get_cabinet_state())["messages"]]
         assert "withdrawal-declined-contract" in templates
 
-    @pytest.mark.exhaustive
     @pytest.mark.parametrize("told", [False, True])
     async def test_case_continues_after_a_declined_withdrawal(self, installation: Installation, told: bool) -> None:
         filing = (await create_approved_sitting(installation)).applications[0]
