@@ -67,11 +67,7 @@ async def measure_picture(page: Page, svg: str) -> Picture:
 
 
 async def test_measured_boxes_labels_and_lines_keep_clear_of_each_other(browser: Browser, exhaustive: bool) -> None:
-    diagrams = [
-        build_diagram(get_editions()[code], kind, language)
-        for language in LANGUAGES
-        for kind, code in FULLEST_PROCEDURE_BY_KIND.items()
-    ]
+    diagrams = [build_diagram(get_editions()[code], kind, "kk") for kind, code in FULLEST_PROCEDURE_BY_KIND.items()]
     if exhaustive:
         diagrams = [diagram for language in LANGUAGES for diagram in build_all_diagrams(language).values()]
     async with await browser.new_page() as page:
