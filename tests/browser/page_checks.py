@@ -26,6 +26,7 @@ FIND_OVERFLOW_JS = """() => {
 """A script that lists the elements that are wider than their box or than the screen. An input may scroll its value."""
 RUN_AXE_JS = """async options => (await axe.run(options)).violations.flatMap(
   ({id, nodes}) => nodes.map(node => `${id}: ${node.target} ${node.html.slice(0, 120)}`))"""
+"""A script that lists the violations of WCAG 2.2 AA that axe-core finds."""
 ADOPT_STYLE_JS = "async text => { document.adoptedStyleSheets = [await new CSSStyleSheet().replace(text)] }"
 SHOW_MARKUP_JS = """markup => {
   const page = new DOMParser().parseFromString(markup, 'text/html');
@@ -40,12 +41,6 @@ CHECK_MARKUP_JS = f"""async ([markup, axeOptions]) => {{
   document.body.replaceChildren();  // This saves painting the page.
   return faults;
 }}"""
-
-
-async def find_accessibility_violations(page: Page) -> list[str]:
-    """Return the violations of WCAG 2.2 AA that axe-core finds on the page."""
-    await page.evaluate(Axe().axe_script)
-    return list(await page.evaluate(RUN_AXE_JS, AXE_OPTIONS))
 
 
 class LayoutChecker:
