@@ -33,6 +33,8 @@ async def load_sitting(
     if acting:
         acting.require_current_version(sitting)
     cases = [item.application for item in sitting.active_agenda_items if only is None or item.application in only]
+    if not sitting.active_agenda_items:  # A text about the whole sitting still needs an applicant's key.
+        cases = list(sitting.items)
     await work.prefetch_events(map(str, (sitting_id, *cases)), [DecidingBody.create_id(sitting.body)])
     await work.load_stream_version_before_append(str(sitting_id))
     await load_cases(work, cases)

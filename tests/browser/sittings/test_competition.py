@@ -12,6 +12,7 @@ from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.installation import Installation
 from tests.journeys.officials import apply_policy
 from tests.support.law_today import build_grant, local_time, prepare_case
+from tests.support.variations import exhaustive_case
 
 OBJECTION, ANSWER = "Сметам дұрыс бағаланбады.", "Смета қайта тексерілді, балл өзгермейді."
 
@@ -148,12 +149,7 @@ async def test_scoring_ranking_and_hearing_on_a_phone(
     assert page.response.url.path == f"/cases/{competition.applications[2]}/cancel-refusal"
 
 
-EMPTY_AGENDA_FAULT = pytest.mark.xfail(
-    strict=True, reason="With no item left, no applicant's key is loaded for the dry run of correct-roll-call."
-)
-
-
-@pytest.mark.parametrize("size", [2, pytest.param(1, marks=EMPTY_AGENDA_FAULT)])
+@pytest.mark.parametrize("size", [1, exhaustive_case(2)])
 async def test_table_requires_a_ground_and_a_contested_item_can_be_deferred(
     installation: Installation, visitors: Visitors, layout: LayoutChecker, size: int
 ) -> None:
