@@ -1,5 +1,6 @@
 """Tests for a real (non-demo) installation: system clock, a custom act in force today, accounts created by hand."""
 
+import asyncio
 import json
 import re
 import shutil
@@ -24,6 +25,7 @@ from shared.procedure.editions import load_all_editions
 from tests.faults.process import SystemProcess
 from tests.intake.archives import TOBYL_ACT_DIR
 from tests.support.cli import run_reglament
+from tests.support.waiting import eventually
 
 pytestmark = pytest.mark.server
 
@@ -85,6 +87,7 @@ class TestFirstOperator:
         instructions = run_secrets_command(installation, installation.home).stderr
         assert f"{installation.url}/operator" in instructions
         [code] = re.findall(r"\w{5}-\w{5}-\w{3}", instructions)
+        await eventually(lambda: asyncio.sleep(0, f"with the code {code}" in installation.read_output()))
         payload = {
             "code": code,
             "number": make_valid_iin_or_bin("64040430004"),
