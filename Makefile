@@ -3,7 +3,8 @@ IS_SUPPORTED_PYTHON := -c 'import pip, sys; sys.exit(not (3, 11) <= sys.version_
 VENV := .venv
 BIN := $(VENV)/bin
 PIP := $(BIN)/pip --disable-pip-version-check --quiet
-TEST_WORKERS := 2
+# On two cores, a third worker uses the time in which the others wait for servers.
+TEST_WORKERS := 3
 PYTEST_PARALLEL := $(BIN)/pytest -n $(TEST_WORKERS) --no-loadscope-reorder
 
 .DEFAULT_GOAL := help

@@ -11,7 +11,7 @@ from tests.support.in_process_jobs import in_process_jobs  # noqa: F401 - a fixt
 
 @pytest.fixture(scope="module", params=["embedded"])
 def mode(request: pytest.FixtureRequest) -> str:
-    """The transport between the services. The marks in `transports.py` add Kafka."""
+    """The transport between the services. The mark in `transports.py` adds Kafka."""
     return str(request.param)
 
 

@@ -1,4 +1,4 @@
-"""Marks for the journeys that also run over Kafka: those about races, ordering and outages, and the example cases."""
+"""A mark for the journeys that also run over Kafka: those about races, ordering and outages, and the example cases."""
 
 import pytest
 
