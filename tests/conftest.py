@@ -4,12 +4,15 @@ import os
 import shutil
 import signal
 import socket
+import ssl
 import subprocess
 from collections.abc import AsyncIterator, Iterator
 from functools import partial
 from pathlib import Path
 from pkgutil import resolve_name
+from typing import Any
 
+import httpx
 import pytest
 from argon2 import PasswordHasher
 from hypothesis import settings
@@ -73,6 +76,22 @@ def fast_password_hashing() -> Iterator[None]:
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(passwords, "_HASHER", PasswordHasher(time_cost=1, memory_cost=8, parallelism=1))
         patch.setattr(passwords, "_DUMMY_ARGON2_HASH", passwords._HASHER.hash(os.urandom(16)))
+        yield
+
+
+@pytest.fixture(scope="session", autouse=True)
+def root_certificates_parsed_once() -> Iterator[None]:
+    """Every new HTTP client would parse them again, for 30 ms. A client with its own trust settings still does."""
+    default_file, default_context = os.environ.get("SSL_CERT_FILE"), httpx.create_ssl_context()
+
+    def create_context(**options: Any) -> ssl.SSLContext:
+        is_default = options == {"verify": True, "cert": None, "trust_env": True}
+        if is_default and os.environ.get("SSL_CERT_FILE") == default_file:
+            return default_context
+        return httpx.create_ssl_context(**options)
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr("httpx._transports.default.create_ssl_context", create_context)
         yield
 
 

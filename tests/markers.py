@@ -23,6 +23,29 @@ SERVER_COMMANDS = {"run", "demo", "stack", "serve", "restore"}
 """Subcommands of `reglament` that start a server."""
 FOLDERS_OF_AREAS = ("tests/browser/", "tests/journeys/")
 """The tests of each subfolder share one installation per mode."""
+PATHS_BY_SHARED_PROGRAM = {
+    "Chromium": ("tests/browser/",),
+    "Kafka": (
+        "tests/kafka/",
+        "tests/telemetry/",
+        "tests/deploy/test_kafka_broker.py",
+        "tests/faults/test_crash_points.py",
+        "tests/faults/test_poison.py",
+        "tests/faults/test_transport_switch.py",
+        "tests/intake/agencies/test_kafka_delivery.py",
+    ),
+    "fork server": (
+        "tests/reglament/",
+        "tests/documents/test_seal.py",
+        "tests/eds/test_eds_check_cli.py",
+        "tests/faults/test_killed.py",
+        "tests/faults/test_restored.py",
+        "tests/faults/test_starting_and_stopping.py",
+        "tests/released/test_backup.py",
+        "tests/stack/test_stack.py",
+    ),
+}
+"""Each worker starts its own copy of these programs, so their users go to one worker. This affects only the speed."""
 
 _servers_forbidden = False
 
@@ -61,23 +84,29 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
         items[:] = [item for item in items if not item.get_closest_marker("exhaustive")]
     items[:] = _order_by_group(items)
     if groups_file := getattr(config, "workerinput", {}).get("groups_file"):
-        Path(groups_file).write_text(json.dumps({item.nodeid: _group(item) for item in items}))
+        Path(groups_file).write_text(
+            json.dumps({item.nodeid: _find_shared_program(item) or _group(item) for item in items})
+        )
 
 
 def _order_by_group(items: list[pytest.Item]) -> list[pytest.Item]:
     """Keep each group's tests together, so that its installation starts once.
 
-    The areas take longest and come first. The short files that need no server come last, so the workers finish together.
+    The longest groups come first. The short files that need no server come last, so the workers finish together.
     """
     groups: dict[str, list[pytest.Item]] = {}
     for item in items:
         groups.setdefault(_group(item), []).append(item)
 
-    def rank(group: list[pytest.Item]) -> tuple[bool, bool]:
+    def rank(group: list[pytest.Item]) -> tuple[bool, ...]:
         needs_server = any(item.get_closest_marker("server") for item in group)
-        return not needs_server, not group[0].nodeid.startswith(FOLDERS_OF_AREAS)
+        return not needs_server, not _find_shared_program(group[0]), not group[0].nodeid.startswith(FOLDERS_OF_AREAS)
 
     return [item for group in sorted(groups.values(), key=rank) for item in group]
+
+
+def _find_shared_program(item: pytest.Item) -> str | None:
+    return next((name for name, paths in PATHS_BY_SHARED_PROGRAM.items() if item.nodeid.startswith(paths)), None)
 
 
 def _group(item: pytest.Item) -> str:

@@ -12,6 +12,7 @@ from pathlib import Path
 import pytest
 
 from deploy.postgres.home_lock import find_pid_holding_data_folder_lock
+from tests.support.run_files import ensure_run_folder
 
 MEMORY_FOLDER = Path("/dev/shm")
 REQUIRED_FREE_BYTES = 6 * 2**30
@@ -21,6 +22,7 @@ REQUIRED_FREE_BYTES = 6 * 2**30
 def pytest_configure() -> None:
     if "TMPDIR" not in os.environ and _can_use_memory():
         os.environ["TMPDIR"] = tempfile.tempdir = str(MEMORY_FOLDER)
+    ensure_run_folder()
 
 
 def _can_use_memory() -> bool:

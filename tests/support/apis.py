@@ -1,10 +1,14 @@
 """Lets tests share the analysed routes of a service's API, because analysing them takes longer than most tests do."""
 
+import json
 from collections.abc import Callable
+from functools import cache, partial
 from typing import Any
 from unittest.mock import patch
 
 from fastapi import APIRouter, FastAPI
+
+from tests.support.run_files import lock_run_file
 
 _shared_apis: dict[str, FastAPI] = {}
 _route_owners: dict[str, FastAPI] = {}
@@ -36,6 +40,16 @@ def borrow_routes(fresh_api: FastAPI) -> FastAPI:
 
     It keeps its own state and middleware, so several such APIs can run at a time.
     """
-    owner = _route_owners.setdefault(fresh_api.title, fresh_api)
+    if fresh_api.title not in _route_owners:
+        _route_owners[fresh_api.title] = fresh_api
+        fresh_api.openapi = cache(partial(_describe_once_per_run, fresh_api.title, fresh_api.openapi))
+    owner = _route_owners[fresh_api.title]
     fresh_api.router.routes, fresh_api.openapi = owner.router.routes, owner.openapi
     return fresh_api
+
+
+def _describe_once_per_run(title: str, describe: Callable[[], dict[str, Any]]) -> dict[str, Any]:
+    with lock_run_file(f"{title}.json") as file:
+        if not file.exists():
+            file.write_text(json.dumps(describe()))
+        return json.loads(file.read_text())

@@ -3,13 +3,9 @@
 Copying it is much cheaper than preparing the databases of each installation.
 """
 
-import atexit
-import shutil
 import subprocess
 from contextlib import AsyncExitStack
-from functools import cache
 from pathlib import Path
-from tempfile import mkdtemp
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.service_apps import build_service_node
@@ -17,26 +13,20 @@ from reglament.storage import stores
 from shared.calendar.clock import SystemClock
 from shared.contracts.topics import SERVICES
 from shared.kernel.projections.rebuild import ensure_read_model_built
+from tests.support.run_files import lock_run_file
 from tests.support.stores import run_postgres_without_fsync
 
 
 async def copy_prepared_databases(home: Path) -> None:
-    """Put the cluster of a new demo installation into `home`. The first call in a process prepares it."""
-    prepared = _make_template_folder() / "prepared"
-    if not prepared.exists():
-        with run_postgres_without_fsync(prepared.parent) as postgres:
-            await stores.prepare_databases(postgres, demonstration=True)
-            for service in SERVICES:
-                await _build_read_models(postgres, service)
-        postgres.folder.rename(prepared)
+    """Put the cluster of a new demo installation into `home`. The first call in a test run prepares it."""
+    with lock_run_file("prepared") as prepared:
+        if not prepared.exists():
+            with run_postgres_without_fsync(prepared.parent) as postgres:
+                await stores.prepare_databases(postgres, demonstration=True)
+                for service in SERVICES:
+                    await _build_read_models(postgres, service)
+            postgres.folder.rename(prepared)
     _copy_with_owners(prepared, EmbeddedPostgres(home).folder)
-
-
-@cache
-def _make_template_folder() -> Path:
-    folder = Path(mkdtemp(prefix="reglament-prepared-"))
-    atexit.register(shutil.rmtree, folder)
-    return folder
 
 
 async def _build_read_models(postgres: EmbeddedPostgres, service: str) -> None:
