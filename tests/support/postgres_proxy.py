@@ -62,7 +62,7 @@ class PostgresProxy:
         while struct.unpack("!I", startup_packet[4:8])[0] == SSL_REQUEST_CODE:
             writer.write(b"S" if self._tls else b"N")
             if self._tls:
-                await writer.start_tls(self._tls)
+                await _start_tls(writer, self._tls)
             startup_packet = await _read_packet(reader)
         if not self._accepts_settings and b"timeout" in startup_packet:
             error_message = b"SFATAL\0C08P01\0Munsupported startup parameter: idle_in_transaction_session_timeout\0\0"
@@ -87,6 +87,17 @@ class PostgresProxy:
                 await target.drain()
                 await asyncio.sleep(self.seconds_per_chunk)
         target.close()
+
+
+async def _start_tls(writer: asyncio.StreamWriter, context: ssl.SSLContext) -> None:
+    """If the client leaves just after the handshake, asyncio takes away the writer's transport, and closing it fails."""
+    plain_transport = writer.transport
+    try:
+        await writer.start_tls(context)
+    finally:
+        if writer.transport is None:
+            writer._transport = plain_transport
+            raise ConnectionResetError
 
 
 async def _read_packet(reader: asyncio.StreamReader) -> bytes:
