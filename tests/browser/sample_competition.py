@@ -63,4 +63,6 @@ async def create_sample_competition(
     await stage.move_demo_clock(local_time("2026-03-19 12:00"))
     present = [stage.accounts[member] for member in COMMISSION_MEMBER_USERNAMES]
     await (await stage.get_client("secretary")).command(f"{SITTINGS_PATH}/{sitting}/roll-call", {"present": present})
+    for subject in (sitting, *applications):  # A member can read an application only once intake knows of the sitting.
+        await installation.wait_until_consistent(subject)
     return SampleCompetition(stage, sitting, cases)

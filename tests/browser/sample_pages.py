@@ -178,6 +178,8 @@ async def prepare_sample_pages(
         await create_waiting_case(installation, user_text, acts=4),
     )
     await _create_sample_conversation(voted, user_text)
+    for subject in (late.application, voted.application, voted.sitting):
+        await installation.wait_until_consistent(subject)
     for number, name, role in (
         (OPERATOR_IIN, "Арман Тұрсынов", "operator"),
         (AUDITOR_IIN, "Жанар Сейітова", "auditor"),

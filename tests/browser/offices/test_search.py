@@ -26,6 +26,7 @@ async def test_search_by_name_keeps_it_out_of_urls_and_survives_going_back(
         await page.fill("[name=sought]", "карлыгаш")
         await page.press("[name=sought]", "Enter")
         rows = page.locator("tbody th", has_text=APPLICANT_NAME).locator("a")
+        await rows.nth(1).wait_for()
         assert await rows.count() == 2
         await rows.first.click()
         await page.wait_for_url("**/cases/*-*")

@@ -75,6 +75,7 @@ async def test_sitting_is_recorded_in_two_submissions_and_one_item_is_voted_on_a
     page = await visitors.open_plain("head", f"/cases/{sitting.cases[0].application}", "ru")
     await page.follow(text="Вернуть в комиссию")
     await page.submit({"reason": "Уточнить размер ущерба."}, "Вернуть в комиссию")
+    await installation.wait_until_consistent(sitting.cases[0].application)  # The reason comes from a read model.
     await page.goto(f"/sittings/{sitting.id}")
     assert "Уточнить размер ущерба." in page.read(first_row)
     assert await sitting.get_open_steps() == [["convene"]] + [["determine"]] * (size - 1)
