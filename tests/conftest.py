@@ -81,7 +81,7 @@ def fast_password_hashing() -> Iterator[None]:
 
 @pytest.fixture(scope="session", autouse=True)
 def root_certificates_parsed_once() -> Iterator[None]:
-    """Every new HTTP client would parse them again, for 30 ms. A client with its own trust settings still does."""
+    """Share one TLS context among the HTTP clients with default settings, because building one is slow."""
     default_file, default_context = os.environ.get("SSL_CERT_FILE"), httpx.create_ssl_context()
 
     def create_context(**options: Any) -> ssl.SSLContext:

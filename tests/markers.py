@@ -45,7 +45,7 @@ PATHS_BY_SHARED_PROGRAM = {
         "tests/stack/test_stack.py",
     ),
 }
-"""Each worker starts its own copy of these programs, so their users go to one worker. This affects only the speed."""
+"""The tests that need one of these programs go to one worker, so that it starts once. A missing path only costs time."""
 
 _servers_forbidden = False
 
@@ -61,7 +61,7 @@ def exhaustive(pytestconfig: pytest.Config) -> bool:
 
 
 def pytest_configure() -> None:
-    """Check each new process. An audit hook would also run for every call of `id`, and slow all tests down."""
+    """Check the `server` marker whenever a process starts. An audit hook would do too, but slows all tests down."""
     start_process = subprocess.Popen.__init__
 
     def check_and_start(process: subprocess.Popen[Any], args: Any, *more: Any, **options: Any) -> None:

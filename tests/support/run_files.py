@@ -1,4 +1,4 @@
-"""Files that are slow to build, and that all processes of one test run therefore share."""
+"""Shares files that are slow to build among the processes of one test run."""
 
 import atexit
 import fcntl
