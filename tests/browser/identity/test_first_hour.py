@@ -16,7 +16,7 @@ from reglament.storage.home import InstallationHome
 from tests.browser.plain_page import PlainPage
 from tests.faults.process import SystemProcess
 from tests.journeys.links import PartitionableSystem
-from tests.journeys.login_attempts import generate_totp_code
+from tests.support.login_attempts import generate_totp_code
 from tests.support.stores import run_postgres_without_fsync
 from tests.support.variations import exhaustive_case
 from tests.support.waiting import eventually

@@ -8,7 +8,7 @@ import pytest
 from services.intake.identity.account import attempt_limiter, login
 from tests.intake.intake_client import IntakeClient
 from tests.intake.online_applicant import OnlineApplicant
-from tests.journeys.login_attempts import PASSWORD, Official, get_outcome, new_address, new_iin, post_from
+from tests.support.login_attempts import PASSWORD, Official, get_outcome, new_address, new_iin, post_from
 
 
 @pytest.fixture(autouse=True)

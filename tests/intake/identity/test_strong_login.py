@@ -11,7 +11,7 @@ from services.intake.identity.account.strong_login import tickets
 from services.intake.identity.account.strong_login.handlers import load_second_factor
 from tests.intake.intake_client import IIN, PREFIX, IntakeClient
 from tests.intake.online_applicant import OnlineApplicant
-from tests.journeys.login_attempts import (
+from tests.support.login_attempts import (
     PASSWORD,
     PROVIDER,
     Official,

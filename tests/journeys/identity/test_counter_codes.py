@@ -29,9 +29,9 @@ from shared.kernel.projections.rebuild import rebuild_read_model
 from tests.journeys.filing import CABINET, INTAKE, PAPER_DOCUMENTS, ApplicationDriver, build_registration_request
 from tests.journeys.installation import Installation, Json
 from tests.journeys.live import watch_cabinet
-from tests.journeys.login_attempts import new_address, post_from
 from tests.journeys.social_assistance import play_acts, prepare_hardship_case
 from tests.notification.fake_smtp import FakeSmtpServer
+from tests.support.login_attempts import new_address, post_from
 from tests.support.variations import exhaustive_case
 from tests.support.whole_system import PROCEDURE
 

@@ -13,7 +13,7 @@ from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
 from tests.intake.intake_client import IntakeClient
 from tests.journeys.filing import INTAKE, NOTIFICATION
 from tests.journeys.installation import Installation
-from tests.journeys.login_attempts import (
+from tests.support.login_attempts import (
     PASSWORD,
     PROVIDER,
     Official,
