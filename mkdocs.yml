@@ -88,6 +88,7 @@ nav:
       - operations/signatures.md
       - operations/backup.md
       - operations/upgrade.md
+      - operations/upgrade-to-1.0.md
       - operations/monitoring.md
       - operations/scaling.md
       - operations/kafka.md
