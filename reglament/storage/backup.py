@@ -36,7 +36,7 @@ from reglament.storage.backup_encryption import (
     parse_public_keys,
 )
 from reglament.storage.external_postgres import find_external_postgres, require_no_foreign_databases
-from reglament.storage.home import SECRET_LENGTH_BYTES, parse_demo_flag
+from reglament.storage.home import SECRET_LENGTH_BYTES, parse_demo_flag, read_demo_flag
 from reglament.storage.home_folder import TEMPORARY_FILE_SUFFIX, write_owner_only_file
 from reglament.storage.installation_kind import read_stored_kind
 from reglament.storage.postgres import open_postgres
@@ -152,7 +152,7 @@ def _require_intact_secrets(home: Path) -> None:
 async def _require_restorable_kind(home: Path, cluster: PostgresCluster) -> None:
     """Raise BackupOrRestoreError for a demo's databases in a home that says it is real. No restore accepts that pair."""
     has_demo_databases = await read_stored_kind(cluster.build_database_dsn(get_database_name("vault")))
-    if has_demo_databases and not parse_demo_flag((home / "installation.json").read_bytes()):
+    if has_demo_databases and not read_demo_flag(home):
         raise BackupOrRestoreError(
             f"the databases belong to a demo, but installation.json in {home} describes a real installation;"
             " such a backup could not be restored"
@@ -284,7 +284,7 @@ def _dump_database(
 
 def _list_demo_clock_databases(home: Path) -> list[str]:
     """Return the databases to back up for the simulated clock: one name in a demo, and an empty list otherwise."""
-    return ["demonstration"] if parse_demo_flag((home / "installation.json").read_bytes()) else []
+    return ["demonstration"] if read_demo_flag(home) else []
 
 
 def _write_vault_files(

@@ -66,7 +66,7 @@ class InstallationHome:
 
     def declare_real(self) -> "InstallationHome":
         """Correct a demo's home folder whose databases have proved to be real."""
-        write_owner_only_file(self.path / "installation.json", json.dumps({"demonstration": False}))
+        _write_demo_flag(self.path, demonstration=False)
         return InstallationHome(self.path, demonstration=False)
 
     @property
@@ -143,15 +143,22 @@ class InstallationHome:
 def _read_or_set_demo_flag(folder: Path, demonstration: bool) -> bool:
     """Return True if the folder holds a demo. A new folder is created and marked with the requested kind."""
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-    info_file = folder / "installation.json"
-    if not info_file.exists():
+    if not (folder / "installation.json").exists():
         if _has_been_used(folder):
             raise ValueError(
                 "installation.json is missing, so it is unknown whether this installation is real or a demo;"
                 " copy the file from the last backup's folder vault"
             )
-        write_owner_only_file(info_file, json.dumps({"demonstration": demonstration}))
-    return parse_demo_flag(info_file.read_bytes())
+        _write_demo_flag(folder, demonstration=demonstration)
+    return read_demo_flag(folder)
+
+
+def _write_demo_flag(folder: Path, *, demonstration: bool) -> None:
+    write_owner_only_file(folder / "installation.json", json.dumps({"demonstration": demonstration}))
+
+
+def read_demo_flag(folder: Path) -> bool:
+    return parse_demo_flag((folder / "installation.json").read_bytes())
 
 
 def _has_been_used(folder: Path) -> bool:
