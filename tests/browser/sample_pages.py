@@ -237,7 +237,6 @@ async def _create_sample_disputes(
     published, acts = build_grant("pages"), ({"do": "register", "at": "2026-03-05 10:00"},)
     await prepare_stage(installation, published, "2019-01-08 09:00")  # other samples move the clock to 2019
     heard, contested = [await prepare_heard_case(installation, published, acts, "check") for _ in range(2)]
-    await heard.set_clock("2026-03-05 11:00")  # The second case set the clock back to before the first's registration.
     for case in (heard, contested):
         assert (await case.announce("not-as-required"))["code"] == "accepted"
     await heard.reply("objections", text=user_text)

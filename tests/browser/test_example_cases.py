@@ -1,7 +1,6 @@
 """Play enough example cases in a browser to submit every form. The journeys play all of them through the API."""
 
-from collections.abc import AsyncIterator, Collection, Iterator
-from datetime import UTC, datetime
+from collections.abc import AsyncIterator, Collection
 
 import pytest
 import pytest_asyncio
@@ -9,7 +8,6 @@ import pytest_asyncio
 from reglament.demo.case_runner import build_example_case_json_output, compare_case_with_expected_result
 from reglament.examples.format import ExampleCase, ScriptedCaseAction, parse_local_time
 from reglament.examples.loading import find_example_case_files, load_example_case
-from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.procedure.editions import load_all_editions
 from shared.texts.languages import LANGUAGES
 from tests.browser.case_player import BrowserCasePlayer
@@ -76,26 +74,9 @@ def test_played_cases_submit_every_form_of_all_cases() -> None:
     assert list_submitted_forms(PLAYED_CASES) == list_submitted_forms(ALL_COUNTER_CASES)
 
 
-@pytest.fixture(scope="module")
-def slow_time() -> Iterator[None]:
-    """Make legal time run a hundred times slower, so that each act happens within its minute even on a busy machine."""
-    moved = {"to": datetime.now(UTC), "since": datetime.now(UTC)}
-
-    async def now(_: DemonstrationClock) -> datetime:
-        return moved["to"] + (datetime.now(UTC) - moved["since"]) / 100
-
-    async def set_time(_: DemonstrationClock, moment: datetime) -> None:
-        moved.update(to=moment.astimezone(UTC), since=datetime.now(UTC))
-
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(DemonstrationClock, "now", now)
-        patch.setattr(DemonstrationClock, "set_time", set_time)
-        yield
-
-
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
 async def installation(
-    mode: str, bootstrap: str | None, slow_time: None, tmp_path_factory: pytest.TempPathFactory
+    mode: str, bootstrap: str | None, tmp_path_factory: pytest.TempPathFactory
 ) -> AsyncIterator[Installation]:
     """An installation whose clock is moved only by the example cases."""
     async with run_installation(mode, bootstrap, tmp_path_factory.mktemp("clicked")) as installation:

@@ -12,14 +12,22 @@ from reglament.demo.environment import DemoEnvironment
 from reglament.examples.loading import load_example_case
 from reglament.http_server import bind_socket, serve_app
 from reglament.storage.home import InstallationHome
+from shared.calendar.clock import Clock
 from shared.transport.cluster import KafkaCluster
 from tests.journeys.installation import Installation, parse_karaganda_time
 from tests.journeys.links import PartitionableSystem
 from tests.journeys.published_events import assert_events_fit_their_schemas
+from tests.support.ordered_clock import OrderedClock
 from tests.support.prepared_databases import copy_prepared_databases
 from tests.support.stores import run_postgres_without_fsync
 
 PROCEDURE = "karaganda-2019/new-business-ideas"
+
+
+class SystemWithOrderedClock(PartitionableSystem):
+    async def _open_clock(self) -> Clock:
+        running = await super()._open_clock()
+        return OrderedClock(running.pool, await running.now())
 
 
 @asynccontextmanager
@@ -32,7 +40,7 @@ async def run_installation(mode: str, bootstrap: str | None, folder: Path) -> As
     with run_postgres_without_fsync(folder) as postgres:
         home = InstallationHome.open(postgres.home, demonstration=True)
         cluster = KafkaCluster(bootstrap, prefix=f"{uuid4().hex[:8]}.") if bootstrap else None
-        system = PartitionableSystem(home, postgres, cluster)
+        system = SystemWithOrderedClock(home, postgres, cluster)
         try:
             async with (
                 serve_on_free_port(await system.start()) as url,

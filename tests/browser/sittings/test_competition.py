@@ -161,7 +161,6 @@ async def test_table_requires_a_ground_and_a_contested_item_can_be_deferred(
     for each in cases:
         await each.play_all_actions()
         await installation.wait_until_consistent(each.application)
-    await case.move_clock("2026-03-03 11:00")  # A second case sets the clock back to before the first's admission.
     agenda = [each.application for each in cases]
     request = {
         "body": case.stage.body,

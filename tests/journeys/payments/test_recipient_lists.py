@@ -39,7 +39,6 @@ async def test_person_on_two_lists_is_paid_once_and_the_dead_are_not_paid(instal
         await propose_list(installation, aigul, bekzat, dana),
         await propose_list(installation, bekzat, erlan),
     )
-    await first.move_clock("2016-04-11 11:00")  # The second list set the clock back to before the first's registration.
     executor = await first.stage.get_client("executor")
     dead = {"number": dana[0], "ground": "death"}
     await executor.command(f"{INTAKE}/applications/{first.application}/people/struck", dead)
