@@ -25,7 +25,7 @@ from tests.commission.office import (
     OPERATOR,
     ROLES,
     CommissionDriver,
-    _build_registration,
+    build_registration,
     load_test_edition,
 )
 
@@ -75,7 +75,7 @@ class Competition:
         application, at = uuid4(), changes.pop("at", CALL_OPENS + timedelta(days=day, hours=1))
         self.numbers[application] = f"CMP/2026/{len(self.numbers) + 1:06}"
         await self.office.vault.create_key(application)
-        template = _build_registration(application, "portal")
+        template = build_registration(application, "portal")
         assert template.step
         registered = intake.AnyRegistered.model_validate(
             dict(template)

@@ -145,7 +145,7 @@ class CommissionDriver:
         """
         application = uuid4()
         await self.vault.create_key(application)
-        await self.deliver_event("intake", str(application), _build_registration(application, channel))
+        await self.deliver_event("intake", str(application), build_registration(application, channel))
         return application
 
     async def create_admitted_application(self, channel: str = "paper") -> UUID:
@@ -293,7 +293,7 @@ def _to_json_value(body: dict[str, Any]) -> Any:
     )
 
 
-def _build_registration(application: UUID, channel: str) -> intake.ApplicationRegistered:
+def build_registration(application: UUID, channel: str) -> intake.ApplicationRegistered:
     at = RECEIVED_AT + timedelta(minutes=10)
     step = StepDone(
         step="register",

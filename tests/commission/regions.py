@@ -21,7 +21,7 @@ from tests.commission.office import (
     RECEIVED_AT,
     ROLES,
     CommissionDriver,
-    _build_registration,
+    build_registration,
 )
 
 
@@ -36,7 +36,7 @@ class Region:
     async def admit(self, amount: str) -> UUID:
         application = uuid4()
         await self.office.vault.create_key(application)
-        registered = _build_registration(application, "portal")
+        registered = build_registration(application, "portal")
         project = registered.project.model_copy(update={"amount": amount})
         changes = {"provider": self.code, "edition": self.edition, "project": project}
         await self.office.deliver_event("intake", str(application), registered.model_copy(update=changes))

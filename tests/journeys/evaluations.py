@@ -46,14 +46,14 @@ async def open_evaluation(installation: Installation) -> EvaluationDriver:
     await installation.set_clock("2023-04-03 11:00")
     request = {"bin": installation.new_iin(), "name": NAME, "kind": "local-executive-body"}
     body = (await installation.operator.command(f"{SCORING}/bodies", request))["id"]
-    authority = await _create_and_log_in(installation, {"role": "evaluator"})
-    itself = await _create_and_log_in(installation, {"role": "evaluated-body", "body": body})
+    authority = await create_and_log_in(installation, {"role": "evaluator"})
+    itself = await create_and_log_in(installation, {"role": "evaluated-body", "body": body})
     evaluation_request = {"body": body, "period": 2022, "part": "state-enterprises"}
     evaluation = (await authority.command(f"{SCORING}/evaluations", evaluation_request))["id"]
     return EvaluationDriver(installation, authority, itself, body, evaluation)
 
 
-async def _create_and_log_in(installation: Installation, *grants: Json) -> Client:
+async def create_and_log_in(installation: Installation, *grants: Json) -> Client:
     number = installation.new_iin()
     account = {"number": number, "name": "Айгүл Сәрсен", "password": DEMO_PASSWORD, "grants": grants}
     await installation.operator.command(f"{INTAKE}/accounts", account)

@@ -10,7 +10,7 @@ from reglament.demo import evaluation as demonstration
 from tests.journeys.evaluations import (
     CODE,
     SCORING,
-    _create_and_log_in,
+    create_and_log_in,
     open_evaluation,
 )
 from tests.journeys.installation import Installation
@@ -63,7 +63,7 @@ class TestEvaluation:
         await driver.import_table()
         listed = await driver.authority.get(driver.path("organisations"), fresh=True)
         first, second, *_ = [o["bin"] for o in listed["items"]]
-        reporter = await _create_and_log_in(installation, {"role": "reporter", "body": driver.body, "provider": first})
+        reporter = await create_and_log_in(installation, {"role": "reporter", "body": driver.body, "provider": first})
         assert [o["bin"] for o in (await reporter.get(driver.path("organisations")))["items"]] == [first]
         at = driver.path("organisations", second)
         await installation.send_refused(reporter, at, code="not-your-organisation", status=403, method="GET")
