@@ -8,7 +8,7 @@ import json
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cache, cached_property
 from math import ceil
 from typing import Any
 
@@ -92,8 +92,12 @@ class RouteRequestBodyLimits:
         return ceil(size / BYTES_PER_KILOBYTE) * BYTES_PER_KILOBYTE
 
 
+@cache
 def group_request_body_limits_by_method(app: FastAPI) -> Mapping[str, list[RouteRequestBodyLimits]]:
-    """Return the rules of the app's HTTP routes by method, in the order in which the router tries the routes."""
+    """Return the rules of the app's HTTP routes by method, in the order in which the router tries the routes.
+
+    Call it only once the app has all its routes.
+    """
     rules: dict[str, list[RouteRequestBodyLimits]] = {}
     for route in iter_route_contexts(app.routes):
         if isinstance(route.original_route, APIRoute):
@@ -112,10 +116,6 @@ class BodyLimitMiddleware:
 
     def __init__(self, app: ASGIApp, api: FastAPI) -> None:
         self.app, self.api = app, api
-
-    @cached_property
-    def _body_limits_by_http_method(self) -> Mapping[str, list[RouteRequestBodyLimits]]:
-        return group_request_body_limits_by_method(self.api)
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] != "http":
@@ -149,7 +149,8 @@ class BodyLimitMiddleware:
 
     def _find_body_limits_for_request(self, scope: Scope) -> RouteRequestBodyLimits | None:
         """Return the rules of the route that will handle the request. GET routes parse no body, so they have none."""
-        candidates = () if scope["method"] == "GET" else self._body_limits_by_http_method.get(scope["method"], ())
+        method = scope["method"]
+        candidates = () if method == "GET" else group_request_body_limits_by_method(self.api).get(method, ())
         return next((rules for rules in candidates if rules.path_pattern.match(scope["path"])), None)
 
 

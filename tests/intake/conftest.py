@@ -17,7 +17,7 @@ from tests.intake.cases.sample_requests import HARDSHIP_PROCEDURE
 from tests.intake.intake_client import MONDAY, SECRET, SIGNING_KEY, IntakeClient, applicant_body, package_body
 from tests.intake.online_applicant import OnlineApplicant
 from tests.intake.published_editions import publish_or_copy_editions
-from tests.support.apis import build_with_reused_routes
+from tests.support.apis import build_with_borrowed_routes
 from tests.support.bundled_acts import cached_bundled_acts  # noqa: F401 - a fixture
 from tests.support.in_process_jobs import in_process_jobs  # noqa: F401 - a fixture
 from tests.support.stores import FixedClock, open_empty_vault
@@ -51,7 +51,7 @@ async def node(
 @pytest.fixture
 async def counter(node: ServiceNode) -> AsyncIterator[IntakeClient]:
     """A REST client for the intake service."""
-    async with IntakeClient.connect(build_with_reused_routes(app, node, SIGNING_KEY, SECRET), node) as counter:
+    async with IntakeClient.connect(build_with_borrowed_routes(app, node, SIGNING_KEY, SECRET), node) as counter:
         yield counter
 
 

@@ -25,7 +25,7 @@ from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import NewEventRow
 from shared.transport.inbox_insert import insert_events_from_other_services
 from tests.support.agencies import AGENCIES_API
-from tests.support.apis import build_with_reused_routes
+from tests.support.apis import build_with_borrowed_routes
 
 SECRET = b"a secret of the tests"
 PREFIX = "/api/intake/v1"
@@ -81,7 +81,7 @@ class IntakeClient:
     async def connect(cls, app: FastAPI, node: ServiceNode) -> AsyncIterator["IntakeClient"]:
         """Yield a client that reaches this app and, below its own prefix, the agencies' API of the same node."""
         key = app.state.authenticator.key
-        get_agencies_app = cache(lambda: build_with_reused_routes(create_agencies_app, node, key, app.state.secret))
+        get_agencies_app = cache(lambda: build_with_borrowed_routes(create_agencies_app, node, key, app.state.secret))
 
         async def call_agencies_app(scope: Scope, receive: Receive, send: Send) -> None:
             await get_agencies_app()(scope, receive, send)

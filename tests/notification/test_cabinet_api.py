@@ -18,7 +18,7 @@ from shared.web.idempotency import find_routes_without_idempotency_key
 from shared.web.read_your_writes import wait_for_consistency_token
 from tests.notification.harness import SECRET, SIGNING_KEY, NotificationHarness, make_token
 from tests.notification.story import CaseStory
-from tests.support.apis import build_with_reused_routes
+from tests.support.apis import build_with_borrowed_routes
 from tests.support.waiting import eventually
 
 ALIYA = UUID(int=101)
@@ -26,7 +26,7 @@ ALIYA = UUID(int=101)
 
 @pytest.fixture
 async def cabinet_client(harness: NotificationHarness) -> AsyncIterator[httpx.AsyncClient]:
-    app = build_with_reused_routes(create_applicant_account_api_app, harness.node, SIGNING_KEY.public_key(), SECRET)
+    app = build_with_borrowed_routes(create_applicant_account_api_app, harness.node, SIGNING_KEY.public_key(), SECRET)
     async with httpx.AsyncClient(transport=httpx.ASGITransport(app), base_url="http://test/api/cabinet/v1") as client:
         client.headers["Authorization"] = f"Bearer {make_token(ALIYA, Role.APPLICANT)}"
         yield client

@@ -25,7 +25,7 @@ from tests.notification.fake_smtp import FakeSmtpServer
 from tests.notification.harness import SECRET, SIGNING_KEY, NotificationHarness, make_token
 from tests.notification.sitting import CONVENED_AT, STARTS_AT, SittingScenario
 from tests.notification.story import CaseStory, utc
-from tests.support.apis import build_with_reused_routes
+from tests.support.apis import build_with_borrowed_routes
 
 
 @pytest.fixture
@@ -170,7 +170,7 @@ class TestLettersApi:
         await scenario.harness.wait_until_idle()
 
     async def get_letters(self, office: SittingScenario, member: UUID, *roles: Role, **params: str) -> httpx.Response:
-        app = build_with_reused_routes(create_notification_app, office.harness.node, SIGNING_KEY.public_key(), SECRET)
+        app = build_with_borrowed_routes(create_notification_app, office.harness.node, SIGNING_KEY.public_key(), SECRET)
         headers = {"Authorization": f"Bearer {make_token(member, *(roles or (Role.MEMBER,)))}", "Accept-Language": "ru"}
         async with httpx.AsyncClient(transport=httpx.ASGITransport(app), base_url="http://test") as client:
             return await client.get("/api/notification/v1/letters", headers=headers, params=params)

@@ -27,7 +27,7 @@ from shared.texts.languages import Language
 from shared.web.live_socket import WebSocketTimingSettings
 from tests.notification.harness import SECRET, SIGNING_KEY, NotificationHarness, make_token
 from tests.notification.story import CaseStory
-from tests.support.apis import build_with_reused_routes
+from tests.support.apis import build_with_borrowed_routes
 from tests.support.sockets import receive_frame, record_socket_expiries, renew_token, wait_for_close
 from tests.support.waiting import eventually
 
@@ -59,7 +59,7 @@ class CabinetServer:
 async def serve_cabinet(
     harness: NotificationHarness, settings: WebSocketTimingSettings
 ) -> AsyncIterator[CabinetServer]:
-    app = build_with_reused_routes(create_applicant_account_api_app, harness.node, SIGNING_KEY.public_key(), SECRET)
+    app = build_with_borrowed_routes(create_applicant_account_api_app, harness.node, SIGNING_KEY.public_key(), SECRET)
     app.state.sockets = settings
     listener = socket.create_server(("127.0.0.1", 0))
     listener.setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, SOCKET_BUFFER_BYTES)

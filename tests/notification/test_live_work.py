@@ -10,7 +10,7 @@ from services.notification.queues import live, my_work
 from shared.identity.roles import Role
 from shared.web.live_socket import WebSocketTimingSettings
 from tests.notification.harness import SECRET, SIGNING_KEY, make_token
-from tests.support.apis import build_with_reused_routes
+from tests.support.apis import build_with_borrowed_routes
 from tests.support.sockets import open_live_socket, receive_frame, wait_for_close
 from tests.support.waiting import eventually
 
@@ -21,7 +21,7 @@ SOCKET_PATH = "/api/notification/v1/work/live"
 @pytest.fixture
 def app(harness, monkeypatch):
     monkeypatch.setattr(live, "MIN_UPDATE_INTERVAL_SECONDS", 0.01)
-    app_under_test = build_with_reused_routes(create_notification_app, harness.node, SIGNING_KEY.public_key(), SECRET)
+    app_under_test = build_with_borrowed_routes(create_notification_app, harness.node, SIGNING_KEY.public_key(), SECRET)
     app_under_test.state.sockets = WebSocketTimingSettings(heartbeat_seconds=0.2)
     return app_under_test
 

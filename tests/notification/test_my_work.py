@@ -14,7 +14,7 @@ from shared.contracts.personal import Personal
 from shared.identity.roles import Role
 from tests.notification.harness import SECRET, SIGNING_KEY, make_token
 from tests.notification.story import PROVIDER, advance_watermarks, utc
-from tests.support.apis import build_with_reused_routes
+from tests.support.apis import build_with_borrowed_routes
 
 ERLAN, DANA, GULNAR = (UUID(int=n) for n in (93, 94, 95))
 
@@ -23,7 +23,7 @@ ERLAN, DANA, GULNAR = (UUID(int=n) for n in (93, 94, 95))
 async def get_work(harness):
     """A function that fetches the task list of an account with the given roles."""
     transport = httpx.ASGITransport(
-        build_with_reused_routes(create_notification_app, harness.node, SIGNING_KEY.public_key(), SECRET)
+        build_with_borrowed_routes(create_notification_app, harness.node, SIGNING_KEY.public_key(), SECRET)
     )
     async with httpx.AsyncClient(transport=transport, base_url="http://test") as http:
 

@@ -30,14 +30,14 @@ from tests.notification.story import (
     official_caller,
     utc,
 )
-from tests.support.apis import build_with_reused_routes
+from tests.support.apis import build_with_borrowed_routes
 
 EXECUTOR = UUID(int=92)
 
 
 @pytest.fixture
 async def api_client(harness: NotificationHarness) -> AsyncIterator[httpx.AsyncClient]:
-    app = build_with_reused_routes(create_notification_app, harness.node, SIGNING_KEY.public_key(), SECRET)
+    app = build_with_borrowed_routes(create_notification_app, harness.node, SIGNING_KEY.public_key(), SECRET)
     async with httpx.AsyncClient(
         transport=httpx.ASGITransport(app), base_url="http://test/api/notification/v1"
     ) as client:

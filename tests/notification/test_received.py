@@ -17,7 +17,7 @@ from shared.identity.roles import Role
 from shared.kernel.store.event_store import NewEventRow
 from shared.transport.inbox_insert import insert_events_from_other_services
 from tests.notification.harness import SECRET, SIGNING_KEY, NotificationHarness, make_token
-from tests.support.apis import build_with_reused_routes
+from tests.support.apis import build_with_borrowed_routes
 
 EVENT_TIME = datetime(2016, 4, 20, 5, tzinfo=UTC)
 BENEFIT = Giving(what="war-equated", count="5", sum="10605.00", first=date(2016, 5, 1), people=1, total="10605.00")
@@ -78,7 +78,7 @@ async def test_benefit_appears_when_the_list_arrives_after_its_approval(
 
 @pytest.fixture
 async def cabinet_client(harness: NotificationHarness) -> AsyncIterator[httpx.AsyncClient]:
-    app = build_with_reused_routes(create_applicant_account_api_app, harness.node, SIGNING_KEY.public_key(), SECRET)
+    app = build_with_borrowed_routes(create_applicant_account_api_app, harness.node, SIGNING_KEY.public_key(), SECRET)
     async with httpx.AsyncClient(transport=httpx.ASGITransport(app), base_url="http://test/api/cabinet/v1") as client:
         yield client
 

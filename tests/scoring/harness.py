@@ -17,7 +17,7 @@ from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import issue_token
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.vault import DisabledKeyVault
-from tests.support.apis import reuse_routes
+from tests.support.apis import build_with_borrowed_routes
 from tests.support.stores import FixedClock
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 from tests.support.warm_stores import WarmStores
@@ -174,7 +174,7 @@ async def start_scoring(warm_stores: WarmStores) -> AsyncIterator[ScoringHarness
         clock = FixedClock(APRIL_2023)
         node = main.build(store, DisabledKeyVault(), clock)
         await node.start()
-        app = reuse_routes(main.app(node, SIGNING_KEY.public_key(), b"a secret of the tests"))
+        app = build_with_borrowed_routes(main.app, node, SIGNING_KEY.public_key(), b"a secret of the tests")
         try:
             async with AsyncClient(transport=ASGITransport(app), base_url="http://test", timeout=60) as http:
                 yield ScoringHarness(node, http, clock)

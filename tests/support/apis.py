@@ -8,35 +8,15 @@ from unittest.mock import patch
 
 from fastapi import APIRouter, FastAPI
 
+from shared.web.body_limit import BodyLimitMiddleware
 from tests.support.run_files import lock_run_file
 
-_shared_apis: dict[str, FastAPI] = {}
 _route_owners: dict[str, FastAPI] = {}
 _used_builders: set[Callable[..., FastAPI]] = set()
 
 
-def build_with_reused_routes(build: Callable[..., FastAPI], *arguments: Any) -> FastAPI:
-    """Return `reuse_routes(build(*arguments))`. Later calls skip declaring the routes, which would be thrown away."""
-    if build not in _used_builders:
-        api = reuse_routes(build(*arguments))
-        _used_builders.add(build)
-        return api
-    with patch.multiple(APIRouter, add_api_route=lambda *_, **__: None, include_router=lambda *_, **__: None):
-        return reuse_routes(build(*arguments))
-
-
-def reuse_routes(fresh_api: FastAPI) -> FastAPI:
-    """Return the first API with the same title, after giving it the state of `fresh_api`: its node, keys and limits.
-
-    Only one such API can be in use at a time.
-    """
-    shared_api = _shared_apis.setdefault(fresh_api.title, borrow_routes(fresh_api))
-    shared_api.state = fresh_api.state
-    return shared_api
-
-
 def borrow_routes(fresh_api: FastAPI) -> FastAPI:
-    """Give `fresh_api` the routes and the description of the first API with the same title.
+    """Give `fresh_api` the routes, body limits and description of the first API with the same title.
 
     It keeps its own state and middleware, so several such APIs can run at a time.
     """
@@ -44,8 +24,20 @@ def borrow_routes(fresh_api: FastAPI) -> FastAPI:
         _route_owners[fresh_api.title] = fresh_api
         fresh_api.openapi = cache(partial(_describe_once_per_run, fresh_api.title, fresh_api.openapi))
     owner = _route_owners[fresh_api.title]
-    fresh_api.router.routes, fresh_api.openapi = owner.router.routes, owner.openapi
+    fresh_api.router, fresh_api.openapi = owner.router, owner.openapi
+    [body_limit] = [middleware for middleware in fresh_api.user_middleware if middleware.cls is BodyLimitMiddleware]
+    body_limit.kwargs["api"] = owner
     return fresh_api
+
+
+def build_with_borrowed_routes(build: Callable[..., FastAPI], *arguments: Any) -> FastAPI:
+    """Return `borrow_routes(build(*arguments))`. Later calls skip declaring the routes, which would be thrown away."""
+    if build not in _used_builders:
+        api = borrow_routes(build(*arguments))
+        _used_builders.add(build)
+        return api
+    with patch.multiple(APIRouter, add_api_route=lambda *_, **__: None, include_router=lambda *_, **__: None):
+        return borrow_routes(build(*arguments))
 
 
 def _describe_once_per_run(title: str, describe: Callable[[], dict[str, Any]]) -> dict[str, Any]:

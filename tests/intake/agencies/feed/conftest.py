@@ -11,7 +11,7 @@ from tests.intake.agencies.feed.reading import FeedInstallation
 from tests.intake.agencies.feed.recorded import RecordedStore, load_recorded_store
 from tests.intake.intake_client import MONDAY, SECRET, SIGNING_KEY, IntakeClient
 from tests.released.releases import RELEASES
-from tests.support.apis import build_with_reused_routes
+from tests.support.apis import build_with_borrowed_routes
 from tests.support.stores import FixedClock, open_empty_store, open_empty_vault
 
 
@@ -30,7 +30,7 @@ async def intake(
     await vault.pool.execute(INSERT_KEYS_SQL, list(recorded.keys), list(recorded.keys.values()))
     node = build(store, vault, FixedClock(MONDAY))
     node.projections = ()
-    async with IntakeClient.connect(build_with_reused_routes(app, node, SIGNING_KEY, SECRET), node) as counter:
+    async with IntakeClient.connect(build_with_borrowed_routes(app, node, SIGNING_KEY, SECRET), node) as counter:
         installation = FeedInstallation(counter, recorded)
         await installation.receive(recorded.rows_by_subject[digest][0] for digest in recorded.context.editions)
         yield installation
