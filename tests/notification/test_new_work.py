@@ -8,14 +8,17 @@ from services.notification.mail.deliver import send_pending_mail
 from services.notification.new_work import mails, projections
 from services.notification.new_work.projections import EMAIL_RECIPIENTS_PROJECTION
 from services.notification.new_work.rules import load_new_tasks_email_settings
+from services.notification.notice.handlers import notify_applicant
 from services.notification.queues.sweep import escalate_overdue_actions
 from services.notification.settings import MailSettings
 from shared.calendar.today import DEFAULT_TIME_ZONE
 from shared.contracts.intake import Absence, AbsencesRecorded, ExecutorAssigned
+from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
 from shared.kernel.projections.projection import Projector
 from shared.kernel.projections.rebuild import rebuild_read_model
+from shared.web.commands import ActorContext
 from tests.notification.harness import DANA, ERLAN, GULNAR
-from tests.notification.story import PROVIDER, advance_watermarks, utc
+from tests.notification.story import DOCUMENT_ISSUER, ON_PAPER, PROVIDER, advance_watermarks, official_caller, utc
 
 ONE_DAY = timedelta(days=1)
 
@@ -108,6 +111,20 @@ async def test_only_the_assigned_executor_is_emailed(story, add_official, run_ma
     await story.register()
     await story.add_event("intake", ExecutorAssigned(happened_at=utc(11, 25, 5), executor=DANA))
     assert await run_mail_round() == [("executor@example.kz", "Сізді жаңа жұмыс күтіп тұр: 1")]
+
+
+async def test_financial_agency_is_emailed_when_the_contract_opens_for_signing(
+    harness, story, add_official, run_mail_round
+):
+    await add_official(DANA, "financial-agency", "en")
+    await harness.advance_to_approval(story)
+    await story.draw_contract()
+    assert await run_mail_round() == []
+    clerk = ActorContext(official_caller())
+    await harness.node.execute_command(
+        lambda work: notify_applicant(work, clerk, story.application, ON_PAPER, DOCUMENT_ISSUER), SYSTEM_ACTOR
+    )
+    assert await run_mail_round() == [("financial-agency@example.kz", "New tasks are waiting for you: 1")]
 
 
 async def test_head_is_emailed_about_escalated_tasks(harness, story, add_official, run_mail_round, smtp):

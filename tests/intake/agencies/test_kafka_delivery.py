@@ -75,7 +75,6 @@ async def test_topic_gets_the_feed_in_order_from_its_creation_until_the_agency_e
     await read_topic(cluster, ending, 2)
 
 
-@pytest.mark.exhaustive
 async def test_failure_ends_with_the_topics_creation_although_there_is_nothing_to_write(
     counter: IntakeClient, cluster: KafkaCluster
 ) -> None:

@@ -60,10 +60,12 @@ async def send(counter: IntakeClient, application: str, route: str, **body: Any)
     return str(response.json().get("code", "accepted"))
 
 
-async def waive(counter: IntakeClient, application: str) -> None:
+async def send_waiver(counter: IntakeClient, application: str, **body: Any) -> str:
+    """Send the applicant's waiver, and return the error's code or `accepted`."""
     account = (await read_case(counter, application)).registered.applicant.account
     path = f"/applications/{application}/hearing/waiver"
-    assert (await counter.post(path, {}, Role.APPLICANT, provider=None, account=account)).status_code == 200
+    response = await counter.post(path, body, Role.APPLICANT, provider=None, account=account)
+    return str(response.json().get("code", "accepted"))
 
 
 async def test_law_of_the_refusals_day_says_whether_a_hearing_is_needed(counter: IntakeClient) -> None:
@@ -79,13 +81,13 @@ async def test_waiver_covers_only_its_announcement_and_an_objection_can_cross_th
     application = await register(counter, "2026-03-05 15:00")
     assert await send(counter, application, "hearing/announcements") == "accepted"
     set_clock(counter, "2026-03-06 10:00")
-    await waive(counter, application)
+    assert await send_waiver(counter, application) == "accepted"
     assert await send(counter, application, "refusal", at=local_time("2026-03-06 09:59").isoformat()) == "not-heard-yet"
     set_clock(counter, "2026-03-11 10:00")
     assert await send(counter, application, "refusal", ground="not-as-required") == "not-heard-yet"
     await send(counter, application, "hearing/announcements", ground="not-as-required")
     assert await send(counter, application, "refusal", ground="not-as-required") == "not-heard-yet"
-    await waive(counter, application)
+    assert await send_waiver(counter, application) == "accepted"
     assert await send(counter, application, "refusal", ground="not-as-required") == "accepted"
 
     case = await read_case(counter, application)
@@ -100,6 +102,24 @@ async def test_waiver_covers_only_its_announcement_and_an_objection_can_cross_th
     crossing = CaseEvent(uuid4(), "intake", 99, body.name(), body)
     case.events[crossing.id] = crossing
     assert [(o["id"], o["crossed"]) for o in (describe_hearing(case) or {})["objections"]] == [(str(crossing.id), True)]
+
+
+async def test_waiver_needs_the_current_announcement(counter: IntakeClient) -> None:
+    application = await register(counter, "2026-03-05 15:00")
+    assert await send_waiver(counter, application) == "no-refusal-announced"
+    await send(counter, application, "hearing/announcements")
+    first = find_latest_hearing(await read_case(counter, application))
+    assert first is not None
+    set_clock(counter, "2026-03-06 10:00")
+    await send(counter, application, "hearing/announcements", ground="not-as-required")
+    assert await send_waiver(counter, application, announcement=str(first.announcement.id)) == "announcement-replaced"
+
+
+async def test_waiver_at_the_counter_needs_a_scan(counter: IntakeClient) -> None:
+    application = await register(counter, "2026-03-05 15:00")
+    await send(counter, application, "hearing/announcements")
+    response = await counter.post(f"/applications/{application}/hearing/waiver", provider=PROVIDER)
+    assert response.json()["code"] == "hearing-scan-needed"
 
 
 async def test_unpaid_fee_is_announced_and_left_to_the_executor(counter: IntakeClient) -> None:

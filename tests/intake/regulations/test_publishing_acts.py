@@ -219,7 +219,6 @@ class TestInvalidAct:
         [error] = (await upload_act(counter, zip_act(act))).json()["errors"]
         assert error["what"] == "File startups.yaml: the text isn't in UTF-8; save it again as UTF-8"
 
-    @pytest.mark.exhaustive
     @pytest.mark.parametrize(
         ("file", "content", "pointer"),
         [

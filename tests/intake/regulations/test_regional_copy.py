@@ -5,8 +5,6 @@ from pathlib import Path
 from uuid import uuid4
 from zipfile import ZipFile
 
-import pytest
-
 from shared.identity.roles import Role
 from tests.intake.archives import replace_in_file, zip_act
 from tests.intake.intake_client import IDEAS_PROCEDURE, PREFIX, IntakeClient, package_body
@@ -39,7 +37,6 @@ class TestCopyingAProcedure:
         assert "documents: # taken over" in files.read("new-business-ideas.yaml").decode()
         assert "Дорожная карта" not in files.read("words/words.yaml").decode()
 
-    @pytest.mark.exhaustive
     async def test_copied_procedure_can_be_copied_again(self, counter: IntakeClient) -> None:
         await copy_procedure(counter)
         again = REGION_DETAILS | {"code": "ulytau-2019", "prefix": "ULT"}

@@ -1,5 +1,8 @@
 """Building, rebuilding, checking and retrying the stored feed."""
 
+import pickle
+from collections.abc import Callable
+from concurrent.futures import Future, ThreadPoolExecutor
 from typing import Any
 
 import pytest
@@ -11,6 +14,7 @@ from shared.kernel.subscriptions.subscription import find_checkpoint
 from tests.intake.agencies.feed.reading import KARAGANDA, SOZAK, FeedInstallation, list_names, read_to_the_end
 from tests.intake.agencies.feed.recorded import GRANT, HARDSHIP, LIST
 from tests.support.agencies import AGENCIES_API
+from tests.support.variations import exhaustive_case
 from tests.support.waiting import run_in_background
 
 INTAKE = "/api/intake/v1"
@@ -51,8 +55,22 @@ async def test_rebuild_keeps_events_and_cursors(intake: FeedInstallation, monkey
         assert await agency.get(f"{AGENCIES_API}/events", limit=20) == page
 
 
-@pytest.mark.exhaustive
-async def test_worker_processes_build_the_same_feed(intake: FeedInstallation, monkeypatch: pytest.MonkeyPatch) -> None:
+class PicklingThreadPool(ThreadPoolExecutor):
+    """Passes arguments and results as a process pool does, without the seconds that its workers need to start."""
+
+    def submit(self, function: Callable[..., Any], /, *arguments: Any, **_: Any) -> Future[Any]:
+        def copy(value: Any) -> Any:
+            return pickle.loads(pickle.dumps(value))
+
+        return super().submit(lambda: copy(function(*copy(arguments))))
+
+
+@pytest.mark.parametrize("workers", ["threads", exhaustive_case("processes")])
+async def test_workers_build_the_same_feed(
+    intake: FeedInstallation, monkeypatch: pytest.MonkeyPatch, workers: str
+) -> None:
+    if workers == "threads":
+        monkeypatch.setattr(building, "start_worker_process_pool", PicklingThreadPool)
     await receive_interleaved_cases(intake)
     agency = await intake.add_reader("cases", "terms", "money", **READER)
     async with run_in_background(intake.feed.run()):
