@@ -1,12 +1,12 @@
 """Four of Sozak's cases, all registered on 23 November 2015, that the tests of the register share."""
 
-from collections.abc import Iterable
 from dataclasses import replace
 
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.examples.format import ExampleCase, ScriptedCaseAction, parse_local_time
 from reglament.examples.loading import load_example_case
 from tests.journeys.installation import Installation
+from tests.journeys.paper_sittings import PaperSittingActions
 
 HARDSHIP = "sozak-2015/hardship"
 SENT = [{"do": "register", "at": "11-23 10:20"}, {"do": "pass-on", "step": "send", "at": "11-23 11:00"}]
@@ -43,17 +43,15 @@ SCRIPTS = {
 }
 
 
-async def play_register_cases(
-    installation: Installation, keys: Iterable[str] = SCRIPTS
-) -> dict[str, ExampleCaseDriver]:
-    """Play the cases side by side, because they share one clock. With all cases, it is left at 10 December."""
+async def play_register_cases(installation: Installation) -> dict[str, ExampleCaseDriver]:
+    """Play the cases side by side, because they share one clock. It is left at 10 December."""
     published, example = load_example_case(HARDSHIP, "granted")
     stage = await installation.get_stage(HARDSHIP, parse_local_time("2015-11-23 09:00", published.edition.act.zone))
     cases = {}
-    for key in keys:
-        name, title, script = SCRIPTS[key]
+    for key, (name, title, script) in SCRIPTS.items():
         acts = tuple(ScriptedCaseAction.model_validate(act | {"at": f"2015-{act['at']}"}) for act in script)
         case = cases[key] = ExampleCaseDriver(stage, ExampleCase(**{**dict(example), "acts": acts}))
+        case.sittings = PaperSittingActions(case, case.hearing, case.competition)
         case.applicant = replace(case.applicant, name=name, project={"title": title})
     steps = [(act, case) for case in cases.values() for act in case.example_case.acts]
     for act, case in sorted(steps, key=lambda step: step[0].at):

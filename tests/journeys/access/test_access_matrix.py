@@ -9,6 +9,7 @@ from tests.access.runner import AccessMatrix, fetch_operations
 from tests.access.sample import AccessSample
 from tests.access.scenes import (
     CASE_EXAMPLES,
+    HARDSHIP,
     RequestObserver,
     Scene,
     approve_evaluation,
@@ -21,7 +22,8 @@ from tests.journeys.installation import Installation
 
 async def play_scenes(installation: Installation, observe: RequestObserver, exhaustive: bool) -> AsyncIterator[Scene]:
     for procedure, example in CASE_EXAMPLES.items():
-        yield (scene := await play_case(installation, procedure, observe))
+        has_paper_sitting = not exhaustive and procedure != HARDSHIP  # one case tries the members' own commands
+        yield (scene := await play_case(installation, procedure, observe, has_paper_sitting=has_paper_sitting))
         if example == "portal-granted":
             yield await fill_draft(installation, scene)
     for procedure, case in list_disputed_cases(with_hardship=exhaustive):

@@ -47,7 +47,7 @@ class PaidCase:
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
 async def case(installation: Installation) -> PaidCase:
-    return PaidCase(installation, await play_case(installation, HARDSHIP))
+    return PaidCase(installation, await play_case(installation, HARDSHIP, has_paper_sitting=True))
 
 
 async def test_operator_gets_the_steps_and_deadlines_of_a_case_but_no_people(case: PaidCase) -> None:

@@ -11,21 +11,31 @@ from reglament.demo.driver import ExampleCaseDriver
 from reglament.examples.loading import load_example_case
 from services.intake.agencies.disclosure import grants
 from services.intake.agencies.disclosure.reactions import SELECT_EVENTS_DISCLOSING_PERSON_SQL
+from services.intake.cases.recipient_list.domain import RECIPIENTS_PER_BATCH
 from shared.case.questions import build_url_path_for_agency_answer, list_questions_to_agencies
 from shared.contracts.disclosures import DisclosedPerson
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
 from shared.web.agency_readings import record_names_disclosed_to_agency
 from tests.journeys.erasure import erase_applicant, open_path
-from tests.journeys.filing import INTAKE, POWER_OF_ATTORNEY_DOCUMENTS, ApplicationDriver, create_registered_application
+from tests.journeys.filing import (
+    INTAKE,
+    POWER_OF_ATTORNEY_DOCUMENTS,
+    SIGNER_BY_PARTY,
+    ApplicationDriver,
+    create_registered_application,
+    take_granted_application,
+)
+from tests.journeys.households import prepare_short_case
 from tests.journeys.installation import Installation, Json
 from tests.journeys.outside_agencies import DISCLOSURES_SQL, SOZAK, connect_agency, find_account, read_feed
 from tests.journeys.social_assistance import (
     MEMORIAL_DAYS_PROCEDURE,
     PAYMENTS,
+    SHORT_PROCEDURE,
     approve_list,
+    grant_benefit,
     pay_list,
-    play_acts,
     prepare_hardship_case,
     propose_list,
 )
@@ -107,13 +117,18 @@ async def test_lookup_of_a_stranger_is_shown_once_they_have_an_account(installat
 
 async def test_erasure_reaches_exactly_the_agencies_that_had_the_person(installation: Installation) -> None:
     """Goods worth 60 MCI of 2015 are granted once, in December: 60 × 1 982 = 118 920."""
-    case = await prepare_hardship_case(installation)
-    await play_acts(case, until="determine")
+    case = await prepare_short_case(installation)
+    await case.play_until("register")
+    await installation.wait_until_consistent(case.application)
+    await case.move_clock("2015-12-04 10:00")
     grant = f"/api/commission/v1/determinations/{case.application}/grant"
-    await case.send_signed_command(case.find_username_for_step_kind("determine"), grant, {"in_kind": "Екі тонна көмір"})
+    goods = {"what": "hardship", "count": "60", "in_kind": "Екі тонна көмір"}
+    await case.send_signed_command(case.find_username_for_step_kind("determine"), grant, goods)
     await installation.wait_until_consistent(case.application)
     rights, path = ("people", "lookup", "benefits", "applications"), f"{CASES}/{case.application}"
-    connected = [await connect_agency(installation, right, procedures=SOZAK) for right in (*rights, "people")]
+    connected = [
+        await connect_agency(installation, right, procedures=[SHORT_PROCEDURE]) for right in (*rights, "people")
+    ]
     agencies, (tax_office, district, e_sobes, workplace, idle) = zip(*connected, strict=True)
     assert (await e_sobes.get(f"{path}/benefits"))["items"] == []  # the case has not ended yet
     await case.perform_action(case.example_case.acts[-1])
@@ -127,7 +142,7 @@ async def test_erasure_reaches_exactly_the_agencies_that_had_the_person(installa
     [given] = (await e_sobes.get(f"{path}/benefits"))["items"]
     assert (given["kind"], given["sum"], given["months"]) == ("hardship", "118920.00", ["2015-12-01"])
     assert given["goods"] == "Екі тонна көмір"
-    assert (await workplace.get(f"{path}/application"))["household"][0]["number"] == case.applicant.relative
+    assert (await workplace.get(f"{path}/application"))["applicant"]["number"] == case.applicant.number
     await agencies[0].change(rights=["cases"], procedures=[PROCEDURE])
 
     await erase_applicant(installation, case)
@@ -187,7 +202,7 @@ async def test_household_members_own_erasure_is_passed_on(installation: Installa
     await case.perform_action(case.example_case.acts[0])
     agency, workplace = await connect_agency(installation, "applications", procedures=SOZAK)
     path = f"{CASES}/{case.application}/application"
-    assert len((await workplace.get(path))["household"]) == 1
+    assert [member["number"] for member in (await workplace.get(path))["household"]] == [case.applicant.relative]
     published = await installation.system.nodes["intake"].store.pool.fetch(DISCLOSURES_SQL, agency.name)
     assert [len(json.loads(row["data"])["people"]) for row in published] == [1]  # the household is on no topic
     opened = {"number": case.applicant.relative, "name": "Марат Серікқызы", "grants": []}
@@ -206,9 +221,8 @@ async def test_household_members_own_erasure_is_passed_on(installation: Installa
 
 async def test_lookup_follows_a_stop(installation: Installation) -> None:
     """1 MCI a month is granted from November 2015 to January 2016. A move on 20 December stops it from 1 December."""
-    case = await prepare_hardship_case(installation, "currency-fall")
-    await play_acts(case)
-    _, district = await connect_agency(installation, "lookup", procedures=SOZAK)
+    case = await grant_benefit(installation, "currency-fall")
+    _, district = await connect_agency(installation, "lookup", procedures=[SHORT_PROCEDURE])
     _, elsewhere = await connect_agency(installation, "lookup", procedures=[MEMORIAL_DAYS_PROCEDURE])
     number = case.applicant.number
     await installation.wait_until_consistent(case.application)
@@ -224,9 +238,8 @@ async def test_lookup_follows_a_stop(installation: Installation) -> None:
     assert await look_up(district, number, 2016) == []
 
 
-@pytest.mark.exhaustive
 async def test_pages_of_a_long_list_cross_its_batches(installation: Installation) -> None:
-    people = [(installation.new_iin(), "Айгүл") for _ in range(205)]
+    people = [(installation.new_iin(), "Айгүл") for _ in range(RECIPIENTS_PER_BATCH + 1)]
     case = await propose_list(installation, *people)
     _, client = await connect_agency(installation, "people", procedures=SOZAK)
     pages = [page["items"] async for page in client.pages(f"{CASES}/{case.application}/people", limit=70)]
@@ -234,18 +247,15 @@ async def test_pages_of_a_long_list_cross_its_batches(installation: Installation
     assert await get_status(client, f"{CASES}/{case.application}/people?cursor=nonsense") == 400
 
 
-@pytest.mark.exhaustive
-async def test_online_business_grant_has_its_form_and_its_sum(installation: Installation) -> None:
-    case = ExampleCaseDriver(installation.stage, load_example_case(PROCEDURE, "portal-granted")[1])
-    await case.play_all_actions()
-    await installation.wait_until_consistent(case.application)
-    _, client = await connect_agency(installation, "applications", "benefits", "lookup")
-    filed = await client.get(f"{CASES}/{case.application}/application")
-    assert (await client.file(filed["form"]))[1].startswith(b"%PDF")
-    [given] = (await client.get(f"{CASES}/{case.application}/benefits"))["items"]
-    assert (given["kind"], given["sum"]) == (None, filed["project"]["amount"])
-    year = int(given["since"][:4])
-    assert await look_up(client, case.applicant.number, year) == [(given["since"], given["since"], False)]
+async def test_business_grant_is_a_benefit_of_one_day_with_its_sum(installation: Installation) -> None:
+    filing = await take_granted_application(installation)
+    for party in (*SIGNER_BY_PARTY, "applicant"):
+        await filing.sign_contract(party)
+    await installation.wait_until_consistent(filing.id)
+    _, client = await connect_agency(installation, "benefits", "lookup")
+    [given] = (await client.get(f"{CASES}/{filing.id}/benefits"))["items"]
+    assert (given["kind"], given["sum"]) == (None, "3000000.00")
+    assert await look_up(client, filing.number, 2019) == [(given["since"], given["since"], False)]
 
 
 async def test_annulled_case_is_about_nobody(installation: Installation) -> None:
@@ -338,12 +348,14 @@ async def test_erasure_finds_the_readings_of_a_person_by_an_index(installation: 
     assert "events_disclosed_people" in str([row[0] for row in plan])
 
 
-async def test_successor_of_an_online_case_links_to_no_signed_form(installation: Installation) -> None:
+async def test_online_case_links_to_its_signed_form_but_its_successor_does_not(installation: Installation) -> None:
     case = ExampleCaseDriver(installation.stage, load_example_case(PROCEDURE, "portal-refused")[1])
     await case.play_all_actions()
     await installation.wait_until_consistent(case.application)
     head = await installation.stage.get_client("head")
     successor = await head.command(f"/api/intake/v1/applications/{case.application}/cancellation", {"reason": "-"})
     _, client = await connect_agency(installation, "applications")
+    form = (await client.get(f"{CASES}/{case.application}/application"))["form"]
+    assert (await client.file(form))[1].startswith(b"%PDF")
     filed = await client.get(f"{CASES}/{successor['id']}/application")
     assert (filed["channel"], filed["form"]) == ("portal", None)

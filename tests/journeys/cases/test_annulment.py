@@ -6,18 +6,18 @@ from decimal import Decimal
 
 from shared.contracts.commission import ApplicationDetermined
 from tests.journeys.filing import COMMISSION, INTAKE, NOTIFICATION
-from tests.journeys.households import IBAN, register_household
+from tests.journeys.households import IBAN, prepare_short_case, register_household
 from tests.journeys.installation import Installation
-from tests.journeys.officials import HARDSHIP, play_between, prepare_example_case
+from tests.journeys.officials import HARDSHIP, prepare_example_case
 
 REASON = {"reason": "The IIN is the neighbour's"}
 
 
 async def test_annulment_before_the_notice_frees_the_budget_and_the_yearly_claim(installation: Installation) -> None:
-    wrong = await prepare_example_case(installation, HARDSHIP)
-    await play_between(wrong, "register", "determine")
+    wrong = await prepare_short_case(installation, what="sanatorium")
+    await wrong.play_until("determine")
+    await installation.wait_until_consistent(wrong.application)
     budget, path = f"{COMMISSION}/budgets/sozak-social/2015", f"{INTAKE}/applications/{wrong.application}"
-    await play_between(wrong, "determine", "notify")
     reserved = await installation.get("head", budget)
     granted = (await installation.load_case("commission", wrong.application)).get_latest_event(ApplicationDetermined)
     counted = (await installation.get("head", f"{INTAKE}/register"))["total"]
@@ -35,7 +35,7 @@ async def test_annulment_before_the_notice_frees_the_budget_and_the_yearly_claim
     cabinet = installation.make_applicant_client((await installation.get("head", path))["applicant"]["account"])
     assert (await cabinet.get("/api/cabinet/v1/applications"))["items"] == []
 
-    own = await prepare_example_case(installation, HARDSHIP)
+    own = await prepare_short_case(installation, what="sanatorium")
     own.applicant = replace(own.applicant, number=wrong.applicant.number)
     assert (await own.play_all_actions())["status"]["code"] == "assistance"
     await installation.wait_until_consistent(own.application)

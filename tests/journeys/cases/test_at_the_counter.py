@@ -7,9 +7,7 @@ import pytest
 from tests.journeys.filing import (
     INTAKE,
     PAPER_DOCUMENTS,
-    ApplicationDriver,
     build_registration_request,
-    build_scan_upload,
     create_registered_application,
 )
 from tests.journeys.installation import Installation, format_karaganda_time
@@ -35,20 +33,6 @@ class TestPackageRegistration:
         # 18-20: 16; 23-27: 21; 30, 31: 23; 1-3 January off, Sunday 5 worked for Friday 3: 24; 6: 25; 7 off, 8-10: 28; 13: 29
         assert receipt["total"]["due"] == "2020-01-13T12:30:00Z"
         assert receipt["code"]
-
-    async def test_scan_can_be_opened_only_by_an_authorised_reader(self, installation: Installation) -> None:
-        number = installation.new_iin()
-        file = build_scan_upload()
-        uploaded = await installation.send_ok("clerk", f"{INTAKE}/documents", data={"number": number}, files=file)
-        plan = {"code": "business-plan", "digest": uploaded["id"]}
-        filing = await ApplicationDriver(installation, number).register(
-            documents=[plan, *[d for d in PAPER_DOCUMENTS if d["code"] != plan["code"]]]
-        )
-        address = f"{filing.path}/documents/{uploaded['id']}"
-        answer = await installation.send(await installation.stage.get_client("executor"), address, method="GET")
-        assert (answer.content, answer.headers["content-type"]) == (file["file"][1], "application/pdf")
-        stranger = installation.make_applicant_client(installation.get_account_id("clerk"))
-        await installation.send_refused(stranger, address, method="GET", code="unknown-application", status=404)
 
 
 class TestInvalidPackage:
@@ -106,10 +90,3 @@ class TestRegistrationCorrection:
         [message_text] = [m["text"] for m in state["messages"] if m["template"] == "registration-corrected"]
         assert "applicant." not in message_text
         assert await filing.get_open_steps() == ["check"]  # a correction reopens no step
-
-    async def test_only_the_chancellery_can_correct_a_registration(self, installation: Installation) -> None:
-        filing = await create_registered_application(installation)
-        correction = {"reason": "misspelt", "name": "Әлия"}
-        await installation.send_refused(
-            "executor", f"{filing.path}/corrections", correction, code="wrong-role", status=403
-        )

@@ -69,7 +69,6 @@ async def test_document_of_another_procedure_is_refused(installation: Installati
     await installation.send_refused("clerk", PACKAGES, body, code="unknown-documents", status=422)
 
 
-@pytest.mark.exhaustive
 async def test_pages_of_the_office_hold_each_record_once(
     installation: Installation, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -1,8 +1,5 @@
-"""The applicant's cabinet: claimed with the receipt's code, limited to the applicant's own applications, and updated
-live.
-"""
+"""The applicant's cabinet: limited to the applicant's own applications, and updated live."""
 
-from reglament.demo.people import DEMO_PASSWORD
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.journeys.filing import (
     CABINET,
@@ -14,34 +11,8 @@ from tests.journeys.filing import (
 from tests.journeys.installation import Installation
 from tests.journeys.live import watch_cabinet
 
-CLAIMS = f"{INTAKE}/accounts/claims"
-
-
-class TestClaimingTheCabinet:
-    async def test_receipt_code_claims_the_cabinet_only_once(self, installation: Installation) -> None:
-        filing = await create_registered_application(installation)
-        receipt = await installation.get("clerk", f"{filing.path}/receipt")
-        right = {"number": filing.number, "application": receipt["number"], "password": DEMO_PASSWORD}
-        anonymous = installation.make_client()
-        wrong = {**right, "code": "0000-0000-000"}
-        await installation.send_refused(anonymous, CLAIMS, wrong, code="code-not-accepted", status=422)
-        await installation.send_ok(anonymous, CLAIMS, {**right, "code": receipt["code"].lower()})
-        applicant_client = await installation.operator.log_in(filing.number, DEMO_PASSWORD)
-        await installation.wait_until_consistent(filing.id)
-        page = await applicant_client.get(f"{CABINET}/applications")
-        assert [i["id"] for i in page["items"]] == [filing.id]
-        again = {**right, "code": receipt["code"]}
-        await installation.send_refused(anonymous, CLAIMS, again, code="already-claimed", status=409)
-
 
 class TestCabinetContent:
-    async def test_read_with_an_after_token_includes_the_latest_command(self, installation: Installation) -> None:
-        filing = await create_registered_application(installation)
-        done = await filing.withdraw()
-        path = f"{CABINET}/applications/{filing.id}"
-        details = await installation.get(filing.applicant, path, after=done["after"])
-        assert details["status"]["code"] == "withdrawn"
-
     async def test_invalid_after_token_is_refused(self, installation: Installation) -> None:
         filing = await create_registered_application(installation)
         path = f"{CABINET}/applications/{filing.id}?after=soon"

@@ -3,6 +3,8 @@
 from dataclasses import replace
 from uuid import UUID
 
+import pytest
+
 from reglament.client.client import Client
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.examples.loading import load_example_case
@@ -11,7 +13,7 @@ from services.notification.settings import MailSettings
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.documents.pdf_text import extract_pdf_text
-from tests.journeys.households import EXPERTISE, HARDSHIP, INTAKE, PROVIDER, register_household
+from tests.journeys.households import EXPERTISE, HARDSHIP, INTAKE, PROVIDER, prepare_short_case, register_household
 from tests.journeys.installation import Installation
 from tests.journeys.officials import play_between, prepare_example_case
 
@@ -38,7 +40,8 @@ async def set_address(installation: Installation, address: str) -> None:
 
 
 async def test_earlier_help_and_the_account_are_shown_to_the_provider_only(installation: Installation) -> None:
-    first = await prepare_example_case(installation, HARDSHIP)
+    await prepare_example_case(installation, HARDSHIP)
+    first = await prepare_short_case(installation, what="hardship", count="60")
     await first.play_all_actions()
     second = await register_household(installation, "shu", first.applicant.name, "Шу, 14", first.applicant.number)
     head, site = await first.stage.get_client("head"), make_site_commission(installation, "shu")
@@ -100,6 +103,7 @@ async def test_corrected_report_keeps_its_files_and_adds_new_ones(installation: 
     assert second in printed
 
 
+@pytest.mark.usefixtures("paper_sittings")
 async def test_refusal_has_a_letterhead_and_remedies_and_never_changes(installation: Installation) -> None:
     case = await prepare_example_case(installation, HARDSHIP)
     case = ExampleCaseDriver(case.stage, load_example_case(HARDSHIP, "refused")[1])

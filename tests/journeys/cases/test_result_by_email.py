@@ -24,10 +24,12 @@ from tests.journeys.filing import (
 )
 from tests.journeys.installation import Installation, parse_karaganda_time
 from tests.journeys.other_procedures import EXTRACT_ACTS, EXTRACT_PROCEDURE, prepare_case
-from tests.journeys.successors import REFUSAL, begin_hardship
+from tests.journeys.successors import REFUSAL, Chain
 from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
+from tests.support import law_today
 from tests.support.waiting import eventually
 
+REGISTRATION = {"do": "register", "at": "2026-03-02 10:10"}
 SETTINGS = MailSettings(host="127.0.0.1", sender="cabinet@reglament.example")
 
 
@@ -87,7 +89,6 @@ async def test_refusal_is_attached_as_it_is_downloaded(
 
 @pytest.mark.usefixtures("mail_server")
 class TestOtherResults:
-    @pytest.mark.exhaustive
     async def test_contract_comes_with_its_signatures(self, installation: Installation) -> None:
         filing = await take_granted_application(installation)
         await installation.send_ok("clerk", build_path(filing.id), {})
@@ -97,7 +98,6 @@ class TestOtherResults:
         mail = await compose_result_email(installation, filing.id)
         assert list_attachments(mail) == {"contract": await download(filing.applicant, f"{filing.contract_path}/paper")}
 
-    @pytest.mark.exhaustive
     async def test_refusal_of_a_body_is_its_notice_also_when_asked_afterwards(self, installation: Installation) -> None:
         [filing] = (await create_approved_sitting(installation, "against")).applications
         await filing.notify_applicant()
@@ -106,7 +106,7 @@ class TestOtherResults:
         notices = await filing.applicant.get(f"{CABINET}/applications/{filing.id}/papers")
         assert list_attachments(mail) == {"notice": await download(filing.applicant, notices[-1]["href"])}
 
-    @pytest.mark.exhaustive
+    @pytest.mark.usefixtures("paper_sittings")
     async def test_extract_comes_with_its_cover_letter(self, installation: Installation) -> None:
         case = await prepare_case(installation, EXTRACT_PROCEDURE, EXTRACT_ACTS)
         await case.play_all_actions()
@@ -142,8 +142,10 @@ class TestOtherResults:
     async def test_refusal_that_is_cancelled_before_the_email_leaves_is_not_sent(
         self, installation: Installation
     ) -> None:
-        chain = await begin_hardship(installation, "mailed-result", "taught-at-home")
-        await chain.play(REFUSAL, {"do": "notify", "at": "2026-03-12 10:00"})
+        chain = Chain(
+            installation, await law_today.prepare_case(installation, law_today.build_short_hardship(), [REGISTRATION])
+        )
+        await chain.play(REGISTRATION, REFUSAL, {"do": "notify", "at": "2026-03-12 10:00"})
         refused = chain.application
         await installation.wait_until_consistent(refused)
         await installation.send_ok(await chain.driver.get_applicant_client(), build_path(refused), {})

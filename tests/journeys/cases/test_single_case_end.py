@@ -190,6 +190,7 @@ class TestContractDeclined:
 
 
 class TestContractSigned:
+    @pytest.mark.exhaustive
     @ALSO_OVER_KAFKA_IF_EXHAUSTIVE
     async def test_last_signature_racing_with_a_withdrawal_ends_the_case_once(self, installation: Installation) -> None:
         filing = await take_granted_application(installation)

@@ -1,14 +1,10 @@
 """Withdrawing an application: accepted until the vote is closed, and declined afterwards with both times stated."""
 
-import pytest
-
 from tests.journeys.filing import (
-    DECIDED_AT,
     create_admitted_application,
     create_approved_sitting,
     create_convened_sitting,
     create_decided_sitting,
-    create_discussed_sitting,
     create_registered_application,
 )
 from tests.journeys.installation import Installation, format_karaganda_time
@@ -25,27 +21,23 @@ class TestBeforeTheVoteIsClosed:
             filing.applicant, f"{filing.path}/withdrawal", {}, code="case-ended", status=409
         )
 
-    async def test_withdrawn_application_leaves_the_agenda_and_others_stay(self, installation: Installation) -> None:
-        sitting = await create_convened_sitting(installation, 2)
+    async def test_withdrawal_during_the_vote_takes_only_its_item_off_the_agenda(
+        self, installation: Installation
+    ) -> None:
+        sitting = await (await create_convened_sitting(installation, 2)).call_roll()
         withdrawn, remaining = sitting.applications
+        await sitting.discuss(withdrawn)
+        await sitting.vote({"chair": "for", "member-1": "for"}, withdrawn)
         await withdrawn.withdraw()
         assert (await withdrawn.get_cabinet_state())["status"]["code"] == "withdrawn"
+        path = f"{withdrawn.agenda_item_api_path}/votes"
+        await installation.send_refused("member-2", path, {"choice": "for"}, code="not-on-agenda", status=409)
         items = {i["application"]: i["off"] for i in (await sitting.get_details())["items"]}
         assert items == {withdrawn.id: "withdrawn", remaining.id: None}
-        await sitting.call_roll()
         await sitting.discuss(remaining)
         await sitting.vote(dict.fromkeys(sitting.present, "for"), remaining)
         await sitting.decide(remaining)
         assert await remaining.get_open_steps() == ["draw-protocol"]
-
-    async def test_withdrawal_is_accepted_while_the_vote_is_open(self, installation: Installation) -> None:
-        sitting = await create_discussed_sitting(installation)
-        await sitting.vote({"chair": "for", "member-1": "for"})
-        filing = sitting.applications[0]
-        await filing.withdraw()
-        assert (await filing.get_cabinet_state())["status"]["code"] == "withdrawn"
-        path = f"{filing.agenda_item_api_path}/votes"
-        await installation.send_refused("member-2", path, {"choice": "for"}, code="not-on-agenda", status=409)
 
     async def test_clerk_can_record_a_withdrawal_at_the_counter(self, installation: Installation) -> None:
         filing = await create_admitted_application(installation)
@@ -70,23 +62,13 @@ class TestAfterTheVoteIsClosed:
             assert moment in message["text"].replace("\u202f", " "), message
         assert await filing.get_open_steps() == ["draw-protocol"]
 
-    async def test_withdrawal_recorded_late_points_to_declining_the_contract(self, installation: Installation) -> None:
-        sitting = await create_discussed_sitting(installation)
-        filing = sitting.applications[0]
-        await sitting.vote(dict.fromkeys(sitting.present, "for"))
-        await sitting.decide(at=DECIDED_AT)
-        # asked at the counter at 10:45, recorded only after the vote was closed at 11:00
-        await installation.send_ok(
-            "clerk", f"{filing.path}/withdrawal", {"at": format_karaganda_time("2019-12-03 10:45")}
-        )
-        templates = [m["template"] for m in (await filing.get_cabinet_state())["messages"]]
-        assert "withdrawal-declined-contract" in templates
-
-    @pytest.mark.parametrize("told", [False, True])
-    async def test_case_continues_after_a_declined_withdrawal(self, installation: Installation, told: bool) -> None:
+    async def test_case_continues_after_a_declined_withdrawal(self, installation: Installation) -> None:
         filing = (await create_approved_sitting(installation)).applications[0]
-        if told:
-            await filing.notify_applicant()
-        before = await filing.get_open_steps()
-        await filing.withdraw()
-        assert await filing.get_open_steps() == before
+        for is_told in (False, True):
+            if is_told:
+                await filing.notify_applicant()
+            before = await filing.get_open_steps()
+            await filing.withdraw()
+            assert await filing.get_open_steps() == before
+        case = await installation.load_case("intake", filing.id)
+        assert [event.name for event in case.events.values()].count("WithdrawalDeclined") == 2

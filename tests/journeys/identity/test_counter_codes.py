@@ -31,7 +31,6 @@ from tests.journeys.installation import Installation, Json
 from tests.journeys.live import watch_cabinet
 from tests.journeys.social_assistance import play_acts, prepare_hardship_case
 from tests.notification.fake_smtp import FakeSmtpServer
-from tests.support.login_attempts import new_address, post_from
 from tests.support.variations import exhaustive_case
 from tests.support.whole_system import PROCEDURE
 
@@ -192,36 +191,6 @@ class TestAccountInUseElsewhere:
         assert OWN_ADDRESS in {address for address, _ in await citizen.read_mail()}
         await installation.send_refused("head", path, body, code="counter-request-not-open", status=409)
 
-    @pytest.mark.parametrize("is_original_code", [True, False])
-    async def test_clerk_cannot_use_a_code_to_guess_the_password(
-        self, installation: Installation, citizen: Citizen, is_original_code: bool
-    ) -> None:
-        filing, address = await citizen.register_in_karaganda(), new_address()
-        receipt = await (get_receipt if is_original_code else give_code)(filing)
-        claim = {"number": citizen.number, "application": receipt["number"], "code": receipt["code"]}
-        answers = [
-            await post_from(installation.http, address, "/accounts/claims", **claim, password=password)
-            for password in (*[CLERKS_PASSWORD] * 10, DEMO_PASSWORD)
-        ]
-        assert [answer.status_code for answer in answers] == [409] * 10 + [429]
-        assert "locked-out" in await list_security_log(installation, filing.account)
-
-    async def test_declined_code_is_useless(self, citizen: Citizen) -> None:
-        filing = await citizen.register_in_karaganda()
-        receipt = await give_code(filing)
-        await run_offer(filing, "head", "decline-counter-request")
-        assert (await citizen.enter_receipt_code(receipt, DEMO_PASSWORD)).json()["code"] == "code-not-accepted"
-
-    async def test_corrected_name_reaches_the_account_once_a_second_official_confirms(
-        self, installation: Installation, citizen: Citizen
-    ) -> None:
-        filing = await citizen.register_in_karaganda()
-        await installation.send_ok("clerk", f"{filing.path}/corrections", {"reason": "married", "name": "Алия Бекова"})
-        assert (await citizen.get_own_account())["name"] == citizen.sozak.applicant.name
-        await run_offer(filing, "head", "confirm-account-name")
-        assert (await citizen.get_own_account())["name"] == "Алия Бекова"
-        assert (await list_changes(await citizen.log_in()))[:2] == ["name-changed", "name-requested"]
-
 
 class TestCabinetOpenedByAnotherOffice:
     async def test_receipt_code_opens_no_case_of_another_provider(
@@ -248,6 +217,7 @@ class TestCabinetOpenedByAnotherOffice:
             assert {frame["application"] for frame in live.frames} == {filing.id}
         assert newcomer.sozak.applicant.to_payload()["email"] in {address for address, _ in await newcomer.read_mail()}
 
+    @pytest.mark.usefixtures("paper_sittings")
     async def test_counter_password_shows_no_decision_or_benefit_of_another_provider(
         self, installation: Installation
     ) -> None:

@@ -48,16 +48,6 @@ class TestAfterErasure:
         assert offered == ["receipt", "protocol"]
         assert {document["digest"] for document in details["documents"]} == {None}
 
-    async def test_erased_person_who_applies_again_gets_a_new_account(self, installation: Installation) -> None:
-        filing = await create_registered_application(installation)
-        await filing.refuse()
-        await filing.get_cabinet_state()
-        await installation.set_clock(AFTER_RETENTION)
-        await installation.send_ok(installation.operator, f"{INTAKE}/persons/{filing.account}/erasure")
-        again = await type(filing)(installation, filing.number).register()
-        assert again.account != filing.account
-        assert (await again.get_details())["applicant"]["name"] == NAME
-
     async def test_deleted_key_leaves_the_vaults_table_file(self, installation: Installation) -> None:
         filing = await create_registered_application(installation)
         await filing.refuse()

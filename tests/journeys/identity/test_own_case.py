@@ -46,6 +46,7 @@ from tests.journeys.officials import (
     play_between,
     prepare_example_case,
 )
+from tests.journeys.social_assistance import grant_benefit
 from tests.support.service_apps import APPS
 
 OWN_CASE: dict[str, Any] = {"code": "own-case", "status": 403}
@@ -139,6 +140,7 @@ async def name_representative(filing: ApplicationDriver, number: str | None) -> 
     await filing.installation.wait_until_consistent(filing.id)
 
 
+@pytest.mark.usefixtures("paper_sittings")
 async def test_household_member_is_refused_every_command_and_colleagues_pay(installation: Installation) -> None:
     case = await prepare_example_case(installation, HARDSHIP)
     await play_between(case, "register", "inquire")
@@ -167,8 +169,7 @@ async def test_household_member_is_refused_every_command_and_colleagues_pay(inst
         await installation.send_refused(relative.client, f"{path}/rejection", {"reason": "-"}, **OWN_CASE)
         await installation.send_ok("head", f"{path}/rejection", {"reason": "-"})
 
-    other = await prepare_example_case(installation, HARDSHIP)
-    await play_between(other, "register")
+    other = await grant_benefit(installation, "sanatorium")
     account = {"iban": "KZ86125KZT5004100100"}
     for each in (case, other):
         await installation.wait_until_consistent(each.application)

@@ -23,6 +23,7 @@ from shared.kernel.subscriptions.held_events import list_dead_letter_events
 from shared.transport.cluster import KafkaCluster
 from tests.journeys.erasure import erase_applicant, open_path
 from tests.journeys.filing import create_registered_application
+from tests.journeys.households import prepare_short_case
 from tests.journeys.installation import DRY_RUN_HEADERS, Installation
 from tests.journeys.social_assistance import PAYMENTS, approve_list, pay_list, prepare_hardship_case, propose_list
 from tests.support.variations import exhaustive_case
@@ -41,9 +42,10 @@ CASE_TOPICS = ("ApplicationRegistered.v2", "RegistrationCorrected", "Application
 MONEY_TOPICS = ("PaymentMade", "GrantStopped", "MoneyReturned")
 
 
-async def play_stopped_benefit(installation: Installation) -> ExampleCaseDriver:
+async def play_stopped_benefit(installation: Installation, *, with_sitting: bool = True) -> ExampleCaseDriver:
     """Grant `hiv` for November and December, pay both, stop it from December and record the repayment."""
-    case = await prepare_hardship_case(installation, "hiv")
+    prepare = prepare_hardship_case if with_sitting else prepare_short_case
+    case = await prepare(installation, what="hiv")
     case.applicant = replace(case.applicant, project={**case.applicant.project, "title": TITLE})
     first, *others = case.example_case.acts
     await case.perform_action(first)
@@ -112,7 +114,7 @@ async def test_topic_granted_to_an_agency_keeps_its_released_form(
     restarted = build_service_node("commission", node.store, node.vault, node.clock, installation.system.home.secret)
     monkeypatch.setattr(node, "unencrypted_events", restarted.unencrypted_events)
     since = await read_last_positions(installation)
-    await play_stopped_benefit(installation)
+    await play_stopped_benefit(installation, with_sitting=False)
     readable = {kind: text for kind, text in await read_stored_events(installation, since) if SECRETS.search(text)}
     assert list(readable) == ["ApplicationDetermined"]
     assert "veiled" not in readable["ApplicationDetermined"]
@@ -237,15 +239,14 @@ async def test_erased_person_on_a_list_keeps_no_ground(installation: Installatio
     await assert_read_models_hold_nothing(installation, f"{case.application}:1", SECRETS)
 
 
-@pytest.mark.exhaustive
-@pytest.mark.parametrize("form", ["encrypted", "released"])
+@pytest.mark.parametrize("form", ["encrypted", exhaustive_case("released")])
 @pytest.mark.parametrize(
     ("procedure", "example"),
     [
         ("karaganda-2019/innovation-projects", "portal-granted"),
-        ("karaganda-2019/infrastructure", "granted"),
-        ("karaganda-2019/new-business-ideas", "refused"),
-        ("sozak-2015/hardship", "refused"),
+        exhaustive_case("karaganda-2019/infrastructure", "granted"),
+        exhaustive_case("karaganda-2019/new-business-ideas", "refused"),
+        exhaustive_case("sozak-2015/hardship", "refused"),
     ],
 )
 async def test_citizens_case_of_any_procedure_opens_after_erasure(

@@ -50,7 +50,6 @@ async def test_two_people_check_decide_and_pay_a_list(installation: Installation
         await first.client.command(payment, {})
 
 
-@pytest.mark.exhaustive
 async def test_one_person_may_check_and_decide_while_the_policy_is_off(installation: Installation) -> None:
     case = await prepare_example_case(installation, MEMORIAL_DAYS)
     await play_between(case, "register", "check")
@@ -60,6 +59,7 @@ async def test_one_person_may_check_and_decide_while_the_policy_is_off(installat
         await installation.send_ok(official.client, f"{COMMISSION}/determinations/{case.application}/grant", {})
 
 
+@pytest.mark.usefixtures("paper_sittings")
 async def test_voter_does_not_pay_but_the_secretary_who_only_signed_may(installation: Installation) -> None:
     case = await prepare_example_case(installation, HARDSHIP)
     async with separate_duties(installation, SOZAK):

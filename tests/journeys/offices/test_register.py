@@ -17,6 +17,7 @@ from reglament.client.client import Answered, Client
 from reglament.demo.driver import ExampleCaseDriver
 from services.intake.offices.register import api
 from shared.identity.roles import AccountRoleGrant, Role
+from tests.journeys.households import prepare_short_case
 from tests.journeys.installation import Installation
 from tests.journeys.register_cases import play_register_cases
 
@@ -156,8 +157,11 @@ async def test_search_finds_a_name_in_another_spelling(office: Office) -> None:
 
 
 async def test_erased_person_counts_without_a_name(office: Office) -> None:
-    office = replace(office, cases=await play_register_cases(office.installation, ["granted"]))
-    case, installation = office.cases["granted"], office.installation
+    installation = office.installation
+    case = await prepare_short_case(installation, decided_at="2015-12-07 10:00", what="sanatorium")
+    await case.play_all_actions()
+    await installation.wait_until_consistent(case.application)
+    office = replace(office, cases={"granted": case})
     before = await office.head.get(f"{REGISTER}/counts", **RECEIVED_DAY, outcome="granted")
     executor = await case.stage.get_client("executor")
     await executor.command(f"/api/commission/v1/entitlements/{case.application}/payments", {})

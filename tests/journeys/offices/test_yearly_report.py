@@ -14,11 +14,15 @@ from tests.intake.agencies.feed.reading import list_names, read_to_the_end
 from tests.journeys.installation import Installation, Json
 from tests.support.agencies import add_agency
 from tests.support.hearing import switch_hearing
-from tests.support.law_today import HARDSHIP_ACTS, build_hardship, local_time, prepare_case
+from tests.support.law_today import build_short_hardship, local_time, prepare_case
 
 REGISTER = "/api/intake/v1/register"
 MARCH, MAY = {"from": "2026-03-01", "to": "2026-03-31"}, {"from": "2026-05-01", "to": "2026-05-31"}
-GRANT = ({"do": "determine", "at": "2026-03-11 10:00"}, {"do": "notify", "at": "2026-03-12 10:00"})
+REGISTRATION = {"do": "register", "receipt": "2026-03-02 10:00", "at": "2026-03-02 10:10"}
+GRANT = (
+    {"do": "determine", "at": "2026-03-11 10:00", "what": "low-income"},
+    {"do": "notify", "at": "2026-03-12 10:00"},
+)
 HEARING = (
     {"do": "intend-refusal", "at": "2026-03-12 15:00", "ground": "not-resident"},
     {"do": "object", "at": "2026-03-13 11:00"},
@@ -31,18 +35,14 @@ LATE_REFUSAL = (
 COMPLAINT = {"do": "complain", "at": "2026-05-04 10:00"}
 SECOND_ROUND = (
     {"do": "decide-complaint", "at": "2026-05-08 10:00"},
-    *(
-        {name: value.replace("03-0", "05-1") if isinstance(value, str) else value for name, value in act.items()}
-        for act in HARDSHIP_ACTS[1:]
-    ),
-    {"do": "determine", "at": "2026-05-15 10:00"},
+    {"do": "determine", "at": "2026-05-15 10:00", "what": "low-income"},
     {"do": "notify", "at": "2026-05-15 11:00"},
 )
 
 
 async def play_case(installation: Installation, provider: str, *acts: Json) -> Client:
     """Play a new case of a provider that no other test uses, and return the client of that provider's head."""
-    published = build_hardship(provider)
+    published = build_short_hardship(provider)
     driver = await prepare_case(installation, published, acts)
     await switch_hearing(installation, published, on=True)
     await driver.play_all_actions()
@@ -55,8 +55,8 @@ def pick(found: Json, *names: str) -> list[Any]:
 
 
 async def test_successor_counts_as_its_first_application(installation: Installation) -> None:
-    head = await play_case(installation, "report", *HARDSHIP_ACTS, *HEARING, *LATE_REFUSAL, COMPLAINT, *SECOND_ROUND)
-    own = {"provider": "sozak-report"}
+    head = await play_case(installation, "report", REGISTRATION, *HEARING, *LATE_REFUSAL, COMPLAINT, *SECOND_ROUND)
+    own = {"provider": "sozak-short-report"}
     march, may = [await head.get(f"{REGISTER}/report", **own, **period) for period in (MARCH, MAY)]
     counts = pick(march["totals"], "all", "granted", "refused", "paper", "heard", "anew", "late", "sum")
     assert counts == [1, 1, 0, 1, 1, 1, 1, "64875.00"]
@@ -68,11 +68,11 @@ async def test_successor_counts_as_its_first_application(installation: Installat
     [row] = (await head.command(f"{REGISTER}/searches", {"sought": first_number}))["items"]
     assert pick(row, "anew_of", "received_at") == [first_number, "2026-03-02T10:00:00+05:00"]
     assert [(missed["action"], missed["due"][:10]) for missed in row["missed"]] == [("decision", "2026-03-13")]
-    _, export = await head.file(f"{REGISTER}/export?provider=sozak-report")
+    _, export = await head.file(f"{REGISTER}/export?provider=sozak-short-report")
     stage = list(load_workbook(BytesIO(export)).worksheets[0].values)[1][6]
     assert stage == f"Granted; Anew: the decision in {first_number} was cancelled"
 
-    agency = await add_agency(installation.operator, "cases", "money", procedures=["sozak-report/hardship"])
+    agency = await add_agency(installation.operator, "cases", "money", procedures=["sozak-short-report/hardship"])
     await installation.wait_for_feed()
     events, _ = await read_to_the_end(await agency.log_in())
     first = [event for event in events if event["subject"] == complaint["application"]]
@@ -85,9 +85,9 @@ async def test_successor_counts_as_its_first_application(installation: Installat
 
 
 async def test_open_hearing_and_overdue_complaint_are_listed(installation: Installation) -> None:
-    own = {"provider": "sozak-pending"}
-    published = build_hardship("pending")
-    driver = await prepare_case(installation, published, (*HARDSHIP_ACTS, *HEARING, *LATE_REFUSAL, COMPLAINT))
+    own = {"provider": "sozak-short-pending"}
+    published = build_short_hardship("pending")
+    driver = await prepare_case(installation, published, (REGISTRATION, *HEARING, *LATE_REFUSAL, COMPLAINT))
     await switch_hearing(installation, published, on=True)
     await driver.play_until("object")
     await installation.wait_until_consistent(driver.application)
@@ -108,11 +108,11 @@ async def test_open_hearing_and_overdue_complaint_are_listed(installation: Insta
 
 @pytest.mark.exhaustive
 async def test_report_on_ten_applications(installation: Installation) -> None:
-    granted, refused = (*HARDSHIP_ACTS, *GRANT), (*HARDSHIP_ACTS, *HEARING, *LATE_REFUSAL)
-    withdrawn = (HARDSHIP_ACTS[0], {"do": "withdraw", "at": "2026-03-02 10:30"})
-    for acts in (*[granted] * 5, refused, refused, withdrawn, HARDSHIP_ACTS[:1], (*refused, COMPLAINT, *SECOND_ROUND)):
+    granted, refused = (REGISTRATION, *GRANT), (REGISTRATION, *HEARING, *LATE_REFUSAL)
+    withdrawn = (REGISTRATION, {"do": "withdraw", "at": "2026-03-02 10:30"})
+    for acts in (*[granted] * 5, refused, refused, withdrawn, (REGISTRATION,), (*refused, COMPLAINT, *SECOND_ROUND)):
         head = await play_case(installation, "ten", *acts)
-    query = "provider=sozak-ten&from=2026-01-01&to=2026-12-31"
+    query = "provider=sozak-short-ten&from=2026-01-01&to=2026-12-31"
     book = load_workbook(BytesIO((await head.file(f"{REGISTER}/report/export?{query}"))[1]))
     applications, complaints = ({row[0]: row[1:] for row in sheet.values}["Total"] for sheet in book.worksheets)
     assert applications[:5] == (10, 1, 6, 2, 1)  # all, running, granted, refused, withdrawn
