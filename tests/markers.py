@@ -28,7 +28,6 @@ PATHS_BY_SHARED_PROGRAM = {
     "Kafka": (
         "tests/kafka/",
         "tests/telemetry/",
-        "tests/deploy/test_kafka_broker.py",
         "tests/faults/test_crash_points.py",
         "tests/faults/test_poison.py",
         "tests/faults/test_transport_switch.py",
@@ -38,10 +37,12 @@ PATHS_BY_SHARED_PROGRAM = {
         "tests/reglament/",
         "tests/documents/test_seal.py",
         "tests/eds/test_eds_check_cli.py",
+        "tests/faults/test_disk_full.py",
         "tests/faults/test_killed.py",
         "tests/faults/test_restored.py",
         "tests/faults/test_starting_and_stopping.py",
         "tests/released/test_backup.py",
+        "tests/stack/test_spawning.py",
         "tests/stack/test_stack.py",
     ),
 }

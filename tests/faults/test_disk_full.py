@@ -3,12 +3,11 @@
 import json
 import os
 import subprocess
-import sys
 from pathlib import Path
 
 import pytest
 
-from tests.support.stores import ROOT
+from tests.support.cli import run_forked
 from tests.support.variations import exhaustive_case
 
 pytestmark = pytest.mark.server
@@ -20,8 +19,7 @@ UNSHARE_COMMAND = ["unshare", "--mount"] if os.geteuid() == 0 else ["unshare", "
 def test_system_recovers_from_a_full_disk_without_damage(blocked: str, tmp_path: Path) -> None:
     if subprocess.run([*UNSHARE_COMMAND, "mount", "-t", "tmpfs", "tmpfs", "/mnt"], capture_output=True).returncode:
         pytest.skip("A FULL DISK ISN'T TRIED: neither root's mounts nor user namespaces are allowed here")
-    command = [*UNSHARE_COMMAND, sys.executable, "-m", "tests.faults.small_disk", str(tmp_path), blocked]
-    result = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, timeout=200)
+    result = run_forked("tests.faults.small_disk:main", tmp_path, blocked)
     assert result.returncode == 0, result.stderr[-5000:]
     report = json.loads(result.stdout.splitlines()[-1])
     print(report)

@@ -3,7 +3,6 @@
 import json
 import os
 import signal
-import subprocess
 import time
 from collections.abc import AsyncIterator, Callable, Iterator
 from pathlib import Path
@@ -18,7 +17,7 @@ from reglament.storage.home import InstallationHome
 from shared.contracts.topics import SERVICES
 from tests.faults.process import find_process_tree as family_of
 from tests.faults.stack import StackProcess
-from tests.support.cli import REGLAMENT_EXECUTABLE, run_reglament
+from tests.support.cli import run_reglament, start_reglament
 from tests.support.prepared_databases import copy_prepared_databases
 from tests.support.variations import variations
 
@@ -188,10 +187,10 @@ class TestScaling:
         assert f"http://127.0.0.1:{second.port}" not in upstreams.read_text().split()
         assert second.name not in {r["name"] for r in run_cli(stack, "ps", "--json")}
 
-    def test_api_process_is_restarted_without_a_failed_request(self, stack: StackProcess) -> None:
+    def test_api_process_is_restarted_without_a_failed_request(self, stack: StackProcess, tmp_path: Path) -> None:
         before, statuses = get_process_row(stack, "intake-api-1").pid, []
         run_cli(stack, "scale", "intake", "api", "2")
-        restarting = subprocess.Popen([REGLAMENT_EXECUTABLE, "restart", "intake-api-1"], env=cli_environment(stack))
+        restarting = start_reglament(["restart", "intake-api-1"], cli_environment(stack), tmp_path / "output")
         while restarting.poll() is None:
             statuses.append(httpx.get(f"{stack.url}/api/intake/v1/health", timeout=10).status_code)
         assert restarting.returncode == 0
@@ -210,7 +209,6 @@ class TestStoppingTheStack:
 
 
 class TestStoppingDuringStartup:
-    @pytest.mark.exhaustive
     async def test_down_stops_a_stack_that_is_still_starting(self, tmp_path: Path) -> None:
         with StackProcess(tmp_path / "home", replicas=1) as starting:
             wait_until((starting.home / SUPERVISOR_STATE_FILE).exists)

@@ -16,27 +16,37 @@ from contextlib import suppress
 from functools import cache
 from pathlib import Path
 from tempfile import TemporaryFile
-from typing import IO
+from typing import IO, NamedTuple
 
 from tests.markers import fail_on_unmarked_server_start
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 REGLAMENT_EXECUTABLE = Path(sys.executable).with_name("reglament")
+CLI_MAIN = "reglament.cli:main"
+
+
+class ForkServer(NamedTuple):
+    requests: socket.socket
+    state_after_preloading: dict[str, int]
 
 
 class CliProcess:
     """A running `reglament` command in a session of its own. The methods work like those of `subprocess.Popen`."""
 
     def __init__(
-        self, arguments: Sequence[str | Path], variables: Mapping[str, str], streams: Sequence[IO[str]]
+        self,
+        arguments: Sequence[str | Path],
+        variables: Mapping[str, str],
+        streams: Sequence[IO[str]],
+        main: str = CLI_MAIN,
     ) -> None:
         self.args = ["reglament", *map(str, arguments)]
         self.returncode: int | None = None
         fail_on_unmarked_server_start(self.args)
-        request = json.dumps([self.args[1:], dict(variables), str(Path.cwd())]).encode()
+        request = json.dumps([main, self.args[1:], dict(variables), str(Path.cwd())]).encode()
         self._replies, far_end = socket.socketpair(type=socket.SOCK_SEQPACKET)
         with far_end:
-            socket.send_fds(_connect_to_fork_server(), [request], [file.fileno() for file in (*streams, far_end)])
+            socket.send_fds(_start_fork_server().requests, [request], [file.fileno() for file in (*streams, far_end)])
         self.pid = self._read_reply()
 
     def poll(self) -> int | None:
@@ -78,11 +88,18 @@ def start_reglament(
 
 def run_reglament(*arguments: str | Path, stdin: str = "", **variables: str | Path) -> subprocess.CompletedProcess[str]:
     """Run a command to its end, with `variables` added to the environment."""
+    return run_forked(CLI_MAIN, *arguments, stdin=stdin, **variables)
+
+
+def run_forked(
+    main: str, *arguments: str | Path, stdin: str = "", **variables: str | Path
+) -> subprocess.CompletedProcess[str]:
+    """Run the program whose main function is `module:function`. It finds the arguments in `sys.argv`."""
     environment = os.environ | {name: str(value) for name, value in variables.items()}
     with TemporaryFile("w+") as typed, TemporaryFile("w+") as out, TemporaryFile("w+") as errors:
         typed.write(stdin)
         typed.seek(0)
-        process = CliProcess(arguments, environment, (typed, out, errors))
+        process = CliProcess(arguments, environment, (typed, out, errors), main)
         try:
             code = process.wait()
         finally:
@@ -93,12 +110,17 @@ def run_reglament(*arguments: str | Path, stdin: str = "", **variables: str | Pa
         return subprocess.CompletedProcess(process.args, code, out.read(), errors.read())
 
 
+def read_state_after_preloading() -> dict[str, int]:
+    """Return the numbers of `threads` and `opened` descriptors of a new process that has imported all services."""
+    return _start_fork_server().state_after_preloading
+
+
 @cache
-def _connect_to_fork_server() -> socket.socket:
+def _start_fork_server() -> ForkServer:
     requests, far_end = socket.socketpair(type=socket.SOCK_SEQPACKET)
     command = [sys.executable, "-c", "from tests.support.fork_server import main; main()"]
     with far_end:
         server = subprocess.Popen(command, stdin=far_end, stdout=subprocess.DEVNULL, cwd=Path(__file__).parents[2])
     atexit.register(server.wait)
     atexit.register(requests.close)
-    return requests
+    return ForkServer(requests, json.loads(requests.recv(1024)))

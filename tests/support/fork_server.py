@@ -1,7 +1,9 @@
 """A program that imports the product once, and then forks a `reglament` process for each request of `tests.support.cli`.
 
-Its standard input is a socket. A request has the arguments, variables and working directory as JSON, and four descriptors:
-the standard streams, and a socket for the replies. The replies are the process id and, later, the exit code.
+Its standard input is a socket, on which it first reports its threads and descriptors after the supervisor's imports.
+
+A request has the main function's name, the arguments, variables and working directory as JSON, and four descriptors: the
+standard streams, and a socket for the replies. The replies are the process id and, later, the exit code.
 """
 
 import atexit
@@ -12,18 +14,21 @@ import signal
 import socket
 import sys
 import threading
+from functools import partial
 from importlib import import_module
+from pkgutil import resolve_name
 from typing import NoReturn
 
 from argon2 import PasswordHasher
+from fastapi.routing import iter_route_contexts
 
 from deploy.child import exit_with_parent
-from reglament import cli
 from reglament.interpreter import tune_interpreter_for_startup
 from shared.identity import passwords
 from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR, find_legal_act_folders, load_editions_from_act_folder
 
-PRELOADED_MODULES = ("reglament.embedded.demo_commands", "reglament.distributed.processes")
+SUPERVISOR_MODULES = ("reglament.cli", "reglament.distributed.processes", "reglament.demo.attachment")
+COMMAND_MODULES = ("reglament.embedded.demo_commands", "reglament.embedded.backup_check", "reglament.stack.start")
 MAX_REQUEST_BYTES = 2**20
 
 
@@ -60,14 +65,14 @@ def run_and_report(request: bytes, streams: list[int], replies: int) -> NoReturn
         os._exit(0)
 
 
-def run_command(arguments: list[str], variables: dict[str, str], working_dir: str) -> NoReturn:
+def run_command(main_function: str, arguments: list[str], variables: dict[str, str], working_dir: str) -> NoReturn:
     os.setsid()
     os.chdir(working_dir)
     os.environ.clear()
     os.environ.update(variables)
     sys.argv = ["reglament", *arguments]
     try:
-        cli.main()
+        resolve_name(main_function)()
     except SystemExit as exit_:
         if isinstance(exit_.code, int):
             exit_without_unloading(exit_.code)
@@ -84,10 +89,28 @@ def exit_without_unloading(code: int) -> NoReturn:
     os._exit(code)
 
 
+def analyse_routes_once() -> None:
+    """Make the APIs of all forked processes borrow routes that are already analysed."""
+    from tests.support.apis import _used_builders, build_with_borrowed_routes
+    from tests.support.service_apps import APPS, import_main
+
+    for name, api in APPS:
+        list(iter_route_contexts(api.routes))
+        service, _, builder = name.partition(".")
+        module = import_main(service)
+        _used_builders.add(getattr(module, builder))
+        setattr(module, builder, partial(build_with_borrowed_routes, getattr(module, builder)))
+
+
 def main() -> None:
     tune_interpreter_for_startup()
-    for module in PRELOADED_MODULES:
+    for module in SUPERVISOR_MODULES:
         import_module(module)
+    opened_count = len(os.listdir("/proc/self/fd")) - 4  # noqa: PTH208 - without the standard streams and the listing
+    os.write(0, json.dumps({"threads": threading.active_count(), "opened": opened_count}).encode())
+    for module in COMMAND_MODULES:
+        import_module(module)
+    analyse_routes_once()
     passwords._HASHER = PasswordHasher(time_cost=1, memory_cost=8, parallelism=1)
     for folder in find_legal_act_folders(BUILT_IN_LEGAL_ACTS_DIR):
         load_editions_from_act_folder(folder)  # fills a cache that is keyed by the files' content
