@@ -17,7 +17,7 @@ from tests.faults.crashing import (
     start_crashable_system,
 )
 from tests.faults.recording import CIPHER
-from tests.kafka.running import KafkaLink
+from tests.kafka.running import KafkaLink, keep_only_sample_topics
 
 CRASH_COUNT, EXHAUSTIVE_CRASH_COUNT = 1, 20
 
@@ -32,6 +32,7 @@ async def test_crash_at_any_failpoint_changes_nothing(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(failpoints, "trigger_test_failpoint", crash_if_armed)
+    keep_only_sample_topics(monkeypatch)
     bootstrap = request.getfixturevalue("kafka") if over_kafka else None
     failpoint_names = find_failpoints("transport" if over_kafka else "kernel")
     assert len(failpoint_names) >= 5

@@ -10,11 +10,8 @@ from deploy.postgres.embedded import EmbeddedPostgres
 from shared.kernel.store.event_store import EventStore
 from shared.transport.cluster import KafkaCluster, create_missing_topics, create_topics
 from shared.transport.dead_letters import DeadLetterCipher
-from tests.kafka.running import KafkaLink
+from tests.kafka.running import INTAKE_SAMPLE_TOPICS, KafkaLink, keep_only_sample_topics
 from tests.support.stores import open_empty_store
-
-PARTITIONED_TOPICS = ("ApplicationRegistered", "ExecutorAssigned", "ApplicationAdmitted", "WithdrawalRequested")
-"""The topics of the sample cases get three partitions. The others get one, because the broker is slow to create them."""
 
 
 @pytest.fixture
@@ -37,9 +34,17 @@ def cipher() -> DeadLetterCipher:
 
 
 @pytest.fixture
-async def link(kafka: str, cipher: DeadLetterCipher, quick_kafka_polling: None) -> KafkaLink:
-    """Create this test's own topics, and return the link that runs relays and receivers over them."""
+def sample_topics(monkeypatch: pytest.MonkeyPatch) -> None:
+    keep_only_sample_topics(monkeypatch)
+
+
+@pytest.fixture
+async def link(kafka: str, cipher: DeadLetterCipher, quick_kafka_polling: None, sample_topics: None) -> KafkaLink:
+    """Create this test's own topics, and return the link that runs relays and receivers over them.
+
+    Intake's topics get three partitions.
+    """
     cluster = KafkaCluster(kafka, prefix=f"{uuid4().hex[:8]}.")
-    await create_missing_topics(cluster, [NewTopic(cluster.prefix + name, 3, 1) for name in PARTITIONED_TOPICS])
+    await create_missing_topics(cluster, [NewTopic(cluster.prefix + name, 3, 1) for name in INTAKE_SAMPLE_TOPICS])
     await create_topics(cluster)
     return KafkaLink(cluster, cipher)

@@ -6,8 +6,10 @@ from contextlib import asynccontextmanager
 from dataclasses import dataclass
 from typing import Any
 
+import pytest
 from aiokafka import AIOKafkaProducer
 
+from shared.contracts.topics import BY_NAME
 from shared.kernel.runtime.cancellation import cancel_and_wait
 from shared.kernel.store.event_store import START_POSITION, EventRow, EventStore, NewEventRow
 from shared.transport.cluster import KafkaCluster
@@ -18,6 +20,14 @@ from shared.transport.wire import KafkaRecord
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 COPIED_EVENTS_FILTER = "origin is not null"
+INTAKE_SAMPLE_TOPICS = ("ApplicationRegistered", "ExecutorAssigned", "ApplicationAdmitted", "WithdrawalRequested")
+
+
+def keep_only_sample_topics(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Create and consume only the topics of the sample events. Each partition costs the broker time until it stops."""
+    topics = tuple(BY_NAME[name] for name in (*INTAKE_SAMPLE_TOPICS, "ApplicationScheduled"))
+    monkeypatch.setattr("shared.contracts.topics.TOPICS", topics)
+    monkeypatch.setattr("shared.transport.cluster.TOPICS", topics)
 
 
 @dataclass(frozen=True)

@@ -114,12 +114,21 @@ class TestSecuredCluster:
         assert [(p.name, p.stat().st_mode & 0o777) for p in files_with_password] == [("server.properties", 0o600)]
         assert brokers._root.stat().st_mode & 0o777 == 0o700
 
-    async def test_services_exchange_events_over_secured_kafka(
-        self, admin: KafkaCluster, intake: EventStore, commission: EventStore, cipher: DeadLetterCipher
+    @pytest.mark.usefixtures("restore_acls")
+    async def test_services_exchange_events_over_tls(
+        self,
+        admin: KafkaCluster,
+        brokers: TlsBroker,
+        intake: EventStore,
+        commission: EventStore,
+        cipher: DeadLetterCipher,
+        tmp_path: Path,
     ) -> None:
+        tls_variables = {"KAFKA_BOOTSTRAP": f"127.0.0.1:{brokers.tls}", "KAFKA_CA": str(brokers.certificate)}
+        settings = build_settings(admin, tmp_path, **tls_variables)
+        await create_kafka_topics(settings)
         intake_link, commission_link = (
-            KafkaLink(as_user(admin, "intake"), cipher),
-            KafkaLink(as_user(admin, "commission"), cipher),
+            KafkaLink(settings.kafka_cluster(service), cipher) for service in ("intake", "commission")
         )
         subject_id = uuid4()
         async with run_loops(
@@ -226,7 +235,6 @@ class TestSyncAclsAgain:
     async def test_installations_with_different_prefixes_keep_their_acls(self, admin: KafkaCluster) -> None:
         before = await _list_acls(admin)
         other_installation = replace(admin, prefix="beside.")
-        await create_topics(other_installation)
         await sync_users_and_acls(other_installation, PASSWORDS, {})
         after = await _list_acls(admin)
         assert before < after
@@ -300,29 +308,7 @@ async def list_unmet_requirements(settings: Settings) -> dict[str, str]:
     }
 
 
-@pytest.mark.usefixtures("restore_acls")
 class TestKafkaOverTls:
-    @pytest.mark.exhaustive
-    async def test_topics_are_created_and_events_flow_over_tls(
-        self,
-        admin: KafkaCluster,
-        brokers: TlsBroker,
-        intake: EventStore,
-        commission: EventStore,
-        cipher: DeadLetterCipher,
-        tmp_path: Path,
-    ) -> None:
-        tls_variables = {"KAFKA_BOOTSTRAP": f"127.0.0.1:{brokers.tls}", "KAFKA_CA": str(brokers.certificate)}
-        settings = build_settings(admin, tmp_path, **tls_variables)
-        await create_kafka_topics(settings)
-        intake_link, commission_link = (
-            KafkaLink(settings.kafka_cluster(service), cipher) for service in ("intake", "commission")
-        )
-        async with run_loops(intake_link.relay(intake), commission_link.receive(commission)):
-            rows = await append_sample_events(intake, *CASE_EVENTS)
-            received_ids = {row.id for row in await wait_for_copies(commission, 3)}
-        assert {row.id for row in rows} <= received_ids
-
     @pytest.mark.parametrize("extra_variables", [{}, {"KAFKA_TLS": "1"}])
     async def test_tls_broker_is_unreachable_without_tls_or_trusted_ca(
         self, admin: KafkaCluster, brokers: TlsBroker, tmp_path: Path, extra_variables: dict[str, str]

@@ -4,10 +4,14 @@ import json
 from contextlib import AsyncExitStack
 from uuid import uuid4
 
+import pytest
+
 from deploy.postgres.embedded import EmbeddedPostgres
 from shared.contracts.schema import EXAMPLES, file_name
 from shared.contracts.topics import SERVICES, TOPICS, Topic, topic_of, topics_of, topics_read_by
 from shared.kernel.store.event_store import EventAppendBatch, NewEventRow
+from shared.transport.cluster import KafkaCluster, create_topics
+from shared.transport.dead_letters import DeadLetterCipher
 from tests.kafka.running import KafkaLink, run_loops, wait_for_copies
 from tests.kafka.sample_events import build_sample_event
 from tests.support.stores import open_empty_store
@@ -19,7 +23,12 @@ def build_event_for(topic: Topic) -> NewEventRow:
     return row._replace(data=(EXAMPLES / file_name(topic.fact)).read_text(), meta=json.dumps(meta))
 
 
-async def test_every_topic_reaches_each_of_its_readers(postgres: EmbeddedPostgres, link: KafkaLink) -> None:
+@pytest.mark.usefixtures("quick_kafka_polling")
+async def test_every_topic_reaches_each_of_its_readers(
+    postgres: EmbeddedPostgres, kafka: str, cipher: DeadLetterCipher
+) -> None:
+    link = KafkaLink(KafkaCluster(kafka, prefix=f"{uuid4().hex[:8]}."), cipher)
+    await create_topics(link.cluster)
     expected = {service: set(topics_read_by(service)) for service in SERVICES if topics_read_by(service)}
     assert set().union(*expected.values()) == set(TOPICS)
     async with AsyncExitStack() as stack:

@@ -55,7 +55,9 @@ def broker(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LocalKafkaBroke
 
 
 @pytest.fixture
-async def own_link(broker: LocalKafkaBroker, cipher: DeadLetterCipher, quick_kafka_polling: None) -> KafkaLink:
+async def own_link(
+    broker: LocalKafkaBroker, cipher: DeadLetterCipher, quick_kafka_polling: None, sample_topics: None
+) -> KafkaLink:
     if not broker.is_running:  # a failed test left it stopped
         broker.start()
     link = KafkaLink(KafkaCluster(broker.bootstrap_servers, prefix=f"{uuid4().hex[:8]}."), cipher)

@@ -79,7 +79,7 @@ class TestExistingTopics:
         after = replace(link, cluster=replace(link.cluster, prefix=f"after.{link.cluster.prefix}"))
         await create_topics(link.cluster, partitions=7)
         await create_topics(after.cluster, partitions=1)
-        await wait_until(lambda: _is_topic_visible(after, "ContractSigned"))
+        await wait_until(lambda: _is_topic_visible(after, "ApplicationScheduled"))
         assert await _count_partitions(link, "ApplicationAdmitted") == 3
 
 
