@@ -2,6 +2,7 @@
 
 import json
 import shutil
+import subprocess
 import tempfile
 from collections.abc import Callable
 from pathlib import Path
@@ -13,7 +14,6 @@ from deploy.postgres.embedded import EmbeddedPostgres
 from deploy.postgres.provision import get_database_name
 from deploy.postgres.session import open_session
 from reglament.cli import app
-from reglament.embedded.backup_check import check_backup
 from reglament.storage import stores
 from reglament.storage.backup import SECRET_FILES, create_backup, lock_backup_folder, run_postgres_tool
 from reglament.storage.backup_encryption import BackupOrRestoreError, create_key_file, read_secret_keys
@@ -37,6 +37,11 @@ def run_reglament(home: Path, *arguments: object) -> Result:
 
 def list_files(folder: Path) -> list[Path]:
     return sorted(path for path in folder.rglob("*") if path.is_file())
+
+
+def copy_home(source: Path, target: Path) -> None:
+    """Keep the files' owners, because root runs PostgreSQL as another user."""
+    subprocess.run(["cp", "--archive", source, target], check=True)
 
 
 async def read_scan_digest(home: Path) -> str:
@@ -85,16 +90,17 @@ class TestEncryptedBackup:
         for name in SECRET_FILES:
             assert (tmp_path / "new" / name).read_bytes() == (kept / "home" / name).read_bytes()
 
-    async def test_check_uses_a_server_of_its_own_and_leaves_nothing(
+    def test_check_uses_a_server_of_its_own_and_leaves_nothing(
         self, kept: Path, tmp_path: Path, closed_port: int, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         monkeypatch.setenv("POSTGRES_HOST", "127.0.0.1")
         monkeypatch.setenv("POSTGRES_PORT", str(closed_port))
         monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))
-        report = await check_backup(kept / "backup", kept / "key")
+        result = run_reglament(kept / "home", "restore", kept / "backup", "--check", "--key", kept / "key", "--json")
+        assert result.exit_code == 0, result.stderr
+        report = json.loads(result.stdout)
         assert (report["clean"], len(report["events"]), list_files(tmp_path)) == (True, 5, [])
 
-    @pytest.mark.exhaustive
     async def test_one_service_is_restored_with_the_spare_key(self, kept: Path) -> None:
         before = await read_scan_digest(kept / "home")
         assert await restore_service(kept / "home", kept / "backup", "intake", kept / "spare-key") == 0
@@ -211,12 +217,12 @@ async def test_work_goes_on_during_the_dumps_and_stays_out_of_them(
             run_postgres_tool("psql", dsn, f"--command={work}")
         run_postgres_tool(program, dsn, *arguments)
 
-    await restore_full_backup(tmp_path / "home", kept / "plain")
+    copy_home(kept / "home", tmp_path / "home")
     monkeypatch.setattr("reglament.storage.backup.run_postgres_tool", write_then_dump)
     await create_backup(tmp_path / "home", tmp_path / "backup", (*SERVICES, "intake"))  # --service may be repeated.
-    await restore_full_backup(tmp_path / "restored", tmp_path / "backup")
     assert await read_scan_digest(tmp_path / "home") == "None"
-    assert await read_scan_digest(tmp_path / "restored") == await read_scan_digest(kept / "home")
+    await restore_service(tmp_path / "home", tmp_path / "backup", "intake")
+    assert await read_scan_digest(tmp_path / "home") == await read_scan_digest(kept / "home")
 
 
 def test_interrupted_backup_says_so(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -45,12 +45,33 @@ async def own_postgres(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterato
         postgres.stop_immediately()
 
 
+def set_server_variables(patch: pytest.MonkeyPatch, postgres: EmbeddedPostgres) -> None:
+    patch.setenv("POSTGRES_HOST", str(postgres.socket))
+    patch.setenv("POSTGRES_ADMIN", "keeper")
+    patch.setenv("POSTGRES_ADMIN_PASSWORD", PASSWORD)
+
+
 @pytest.fixture
 def variables(own_postgres: EmbeddedPostgres, monkeypatch: pytest.MonkeyPatch) -> pytest.MonkeyPatch:
-    monkeypatch.setenv("POSTGRES_HOST", str(own_postgres.socket))
-    monkeypatch.setenv("POSTGRES_ADMIN", "keeper")
-    monkeypatch.setenv("POSTGRES_ADMIN_PASSWORD", PASSWORD)
+    set_server_variables(monkeypatch, own_postgres)
     return monkeypatch
+
+
+@pytest.fixture(scope="module")
+async def old_backup(own_postgres: EmbeddedPostgres, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """An earlier release's backup of an installation with the prefix `lost_`, whose databases are gone."""
+    folder = tmp_path_factory.mktemp("lost")
+    with pytest.MonkeyPatch.context() as patch:
+        set_server_variables(patch, own_postgres)
+        patch.setenv("POSTGRES_PREFIX", "lost_")
+        await stores.prepare_databases(server := await prepare(folder / "home"), False)
+        await create_backup(folder / "home", folder / "backup")
+    async with open_session(server.build_database_dsn("postgres")) as admin:
+        for name in stores.DATABASES:
+            await admin.execute(f"drop database lost_reglament_{name}")
+    description = folder / "backup" / "vault" / "taken.json"  # Earlier releases recorded only the time.
+    description.write_text(json.dumps({"at": json.loads(description.read_text())["at"]}))
+    return folder / "backup"
 
 
 async def prepare(home: Path) -> Settings:
@@ -144,7 +165,6 @@ class TestOnServer:
             await prepare(tmp_path / "new")
         await prepare(tmp_path / "first")
 
-    @pytest.mark.exhaustive
     async def test_home_with_bundled_databases_is_backed_up_from_the_server_that_it_uses(
         self, tmp_path: Path, variables: pytest.MonkeyPatch
     ) -> None:
@@ -158,14 +178,23 @@ class TestOnServer:
         ).unlink()  # A backup needs only the administrator's password.
         assert await find_external_postgres(tmp_path / "docker", may_have_moved=True)
 
-        with EmbeddedPostgres(home := InstallationHome.open(tmp_path / "bundled").path) as bundled:
-            await stores.prepare_databases(bundled, False)
-        await create_backup(home, tmp_path / "backup")
-        assert await restore_service(home, tmp_path / "backup", "scoring") == 0
+        EmbeddedPostgres(InstallationHome.open(tmp_path / "bundled").path).data.mkdir(parents=True)
+        assert await find_external_postgres(tmp_path / "bundled", may_have_moved=True) is None
 
         variables.setenv("POSTGRES_HOST", str(tmp_path / "no socket"))
         with pytest.raises(RequirementsNotMet, match=r"can't be reached .* unset POSTGRES_HOST"):
             await create_backup(tmp_path / "docker", tmp_path / "backup")
+
+    @pytest.mark.exhaustive
+    async def test_bundled_databases_are_backed_up_and_restored_beside_another_installations_server(
+        self, tmp_path: Path, variables: pytest.MonkeyPatch
+    ) -> None:
+        variables.setenv("POSTGRES_PREFIX", "beside_")
+        await prepare(tmp_path / "other")
+        with EmbeddedPostgres(home := InstallationHome.open(tmp_path / "bundled").path) as bundled:
+            await stores.prepare_databases(bundled, False)
+        await create_backup(home, tmp_path / "backup")
+        assert await restore_service(home, tmp_path / "backup", "scoring") == 0
 
     async def test_backup_never_joins_the_keys_and_databases_of_two_installations(
         self, tmp_path: Path, variables: pytest.MonkeyPatch
@@ -180,23 +209,38 @@ class TestOnServer:
         with pytest.raises(InstallationHomeUnusable, match="already has an installation"):
             await create_backup(tmp_path / "ours", tmp_path / "backup")
 
-    async def test_interrupted_restore_leaves_no_database(self, tmp_path: Path, variables: pytest.MonkeyPatch) -> None:
+    async def test_interrupted_restore_leaves_no_database(
+        self, own_postgres: EmbeddedPostgres, old_backup: Path, tmp_path: Path, variables: pytest.MonkeyPatch
+    ) -> None:
         def interrupt(*_: object) -> None:
             restore.cancel()  # Ctrl-C reaches both Reglament and pg_restore.
             raise BackupOrRestoreError("terminated by user")
 
-        variables.setenv("POSTGRES_PREFIX", "stopped_")
-        server = await prepare(tmp_path / "old")
-        await stores.prepare_databases(server, False)
-        await create_backup(tmp_path / "old", tmp_path / "backup")
+        variables.setenv("POSTGRES_PREFIX", "lost_")
         variables.setattr(BackupFolder, "restore_dump", interrupt)
-        async with open_session(server.build_database_dsn("postgres")) as admin:
-            for name in stores.DATABASES:
-                await admin.execute(f"drop database stopped_reglament_{name}")
-            restore = asyncio.create_task(restore_full_backup(tmp_path / "new", tmp_path / "backup"))
-            with pytest.raises(asyncio.CancelledError):
-                await restore
-            assert await admin.fetch("select datname from pg_database where datname like 'stopped%'") == []
+        restore = asyncio.create_task(restore_full_backup(tmp_path / "new", old_backup))
+        with pytest.raises(asyncio.CancelledError):
+            await restore
+        async with open_session(own_postgres.build_database_dsn("postgres")) as admin:
+            assert await admin.fetch("select datname from pg_database where datname like 'lost%'") == []
+
+    async def test_backup_restores_only_under_the_prefix_of_its_dumps(
+        self, old_backup: Path, tmp_path: Path, variables: pytest.MonkeyPatch
+    ) -> None:
+        variables.setenv("POSTGRES_PREFIX", "other_")
+        with pytest.raises(BackupOrRestoreError, match="POSTGRES_PREFIX=lost_"):
+            await restore_full_backup(tmp_path / "new", old_backup)
+
+    async def test_service_is_not_restored_while_another_is_connected(
+        self, tmp_path: Path, variables: pytest.MonkeyPatch
+    ) -> None:
+        variables.setenv("POSTGRES_PREFIX", "busy_")
+        server = await prepare(tmp_path / "home")
+        (tmp_path / "backup" / "services").mkdir(parents=True)
+        (tmp_path / "backup" / "services" / "scoring.dump").write_text("content")
+        async with open_session(server.build_database_dsn("reglament_intake", "intake")):
+            with pytest.raises(BackupOrRestoreError, match="busy_intake is connected"):
+                await restore_service(tmp_path / "home", tmp_path / "backup", "scoring")
 
     @pytest.mark.exhaustive
     async def test_backup_restores_whole_and_by_service(self, tmp_path: Path, variables: pytest.MonkeyPatch) -> None:

@@ -1,7 +1,8 @@
 """A real installation never starts as a demo, nor a demo as a real one."""
 
 import json
-from functools import partial
+import shutil
+from functools import cache, partial
 
 import pytest
 from typer.testing import CliRunner
@@ -34,6 +35,11 @@ SERVERS = {
 PROCESSES = {"provision": processes.provision_databases, **SERVERS}
 
 
+@cache
+def list_compose_secrets():
+    return {name: service.secrets for name, service in load_compose_services({}).items()}
+
+
 class Deployment:
     """One set of databases, and a home folder of each kind."""
 
@@ -46,7 +52,7 @@ class Deployment:
 
     async def start(self, process, kind, home, **settings):
         """Run a process with the secrets that Compose gives it. An invalid port ends it where it would begin to serve."""
-        copy_selected_secrets(self.secrets[home], load_compose_services({})[process].secrets, self.folder / "given")
+        copy_selected_secrets(self.secrets[home], list_compose_secrets()[process], self.folder / "given")
         settings |= {"demo": kind, "secrets": self.folder / "given", "listen": "127.0.0.1:99999"}
         await PROCESSES[process](self.admin.model_copy(update={**settings, "kafka_bootstrap": "127.0.0.1:0"}))
 
@@ -186,20 +192,14 @@ async def test_restore_leaves_an_inferred_demo_undecided(deployment, tmp_path):
     assert await deployment.read_kinds() == {None}
 
 
-async def test_old_real_keys_are_not_restored_from_a_demos_home(deployment, tmp_path):
+async def test_real_databases_from_a_demos_home_are_restored_by_the_rules_for_real_ones(deployment, tmp_path):
     await deployment.provision(REAL)
     await create_backup(deployment.homes[DEMO].path, tmp_path / "backup")
     await deployment.drop_databases()
-    taken = tmp_path / "backup" / "vault" / BACKUP_TIME_FILE
+    taken = shutil.copytree(tmp_path / "backup", tmp_path / "old") / "vault" / BACKUP_TIME_FILE
     taken.write_text(json.dumps(json.loads(taken.read_text()) | {"at": "2020-01-01T00:00:00+00:00"}))
     with pytest.raises(BackupOrRestoreError, match="the limit is 30 days"):
-        await deployment.restore(tmp_path / "backup")
-
-
-async def test_real_databases_are_not_restored_as_a_demo(deployment, tmp_path):
-    await deployment.provision(REAL)
-    await create_backup(deployment.homes[DEMO].path, tmp_path / "backup")
-    await deployment.drop_databases()
+        await deployment.restore(tmp_path / "old")
     await deployment.restore(tmp_path / "backup")
     assert InstallationHome.open(tmp_path / "restored").demonstration is REAL
     assert await deployment.read_kinds() == {REAL}

@@ -7,7 +7,7 @@ import subprocess
 from collections.abc import AsyncIterator
 from datetime import datetime
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 from unittest.mock import patch
 
 import asyncpg
@@ -17,6 +17,7 @@ import pytest_asyncio
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from deploy.postgres.provision import get_database_name
+from deploy.postgres.session import open_session
 from reglament.client.client import Answered, Client
 from reglament.client.connection import log_in
 from reglament.demo.case_runner import run_example_case
@@ -259,18 +260,63 @@ class TestOneTimeCode:
             assert await Client(http).session(number=number, password="chosen by myself")
 
 
+class TakenBackup(NamedTuple):
+    """A full backup, the files that the command printed, and what the API said about the last backup right after it."""
+
+    folder: Path
+    files: list[Path]
+    reported: dict[str, Any]
+
+
 @pytest.fixture(scope="module")
-def backup(demo: RunningDemo, tmp_path_factory: pytest.TempPathFactory) -> Path:
+async def taken(demo: RunningDemo, tmp_path_factory: pytest.TempPathFactory) -> TakenBackup:
     folder = tmp_path_factory.mktemp("backup")
-    demo.run_json("backup", str(folder))
-    return folder
+    files = [Path(file) for file in demo.run("backup", str(folder)).stdout.splitlines()]
+    url, token = InstallationHome.open(demo.system.home).read_running_server_info()
+    async with httpx.AsyncClient(base_url=url, trust_env=False) as http:
+        return TakenBackup(folder, files, (await Client(http, token).get("/api/intake/v1/backups"))["last"])
+
+
+@pytest.fixture(scope="module")
+def backup(taken: TakenBackup) -> Path:
+    return taken.folder
+
+
+@pytest.fixture(scope="class")
+async def restored(
+    demo: RunningDemo, backup: Path, tmp_path_factory: pytest.TempPathFactory
+) -> AsyncIterator[RunningDemo]:
+    system = SystemProcess(tmp_path_factory.mktemp("restored") / "home")
+    result = demo.run("restore", str(backup), home=system.home)
+    assert result.returncode == 0, result.stderr
+    system.start()
+    try:
+        await system.wait_until_ready()
+        yield RunningDemo(system, demo.proxy)
+    finally:
+        system.kill()
+
+
+async def count_sessions(demo: RunningDemo) -> int:
+    async with open_session(
+        EmbeddedPostgres(demo.system.home).build_database_dsn(get_database_name("intake"))
+    ) as intake:
+        return int(await intake.fetchval("select count(*) from sessions"))
+
+
+class TestRestoredInstallation:
+    def test_restore_recreates_the_installation_in_a_new_home(self, demo: RunningDemo, restored: RunningDemo) -> None:
+        assert restored.run_json("explain", CASE_NUMBER) == demo.run_json("explain", CASE_NUMBER)
+        assert restored.run_json("clock", "show")["now"].startswith("2019-11-27")
+
+    async def test_restore_ends_all_login_sessions(self, demo: RunningDemo, restored: RunningDemo) -> None:
+        assert await count_sessions(demo) > 0
+        assert await count_sessions(restored) == 0
 
 
 class TestBackupAndRestore:
-    async def test_restore_recreates_the_installation_in_a_new_home(self, demo: RunningDemo, tmp_path: Path) -> None:
-        before = demo.run_json("explain", CASE_NUMBER)
-        written = demo.run("backup", str(tmp_path / "kept")).stdout.splitlines()
-        assert [Path(file).name for file in written] == [
+    def test_backup_has_a_dump_of_each_database(self, taken: TakenBackup) -> None:
+        assert [file.name for file in taken.files] == [
             "intake.dump",
             "expertise.dump",
             "commission.dump",
@@ -279,36 +325,29 @@ class TestBackupAndRestore:
             "demonstration.dump",
             "vault.dump",
         ]
-        url, token = InstallationHome.open(demo.system.home).read_running_server_info()
-        async with httpx.AsyncClient(base_url=url, trust_env=False) as http:
-            last = (await Client(http, token).get("/api/intake/v1/backups"))["last"]
-        taken_at = json.loads((tmp_path / "kept" / "vault" / "taken.json").read_text())["at"]
-        assert datetime.fromisoformat(last["taken_at"]) == datetime.fromisoformat(taken_at)
-        assert (last["is_overdue"], last["is_encrypted"]) == (False, False)
-        restored = demo.run("restore", str(tmp_path / "kept"), home=tmp_path / "anew")
-        assert restored.returncode == 0, restored.stderr
-        again = RunningDemo(SystemProcess(tmp_path / "anew"), demo.proxy)
-        again.system.start()
-        try:
-            await again.system.wait_until_ready()
-            assert again.run_json("explain", CASE_NUMBER) == before
-            assert again.run_json("clock", "show")["now"].startswith("2019-11-27")
-        finally:
-            again.system.kill()
 
-    async def test_check_finds_a_dump_that_is_older_than_the_others(self, demo: RunningDemo, tmp_path: Path) -> None:
-        earlier = Path(demo.run("backup", str(tmp_path / "earlier"), "--service", "intake").stdout.strip())
+    def test_installation_reports_its_last_backup(self, taken: TakenBackup) -> None:
+        taken_at = json.loads((taken.folder / "vault" / "taken.json").read_text())["at"]
+        assert datetime.fromisoformat(taken.reported["taken_at"]) == datetime.fromisoformat(taken_at)
+        assert (taken.reported["is_overdue"], taken.reported["is_encrypted"]) == (False, False)
+
+    async def test_check_finds_a_dump_that_is_older_than_the_others(
+        self, demo: RunningDemo, backup: Path, tmp_path: Path
+    ) -> None:
         assert demo.run("policy", "set", "karaganda-region", "four-eyes", "on").returncode == 0
         assert demo.run("policy", "set", "karaganda-region", "four-eyes", "off").returncode == 0
         assert demo.run("verify").returncode == 0  # It waits until the other services have the new events.
         dump = Path(demo.run("backup", str(tmp_path / "series"), "--keep", "1").stdout.splitlines()[0])
-        assert demo.run_json("restore", str(tmp_path / "series"), "--check")["clean"]
-        shutil.copy(earlier, dump)
+        shutil.copy(backup / "services" / "intake.dump", dump)
         result = demo.run("restore", str(tmp_path / "series"), "--check")
         assert (result.returncode, "events are only in other services" in result.stdout) == (1, True)
+        assert "its data has 1 problem" in result.stdout
 
-    async def test_failed_backup_leaves_the_older_backup_intact(self, demo: RunningDemo, tmp_path: Path) -> None:
-        files = [Path(file) for file in demo.run("backup", str(tmp_path)).stdout.splitlines()]
+    async def test_failed_backup_leaves_the_older_backup_intact(
+        self, demo: RunningDemo, taken: TakenBackup, tmp_path: Path
+    ) -> None:
+        shutil.copytree(taken.folder, tmp_path, dirs_exist_ok=True)
+        files = [tmp_path / file.relative_to(taken.folder) for file in taken.files]
         older = [file.read_bytes() for file in files]
         key = demo.system.home / "signing-key.pem"
         key.rename(key.with_suffix(".away"))
@@ -321,18 +360,10 @@ class TestBackupAndRestore:
         assert [file.read_bytes() for file in files] == older
         assert sorted(file.name for file in tmp_path.iterdir()) == ["services", "vault"]  # noqa: ASYNC240 - a listing
 
-    async def test_restore_ends_all_login_sessions(self, demo: RunningDemo, backup: Path, tmp_path: Path) -> None:
-        connection = await asyncpg.connect(
-            EmbeddedPostgres(demo.system.home).build_database_dsn(get_database_name("intake"))
-        )
-        before = await connection.fetchval("select count(*) from sessions")
-        await connection.close()
-        assert before > 0
-        assert demo.run("restore", str(backup), home=tmp_path / "anew").returncode == 0
-        with EmbeddedPostgres(tmp_path / "anew") as restored:
-            connection = await asyncpg.connect(restored.build_database_dsn(get_database_name("intake")))
-            assert await connection.fetchval("select count(*) from sessions") == 0
-            await connection.close()
+    def test_service_is_not_restored_into_a_running_installation(self, demo: RunningDemo, backup: Path) -> None:
+        result = demo.run("restore", str(backup), "--service", "scoring")
+        assert result.returncode == 2
+        assert f"is in use by a running installation (process {demo.system.process.pid})" in result.stderr
 
     async def test_restore_refuses_to_overwrite_an_installation(self, demo: RunningDemo, tmp_path: Path) -> None:
         result = demo.run("restore", str(tmp_path))
