@@ -150,11 +150,12 @@ def prepare_recovered_home(base: Path, crashed: Path, home: Path) -> EmbeddedPos
 
 
 class TestRestoreFromOldBackup:
-    async def test_restored_service_refuses_commands_and_verify_lists_missing_events(
+    async def test_restored_service_cannot_diverge_from_the_others_unnoticed(
         self, installation: Installation, tmp_path: Path
     ) -> None:
+        """It refuses commands, and `verify` lists its missing events. Without that guard, the others dead-letter."""
         await installation.play_acts(*ACTS_BEFORE_BACKUP)
-        installation.run_cli("backup", str(tmp_path / "yesterday"))
+        installation.run_cli("backup", str(tmp_path / "yesterday"), "--service", "commission")
         await installation.play_acts(*ACTS_AFTER_BACKUP)
         await installation.wait_until_replicated()
         installation.system.kill()
@@ -188,18 +189,6 @@ class TestRestoreFromOldBackup:
             await eventually(has_expected_differences)
         assert differences == missing
 
-    @pytest.mark.exhaustive
-    async def test_diverging_events_of_restored_service_are_dead_lettered_by_others(
-        self, installation: Installation, tmp_path: Path
-    ) -> None:
-        await installation.play_acts(*ACTS_BEFORE_BACKUP)
-        installation.run_cli("backup", str(tmp_path / "yesterday"), "--service", "commission")
-        await installation.play_acts("convene")
-        await installation.wait_until_replicated()
-        installation.system.kill()
-        installation.run_cli("restore", str(tmp_path / "yesterday"), "--service", "commission")
-        installation.system.start()
-        await installation.wait_until_alive()
         await installation.clear_restore_guard()
         await eventually(installation.is_ready)
         await installation.story.get_action_method("convene")(

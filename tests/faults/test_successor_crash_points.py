@@ -24,11 +24,13 @@ from shared.kernel.runtime.cancellation import cancel_and_wait
 from tests.faults.crashing import IS_CRASH_TARGET, Crash, find_failpoints
 from tests.journeys.installation import Installation
 from tests.journeys.links import PartitionableSystem
-from tests.journeys.successors import COMMISSION, INTAKE, Chain, begin_paid_grant, build_hardship_acts
-from tests.support.law_today import build_hardship, local_time
+from tests.journeys.successors import COMMISSION, INTAKE, Chain
+from tests.support.law_today import HARDSHIP_ACTS, build_short_hardship, local_time, prepare_case
 from tests.support.variations import variations
 
 pytestmark = [pytest.mark.own_installation, pytest.mark.server]
+
+PAY_LISTS = f"{COMMISSION}/payments/sozak-short-crash/pay-lists"
 
 
 @dataclass
@@ -76,7 +78,7 @@ async def crashing(
     system, token = PartitionableSystem(home, own_postgres), IS_CRASH_TARGET.set(True)
     transport = httpx.ASGITransport(await system.start())
     async with httpx.AsyncClient(base_url="http://house", transport=transport, timeout=60) as http:
-        stage = DemoEnvironment(http, Client(http, home.issue_operator_token()), build_hardship("crash"))
+        stage = DemoEnvironment(http, Client(http, home.issue_operator_token()), build_short_hardship("crash"))
         running = CrashingInstallation(Installation("embedded", "", home, system, http, stage), transport)
         monkeypatch.setattr(failpoints, "trigger_test_failpoint", running.reached)
         try:
@@ -86,11 +88,22 @@ async def crashing(
             await running.installation.system.stop()
 
 
+async def pay_first_grant(installation: Installation) -> Chain:
+    registration = HARDSHIP_ACTS[0]
+    chain = Chain(installation, await prepare_case(installation, build_short_hardship("crash"), [registration]))
+    await chain.play(registration)
+    await chain.leave_in_budget(Decimal(432_500))
+    decision = {"do": "determine", "at": "2026-03-11 10:00", "what": "living-alone", "count": "60"}
+    await chain.play(decision, {"do": "notify", "at": "2026-03-11 11:00"})
+    assert await chain.pay() == "259500.00"
+    return chain
+
+
 @pytest.mark.parametrize("point", variations(find_failpoints("kernel"), always=["append: committed"]))
 async def test_crash_leaves_one_successor_and_one_payment(crashing: CrashingInstallation, point: str) -> None:
     """60 MCI, 259,500, were paid. The successor grants 100 MCI, 432,500, so another 173,000 are paid."""
     IS_CRASH_TARGET.set(True)
-    chain = await begin_paid_grant(crashing.installation, "crash", budget=Decimal(432_500))
+    chain = await pay_first_grant(crashing.installation)
     await chain.driver.stage.move_demo_clock(local_time("2026-05-13 11:00"))
     applicant, complaints = (
         await chain.driver.get_applicant_client(),
@@ -99,11 +112,11 @@ async def test_crash_leaves_one_successor_and_one_payment(crashing: CrashingInst
     complaint = (await applicant.command(complaints, {"about": "decision", "text": "-"}))["id"]
     await crashing.send_with_crash(point, chain, "head", f"{complaints}/{complaint}/satisfaction", reasons="-")
     await chain.move_to_successor()
-    await chain.play(*build_hardship_acts("2026-05-14", "living-alone", "100"))
-    await crashing.send_with_crash(point, chain, "head", f"{COMMISSION}/determinations/{chain.application}/grant")
+    grant = f"{COMMISSION}/determinations/{chain.application}/grant"
+    await crashing.send_with_crash(point, chain, "head", grant, what="living-alone", count="100")
     notices = f"/api/notification/v1/applications/{chain.application}/notices"
     await crashing.send_with_crash(point, chain, "clerk", notices, channel="paper")
-    await crashing.send_with_crash(point, chain, "executor", f"{COMMISSION}/payments/sozak-crash/pay-lists")
+    await crashing.send_with_crash(point, chain, "executor", PAY_LISTS)
 
     cases = (await applicant.get("/api/cabinet/v1/applications"))["items"]
     states = [await applicant.get(f"/api/cabinet/v1/applications/{case['id']}") for case in cases]
@@ -111,6 +124,6 @@ async def test_crash_leaves_one_successor_and_one_payment(crashing: CrashingInst
         ["173000.00"],
         ["259500.00"],
     ]
-    assert await chain.send_refused("executor", f"{COMMISSION}/payments/sozak-crash/pay-lists") == "nothing-due"
+    assert await chain.send_refused("executor", PAY_LISTS) == "nothing-due"
     assert (await chain.get("head", chain.budget_path))["left"] == "0.00"
     assert (await Verification(crashing.installation.operator, lambda _: None, 30).run())["differences"] == []

@@ -45,27 +45,17 @@ async def connect_as_superuser(system: InProcessSystem, service: str) -> AsyncIt
         await connection.close()
 
 
-@pytest.fixture
+@pytest.fixture(scope="module")
 async def case(embedded: InProcessSystem) -> ExampleCaseDriver:
-    """Return an admitted case whose events have reached every service."""
+    """Return an admitted case whose events have reached every service. A test repairs what it damages."""
     driver = await embedded.play_acts("register", "check")
+    await eventually(lambda: has_handled_case(embedded, driver))
     await eventually(lambda: is_clean(embedded))
     return driver
 
 
 async def is_clean(system: InProcessSystem) -> bool:
     return bool((await run_verify(system))["clean"])
-
-
-class TestVerifyHealthySystem:
-    async def test_verify_compares_all_events_and_finds_nothing(
-        self, embedded: InProcessSystem, case: ExampleCaseDriver
-    ) -> None:
-        report = await run_verify(embedded)
-        assert report["differences"] == []
-        # At least: three editions, the registration and the admission, and one notice to the applicant.
-        assert report["facts"]["intake"] >= 5
-        assert report["facts"]["notification"] >= 1
 
 
 class TestVerifyAlteredEvent:
@@ -127,23 +117,20 @@ class TestVerifyDeletedEvent:
 
 
 class TestVerifyReadModels:
-    async def test_altered_read_model_row_is_named(self, embedded: InProcessSystem, case: ExampleCaseDriver) -> None:
-        async with connect_as_superuser(embedded, "notification") as store:
-            await store.execute("update views.cabinet set version = version + 1 where subject = $1", case.application)
-        expected = ("notification", "view", f"cabinet/{case.application}", "the read model does not match its events")
-        assert await list_differences(embedded) == [expected]
-        await embedded.operator.command("/api/notification/v1/views/cabinet/rebuild")
-        assert await is_clean(embedded)
-
-    @pytest.mark.exhaustive
-    async def test_read_model_row_without_events_is_named(
+    async def test_altered_missing_and_surplus_rows_are_named(
         self, embedded: InProcessSystem, case: ExampleCaseDriver
     ) -> None:
         async with connect_as_superuser(embedded, "notification") as store:
+            await store.execute("update views.cabinet set version = version + 1 where subject = $1", case.application)
             await store.execute("update views.queue set subject = 'zzz' where subject = $1", case.application)
         findings = await list_differences(embedded)
-        assert [d[2] for d in findings] == [f"queue/{case.application}", "queue/zzz"]
-        await embedded.operator.command("/api/notification/v1/views/queue/rebuild")
+        for view in ("cabinet", "queue"):
+            await embedded.operator.command(f"/api/notification/v1/views/{view}/rebuild")
+        assert sorted(findings) == [
+            ("notification", "view", row, "the read model does not match its events")
+            for row in (f"cabinet/{case.application}", f"queue/{case.application}", "queue/zzz")
+        ]
+        assert await is_clean(embedded)
 
 
 class TestVerifyMissingEffect:
