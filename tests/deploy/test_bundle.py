@@ -3,6 +3,7 @@
 import json
 import os
 import platform
+import re
 import shutil
 import subprocess
 import sys
@@ -10,10 +11,13 @@ import sysconfig
 import tarfile
 from collections.abc import Iterator
 from contextlib import contextmanager
+from fnmatch import fnmatch
+from hashlib import sha256
 from pathlib import Path
 
 import pytest
 
+from deploy.bundle import build
 from deploy.bundle.build import build_offline_installer, find_minimum_glibc_version, pack_installer_file
 from tests.support.namespaces import IN_EMPTY_NETWORK
 
@@ -93,13 +97,53 @@ class TestInstaller:
 
     def test_failed_upgrade_leaves_the_installed_release(self, tmp_path: Path) -> None:
         mark_as_installed(folder := tmp_path / "opt", "0.9.0-1")
-        assert "The installation failed" in run_installer(pack_stand_in(tmp_path), folder).stderr
+        python = tmp_path / "python"  # Its environments lack pip, so the installation fails in its second step.
+        python.write_text(f'#!/bin/sh\n[ "$3" = venv ] && set -- "$@" --without-pip\nexec "{sys.executable}" "$@"')
+        python.chmod(0o755)
+        stderr = run_installer(pack_stand_in(tmp_path), folder, PYTHON=str(python)).stderr
+        assert ("No module named pip" in stderr, "The installation failed" in stderr) == (True, True)
         assert list((folder / "releases").iterdir()) == [(folder / "current").resolve()]
 
 
 def test_needed_glibc_is_that_of_the_most_demanding_wheel() -> None:
     tags = ["any", "manylinux2014_x86_64", "manylinux_2_24_x86_64.manylinux_2_34_x86_64", "manylinux_2_28_x86_64"]
     assert find_minimum_glibc_version(f"part-1-py3-none-{tag}.whl" for tag in tags) == "2.28"
+
+
+def read_bundle_files(bundle: Path, pattern: str = "*") -> dict[str, bytes]:
+    with bundle.open("rb") as file:
+        while file.readline() != b"exit 0\n":
+            pass
+        with tarfile.open(fileobj=file, mode="r|") as archive:
+            return {m.name: archive.extractfile(m).read() for m in archive if m.isfile() and fnmatch(m.name, pattern)}
+
+
+def imitate_build_tool(arguments: list[str], _failure: str) -> None:
+    """Write one small file into the output folder, which is each tool's last argument."""
+    names = {"mkdocs": "index.html", "pip": "part-1-py3-none-any.whl", "hatchling": "reglament-1-py3-none-any.whl"}
+    Path(arguments[-1]).mkdir(exist_ok=True)
+    Path(arguments[-1], names[arguments[0]]).write_text(arguments[0])
+
+
+def test_bundle_holds_all_that_a_closed_network_needs(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    (jars := tmp_path / "jars").mkdir()
+    for name in ("kafka.jar", "broker.jsa"):
+        (jars / name).touch()
+    monkeypatch.setattr(build, "fetch_jars", lambda: jars)
+    monkeypatch.setattr(build, "_run_python_module", imitate_build_tool)
+    files = read_bundle_files(build_offline_installer(tmp_path / "built", PYTHON_VERSION))
+    assert "docs/glossary.md" in files
+    assert {name for name in files if not name.startswith("docs/")} == {
+        "CHANGELOG.md",
+        "kafka/kafka.jar",
+        "manual/index.html",
+        "requirements.lock",
+        "wheels/part-1-py3-none-any.whl",
+        "wheels/reglament-1-py3-none-any.whl",
+    }
+    lock = files["requirements.lock"].decode()
+    assert re.search(rf"\nreglament==\S+ --hash=sha256:{sha256(b'hatchling').hexdigest()}\n$", lock)
+    assert "://" not in lock
 
 
 class ClosedMachine:
@@ -140,21 +184,13 @@ def open_closed_machine(folder: Path) -> Iterator[ClosedMachine]:
         yield ClosedMachine(folder, holder.pid)
 
 
-def read_lock_file(bundle: Path) -> str:
-    with bundle.open("rb") as file:
-        while file.readline() != b"exit 0\n":
-            pass
-        with tarfile.open(fileobj=file, mode="r|") as archive:
-            return next(archive.extractfile(m).read().decode() for m in archive if m.name == "requirements.lock")
-
-
 @pytest.mark.server
 @pytest.mark.exhaustive
 def test_bundle_upgrades_and_runs_cases_without_a_network(tmp_path: Path) -> None:
     with open_closed_machine(tmp_path) as machine:
         assert [link["ifname"] for link in json.loads(machine.run("ip", "-json", "link", "show", "up"))] == ["lo"]
         bundle = build_offline_installer(tmp_path / "built", PYTHON_VERSION)
-        assert "://" not in read_lock_file(bundle)
+        assert "://" not in read_bundle_files(bundle, "requirements.lock")["requirements.lock"].decode()
         mark_as_installed(tmp_path / "opt", "0.0.1-1")
         assert "It replaces 0.0.1-1" in machine.run("sh", bundle, tmp_path / "opt")
         assert "POST /sessions" in (tmp_path / "opt/current/manual/reference/routes.html").read_text()

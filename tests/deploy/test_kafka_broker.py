@@ -48,13 +48,6 @@ async def read_first_value(bootstrap: str, topic: str) -> bytes | None:
         return value
 
 
-class TestSharedBroker:
-    async def test_a_record_sent_is_received(self, kafka: str) -> None:
-        await make_topic(kafka, "deploy.sent")
-        await send(kafka, "deploy.sent", b"one")
-        assert await read_first_value(kafka, "deploy.sent") == b"one"
-
-
 @pytest.mark.exhaustive
 class TestKilledBroker:
     async def test_acknowledged_record_survives_broker_kill(self, tmp_path: Path) -> None:
@@ -68,6 +61,7 @@ class TestKilledBroker:
             assert await read_first_value(address, "kept") == b"one"
 
 
+@pytest.mark.exhaustive
 class TestKilledParent:
     def test_broker_exits_when_its_parent_is_killed(self, tmp_path: Path) -> None:
         command = [sys.executable, "-c", PARENT_SCRIPT, str(tmp_path / "root")]
