@@ -17,6 +17,7 @@ from shared.eds.refusals import (
     SignatureDoesNotMatchText,
 )
 from shared.eds.trust import EMPTY_TRUST_CONFIG, raise_ocsp_unavailable
+from tests.eds.endless import loop_forever
 from tests.eds.keys import NOW, OCSP_REVOKED, FakeAuthority
 from tests.support.signatures import TEXT, make_trust_config, sign_as_pem, verify_and_collect_evidence
 
@@ -78,7 +79,7 @@ async def test_endless_verification_is_killed_and_the_next_one_works(monkeypatch
     authority = FakeAuthority("gost")
     with monkeypatch.context() as patch:
         patch.setattr(notary, "MAX_VERIFY_CPU_SECONDS", 0.1)
-        patch.setattr(notary, "verify_cms_signature", _loop_forever)
+        patch.setattr(notary, "verify_cms_signature", loop_forever)
         with pytest.raises(SignatureDoesNotMatchText):
             await verify_and_collect_evidence(make_trust_config(authority), sign_as_pem(authority.issue_person()))
     assert await verify_and_collect_evidence(make_trust_config(authority), sign_as_pem(authority.issue_person()))
@@ -88,8 +89,3 @@ async def test_verification_is_retried_after_the_worker_process_was_killed() -> 
     authority = FakeAuthority("gost")
     os.kill(notary._get_shared_worker_pool().submit(os.getpid).result(), signal.SIGKILL)
     assert await verify_and_collect_evidence(make_trust_config(authority), sign_as_pem(authority.issue_person()))
-
-
-def _loop_forever(*_: object) -> None:
-    while True:
-        pass
