@@ -10,13 +10,17 @@ from uuid import UUID, uuid4
 import httpx
 
 from shared.case.case import Case
+from shared.case.competition import find_competition_lot
+from shared.case.money.held_grant import find_grant_already_awarded_to_applicant
 from shared.contracts import intake
 from shared.contracts.canonical import canonical
 from shared.contracts.commission import ApplicationDecided
-from shared.contracts.successors import Predecessor
+from shared.contracts.complaints import ComplaintDecided, ComplaintOutcome, ComplaintRegistered
+from shared.contracts.successors import DecisionCancelled, Predecessor
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.procedure.editions import parse_edition
 from tests.commission.office import (
+    AGENCY,
     ASEL,
     EXECUTOR,
     FARIDA,
@@ -106,18 +110,52 @@ class Competition:
     async def apply(self, amount: str | None, day: int = 0, lot: str = "") -> UUID:
         return await self.admit(await self.register(amount, day, lot))
 
-    async def cancel_refusal(self, application: UUID, *, after_complaint: bool = False) -> UUID:
-        """Register and admit the successor, as intake does when the head cancels a refusal."""
+    async def cancel_decision(self, application: UUID, *, after_complaint: bool = False) -> UUID:
+        """Register and admit the successor, as intake does when a decision is cancelled."""
         case, now = await self.office.load_case(application), self.office.clock.at
         successor = await self.register(
             case.requested_amount,
+            lot=find_competition_lot(case) or "",
             at=now,
+            held=find_grant_already_awarded_to_applicant(case),
             moments={"receipt": now, "applied": case.applied_at},
             anew_of=application,
             predecessors=(Predecessor(application=application, number=self.numbers[application]),),
             after_complaint=after_complaint,
         )
+        cancelled = DecisionCancelled(happened_at=now, successor=successor, number=self.numbers[successor])
+        await self.office.deliver_event("intake", str(application), cancelled)
         return await self.admit(successor)
+
+    async def complain(self, application: UUID) -> UUID:
+        complaint, now = uuid4(), self.office.clock.at
+        dates: dict[str, Any] = dict.fromkeys(("happened_at", "received_at", "pass_on_by", "answer_by"), now)
+        event = ComplaintRegistered(
+            complaint=complaint, number="C1", about="decision", handed_in_through="cabinet", **dates
+        )
+        await self.office.deliver_event("intake", str(application), event)
+        return complaint
+
+    async def end_complaint(self, application: UUID, complaint: UUID, outcome: ComplaintOutcome) -> None:
+        decided = ComplaintDecided(
+            happened_at=self.office.clock.at,
+            complaint=complaint,
+            about="decision",
+            outcome=outcome,
+            decided_by="applicant" if outcome == "unconsidered" else "provider",
+        )
+        await self.office.deliver_event("intake", str(application), decided)
+        await self.office.wait_until_processed()
+
+    async def satisfy_complaint(self, application: UUID) -> UUID:
+        """Cancel the decision on the applicant's complaint, and return the admitted successor."""
+        await self.end_complaint(application, await self.complain(application), "cancelled")
+        return await self.cancel_decision(application, after_complaint=True)
+
+    async def sign_contract(self, application: UUID) -> None:
+        digest = await self.office.get_contract_digest(application)
+        for account, party in ((application, "applicant"), (HEAD, "provider"), (AGENCY, "financial-agency")):
+            await self.office.post_ok(account, f"/contracts/{application}/signatures", party=party, digest=digest)
 
     async def begin_sitting(self, *applications: UUID, present: Sequence[UUID] = JURY) -> str:
         office = self.office

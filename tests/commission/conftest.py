@@ -3,6 +3,7 @@
 import json
 from collections.abc import AsyncIterator
 from datetime import timedelta
+from uuid import UUID
 
 import httpx
 import pytest
@@ -10,8 +11,8 @@ import pytest
 from deploy.postgres.embedded import EmbeddedPostgres
 from services.commission.main import app, build
 from tests.commission.office import (
-    RECEIVED_AT,
     SECRET,
+    STARTS_AT,
     TOKEN_SIGNING_KEY,
     CommissionDriver,
     load_test_edition,
@@ -43,13 +44,38 @@ async def shared_office(postgres: EmbeddedPostgres, warm_stores: WarmStores) -> 
     await vault.pool.close()
 
 
-@pytest.fixture
-async def office(shared_office: CommissionDriver) -> CommissionDriver:
-    """The shared commission service with a new body, and its clock set to a day after the application's receipt."""
-    shared_office.clock.at = RECEIVED_AT + timedelta(days=1, hours=1)
-    shared_office.grants.clear()
+@pytest.fixture(scope="module")
+async def shared_body(shared_office: CommissionDriver) -> str:
+    """One body for the tests of a file. A test that changes its seats or counts its sittings needs `own_body`."""
+    shared_office.reset()
     await shared_office.form_body()
+    return shared_office.body
+
+
+@pytest.fixture
+async def office(shared_office: CommissionDriver, shared_body: str) -> CommissionDriver:
+    shared_office.reset()
+    shared_office.body = shared_body
     return shared_office
+
+
+@pytest.fixture
+async def own_body(office: CommissionDriver) -> None:
+    await office.form_body()
+
+
+@pytest.fixture(scope="module")
+async def shared_grant(shared_office: CommissionDriver, shared_body: str) -> UUID:
+    shared_office.reset()
+    shared_office.body = shared_body
+    return await shared_office.create_granted_application()
+
+
+@pytest.fixture
+def granted(office: CommissionDriver, shared_grant: UUID) -> UUID:
+    """An application from the portal whose contract nobody has signed. Its tests only read it or are refused."""
+    office.clock.at = STARTS_AT + timedelta(hours=1)
+    return shared_grant
 
 
 @pytest.fixture

@@ -24,7 +24,7 @@ from tests.commission.lists import (
     RECEIVED_AT,
     PeopleList,
     build_list_registration,
-    build_memorial_days_edition,
+    load_memorial_days_edition,
 )
 from tests.commission.office import EXECUTOR, HEAD, SECRET, CommissionDriver
 from tests.support.waiting import eventually
@@ -37,7 +37,7 @@ def _build_edition(provider: str, for_lists: bool, **gives: Any) -> PublishedEdi
 
     The variant grants 1,000 tenge a month (until the end of the year, or for two years), or 5,000 tenge once.
     """
-    edition = build_memorial_days_edition().edition.model_dump(mode="json", exclude_unset=True, by_alias=True)
+    edition = load_memorial_days_edition().edition.model_dump(mode="json", exclude_unset=True, by_alias=True)
     definition = edition["procedure"]
     definition["provider"]["code"] = provider
     definition["gives"] |= gives
@@ -78,8 +78,7 @@ class District:
         self.office.grants[HEAD] = tuple(
             AccountRoleGrant(role=Role.HEAD, provider=code) for code in (self.code, "akimat")
         )
-        for for_lists in (True, False):
-            await self.publish_edition(for_lists)
+        await self.publish_edition(for_lists=False)
         await self.set_budget("1000000.00")
         return self
 
@@ -117,6 +116,8 @@ class District:
 
     async def propose_list(self, *parts: list[int], **overrides: Any) -> UUID:
         """Register and admit a list for 9 May, which grants 5 × 2 121 = 10 605 tenge to each person."""
+        if True not in self.editions:
+            await self.publish_edition(for_lists=True)
         application, people = uuid4(), sum(map(len, parts))
         registered = build_list_registration(application, self.code, self.editions[True]).model_copy(update=overrides)
         await self._register_and_admit(application, registered, people)

@@ -3,6 +3,7 @@
 import json
 from dataclasses import dataclass
 from datetime import UTC, datetime
+from functools import cache
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -22,9 +23,14 @@ APPROVED_AT = datetime(2016, 4, 20, 5, tzinfo=UTC)
 VICTORY_DAY = datetime(2016, 5, 8, 18, tzinfo=UTC)
 
 
+@cache
+def load_memorial_days_edition() -> PublishedEdition:
+    return load_all_editions()[MEMORIAL_DAYS_PROCEDURE]
+
+
 def build_memorial_days_edition(**changed: Any) -> PublishedEdition:
     """Return the memorial-days edition, with these fields of its benefit rules changed."""
-    edition = load_all_editions()[MEMORIAL_DAYS_PROCEDURE].edition
+    edition = load_memorial_days_edition().edition
     gives = edition.procedure.gives
     assert gives
     other = BenefitRules.model_validate(gives.model_dump(exclude_unset=True) | changed)
@@ -48,7 +54,7 @@ class PeopleList:
         cls, office: CommissionDriver, provider: str, *names: str, edition: PublishedEdition | None = None
     ) -> "PeopleList":
         """Register a list that grants five MCI (monthly calculation index) to each person for 9 May 2016."""
-        published, application = edition or build_memorial_days_edition(), uuid4()
+        published, application = edition or load_memorial_days_edition(), uuid4()
         intake_event = intake.EditionPublished(
             happened_at=RECEIVED_AT, procedure=MEMORIAL_DAYS_PROCEDURE, edition=published.text
         )

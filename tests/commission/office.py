@@ -19,6 +19,7 @@ from shared.contracts import intake
 from shared.contracts.common import CaseFact, PublicFact, StepDone
 from shared.contracts.notification import ApplicantNotified
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
+from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import issue_token
 from shared.kernel.node import ServiceNode
@@ -69,6 +70,11 @@ class CommissionDriver:
     @property
     def clock(self) -> FixedClock:
         return cast("FixedClock", self.node.clock)
+
+    def reset(self) -> None:
+        """Give everybody their usual role, and set the clock to a day after an application's receipt."""
+        self.clock.at = RECEIVED_AT + timedelta(days=1, hours=1)
+        self.grants.clear()
 
     # -- HTTP
 
@@ -248,8 +254,13 @@ class CommissionDriver:
         await self.post_ok(FARIDA, f"/sittings/{sitting}/items/{application}/note", note="heard")
 
     async def decide_item(self, sitting: str, application: UUID, *choices: str) -> None:
+        """Let the members vote. Without `choices`, the secretary records in one command that all are in favour."""
         await self.discuss_item(sitting, application)
-        for member, choice in zip(MEMBERS, choices or ["for"] * 5, strict=True):
+        if not choices:
+            row = {"application": application, "votes": "for", "reasons": "feasible plan"}
+            await self.post_ok(FARIDA, f"/sittings/{sitting}/results", items=[row])
+            return
+        for member, choice in zip(MEMBERS, choices, strict=True):
             await self.post_ok(member, f"/sittings/{sitting}/items/{application}/votes", choice=choice)
         await self.post_ok(FARIDA, f"/sittings/{sitting}/items/{application}/decision", reasons="feasible plan")
 
@@ -268,14 +279,23 @@ class CommissionDriver:
         digest = await self.draft_and_sign_protocol(sitting)
         await self.post_ok(ASEL, f"/sittings/{sitting}/protocol/approval", digest=digest)
 
+    async def grant_on_paper(self, application: UUID) -> None:
+        """Take an admitted application through a sitting with the fewest commands, and notify its applicant."""
+        sitting, self.clock.at = await self.convene_sitting(application), STARTS_AT + timedelta(minutes=5)
+        row = {"application": application, "votes": "for", "reasons": "feasible plan"}
+        await self.post_ok(FARIDA, f"/sittings/{sitting}/results", present=MEMBERS, items=[row])
+        digest, path = await self.draft_protocol(sitting), f"/sittings/{sitting}/protocol"
+        form: dict[str, Any] = {"digest": digest, "members": [str(member) for member in MEMBERS[1:]]}
+        (
+            await self.upload(FARIDA, f"{path}/paper-signatures", make_sample_scan_pdf(sitting), **form)
+        ).raise_for_status()
+        await self.post_ok(ASEL, f"{path}/approval", digest=digest)
+        await self.notify_applicant(application, "granted")
+
     async def create_granted_application(self, channel: str = "portal") -> UUID:
         """Create an application that is granted, approved and notified, so that its contract can be signed."""
         application = await self.create_admitted_application(channel)
-        sitting = await self.convene_sitting(application)
-        await self.begin_sitting(sitting)
-        await self.decide_item(sitting, application)
-        await self.sign_and_approve_protocol(sitting)
-        await self.notify_applicant(application, "granted")
+        await self.grant_on_paper(application)
         return application
 
     async def get_contract_digest(self, application: UUID) -> str:

@@ -63,10 +63,7 @@ class Region:
     async def grant(self) -> UUID:
         """Return an application whose contract waits for its signatures."""
         application = await self.admit("3000000.00")
-        sitting = await self.begin_sitting(application)
-        await self.vote(sitting, application)
-        await self.office.sign_and_approve_protocol(sitting)
-        await self.office.notify_applicant(application, "granted")
+        await self.office.grant_on_paper(application)
         return application
 
     async def set_budget(self, amount: str) -> httpx.Response:

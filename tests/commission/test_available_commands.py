@@ -69,6 +69,7 @@ class TestConvenerCommands:
             for account in (HEAD, CLERK, FARIDA)
         ] == [set()] * 3
 
+    @pytest.mark.usefixtures("own_body")
     async def test_convener_arranges_the_agenda_until_the_sitting_begins(self, office: CommissionDriver) -> None:
         application, other = await office.create_admitted_application(), await office.create_admitted_application()
         sitting = await office.convene_sitting(application)

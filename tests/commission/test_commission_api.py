@@ -3,6 +3,7 @@
 import asyncio
 import hashlib
 from datetime import timedelta
+from typing import Any
 from uuid import UUID, uuid4
 
 import pytest
@@ -12,6 +13,7 @@ from services.commission.reactions import when_case_changes_then_answer_withdraw
 from services.commission.sitting.withdrawal import VoteClosedConcurrently
 from shared.case.loading import load_case
 from shared.contracts.case import WithdrawalDeclined
+from shared.contracts.commission import ContractPartySigned
 from shared.contracts.intake import WithdrawalRequested
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
@@ -38,6 +40,38 @@ from tests.commission.office import (
     CommissionDriver,
 )
 from tests.support.apis import borrow_routes
+
+
+@pytest.fixture(scope="module")
+async def approved(shared_office: CommissionDriver, shared_body: str) -> tuple[str, UUID]:
+    """A sitting and its granted application, whose applicant is not notified yet. Its tests change neither."""
+    office = shared_office
+    office.reset()
+    office.body = shared_body
+    office.grants[ASEL] = tuple(AccountRoleGrant(role=role, provider=PROVIDER) for role in (Role.MEMBER, Role.CHAIR))
+    application = await office.create_admitted_application()
+    sitting = await office.convene_sitting(application)
+    await office.begin_sitting(sitting)
+    await office.decide_item(sitting, application)
+    await office.sign_and_approve_protocol(sitting)
+    return sitting, application
+
+
+async def discuss_new_item(office: CommissionDriver, present: tuple[UUID, ...]) -> tuple[str, UUID]:
+    application = await office.create_admitted_application()
+    sitting = await office.convene_sitting(application)
+    await office.begin_sitting(sitting, present)
+    await office.discuss_item(sitting, application)
+    return sitting, application
+
+
+async def close_vote(office: CommissionDriver, sitting: str, application: UUID, votes: dict[UUID, str]) -> Any:
+    """Cast these votes on the sitting's only item, close its vote and return the count."""
+    item = f"/sittings/{sitting}/items/{application}"
+    for member, choice in votes.items():
+        await office.post_ok(member, f"{item}/votes", choice=choice)
+    await office.post_ok(FARIDA, f"{item}/decision", reasons="-")
+    return (await office.get_json(FARIDA, f"/sittings/{sitting}"))["items"][0]["count"]
 
 
 class TestRoutes:
@@ -73,6 +107,12 @@ class TestConvening:
         body = {"body": office.body, "starts_at": STARTS_AT, "place": "room 3", "agenda": [uuid4()]}
         assert await office.post_refused(EXECUTOR, "/sittings", **body) == "unknown-application"
 
+    async def test_sitting_in_the_past_is_refused(self, office: CommissionDriver) -> None:
+        application, past = await office.create_admitted_application(), office.clock.at - timedelta(minutes=1)
+        body = {"body": office.body, "starts_at": past, "place": "room 3", "agenda": [application]}
+        response = await office.post(EXECUTOR, "/sittings", **body)
+        assert (response.status_code, response.json()["code"]) == (422, "sitting-not-ahead")
+
     async def test_members_cannot_convene(self, office: CommissionDriver) -> None:
         body = {"body": office.body, "starts_at": STARTS_AT, "place": "room 3", "agenda": [uuid4()]}
         assert await office.post_refused(BOLAT, "/sittings", **body) == "wrong-role"
@@ -94,6 +134,7 @@ class TestConvening:
         assert details["delivered"] == [str(BOLAT), str(CHINGIZ)]
         assert details["read"] == [str(CHINGIZ)]
 
+    @pytest.mark.usefixtures("own_body")
     async def test_new_member_is_invited_at_once_and_no_step_reopens(self, office: CommissionDriver) -> None:
         application = await office.create_admitted_application()
         sitting = await office.convene_sitting(application)
@@ -103,6 +144,15 @@ class TestConvening:
         details = await office.get_json(FARIDA, f"/sittings/{sitting}")
         assert str(newcomer) in details["composition"]["members"]
         assert (await office.load_case(application)).progress.reopened == ()
+        office.grants[newcomer] = (AccountRoleGrant(role=Role.MEMBER, provider=PROVIDER),)
+        assert (await office.get_json(newcomer, f"/convocations/{sitting}"))["read"]
+
+    @pytest.mark.usefixtures("own_body")
+    async def test_member_appointed_after_the_sittings_day_is_not_invited(self, office: CommissionDriver) -> None:
+        sitting, newcomer = await office.convene_sitting(await office.create_admitted_application()), uuid4()
+        await office.vault.create_key(newcomer)
+        await office.appoint(newcomer, "member", since="2019-12-05")
+        assert str(newcomer) not in (await office.get_json(FARIDA, f"/sittings/{sitting}"))["composition"]["members"]
 
     async def test_command_with_a_stale_if_match_version_is_refused(self, office: CommissionDriver) -> None:
         sitting = await office.convene_sitting(await office.create_admitted_application())
@@ -128,6 +178,7 @@ class TestRescheduling:
         assert (await office.load_case(application)).progress.reopened == ("convene",)
         await office.convene_sitting(application)
         assert (await office.load_case(application)).progress.get_step_completion("convene")
+        assert await office.post_refused(FARIDA, f"/sittings/{sitting}/roll-call", present=MEMBERS) == "sitting-over"
 
     async def test_cancelling_reopens_the_convene_step(self, office: CommissionDriver) -> None:
         application = await office.create_admitted_application()
@@ -194,6 +245,7 @@ class TestRescheduling:
         listed = (await office.get_json(BOLAT, "/convocations?limit=200"))["items"]
         assert {c["sitting"]: c["delivered"] for c in listed}[sitting] is False
 
+    @pytest.mark.usefixtures("own_body")
     async def test_convocation_list_works_for_a_member_dropped_by_a_postponement(
         self, office: CommissionDriver
     ) -> None:
@@ -207,11 +259,14 @@ class TestRescheduling:
         listed = (await office.get_json(CHINGIZ, "/convocations?limit=200"))["items"]
         assert sitting not in {c["sitting"] for c in listed}
 
-    async def test_removing_an_item_reopens_the_convene_step(self, office: CommissionDriver) -> None:
-        application = await office.create_admitted_application()
-        sitting = await office.convene_sitting(application)
-        await office.post_ok(EXECUTOR, f"/sittings/{sitting}/items/{application}/removal")
-        assert (await office.load_case(application)).progress.get_open_step("convene")
+    async def test_removing_an_item_reopens_the_convene_step_of_that_application_only(
+        self, office: CommissionDriver
+    ) -> None:
+        off, stays = [await office.create_admitted_application() for _ in range(2)]
+        sitting = await office.convene_sitting(off, stays)
+        await office.post_ok(EXECUTOR, f"/sittings/{sitting}/items/{off}/removal")
+        assert (await office.load_case(off)).progress.get_open_step("convene")
+        assert (await office.load_case(stays)).progress.get_open_step("sit")
 
 
 class TestSitting:
@@ -233,6 +288,58 @@ class TestSitting:
         done = (await office.load_case(application)).progress.get_step_completion("decide")
         assert done is not None
         assert done.outcome == "refused"
+
+    async def test_more_for_than_against_grants(self, office: CommissionDriver) -> None:
+        sitting, application = await discuss_new_item(office, (ASEL, CHINGIZ, DANA))
+        count = await close_vote(office, sitting, application, {ASEL: "for", CHINGIZ: "for", DANA: "against"})
+        assert count == {"outcome": "granted", "in_favour": 2, "against": 1, "abstained": 0, "chair_broke_tie": False}
+        assert (await office.load_case(application)).progress.get_open_step("draw-protocol")
+
+    async def test_secretary_does_not_vote(self, office: CommissionDriver) -> None:
+        sitting, application = await discuss_new_item(office, MEMBERS)
+        office.grants[FARIDA] = tuple(
+            AccountRoleGrant(role=r, provider=PROVIDER) for r in (Role.SECRETARY, Role.MEMBER)
+        )
+        path = f"/sittings/{sitting}/items/{application}/votes"
+        assert await office.post_refused(FARIDA, path, choice="for") == "not-member"
+
+    async def test_deputy_breaks_the_tie_and_approves_for_an_absent_chair(self, office: CommissionDriver) -> None:
+        office.grants[BOLAT] = tuple(AccountRoleGrant(role=r, provider=PROVIDER) for r in (Role.MEMBER, Role.CHAIR))
+        sitting, application = await discuss_new_item(office, MEMBERS[1:])
+        votes = {BOLAT: "against", CHINGIZ: "for", DANA: "for", ERLAN: "against"}
+        count = await close_vote(office, sitting, application, votes)
+        assert (count["outcome"], count["chair_broke_tie"]) == ("refused", True)
+        digest, protocol = await office.draft_protocol(sitting), f"/sittings/{sitting}/protocol"
+        assert (await office.get_json(FARIDA, protocol))["approver"] == str(BOLAT)
+        await office.post_ok(FARIDA, f"{protocol}/refusals", member=ASEL, reason="absent")
+        for member in MEMBERS[2:]:
+            await office.post_ok(member, f"{protocol}/signatures", digest=digest)
+        assert await office.post_refused(ASEL, f"{protocol}/approval", digest=digest) == "not-presiding"
+        await office.post_ok(BOLAT, f"{protocol}/approval", digest=digest)
+        assert (await office.load_case(application)).progress.get_open_step("notify")
+
+    async def test_deputy_breaks_the_tie_for_a_recused_chair_who_still_approves(self, office: CommissionDriver) -> None:
+        sitting, application = await discuss_new_item(office, (ASEL, BOLAT, CHINGIZ))
+        await office.post_ok(ASEL, f"/sittings/{sitting}/items/{application}/recusals/{ASEL}", reason="kinship")
+        count = await close_vote(office, sitting, application, {BOLAT: "for", CHINGIZ: "against"})
+        assert (count["outcome"], count["chair_broke_tie"]) == ("granted", True)
+        await office.draft_protocol(sitting)
+        assert (await office.get_json(FARIDA, f"/sittings/{sitting}/protocol"))["approver"] == str(ASEL)
+
+    async def test_decision_may_be_backdated_but_not_dated_in_the_future(self, office: CommissionDriver) -> None:
+        """The item is discussed at 10:05."""
+        sitting, application = await discuss_new_item(office, MEMBERS)
+        path = f"/sittings/{sitting}/items/{application}/decision"
+        closing: dict[str, Any] = {"reasons": "-", "silent": MEMBERS}
+        office.clock.at = STARTS_AT + timedelta(hours=23)
+        ahead = (await office.post(FARIDA, path, at="2019-12-05T09:30:00+06:00", **closing)).json()
+        assert ahead["code"] == "in-the-future"
+        assert "09:00" in ahead["detail"]  # The present time has the offset of the stated one, and is not in UTC.
+        assert await office.post_refused(FARIDA, path, at=STARTS_AT, **closing) == "before-its-ground"
+        await office.post_ok(FARIDA, path, at=STARTS_AT + timedelta(hours=1), **closing)
+        done = (await office.load_case(application)).progress.get_step_completion("decide")
+        assert done is not None
+        assert done.events[0].at == STARTS_AT + timedelta(hours=1)
 
     async def test_member_cannot_recuse_another_member(self, office: CommissionDriver) -> None:
         application = await office.create_admitted_application()
@@ -261,31 +368,20 @@ class TestSitting:
 
 
 class TestProtocol:
-    async def test_signed_and_approved_protocol_grants_and_drafts_the_contract(self, office: CommissionDriver) -> None:
-        application = await office.create_admitted_application()
-        sitting = await office.convene_sitting(application)
-        await office.begin_sitting(sitting)
-        await office.decide_item(sitting, application)
-        await office.sign_and_approve_protocol(sitting)
+    async def test_signed_and_approved_protocol_grants_and_drafts_the_contract(
+        self, office: CommissionDriver, approved: tuple[str, UUID]
+    ) -> None:
+        _, application = approved
         done = (await office.load_case(application)).progress.get_step_completion("approve-protocol")
         assert done is not None
         assert done.outcome == "granted"
         assert (await office.get_event_names(application))[-2:] == ["ProtocolApproved", "ContractDrawn"]
 
-    async def test_refused_application_gets_no_contract(self, office: CommissionDriver) -> None:
-        application = await office.create_admitted_application()
-        sitting = await office.convene_sitting(application)
-        await office.begin_sitting(sitting)
-        await office.decide_item(sitting, application, *["against"] * 5)
-        await office.sign_and_approve_protocol(sitting)
-        assert "ContractDrawn" not in await office.get_event_names(application)
-
-    async def test_approving_the_protocol_again_changes_nothing(self, office: CommissionDriver) -> None:
-        application = await office.create_admitted_application()
-        sitting = await office.convene_sitting(application)
-        await office.begin_sitting(sitting)
-        await office.decide_item(sitting, application)
-        await office.sign_and_approve_protocol(sitting)
+    async def test_approving_the_protocol_again_changes_nothing(
+        self, office: CommissionDriver, approved: tuple[str, UUID]
+    ) -> None:
+        sitting, application = approved
+        office.clock.at = STARTS_AT + timedelta(hours=1)
         before = await office.get_event_names(application)
         digest = (await office.get_json(ASEL, f"/sittings/{sitting}/protocol"))["digest"]
         await office.post_ok(ASEL, f"/sittings/{sitting}/protocol/approval", digest=digest)
@@ -307,7 +403,7 @@ class TestProtocol:
             assert state.get_open_step("draw-protocol")
             assert set(state.reopened) == {"draw-protocol", "sign-protocol"}
 
-    async def test_protocol_is_drafted_and_approved_again_after_a_vote_correction(
+    async def test_vote_that_is_corrected_to_a_refusal_is_approved_without_a_contract(
         self, office: CommissionDriver
     ) -> None:
         application = await office.create_admitted_application()
@@ -323,6 +419,7 @@ class TestProtocol:
         done = (await office.load_case(application)).progress.get_step_completion("approve-protocol")
         assert done is not None
         assert done.outcome == "refused"
+        assert "ContractDrawn" not in await office.get_event_names(application)
 
     async def test_protocol_can_be_approved_again_after_a_roll_call_correction(self, office: CommissionDriver) -> None:
         application = await office.create_admitted_application()
@@ -406,24 +503,12 @@ class TestEventMetadata:
         await office.convene_sitting(application)
         assert (await office.get_last_event_metadata(application))["provider"] == PROVIDER
 
-    async def test_metadata_of_an_approval_names_the_chair_role(self, office: CommissionDriver) -> None:
-        office.grants[ASEL] = tuple(
-            AccountRoleGrant(role=role, provider=PROVIDER) for role in (Role.MEMBER, Role.CHAIR)
-        )
-        application = await office.create_admitted_application()
-        sitting = await office.convene_sitting(application)
-        await office.begin_sitting(sitting)
-        await office.decide_item(sitting, application)
-        await office.sign_and_approve_protocol(sitting)
+    async def test_metadata_of_an_approval_names_the_chair_role(
+        self, office: CommissionDriver, approved: tuple[str, UUID]
+    ) -> None:
+        """The chair also has a member's role."""
+        _, application = approved
         assert (await office.get_last_event_metadata(application))["role"] == "chair"
-
-    async def test_metadata_of_a_paper_signature_names_the_applicant(self, office: CommissionDriver) -> None:
-        application = await office.create_granted_application("paper")
-        digest = await office.get_contract_digest(application)
-        path = f"/contracts/{application}/paper-signature"
-        assert (await office.upload(CLERK, path, make_sample_scan_pdf("signed"), digest=digest)).is_success
-        meta = await office.get_last_event_metadata(application)
-        assert (meta["role"], meta["provider"], meta["on_behalf"]) == ("chancellery", PROVIDER, str(application))
 
 
 class TestOutOfRangeTimestamp:
@@ -444,12 +529,11 @@ class TestOutOfRangeTimestamp:
 
 
 class TestContract:
-    async def test_contract_cannot_be_signed_before_the_applicant_is_notified(self, office: CommissionDriver) -> None:
-        application = await office.create_admitted_application()
-        sitting = await office.convene_sitting(application)
-        await office.begin_sitting(sitting)
-        await office.decide_item(sitting, application)
-        await office.sign_and_approve_protocol(sitting)
+    async def test_contract_cannot_be_signed_before_the_applicant_is_notified(
+        self, office: CommissionDriver, approved: tuple[str, UUID]
+    ) -> None:
+        _, application = approved
+        office.clock.at = STARTS_AT + timedelta(hours=1)
         digest = await office.get_contract_digest(application)
         path = f"/contracts/{application}/signatures"
         assert await office.post_refused(HEAD, path, party="provider", digest=digest) == "step-not-open-yet"
@@ -469,6 +553,17 @@ class TestContract:
         assert ended is not None
         assert ended.outcome == "contract"
 
+    async def test_signature_may_state_an_earlier_signing_time(self, office: CommissionDriver) -> None:
+        application, hour = await office.create_granted_application(), timedelta(hours=1)
+        path, signed_at = f"/contracts/{application}/signatures", office.clock.at + hour
+        signing: dict[str, Any] = {"party": "provider", "digest": await office.get_contract_digest(application)}
+        assert await office.post_refused(HEAD, path, at=signed_at, **signing) == "in-the-future"
+        office.clock.at += 2 * hour
+        await office.post_ok(HEAD, path, at=signed_at, **signing)
+        signed = (await office.load_case(application)).get_latest_event(ContractPartySigned)
+        assert signed is not None
+        assert signed.happened_at == signed_at
+
     async def test_signing_the_contract_again_changes_nothing(self, office: CommissionDriver) -> None:
         application = await office.create_granted_application()
         digest, path = await office.get_contract_digest(application), f"/contracts/{application}/signatures"
@@ -477,20 +572,19 @@ class TestContract:
         await office.post_ok(HEAD, path, party="provider", digest=digest)
         assert await office.get_event_names(application) == before
 
-    async def test_contract_cannot_be_signed_for_another_party(self, office: CommissionDriver) -> None:
-        application = await office.create_granted_application()
-        digest, path = await office.get_contract_digest(application), f"/contracts/{application}/signatures"
+    async def test_contract_cannot_be_signed_for_another_party(self, office: CommissionDriver, granted: UUID) -> None:
+        digest, path = await office.get_contract_digest(granted), f"/contracts/{granted}/signatures"
         assert await office.post_refused(HEAD, path, party="financial-agency", digest=digest) == "wrong-role"
         for party in ("provider", "financial-agency"):
-            assert await office.post_refused(application, path, party=party, digest=digest) == "wrong-role"
+            assert await office.post_refused(granted, path, party=party, digest=digest) == "wrong-role"
 
-    async def test_another_applicant_cannot_sign_or_read_the_contract(self, office: CommissionDriver) -> None:
-        application, stranger = await office.create_granted_application(), uuid4()
-        digest, path = await office.get_contract_digest(application), f"/contracts/{application}/signatures"
+    async def test_another_applicant_cannot_sign_or_read_the_contract(
+        self, office: CommissionDriver, granted: UUID
+    ) -> None:
+        stranger = uuid4()
+        digest, path = await office.get_contract_digest(granted), f"/contracts/{granted}/signatures"
         assert await office.post_refused(stranger, path, party="applicant", digest=digest) == "signs-for-another"
-        response = await office.client.get(
-            f"/api/commission/v1/contracts/{application}", headers=office._headers(stranger)
-        )
+        response = await office.client.get(f"/api/commission/v1/contracts/{granted}", headers=office._headers(stranger))
         assert response.json()["code"] == "unknown-application"
 
     async def test_paper_applicant_signs_the_contract_with_a_scan(self, office: CommissionDriver) -> None:
@@ -503,15 +597,23 @@ class TestContract:
         assert response.is_success, response.text
         [signature] = (await office.get_json(HEAD, f"/contracts/{application}"))["signatures"]
         assert (signature["party"], signature["by"]) == ("applicant", str(CLERK))
+        meta = await office.get_last_event_metadata(application)
+        assert (meta["role"], meta["provider"], meta["on_behalf"]) == ("chancellery", PROVIDER, str(application))
         headers = office._headers(HEAD)
         scan = await office.client.get(f"/api/commission/v1/contracts/{application}/scan", headers=headers)
         assert (scan.content, scan.headers["content-type"]) == (content, "application/pdf")
 
-    async def test_scan_of_a_contract_may_consist_of_several_files(self, office: CommissionDriver) -> None:
+    async def test_scan_of_a_contract_may_consist_of_several_files_of_known_formats(
+        self, office: CommissionDriver
+    ) -> None:
         application = await office.create_granted_application("paper")
         digest, path = await office.get_contract_digest(application), f"/contracts/{application}"
         pages = [make_sample_scan_pdf(f"page {number}") for number in range(21)]
-        for files, code in ((pages, "too-many-files"), ([pages[0], b"MZ"], "unknown-format")):
+        for files, code in (
+            (pages, "too-many-files"),
+            ([b"MZ"], "unknown-format"),
+            ([pages[0], b"MZ"], "unknown-format"),
+        ):
             assert (await office.upload(CLERK, f"{path}/paper-signature", *files, digest=digest)).json()["code"] == code
         assert (await office.upload(CLERK, f"{path}/paper-signature", *pages[:2], digest=digest)).is_success
         first, second, third = [
@@ -524,12 +626,6 @@ class TestContract:
         await office.store.pool.execute("delete from documents where person = $1 and digest = $2", application, lost)
         after, _ = await find_documents_with_missing_file(office.store, office.vault, "", 1000)
         assert [problem.subject for problem in after if problem not in before] == [f"contract:{application}"]
-
-    async def test_scan_in_an_unknown_format_is_refused(self, office: CommissionDriver) -> None:
-        application = await office.create_granted_application("paper")
-        digest = await office.get_contract_digest(application)
-        response = await office.upload(CLERK, f"/contracts/{application}/paper-signature", b"MZ", digest=digest)
-        assert response.json()["code"] == "unknown-format"
 
     async def test_scan_of_a_refused_signature_is_not_stored(self, office: CommissionDriver) -> None:
         application = await office.create_granted_application("paper")
@@ -553,13 +649,17 @@ class TestContract:
         assert (ended.outcome, ended.at) == ("declined", declined["at"])
         assert (await office.get_last_event_metadata(application))["on_behalf"] == str(application)
 
-    async def test_portal_applicant_cannot_decline_at_the_counter(self, office: CommissionDriver) -> None:
-        application = await office.create_granted_application("portal")
-        assert await office.post_refused(CLERK, f"/contracts/{application}/decline") == "not-on-paper"
+    async def test_portal_applicant_cannot_decline_at_the_counter(
+        self, office: CommissionDriver, granted: UUID
+    ) -> None:
+        assert await office.post_refused(CLERK, f"/contracts/{granted}/decline") == "not-on-paper"
 
-    async def test_contract_declined_by_the_applicant_ends_the_case(self, office: CommissionDriver) -> None:
+    async def test_only_the_applicant_can_end_the_case_by_declining(self, office: CommissionDriver) -> None:
         application = await office.create_granted_application()
-        await office.post_ok(application, f"/contracts/{application}/decline", reason="found an investor")
+        decline = f"/contracts/{application}/decline"
+        assert await office.post_refused(HEAD, decline) == "wrong-role"
+        assert await office.post_refused(uuid4(), decline) == "signs-for-another"
+        await office.post_ok(application, decline, reason="found an investor")
         ended = (await office.load_case(application)).progress.ended
         assert ended is not None
         assert ended.outcome == "declined"
@@ -711,6 +811,7 @@ class TestAppointing:
         seat = {"account": BOLAT, "seat": "chair", "since": "2019-11-01"}
         assert await office.post_refused(OPERATOR, f"/bodies/{office.body}/appointments", **seat) == "seat-taken"
 
+    @pytest.mark.usefixtures("own_body")
     async def test_relieved_secretary_cannot_call_the_roll(self, office: CommissionDriver) -> None:
         sitting = await office.convene_sitting(await office.create_admitted_application())
         relief = {"account": FARIDA, "seat": "secretary", "until": "2019-12-01"}
@@ -725,6 +826,7 @@ class TestReading:
         assert body["today"]["chair"] == str(ASEL)
         assert {s["name"] for s in body["seats"]} == {"A. B."}
 
+    @pytest.mark.usefixtures("own_body")
     async def test_sittings_are_listed_by_pages(self, office: CommissionDriver) -> None:
         sittings = [await office.convene_sitting(await office.create_admitted_application()) for _ in range(3)]
         await office.wait_until_processed()
@@ -733,7 +835,9 @@ class TestReading:
         assert {s["id"] for s in first["items"] + rest["items"]} == set(sittings)
         assert rest["next"] is None
 
-    async def test_list_of_sittings_shows_their_state(self, office: CommissionDriver) -> None:
+    async def test_list_of_a_bodys_sittings_shows_their_state(self, office: CommissionDriver) -> None:
+        await office.convene_sitting(await office.create_admitted_application())
+        await office.form_body()
         begun, off = [await office.convene_sitting(await office.create_admitted_application()) for _ in range(2)]
         await office.post_ok(EXECUTOR, f"/sittings/{off}/cancellation", reason="Жылу жоқ.")
         office.clock.at = STARTS_AT
@@ -755,6 +859,7 @@ class TestReading:
         rows = await office.store.pool.fetch("select account from openings where subject = $1", str(application))
         assert [r["account"] for r in rows] == [EXECUTOR]
 
+    @pytest.mark.usefixtures("own_body")
     async def test_person_without_a_seat_cannot_read_the_sitting(self, office: CommissionDriver) -> None:
         sitting = await office.convene_sitting(await office.create_admitted_application())
         assert await office.get_refused(OPERATOR, f"/sittings/{sitting}") == "wrong-role"
@@ -762,6 +867,7 @@ class TestReading:
         await office.post_ok(OPERATOR, f"/bodies/{office.body}/reliefs", **relief)
         assert await office.get_refused(DANA, f"/sittings/{sitting}") == "not-your-body"
 
+    @pytest.mark.usefixtures("own_body")
     async def test_member_on_the_sittings_day_can_still_read_it_later(self, office: CommissionDriver) -> None:
         relief = {"account": DANA, "seat": "member", "until": "2019-12-05"}
         await office.post_ok(OPERATOR, f"/bodies/{office.body}/reliefs", **relief)
@@ -769,6 +875,7 @@ class TestReading:
         office.clock.at = STARTS_AT + timedelta(days=30)
         assert (await office.get_json(DANA, f"/sittings/{sitting}"))["id"] == sitting
 
+    @pytest.mark.usefixtures("own_body")
     async def test_the_protocol_is_numbered_within_the_year(self, office: CommissionDriver) -> None:
         sitting = await office.convene_sitting(await office.create_admitted_application())
         assert (await office.get_json(FARIDA, f"/sittings/{sitting}"))["number"] == "1/2019"

@@ -1,6 +1,7 @@
 """The commission's printable documents: protocols, annexes and contracts."""
 
 from collections.abc import AsyncIterator
+from uuid import UUID
 
 import httpx
 import pytest
@@ -76,18 +77,19 @@ class TestProtocolDocument:
 
 
 class TestContractDocument:
-    async def test_contract_shows_both_languages_the_sum_and_the_parties(self, office: CommissionDriver) -> None:
-        application = await office.create_granted_application()
-        pdf_text = extract_pdf_text((await office.get_ok(HEAD, f"/contracts/{application}/paper")).content)
+    async def test_contract_shows_both_languages_the_sum_and_the_parties(
+        self, office: CommissionDriver, granted: UUID
+    ) -> None:
+        pdf_text = extract_pdf_text((await office.get_ok(HEAD, f"/contracts/{granted}/paper")).content)
         assert "3 000 000 (три миллиона) тенге 00 тиын" in pdf_text
         assert "Осы шартты мына тараптар жасасты" in pdf_text
         assert "Настоящий договор заключили" in pdf_text
         assert pdf_text.count("Финансовое агентство") >= 2
 
-    async def test_applicant_can_print_only_their_own_contract(self, office: CommissionDriver) -> None:
-        application, other = await office.create_granted_application(), await office.create_registered_application()
-        path = f"/contracts/{application}/paper"
-        assert (await office.get_ok(application, path)).headers["content-type"] == "application/pdf"
+    async def test_applicant_can_print_only_their_own_contract(self, office: CommissionDriver, granted: UUID) -> None:
+        other = await office.create_registered_application()
+        path = f"/contracts/{granted}/paper"
+        assert (await office.get_ok(granted, path)).headers["content-type"] == "application/pdf"
         assert await office.get_refused(other, path) == "unknown-application"
         assert await office.get_refused(ASEL, path) == "wrong-role"
         assert (await office.get_ok(CLERK, path)).content == (await office.get_ok(HEAD, path)).content
@@ -179,6 +181,7 @@ class TestVerificationCode:
 
 
 class TestDocumentsToSign:
+    @pytest.mark.usefixtures("own_body")
     async def test_sign_command_links_to_the_documents_being_signed(self, office: CommissionDriver) -> None:
         application = await office.create_admitted_application()
         sitting = await office.convene_sitting(application)

@@ -143,24 +143,21 @@ class TestContractTask:
             ["sign-contract"],
         ]
 
-    async def test_contract_task_is_overdue_after_its_deadline(self, office: CommissionDriver) -> None:
-        application = await office.create_granted_application()
+    async def test_contract_task_is_overdue_after_its_deadline(self, office: CommissionDriver, granted: UUID) -> None:
         office.clock.at = STARTS_AT + timedelta(days=60)
-        assert [w["overdue"] for w in await get_pending_tasks(office, AGENCY, application)] == [True]
+        assert [w["overdue"] for w in await get_pending_tasks(office, AGENCY, granted)] == [True]
 
-    async def test_head_of_another_provider_has_no_contract_task(self, office: CommissionDriver) -> None:
-        application = await office.create_granted_application()
+    async def test_head_of_another_provider_has_no_contract_task(self, office: CommissionDriver, granted: UUID) -> None:
         office.grants[HEAD] = (AccountRoleGrant(role=Role.HEAD, provider="atyrau-region"),)
-        assert await get_task_kinds(office, HEAD, application) == []
+        assert await get_task_kinds(office, HEAD, granted) == []
 
 
 class TestTaskList:
-    async def test_task_list_uses_the_readers_language(self, office: CommissionDriver) -> None:
-        application = await office.create_granted_application()
+    async def test_task_list_uses_the_readers_language(self, office: CommissionDriver, granted: UUID) -> None:
         await office.wait_until_processed()
         headers = office._headers(HEAD) | {"Accept-Language": "kk"}
         response = await office.client.get("/api/commission/v1/waiting", headers=headers)
-        [task] = [w for w in response.json()["items"] if w["application"] == str(application)]
+        [task] = [w for w in response.json()["items"] if w["application"] == str(granted)]
         assert (task["title"], task["role_name"]) == ("Шартқа қол қою", "көрсетілетін қызметті берушінің басшысы")
 
     async def test_task_list_starts_with_the_most_urgent(self, office: CommissionDriver) -> None:

@@ -12,6 +12,8 @@ from shared.contracts.personal import Personal
 from shared.procedure.editions import load_all_editions
 from tests.commission.office import ASEL, CHINGIZ, EXECUTOR, OPERATOR, PROVIDER, RECEIVED_AT, CommissionDriver
 
+pytestmark = pytest.mark.usefixtures("own_body")
+
 COMMISSION = "competition-commission"
 COUNCIL = "regional-coordination-council"
 

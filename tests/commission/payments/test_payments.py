@@ -516,6 +516,20 @@ async def test_list_is_approved_only_for_the_total_that_was_shown(
     await shared_office.post_ok(HEAD, f"/determinations/{listed}/grant", total="21210.00")
 
 
+async def test_approver_of_a_list_sees_its_totals(shared_office: CommissionDriver, district: District) -> None:
+    path = f"{COMMISSION_API_PREFIX}/applications/{await district.propose_list([0, 1])}/commands"
+    headers = shared_office._headers(HEAD) | {"Accept-Language": "en"}
+    grant, *_ = (await shared_office.client.get(path, headers=headers)).json()
+    assert [line["title"] for line in grant["says"]] == [
+        "Benefit",
+        "For the day",
+        "People on the list",
+        "To the recipient",
+        "Total, tenge",
+        "Remaining budget for the year, tenge",
+    ]
+
+
 async def test_pay_command_shows_the_number_of_payees_and_the_total(
     shared_office: CommissionDriver, district: District
 ) -> None:

@@ -9,6 +9,7 @@ import pytest
 
 from services.commission.sitting.model.refusals import ProtocolAlreadyApproved
 from services.notification.cabinet.standing import StandingResponse, describe_competition_result
+from shared.case.money.payment_orders import find_payment_order_of_case
 from shared.contracts.successors import HeldGrant
 from tests.commission.competitions import CALL_CLOSES, JURY, Competition, open_competition, split_total
 from tests.commission.office import ASEL, BOLAT, CHINGIZ, EXECUTOR, FARIDA, HEAD, CommissionDriver
@@ -68,7 +69,7 @@ async def test_ranking_stops_at_the_first_sum_that_does_not_fit_and_a_declined_g
         (c, True, "refused"),
         (d, True, "refused"),
     ]
-    second_d, second_c = await competition.cancel_refusal(d), await competition.cancel_refusal(c)
+    second_d, second_c = await competition.cancel_decision(d), await competition.cancel_decision(c)
     second = await competition.begin_sitting(second_d, second_c)
     scored = await office.post_refused(ASEL, f"/sittings/{second}/items/{second_d}/points", points=split_total(20))
     assert scored == "points-are-kept"
@@ -173,8 +174,8 @@ async def test_edition_that_lowers_the_money_stops_the_protocol_until_the_call_i
 async def test_successor_does_not_overtake_a_better_application_that_still_waits(competition: Competition) -> None:
     sitting, (_, _, _, d, e) = await rank_five(competition)
     await competition.finish(sitting)
-    second_d = await competition.cancel_refusal(d)
-    second_e = await competition.cancel_refusal(e, after_complaint=True)
+    second_d = await competition.cancel_decision(d)
+    second_e = await competition.cancel_decision(e, after_complaint=True)
     await competition.rank({second_d: (), second_e: (16, 16, 16)})
     assert await competition.get_results(second_d, second_e) == [
         ("12.50", 5, "money-ran-out"),
@@ -185,7 +186,7 @@ async def test_successor_does_not_overtake_a_better_application_that_still_waits
 async def test_complainant_who_is_scored_lower_keeps_the_earlier_points(competition: Competition) -> None:
     application = await competition.apply("100000.00")
     await competition.finish(await competition.rank({application: (9, 9, 9)}))
-    successor = await competition.cancel_refusal(application, after_complaint=True)
+    successor = await competition.cancel_decision(application, after_complaint=True)
     await competition.rank({successor: (2, 2, 2)})
     assert await competition.get_results(successor) == [("9.00", 1, "below-threshold")]
 
@@ -200,6 +201,10 @@ async def test_complainant_falls_back_to_the_held_sum_when_the_money_is_lowered(
     assert not (await competition.get_ranking(sitting))["is_outdated"]
     assert await competition.get_results(application) == [("15.00", 1, "400000.00")]
     assert (await competition.get_call())["free"] == "100000.00"
+    await competition.publish(tenge="200000")
+    assert (await competition.close(sitting)).is_success
+    assert await competition.get_results(application) == [("15.00", 1, "400000.00")]
+    assert (await competition.get_call())["free"] == "0.00"
     await competition.publish(tenge="900000")
     assert (await competition.get_ranking(sitting))["is_outdated"]
     assert (await competition.close(sitting)).is_success
@@ -243,12 +248,19 @@ async def test_concurrent_sittings_do_not_exceed_the_money(competition: Competit
     ]
 
 
-async def test_each_lot_has_one_winner_where_no_money_is_asked_for(competition: Competition) -> None:
+async def publish_lots(competition: Competition) -> None:
+    """Turn the competition into one for market stalls, in which nobody asks for money."""
     procedure = competition.edition["procedure"]
     procedure["body"]["scores"]["winners"] = {"one_for": "lot", "among": 2}
-    procedure["form"]["project"]["required"] = ["title", "lot"]
+    form = procedure["form"]["project"]
+    form["required"] = ["title", "lot"]
+    form["properties"] = {"title": form["properties"]["title"], "lot": {"type": "string"}}
     del procedure["asks"], procedure["calls"]["announced"][0]["tenge"]
     await competition.publish()
+
+
+async def test_each_lot_has_one_winner_where_no_money_is_asked_for(competition: Competition) -> None:
+    await publish_lots(competition)
     a, b, c = [await competition.apply(None, lot=lot) for lot in ("Stall 1", "stall  1", "Stall 2")]
     sitting = await competition.rank({a: (11, 11, 11), b: (12, 12, 12), c: (20, 20, 20)})
     assert await competition.get_results(a, b, c) == [
@@ -257,6 +269,83 @@ async def test_each_lot_has_one_winner_where_no_money_is_asked_for(competition: 
         ("20.00", 1, "too-few-competitors"),
     ]
     await competition.office.draft_protocol(sitting)
+
+
+async def test_lot_has_one_contract_whoever_declines_and_complains(competition: Competition) -> None:
+    office = competition.office
+    await publish_lots(competition)
+    first, second = [await competition.apply(None, lot="Stall 1") for _ in range(2)]
+    await competition.finish(await competition.rank({first: (18, 18, 18), second: (15, 15, 15)}))
+    await office.post_ok(first, f"/contracts/{first}/decline")
+    second = await competition.cancel_decision(second)
+    await competition.finish(await competition.rank({second: ()}))
+    assert await competition.get_results(second) == [("15.00", 2, None)]
+
+    first = await competition.satisfy_complaint(first)
+    await competition.rank({first: ()})
+    assert await competition.get_results(first) == [("18.00", 1, "lot-won-by-another")]
+    await competition.sign_contract(second)
+    assert find_payment_order_of_case(await office.load_case(second)) is None
+    text = extract_pdf_text((await office.get_ok(HEAD, f"/contracts/{second}/paper")).content)
+    assert ("Stall 1" in text, "Сумма" in text, "Грантополучатель" in text) == (True, False, False)
+
+
+async def grant_less_than_asked(competition: Competition, *losing_sums: str) -> list[UUID]:
+    """Grant the first applicant 1,000,000 of the call's 1,200,000, and refuse the others."""
+    await competition.publish(tenge="1200000")
+    await competition.office.put(HEAD, f"/budgets/{competition.provider}/2026", amount="1200000")
+    applications = [await competition.apply(amount) for amount in ("1200000.00", *losing_sums)]
+    sitting = await competition.begin_sitting(*applications)
+    await competition.office.post_ok(FARIDA, f"/sittings/{sitting}/items/{applications[0]}/proposal", sum="1000000")
+    await competition.enter_points(sitting, {a: [20 - place] * 3 for place, a in enumerate(applications)})
+    assert (await competition.close(sitting)).is_success
+    await competition.finish(sitting)
+    assert (await competition.get_call())["free"] == "200000.00"
+    return applications
+
+
+async def test_decliner_cannot_claim_back_money_that_went_to_the_next(competition: Competition) -> None:
+    first, second = await grant_less_than_asked(competition, "900000.00")
+    await competition.office.post_ok(first, f"/contracts/{first}/decline")
+    await competition.finish(await competition.rank({await competition.cancel_decision(second): ()}))
+    successor = await competition.satisfy_complaint(first)
+    await competition.rank({successor: ()})
+    assert await competition.get_results(successor) == [("20.00", 1, "money-ran-out")]
+    assert (await competition.get_call())["free"] == "300000.00"
+
+
+async def test_too_small_a_signed_grant_is_made_up_from_the_calls_money(competition: Competition) -> None:
+    [winner] = await grant_less_than_asked(competition)
+    await competition.sign_contract(winner)
+    successor = await competition.satisfy_complaint(winner)
+    await competition.finish(await competition.rank({successor: ()}))
+    assert await competition.get_results(successor) == [("20.00", 1, "1200000.00")]
+    await competition.sign_contract(successor)
+    order = find_payment_order_of_case(await competition.office.load_case(successor))
+    assert (order and order.sum, (await competition.get_call())["free"]) == ("200000.00", "0.00")
+
+
+async def test_withdrawn_successor_frees_the_sum_that_was_kept_for_it(competition: Competition) -> None:
+    office, [winner, _] = competition.office, await grant_less_than_asked(competition, "1000000.00")
+    successor = await competition.satisfy_complaint(winner)
+    assert (await competition.get_call())["free"] == "200000.00"
+    await office.ask_to_withdraw(successor)
+    await office.wait_until_processed()
+    call = await competition.get_call()
+    assert (call["free"], [entry["fits"] for entry in call["line"]]) == ("1200000.00", [True])
+    assert (await office.get_json(HEAD, f"/budgets/{competition.provider}/2026"))["reserved"] == "0.00"
+
+
+async def test_head_closes_an_unsigned_contract_and_frees_its_sum_unless_it_is_contested(
+    competition: Competition,
+) -> None:
+    office, [winner] = competition.office, await grant_less_than_asked(competition)
+    office.clock.at += timedelta(days=35)
+    complaint, closure = await competition.complain(winner), f"/contracts/{winner}/closure"
+    assert await office.post_refused(HEAD, closure, reason="-") == "contract-contested"
+    await competition.end_complaint(winner, complaint, "unconsidered")
+    await office.post_ok(HEAD, closure, reason="-")
+    assert (await competition.get_call())["free"] == "1200000.00"
 
 
 @pytest.mark.exhaustive

@@ -34,6 +34,8 @@ from tests.commission.office import (
 )
 from tests.commission.sitting.held_sitting import hold_sitting
 
+pytestmark = pytest.mark.usefixtures("own_body")
+
 CHAIR_IIN, MEMBER_IIN = "800101300006", "800101400002"
 LATER_IIN = make_valid_iin_or_bin("80010140001")
 SCAN = make_sample_scan_pdf("1")

@@ -7,7 +7,7 @@ from uuid import UUID
 import pytest
 
 from services.commission.body.rules import CompetitionRules, Quorum
-from services.commission.sitting.competition.ranking import Competitor, rank_competitors
+from services.commission.sitting.competition.ranking import Competitor, CompetitorStatus, rank_competitors
 from services.commission.sitting.model.state import Score
 from tests.commission.competitions import CALL_OPENS
 
@@ -30,6 +30,16 @@ def test_means_that_round_alike_are_compared_exactly() -> None:
 
 def test_pass_mark_and_last_tenge_are_enough() -> None:
     assert rank(Score(mean="10"), Score(mean="9", added=1), free=200) == [("A", None), ("B", None)]
+
+
+@pytest.mark.parametrize(
+    ("claim", "ground"), [("won", "lot-won-by-another"), ("held", "lot-won-by-another"), ("given-up", None)]
+)
+def test_lot_stays_taken_until_its_winner_gives_it_up(claim: CompetitorStatus, ground: str | None) -> None:
+    terms = {"procedure": "", "call": "", "criteria": {}, "at_least": 10, "tie": "earlier", "one_for": "lot"}
+    better = Competitor(UUID(int=1), "A", CALL_OPENS, Score(mean="18"), lot="stall 1")
+    winner = Competitor(UUID(int=2), "B", CALL_OPENS, Score(mean="15"), lot="stall 1", claim=claim)
+    assert rank_competitors(CompetitionRules.model_validate(terms), [better, winner], None)[0].ground == ground
 
 
 @pytest.mark.parametrize(("tie", "order"), [("earlier", "ABC"), ("chair", "BCA")])

@@ -3,6 +3,8 @@
 from typing import Any
 from uuid import UUID, uuid4
 
+import pytest
+
 from shared.contracts.intake import Representative, RepresentativeNamed
 from shared.contracts.personal import Personal
 from shared.documents.sample_scan import make_sample_scan_pdf
@@ -81,6 +83,7 @@ async def test_signer_who_has_become_a_party_does_not_sign_on_paper_either(offic
     assert response.json()["code"] == "not-signer"
 
 
+@pytest.mark.usefixtures("own_body")
 async def test_own_sittings_are_those_that_the_caller_may_open(office: CommissionDriver) -> None:
     sitting, village_clerk = await office.convene_sitting(await office.create_admitted_application()), uuid4()
     office.grants[village_clerk] = (AccountRoleGrant(role=Role.CHANCELLERY, provider="sozak-social"),)
