@@ -1,23 +1,60 @@
 """A test driver for a sitting of Sozak's special commission on 2 December 2015, with many cases on its agenda."""
 
+import json
 from dataclasses import dataclass, replace
+from functools import cache
 from itertools import product
 from typing import Any
 
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
 from reglament.examples.format import COMMISSION_MEMBER_USERNAMES
+from shared.contracts.canonical import canonical
+from shared.procedure.editions import PublishedEdition, load_all_editions, parse_edition
 from tests.journeys.filing import COMMISSION
 from tests.journeys.installation import Installation, Json
 from tests.journeys.officials import HARDSHIP, prepare_example_case
+from tests.support.law_today import prepare_case
 
 HELD_AT = "2015-12-02 10:00"
+UNEXAMINED_ACTS = (
+    {"do": "register", "receipt": "2015-11-23 10:10", "at": "2015-11-23 10:20"},
+    {"do": "convene", "at": "2015-11-27 12:00", "sitting": HELD_AT},
+    {"do": "sit", "at": HELD_AT, "what": "hardship", "count": "60"},
+    {"do": "decide", "at": "2015-12-02 10:40", "in_favour": 5},
+    {"do": "draw-protocol", "at": "2015-12-02 11:00"},
+    {"do": "sign-protocol", "at": "2015-12-02 12:00"},
+    {"do": "determine", "at": "2015-12-04 10:00"},
+    {"do": "notify", "at": "2015-12-07 10:00"},
+)
 APPLICANT_NAMES = [
     f"{surname} {name}"
     for name, surname in product(
         ("Айгерім", "Сәуле", "Анна", "Гүлнар", "Дина"), ("Омарова", "Ибраева", "Морозова", "Бекова", "Ахметова", "Ким")
     )
 ]
+
+
+def remove_examination(published: PublishedEdition) -> PublishedEdition:
+    """Return a hardship procedure whose commission sits right after the registration, without home visit or income test."""
+    edition = json.loads(published.text)
+    procedure = edition["procedure"]
+    register, *_, sitting, decision, notice = procedure["actions"]
+    del register["steps"][0]["office"], decision["other_terms"], procedure["means"], procedure["contradictions"]
+    sitting["steps"][0]["after"] = ["register"]
+    sitting |= {"term": decision["term"], "from": decision["from"]}
+    procedure |= {"code": "unexamined-hardship", "actions": [register, sitting, decision, notice]}
+    procedure["refusal_grounds"] = [ground for ground in procedure["refusal_grounds"] if "shown_by" not in ground]
+    return parse_edition(canonical(edition))
+
+
+@cache
+def _build_unexamined_edition() -> PublishedEdition:
+    return remove_examination(load_all_editions()[HARDSHIP])
+
+
+async def prepare_unexamined_case(installation: Installation) -> ExampleCaseDriver:
+    return await prepare_case(installation, _build_unexamined_edition(), UNEXAMINED_ACTS)
 
 
 async def create_cases_awaiting_sitting(installation: Installation, count: int) -> list[ExampleCaseDriver]:
@@ -115,3 +152,10 @@ class HardshipSitting:
 
 async def convene_hardship_sitting(installation: Installation, count: int) -> HardshipSitting:
     return await HardshipSitting(installation, await create_cases_awaiting_sitting(installation, count)).convene()
+
+
+async def convene_unexamined_sitting(installation: Installation, count: int) -> HardshipSitting:
+    """Convene a sitting on cases that were only registered, for a test that needs neither reports nor incomes."""
+    cases = [await prepare_unexamined_case(installation) for _ in range(count)]
+    await take_to_sitting(installation, cases)
+    return await HardshipSitting(installation, cases).convene()

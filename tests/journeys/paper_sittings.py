@@ -2,6 +2,7 @@
 
 import pytest
 
+from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.sitting_actions import SittingActions
 from reglament.examples.format import ScriptedCaseAction
 from tests.journeys.filing import build_scan_upload
@@ -19,6 +20,11 @@ class PaperSittingActions(SittingActions):
         protocol, path = await self.fetch_protocol(), f"{self.path}/protocol/paper-signatures"
         form = {"digest": protocol["digest"], "members": [signer["member"] for signer in protocol["signers"]]}
         return await self.case.send_command("secretary", path, data=form, files=build_scan_upload("scan"))
+
+
+def hold_sittings_on_paper(case: ExampleCaseDriver) -> None:
+    """Do for one case what `paper_sittings` does, in a fixture that several tests share."""
+    case.sittings = PaperSittingActions(case, case.hearing, case.competition)
 
 
 @pytest.fixture

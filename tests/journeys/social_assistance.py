@@ -11,6 +11,7 @@ from reglament.examples.loading import load_example_case
 from shared.contracts.canonical import canonical
 from shared.procedure.editions import PublishedEdition, load_all_editions, parse_edition
 from tests.journeys.installation import Installation
+from tests.journeys.other_procedures import StepwiseDriver
 from tests.support.law_today import prepare_case, shorten_hardship
 
 PAYMENTS = "/api/commission/v1/payments/sozak-social"
@@ -36,24 +37,34 @@ async def prepare_hardship_case(
     return ExampleCaseDriver(stage, ExampleCase(**{**dict(example_case), "acts": tuple(acts)}))
 
 
-async def grant_benefit(installation: Installation, what: str) -> ExampleCaseDriver:
-    """Grant a benefit on the days of the example case `granted`, but under `SHORT_PROCEDURE`, which has no sitting."""
+async def prepare_short_case(
+    installation: Installation, what: str, count: str | None = None, *, with_household: bool = False
+) -> StepwiseDriver:
+    """Return a driver for a case on the days of the example case `granted`, but without its home visit and sitting."""
     acts = (
         {"do": "register", "at": "2015-11-23 10:20"},
-        {"do": "determine", "at": "2015-12-04 10:00", "what": what},
+        {"do": "determine", "at": "2015-12-04 10:00", "what": what, "count": count},
         {"do": "notify", "at": "2015-12-07 10:00"},
     )
-    case = await prepare_case(installation, _build_short_edition(), acts)
+    return await prepare_case(installation, _build_short_edition(with_household), acts)
+
+
+async def grant_benefit(installation: Installation, what: str) -> ExampleCaseDriver:
+    """Grant a benefit under `SHORT_PROCEDURE`."""
+    case = await prepare_short_case(installation, what)
     await case.play_all_actions()
     await installation.wait_until_consistent(case.application)
     return case
 
 
 @cache
-def _build_short_edition() -> PublishedEdition:
+def _build_short_edition(with_household: bool) -> PublishedEdition:
     edition = json.loads(load_all_editions()[HARDSHIP_PROCEDURE].text)
-    shorten_hardship(edition["procedure"])
-    edition["procedure"]["code"] = SHORT_PROCEDURE.partition("/")[2]
+    procedure, means = edition["procedure"], edition["procedure"]["means"]
+    shorten_hardship(procedure)
+    procedure["code"] = SHORT_PROCEDURE.partition("/")[2]
+    if with_household:  # Only a procedure with an income test registers the household.
+        procedure |= {"code": "short-household-hardship", "means": means}
     return parse_edition(canonical(edition))
 
 

@@ -11,7 +11,6 @@ from tests.support.law_today import HARDSHIP_ACTS, build_hardship, local_time, p
 
 INTAKE = "/api/intake/v1"
 COMMISSION = "/api/commission/v1"
-PROVIDER = "successor"
 REFUSAL = {"do": "determine", "at": "2026-03-11 10:00", "outcome": "refused", "ground": "unreliable-data"}
 
 
@@ -119,13 +118,4 @@ async def begin_hardship(installation: Installation, name: str, what: str, count
     """Take an application of 2 March 2026 to the head's decision, at a provider of its own."""
     chain = Chain(installation, await prepare_case(installation, build_hardship(name), HARDSHIP_ACTS))
     await chain.play(HARDSHIP_ACTS[0], *build_hardship_acts("2026-03-03", what, count))
-    return chain
-
-
-async def begin_paid_grant(installation: Installation, name: str, budget: Decimal = Decimal(1_000_000)) -> Chain:
-    """Grant 60 MCI, 259,500 tenge, on 11 March 2026 and pay them. `budget` is what is left before that."""
-    chain = await begin_hardship(installation, name, "living-alone", "60")
-    await chain.leave_in_budget(budget)
-    await chain.decide("2026-03-11")
-    assert await chain.pay() == "259500.00"
     return chain

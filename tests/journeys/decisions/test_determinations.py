@@ -21,7 +21,6 @@ from tests.support.variations import exhaustive_case
 
 WELL, CARER, GREENHOUSE = (f"ertis-2025/{code}" for code in ("well", "carer", "greenhouse"))
 GUEST_HOUSE = "mysal-2023/guest-house"
-HARDSHIP = "sozak-2015/hardship"
 COMMISSION = "/api/commission/v1"
 EXPERTISE = "/api/expertise/v1"
 
@@ -126,6 +125,15 @@ def build_report_correction(step: str, outcome: str) -> dict[str, str]:
     return {"step": step, "outcome": outcome, "findings": "До водозабора 500 м.", "reason": "Не тот участок."}
 
 
+async def refuse_correction(
+    installation: Installation, case: ExampleCaseDriver, step: str, office: str, code: str, status: int
+) -> None:
+    await installation.wait_until_consistent(case.application)
+    by = installation.make_client(None, AccountRoleGrant(role=Role.EXECUTOR, provider=office))
+    path = f"{EXPERTISE}/applications/{case.application}/reports/corrections"
+    await installation.send_refused(by, path, build_report_correction(step, "negative"), code=code, status=status)
+
+
 class TestReportCorrection:
     async def test_corrected_report_updates_cabinet_document_and_refusal_grounds(
         self, installation: Installation
@@ -155,32 +163,20 @@ class TestReportCorrection:
         )
         assert problem["detail"].endswith("“a negative report”, but the result was “a positive report”.")
 
-    async def test_corrected_income_is_assessed_again(self, installation: Installation) -> None:
-        """Two people, three months: 600 000 / 6 = 100 000 a head, above 12 818.40."""
-        case = await play_until_before(installation, HARDSHIP, "convene")
-        href = (await get_available_commands(case, "executor", EXPERTISE))["correct-income"]["href"]
-        request = {"incomes": {"0": "600000", "1": "0"}, "findings": "-", "reason": "Пропущен ноль."}
-        income = (await case.fetch_case_state(await case.send_command("executor", href, request)))["reports"][-1]
-        assert (income["outcome"], income["income"]["per_head"]) == ("negative", "100000.00")
-
-    @pytest.mark.parametrize(
-        ("code", "kind", "step", "office", "why", "status"),
-        [
-            (WELL, "report", "inspection", "ertis-basin", "nothing-reported", 409),
-            (WELL, "determine", "inspection", "ertis-land", "not-your-provider", 403),
-            (WELL, "notify", "inspection", "ertis-basin", "decided-on-it", 409),
-            (GUEST_HOUSE, "bring", "sanitary", "sanitary", "outcome-set-the-way", 422),
-        ],
-    )
-    async def test_invalid_report_correction_is_refused(
-        self, installation: Installation, code: str, kind: str, step: str, office: str, why: str, status: int
+    async def test_report_is_corrected_only_by_its_office_between_its_filing_and_the_decision(
+        self, installation: Installation
     ) -> None:
-        case, by = (
-            await play_until_before(installation, code, kind),
-            installation.make_client(None, AccountRoleGrant(role=Role.EXECUTOR, provider=office)),
-        )
-        at = f"{EXPERTISE}/applications/{case.application}/reports/corrections"
-        await installation.send_refused(by, at, build_report_correction(step, "negative"), code=why, status=status)
+        case = await play_until_before(installation, WELL, "report")
+        report, decision = case.example_case.acts[2:4]
+        await refuse_correction(installation, case, "inspection", "ertis-basin", "nothing-reported", 409)
+        await case.perform_action(report)
+        await refuse_correction(installation, case, "inspection", "ertis-land", "not-your-provider", 403)
+        await case.perform_action(decision)
+        await refuse_correction(installation, case, "inspection", "ertis-basin", "decided-on-it", 409)
+
+    async def test_outcome_that_chose_the_next_step_cannot_be_corrected(self, installation: Installation) -> None:
+        case = await play_until_before(installation, GUEST_HOUSE, "bring")
+        await refuse_correction(installation, case, "sanitary", "sanitary", "outcome-set-the-way", 422)
 
 
 async def apply_again(first: ExampleCaseDriver, day: str) -> ExampleCaseDriver:
@@ -291,22 +287,6 @@ async def test_payment_before_the_notice_arrives_is_refused_with_retry_after(ins
     assert [payment["sum"] for payment in (await case.fetch_case_state(paid))["given"]["payments"]] == ["400000.50"]
 
 
-async def test_approver_of_a_list_sees_its_totals(installation: Installation) -> None:
-    offer = (
-        await get_available_commands(
-            await play_until_before(installation, "sozak-2015/memorial-days", "determine"), "head", COMMISSION
-        )
-    )["grant-service"]
-    assert [line["title"] for line in offer["says"]] == [
-        "Benefit",
-        "For the day",
-        "People on the list",
-        "To the recipient",
-        "Total, tenge",
-        "Remaining budget for the year, tenge",
-    ]
-
-
 async def test_renewed_permit_starts_when_the_old_one_ends_and_renews_it_once(installation: Installation) -> None:
     """The first permit is valid until 10 April 2026 and renewable from 12 March.
 
@@ -337,7 +317,7 @@ async def test_first_determination_keeps_the_stream_id_of_earlier_releases(insta
 
 
 async def test_draft_form_requires_the_way_of_payment_and_shows_the_answer(installation: Installation) -> None:
-    case = await play_until_before(installation, GREENHOUSE, "notify")
+    case = await play_until_before(installation, GREENHOUSE, "determine")
     applicant = await case.get_applicant_client()
     draft = f"{DRAFTS_PATH}/{await fill_draft_application(applicant, case.applicant, case.stage.published.edition)}"
     [own_data] = [c for c in await applicant.get(f"{draft}/commands") if c["name"] == "give-own-data"]

@@ -11,6 +11,7 @@ from reglament.demo.people import EXPERT_USERNAMES
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.journeys.installation import CASE_SERVICES, Installation, Json
 from tests.journeys.other_procedures import INNOVATION_ACTS, INNOVATION_PROCEDURE, StepwiseDriver, prepare_case
+from tests.support.variations import variations
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 INTAKE = "/api/intake/v1"
@@ -97,6 +98,7 @@ async def examined(installation: Installation, shared_examined_case: StepwiseDri
 async def convened(installation: Installation) -> StepwiseDriver:
     """A case that has its conclusion and is on an agenda. Its tests only read it."""
     case = await play_until_concluded(installation)
+    assert [o["step"] for o in case.state["open"]] == ["convene"]
     await case.play_until("convene")
     for subject in (case.application, case.sitting):
         await installation.wait_until_consistent(subject)
@@ -252,18 +254,14 @@ class TestAssignedExperts:
 
 
 class TestConflictOfInterest:
-    async def play_until_conflict(self, installation: Installation) -> StepwiseDriver:
-        case = await play_until_experts_assigned(installation)
-        for expert in EXPERT_USERNAMES:
-            await give_opinion(installation, case, expert)
-        first = await case.stage.get_client(EXPERT_USERNAMES[0])
-        await installation.send_ok(first, expertise_path(case, "conflicts"), {"reason": "Жоба иесімен туыс."})
-        return case
-
-    async def test_conflict_reason_is_visible_only_to_institute_head_and_expert(
+    async def test_lead_with_a_conflict_is_replaced_without_disclosing_the_reason(
         self, installation: Installation
     ) -> None:
-        case = await self.play_until_conflict(installation)
+        """Only the expert and the institute's head learn the reason."""
+        case = await play_until_experts_assigned(installation)
+        await give_opinion(installation, case, EXPERT_USERNAMES[0])
+        lead = await case.stage.get_client(EXPERT_USERNAMES[0])
+        await installation.send_ok(lead, expertise_path(case, "conflicts"), {"reason": "Жоба иесімен туыс."})
         first = case.stage.accounts[EXPERT_USERNAMES[0]]
         reason_by_reader = {}
         for handle in (*EXPERT_USERNAMES, "institute-head", "head"):
@@ -282,12 +280,11 @@ class TestConflictOfInterest:
         log_entries = await pool.fetch("select distinct account from openings where subject = $1", first)
         assert [str(o["account"]) for o in log_entries] == [head]
 
-    async def test_replacement_expert_takes_over_the_lead(self, installation: Installation) -> None:
-        case = await self.play_until_conflict(installation)
         replaced, new = case.stage.accounts[EXPERT_USERNAMES[0]], case.stage.accounts["clerk"]
-        head = await case.stage.get_client("institute-head")
         at = expertise_path(case, "experts", replaced, "replacement")
-        await installation.send_ok(head, at, {"by": new, "reason": "Мүдделер қақтығысы."})
+        await installation.send_ok(
+            await case.stage.get_client("institute-head"), at, {"by": new, "reason": "Мүдделер қақтығысы."}
+        )
         details = await get_expertise(case)
         assert (details["experts"][0], details["lead"]) == (new, new)
         await installation.wait_until_consistent(case.application)
@@ -311,16 +308,14 @@ class TestFiledConclusion:
         [conclusion] = (await get_expertise(convened))["conclusions"]
         assert (conclusion["number"], conclusion["intact"], conclusion["corrects"]) == (1, True, None)
 
-    async def test_conclusion_opens_the_commissions_agenda_step(self, installation: Installation) -> None:
-        case = await play_until_concluded(installation)
-        await installation.wait_until_consistent(case.application)
-        state = await case.fetch_case_state("")
-        assert [o["step"] for o in state["open"]] == ["convene"]
+    async def test_applicant_is_told_of_the_examination(self, convened: StepwiseDriver) -> None:
+        state = await convened.fetch_case_state("")
         # 5 working days from the receipt, Monday 11 November: 12, 13, 14, 15, Monday 18
         assert [a["due_at"][:10] for a in state["actions"] if a["code"] == "send"] == ["2019-11-18"]
         assert {"materials-sent", "expertise-concluded"} <= {m["template"] for m in state["messages"]}
 
-    @pytest.mark.parametrize("decided", [False, True])
+    @pytest.mark.usefixtures("paper_sittings")
+    @pytest.mark.parametrize("decided", variations([False, True], always=[True]))
     async def test_corrected_conclusion_is_a_new_version_and_the_seen_one_stays_pinned(
         self, installation: Installation, decided: bool
     ) -> None:
@@ -336,7 +331,8 @@ class TestFiledConclusion:
         assert (first["seen"], first["later"], second["seen"], second["later"]) == (True, False, False, True)
         assert (second["recommended"], second["reason"]) == (False, "Есептеуде қате табылды.")
         loaded_case = await installation.load_case("notification", case.application)
-        done = loaded_case.progress.get_step_completion("decide" if decided else "convene")
-        assert done
-        assert done.events[0].step
-        assert done.events[0].step.pins == (first["digest"],)
+        for step in ("convene", "decide") if decided else ("convene",):
+            done = loaded_case.progress.get_step_completion(step)
+            assert done
+            assert done.events[0].step
+            assert done.events[0].step.pins == (first["digest"],)

@@ -1,13 +1,19 @@
 """A council decides, and the applicant receives a protocol extract with a cover letter, or a reasoned refusal."""
 
+import json
 import re
+from datetime import date
 from typing import Any
 
 import pytest
 
+from shared.case.disputes.complaint_period import find_contestable_decision
 from shared.identity.roles import AccountRoleGrant, Role
+from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.installation import Installation, Json
 from tests.journeys.other_procedures import EXTRACT_ACTS, EXTRACT_PROCEDURE, StepwiseDriver, prepare_case
+from tests.journeys.paper_sittings import hold_sittings_on_paper
+from tests.support import law_today
 
 COMMISSION = "/api/commission/v1"
 ALL_VOTES_AGAINST = {"in_favour": 0, "against": 5}
@@ -51,18 +57,30 @@ class TestGrantedByCouncil:
 
 @pytest.mark.usefixtures("paper_sittings")
 class TestRefusedByCouncil:
-    async def test_the_applicant_is_given_a_reasoned_refusal(self, installation: Installation) -> None:
-        case = await prepare_case(installation, EXTRACT_PROCEDURE, EXTRACT_ACTS, decide=ALL_VOTES_AGAINST)
+    async def test_reasoned_refusal_can_be_complained_of_from_its_issue(self, installation: Installation) -> None:
+        """The refusal is prepared on Friday 29 November 2024 and issued on Tuesday 3 December."""
+        acts = json.loads(json.dumps(EXTRACT_ACTS).replace("2019", "2024"))
+        acts = [act | ALL_VOTES_AGAINST if act["do"] == "decide" else act for act in acts]
+        case = await law_today.prepare_case(installation, law_today.build_grant("council", "infrastructure"), acts)
         state = await case.play_all_actions()
         assert (state["status"]["code"], state["messages"][-1]["template"]) == ("refused", "result-refusal")
         assert state["result"]["reasons"] == "Шарттарға сәйкестігі талқыланды."
         assert set(state["result"]["papers"]) == {"refusal", "cover-letter"}
+        await installation.wait_until_consistent(case.application)
+        applicant = await case.get_applicant_client()
+        documents = await applicant.get(f"{COMMISSION}/applications/{case.application}/papers")
+        [refusal] = [document["href"] for document in documents if document["kind"] == "refusal"]
+        assert "28.02.2025" in extract_pdf_text((await applicant.file(refusal))[1])
+        decision = find_contestable_decision(await installation.load_case("intake", case.application))
+        assert decision
+        assert (decision.explains_complaint, decision.told_at and decision.told_at.date()) == (True, date(2024, 12, 3))
 
 
 @pytest.fixture(scope="class")
 async def case(installation: Installation) -> StepwiseDriver:
     """A case whose result is prepared. Its tests only read it or are refused."""
     case = await prepare_case(installation, EXTRACT_PROCEDURE, EXTRACT_ACTS)
+    hold_sittings_on_paper(case)
     await case.play_until("prepare-result")
     return case
 

@@ -54,3 +54,16 @@ async def test_reports_are_readable_by_case_readers_and_by_verification_code(ins
         with pytest.raises(Answered) as refused:
             await stranger.file(listed[0]["href"])
         assert refused.value.problem["code"] == error_code
+
+
+async def test_corrected_income_is_assessed_again(installation: Installation) -> None:
+    """Two people, three months: 600 000 / 6 = 100 000 a head, above 12 818.40."""
+    case = await play_until_income_report(installation)
+    await installation.wait_until_consistent(case.application)
+    offers = await (await case.stage.get_client("executor")).get(
+        f"{EXPERTISE}/applications/{case.application}/commands"
+    )
+    [href] = [offer["href"] for offer in offers if offer["name"] == "correct-income"]
+    request = {"incomes": {"0": "600000", "1": "0"}, "findings": "-", "reason": "Пропущен ноль."}
+    income = (await case.fetch_case_state(await case.send_command("executor", href, request)))["reports"][-1]
+    assert (income["outcome"], income["income"]["per_head"]) == ("negative", "100000.00")

@@ -1,20 +1,23 @@
-"""Applications of 2 March 2026 that the head decides alone, for disputes in which no sitting matters."""
+"""Applications of 2 March 2026 with the fewest steps that a dispute needs. Most have no sitting."""
 
 from decimal import Decimal
+from functools import cache
 
+from shared.procedure.editions import PublishedEdition
 from tests.journeys.complaints import NOTICE, ContestedCase
+from tests.journeys.hardship_sitting import remove_examination
 from tests.journeys.installation import Installation, Json
 from tests.journeys.successors import Chain
 from tests.support.hearing import HeardCase, prepare_heard_case
-from tests.support.law_today import HARDSHIP_ACTS, build_short_hardship, prepare_case
+from tests.support.law_today import HARDSHIP_ACTS, build_hardship, build_short_hardship, prepare_case
 
 REGISTRATION = HARDSHIP_ACTS[0]
 DECISION = {"do": "determine", "at": "2026-03-11 10:00"}
 
 
-async def play_case(installation: Installation, *acts: Json, name: str = "today") -> ContestedCase:
+async def play_case(installation: Installation, *acts: Json) -> ContestedCase:
     """Register an application, and then play these acts."""
-    driver = await prepare_case(installation, build_short_hardship(name), (REGISTRATION, *acts))
+    driver = await prepare_case(installation, build_short_hardship(), (REGISTRATION, *acts))
     await driver.play_all_actions()
     return await ContestedCase.of(installation, driver)
 
@@ -23,9 +26,9 @@ async def play_refusal(installation: Installation) -> ContestedCase:
     return await play_case(installation, DECISION | {"outcome": "refused", "ground": "not-resident"}, NOTICE)
 
 
-async def play_monthly_grant(installation: Installation, name: str = "today") -> ContestedCase:
+async def play_monthly_grant(installation: Installation) -> ContestedCase:
     """Grant 1 MCI, 4,325 tenge, a month from March on."""
-    return await play_case(installation, DECISION | {"what": "taught-at-home"}, NOTICE, name=name)
+    return await play_case(installation, DECISION | {"what": "taught-at-home"}, NOTICE)
 
 
 async def begin_heard_case(installation: Installation) -> HeardCase:
@@ -45,3 +48,9 @@ async def begin_unpaid_grant(installation: Installation, budget: int = 1_000_000
     chain = await begin_chain(installation, budget)
     await chain.play(DECISION | {"what": "living-alone", "count": "60"}, NOTICE)
     return chain
+
+
+@cache
+def build_unexamined_hardship() -> PublishedEdition:
+    """Return the procedure for the disputes that need a sitting, but no home visit or income test."""
+    return remove_examination(build_hardship("unexamined"))

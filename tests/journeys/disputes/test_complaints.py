@@ -2,8 +2,7 @@
 
 import asyncio
 import re
-
-import pytest
+from decimal import Decimal
 
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.disputes.short_cases import (
@@ -95,7 +94,6 @@ async def test_late_complaint_is_taken_and_lateness_counts_from_the_real_receipt
     assert (found.json()["kind"], found.json()["number"]) == ("complaint-receipt", posted["number"])
 
 
-@pytest.mark.exhaustive
 async def test_court_cancels_a_refusal_after_the_complaint_was_dismissed(installation: Installation) -> None:
     case = await play_refusal(installation)
     complaint, decision = await case.complain(), {"scans": [await case.upload_scan()], **REASONS}
@@ -171,12 +169,15 @@ async def test_cancelled_stop_waits_for_the_executor_if_some_of_the_debt_was_rep
 
 
 async def test_under_four_eyes_a_second_official_confirms_the_resumption(installation: Installation) -> None:
-    case = await play_monthly_grant(installation, "four-eyes")
+    case = await play_monthly_grant(installation)
     await case.stop_after_three_payments()
+    await installation.wait_until_consistent(case.driver.application)
+    payments = f"{COMMISSION}/payments/sozak-short-today"
+    disputed_by_others = Decimal((await case.head.get(payments))["disputed"])
     complaint = await case.complain(about="stop")
     await installation.wait_until_consistent(case.driver.application)
-    async with apply_policy(installation, "sozak-short-four-eyes", "four-eyes"):
-        assert (await case.head.get(f"{COMMISSION}/payments/sozak-short-four-eyes"))["disputed"] == "8650.00"
+    async with apply_policy(installation, "sozak-short-today", "four-eyes"):
+        assert Decimal((await case.head.get(payments))["disputed"]) - disputed_by_others == 8650
         await case.head.command(f"{complaint}/satisfaction", REASONS)
         assert (await case.read_complaint())["awaits_resumption"]
         [offer] = [c for c in await case.executor.get(f"{case.entitlement}/commands") if c["name"] == "confirm-request"]

@@ -22,10 +22,12 @@ from shared.procedure.editions import PublishedEdition
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.disputes.short_cases import (
     REGISTRATION,
+    build_unexamined_hardship,
 )
 from tests.journeys.downloads import download_case_file
 from tests.journeys.installation import Installation
 from tests.journeys.other_procedures import EXTRACT_ACTS, StepwiseDriver
+from tests.journeys.paper_sittings import hold_sittings_on_paper
 from tests.support.law_today import HARDSHIP_ACTS, build_grant, build_hardship, build_short_hardship, prepare_case
 
 HIGHER_BODY = {"kk": "Облыстық басқарма", "ru": "Областное управление", "en": "The region's department"}
@@ -88,6 +90,7 @@ async def read_pdf(installation: Installation, reader: Client, href: str) -> str
 async def refused_case(installation: Installation) -> StepwiseDriver:
     """A case that was refused after a sitting and a message from its applicant. Its tests only read it."""
     case = await prepare_with_papers(installation, build_hardship("law"), *HARDSHIP_ACTS, REFUSAL, NOTICE)
+    hold_sittings_on_paper(case)
     await case.play_until("sign-protocol")
     path = f"/api/intake/v1/applications/{case.application}/messages"
     await installation.send_ok(await case.get_applicant_client(), path, {"text": "Қашан шешесіздер?"})
@@ -162,10 +165,11 @@ async def test_grant_and_its_stop_say_how_to_complain(installation: Installation
     assert "12.06.2026" in next(message["text"] for message in messages if message["template"] == "grant-stopped")
 
 
+@pytest.mark.usefixtures("paper_sittings")
 async def test_own_part_of_the_protocol_opens_once_it_is_final_and_only_to_its_applicant(
     installation: Installation,
 ) -> None:
-    case = await prepare_case(installation, build_hardship("law"), HARDSHIP_ACTS)
+    case = await prepare_case(installation, build_unexamined_hardship(), (REGISTRATION, *HARDSHIP_ACTS[5:]))
     await case.play_until("draw-protocol")
     applicant = await case.get_applicant_client()
     path = f"/api/commission/v1/applications/{case.application}/sittings/{case.sitting}"

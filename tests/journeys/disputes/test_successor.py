@@ -10,17 +10,17 @@ import pytest
 from reglament.examples.loading import load_example_case
 from shared.case.money.payment_orders import find_payment_order_of_case
 from tests.journeys.disputes.short_cases import (
+    REGISTRATION,
     begin_chain,
     begin_unpaid_grant,
+    build_unexamined_hardship,
 )
 from tests.journeys.installation import Installation
 from tests.journeys.successors import (
     COMMISSION,
     INTAKE,
-    PROVIDER,
     REFUSAL,
     Chain,
-    begin_paid_grant,
     build_hardship_acts,
 )
 from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
@@ -60,10 +60,14 @@ async def test_cancelled_refusal_is_granted_from_the_month_of_applying(installat
 @pytest.mark.usefixtures("paper_sittings")
 async def test_successor_of_too_small_a_grant_pays_the_difference(installation: Installation) -> None:
     """60 MCI were paid, 259,500. Of 100 MCI, 432,500, another 173,000 are due, and 567,500 of a million are left."""
-    chain = await begin_paid_grant(installation, PROVIDER)
+    chain = Chain(installation, await prepare_case(installation, build_unexamined_hardship(), [REGISTRATION]))
+    await chain.play(REGISTRATION, *build_hardship_acts("2026-03-03", "living-alone", "60")[-5:])
+    await chain.leave_in_budget(Decimal(1_000_000))
+    await chain.decide("2026-03-11")
+    assert await chain.pay() == "259500.00"
     old, decision, reserved = chain.application, f"{COMMISSION}/determinations", await chain.get_reserved()
     await chain.cancel_on_complaint("2026-05-13 11:00")
-    acts = build_hardship_acts("2026-05-14", "living-alone", "100")
+    acts = build_hardship_acts("2026-05-14", "living-alone", "100")[-5:]
     await chain.play(*acts[:-3])
     proposal = f"{chain.driver.sittings.agenda_item_api_path}/proposal"
     assert await chain.send_refused("secretary", proposal, what="living-alone", count="50") == "less-than-before"
@@ -112,9 +116,10 @@ async def test_concurrent_cancellations_register_one_successor(installation: Ins
     assert len((await (await chain.driver.get_applicant_client()).get("/api/cabinet/v1/applications"))["items"]) == 2
 
 
+@pytest.mark.usefixtures("paper_sittings")
 async def test_successor_of_a_signed_contract_covers_only_the_difference(installation: Installation) -> None:
     register, *acts = build_grant_acts("2026-03-02")
-    chain = Chain(installation, await prepare_case(installation, build_grant("supplement"), [register]))
+    chain = Chain(installation, await prepare_case(installation, build_grant(), [register]))
     await chain.play(register)
     asked = Decimal((await installation.load_case("intake", chain.application)).requested_amount)
     await chain.set_budget(asked)
@@ -143,11 +148,12 @@ async def test_successor_of_a_signed_contract_covers_only_the_difference(install
 
 
 def build_grant_acts(day: str) -> list[dict[str, Any]]:
-    """Return the acts of the bundled granted case, all on one day and ten minutes apart."""
+    """Return the acts of the bundled granted case, with a unanimous vote, all on one day and ten minutes apart."""
     acts = [
-        act.model_dump(exclude_unset=True, exclude={"receipt", "stated", "sitting"})
+        act.model_dump(exclude_unset=True, exclude={"receipt", "stated", "sitting", "absent", "against"})
         for act in load_example_case(PROCEDURE, "granted")[1].acts
     ]
+    acts = [act | {"in_favour": 5} if act["do"] == "decide" else act for act in acts]
     timed = [act | {"at": f"{day} {10 + place // 6}:{place % 6}0"} for place, act in enumerate(acts)]
     return [
         act | {"sitting": timed[place + 1]["at"]} if act["do"] == "convene" else act for place, act in enumerate(timed)

@@ -31,7 +31,7 @@ async def test_withdrawn_successor_leaves_the_old_benefit_due(installation: Inst
 
 
 async def test_representative_finds_the_successor_in_their_cabinet_and_acts_in_it(installation: Installation) -> None:
-    chain = Chain(installation, await prepare_case(installation, build_grant("represented"), [REGISTER]))
+    chain = Chain(installation, await prepare_case(installation, build_grant(), [REGISTER]))
     await chain.play(REGISTER)
     details = {"name": "Марат Оспанов", "number": installation.new_iin(), "until": "2026-12-31"}
     path = f"{INTAKE}/applications/{chain.application}/representative"

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from reglament.client.client import Answered
+from reglament.demo.environment import DemoEnvironment
 from shared.case import custody
 from shared.case.events import CaseEvent, CaseEventSet
 from shared.procedure.format import Procedure
@@ -14,16 +15,34 @@ from tests.journeys.available_commands import fetch_available_commands
 from tests.journeys.generated.player import CasePlayer, publish_act
 from tests.journeys.generated.procedures import SITTING, Data, assumed, build_chain, lint_procedure_data
 from tests.journeys.installation import Installation
+from tests.journeys.paper_sittings import hold_sittings_on_paper
 from tests.support.variations import exhaustive_case
 
 
-async def start_case(installation: Installation, folder: Path, procedure: Data, **outcomes: str) -> CasePlayer:
-    published = lint_procedure_data(folder, procedure)
-    stage = await publish_act(installation, folder, published)
-    chosen = dict.fromkeys(published.edition.procedure.steps, "done") | outcomes
+async def publish_procedure(installation: Installation, folder: Path, procedure: Data) -> DemoEnvironment:
+    return await publish_act(installation, folder, lint_procedure_data(folder, procedure))
+
+
+def create_player(installation: Installation, stage: DemoEnvironment, **outcomes: str) -> CasePlayer:
+    chosen = dict.fromkeys(stage.published.edition.procedure.steps, "done") | outcomes
     return CasePlayer(
         stage, installation=installation, outcomes=chosen, unchecked_kinds=("convene", "sit", "decide", "draw-protocol")
     )
+
+
+async def start_case(installation: Installation, folder: Path, procedure: Data, **outcomes: str) -> CasePlayer:
+    return create_player(installation, await publish_procedure(installation, folder, procedure), **outcomes)
+
+
+async def start_determined_contract(installation: Installation, tmp_path: Path, **outcomes: str) -> CasePlayer:
+    """Start a case in which an official decides on a contract after a sitting on paper. Its tests share the act."""
+    name = "determined-contract"
+    if name not in installation.stages:
+        procedure = build_chain(*SITTING, "determine", "notify", "sign-contract", result="contract")
+        installation.stages[name] = await publish_procedure(installation, tmp_path / name, procedure)
+    player = create_player(installation, installation.stages[name], **outcomes)
+    hold_sittings_on_paper(player)
+    return player
 
 
 async def list_documents(player: CasePlayer, handle: str) -> list[str]:
@@ -32,8 +51,7 @@ async def list_documents(player: CasePlayer, handle: str) -> list[str]:
 
 
 async def test_refused_applicant_gets_no_contract(installation: Installation, tmp_path: Path) -> None:
-    procedure = build_chain(*SITTING, "determine", "notify", "sign-contract", result="contract")
-    player = await start_case(installation, tmp_path / "refused-late", procedure, decide="granted", determine="refused")
+    player = await start_determined_contract(installation, tmp_path, decide="granted", determine="refused")
     case = await player.play()
     assert "ContractDrawn" not in [event.name for event in case.events.values()]
     assert await list_documents(player, "applicant") == ["refusal"]
@@ -60,6 +78,8 @@ async def test_case_that_an_earlier_release_left_stuck_goes_on(
     """No event is written on upgrading, so the next step must work although no reaction saw it open."""
     procedure = build_chain(*SITTING, *steps, result="contract")
     player = await start_case(installation, tmp_path / f"stuck-{steps[0]}", procedure, decide="granted")
+    if signing != "sign-protocol":
+        hold_sittings_on_paper(player)
     case = await player.play(until=signing)
     [opened] = case.progress.open_steps
     with pytest.MonkeyPatch.context() as patch:
@@ -77,8 +97,7 @@ async def test_case_that_an_earlier_release_left_stuck_goes_on(
 
 async def test_contract_of_a_corrected_grant_is_shown_to_nobody(installation: Installation, tmp_path: Path) -> None:
     """The commission refuses, the official grants by mistake and then refuses too."""
-    procedure = build_chain(*SITTING, "determine", "notify", "sign-contract", result="contract")
-    player = await start_case(installation, tmp_path / "corrected", procedure, decide="refused", determine="granted")
+    player = await start_determined_contract(installation, tmp_path, decide="refused", determine="granted")
     await player.play(until="notify")
     assert "contract" in await list_documents(player, "head")
     clerk = await player.stage.get_client("clerk")

@@ -149,22 +149,6 @@ async def test_list_is_compared_with_known_names_and_the_acts_sum(
     assert "«Банк»" in remark or "“Банк”" in remark
 
 
-async def test_erasing_one_person_leaves_the_rest_of_the_list_readable(installation: Installation) -> None:
-    """The erasure happens five years after the list was paid, when its retention period is over."""
-    erased, kept = installation.new_iin(), installation.new_iin()
-    case = await propose_list(installation, (erased, "Айгүл"), (kept, "Бекзат"))
-    await approve_list(case)
-    await pay_list(installation, case)
-    operator = case.stage.operator
-    account_request = {"number": erased, "name": "Айгүл", "grants": [{"role": "applicant"}], "password": DEMO_PASSWORD}
-    account = (await operator.command(f"{INTAKE}/accounts", account_request))["id"]
-    await case.stage.move_demo_clock(parse_local_time("2021-05-06 10:00", "Asia/Almaty"))
-    await operator.command(f"{INTAKE}/persons/{account}/erasure")
-    executor = await case.stage.get_client("executor")
-    lines = (await executor.get(f"{INTAKE}/applications/{case.application}/people"))["lines"]
-    assert [(line["name"], line["number"]) for line in lines] == [(None, None), ("Бекзат", kept)]
-
-
 async def test_listed_person_sees_the_benefit_without_having_applied(installation: Installation) -> None:
     number = installation.new_iin()
     case = await propose_list(installation, (number, "Айгүл Серікқызы"))
@@ -180,9 +164,9 @@ async def test_listed_person_sees_the_benefit_without_having_applied(installatio
 
 
 async def test_stopped_person_is_shown_as_struck_and_not_erased_while_in_debt(installation: Installation) -> None:
-    """The person was paid 10 605 on 5 May but had moved away on 17 April."""
-    left = installation.new_iin()
-    case = await propose_list(installation, (installation.new_iin(), "Бекзат"), (left, "Айгүл"))
+    """The person was paid 10 605 on 5 May but had moved away on 17 April. Her erasure leaves the rest of the list."""
+    kept, left = installation.new_iin(), installation.new_iin()
+    case = await propose_list(installation, (kept, "Бекзат"), (left, "Айгүл"))
     await approve_list(case)
     await pay_list(installation, case)
     executor, request = (
@@ -207,6 +191,8 @@ async def test_stopped_person_is_shown_as_struck_and_not_erased_while_in_debt(in
     await installation.wait_until_consistent(f"{case.application}:1")
     await installation.send_ok(installation.operator, erasure)
     assert (await executor.get(f"{COMMISSION}/entitlements/{share}"))["name"] == ""
+    lines = (await executor.get(at))["lines"]
+    assert [(line["name"], line["number"]) for line in lines] == [("Бекзат", kept), (None, None)]
 
 
 async def test_list_pages_and_letters_can_be_filtered_by_rural_district(

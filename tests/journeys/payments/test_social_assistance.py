@@ -11,11 +11,9 @@ from shared.identity.roles import AccountRoleGrant, Role
 from shared.texts.amounts import format_money
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.available_commands import fetch_available_commands
-from tests.journeys.hardship_sitting import HardshipSitting, take_to_sitting
-from tests.journeys.installation import Installation
-from tests.journeys.social_assistance import grant_benefit, play_acts, prepare_hardship_case
+from tests.journeys.installation import Installation, Json
+from tests.journeys.social_assistance import grant_benefit, play_acts, prepare_hardship_case, prepare_short_case
 from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
-from tests.support.variations import variations
 
 
 class TestMonthlyBenefit:
@@ -62,28 +60,46 @@ class TestMonthlyBenefit:
         )
 
 
-@pytest.mark.usefixtures("paper_sittings")
 async def test_decision_made_on_paper_last_year_uses_last_years_index(installation: Installation) -> None:
     """60 × 1 982 = 118 920; by the index of 2016 it would be 127 260."""
-    case = await prepare_hardship_case(installation)
-    await play_acts(case, until="determine")
+    case = await prepare_short_case(installation, "hardship", "60")
+    await case.play_until("register")
     await case.stage.move_demo_clock(case.parse_local_time("2016-01-12 10:00"))
     head, path = await case.stage.get_client("head"), f"/api/commission/v1/determinations/{case.application}/grant"
-    await head.command(path, {"at": case.parse_local_time("2015-12-04 10:00").isoformat()})
+    await head.command(
+        path, {"what": "hardship", "count": "60", "at": case.parse_local_time("2015-12-04 10:00").isoformat()}
+    )
     state = await case.perform_action(case.example_case.acts[-1].model_copy(update={"at": "2016-01-12 12:00"}))
     assert state["given"]["gives"]["sum"] == "118\N{NO-BREAK SPACE}920 tenge"
     [received] = await (await case.get_applicant_client()).get("/api/cabinet/v1/received")
     assert received["most"] == "594600.00"  # 300 × 1 982
 
 
-async def test_case_shows_the_household_and_the_receipt_mentions_originals(installation: Installation) -> None:
+@pytest.fixture(scope="module")
+async def awaiting_income(installation: Installation) -> tuple[ExampleCaseDriver, Json]:
+    """A case that waits for its income test, and its state. Its tests only read it or are refused."""
     case = await prepare_hardship_case(installation)
-    state = await play_acts(case, until="report")
+    return case, await play_acts(case, until="compute-income")
+
+
+async def test_case_shows_the_household_and_the_receipt_mentions_originals(
+    awaiting_income: tuple[ExampleCaseDriver, Json],
+) -> None:
+    case, state = awaiting_income
     assert (bool(state["unit"]), len(state["household"]), state["documents"][0]["compared"]) == (True, 1, True)
-    _, receipt = await (await case.stage.get_client("clerk")).file(
-        f"/api/intake/v1/applications/{case.application}/receipt/paper"
-    )
+    clerk = await case.stage.get_client("clerk")
+    _, receipt = await clerk.file(f"/api/intake/v1/applications/{case.application}/receipt/paper")
     assert "оригиналы возвращены" in extract_pdf_text(receipt)
+
+
+async def test_officials_of_other_providers_do_not_learn_the_household_size(
+    installation: Installation, awaiting_income: tuple[ExampleCaseDriver, Json]
+) -> None:
+    case, _ = awaiting_income
+    await case.stage.move_demo_clock(case.parse_local_time("2015-11-27 11:00"))
+    elsewhere = installation.make_client(None, AccountRoleGrant(role=Role.EXECUTOR, provider="karaganda-region"))
+    path, request = f"/api/expertise/v1/applications/{case.application}/income", {"incomes": {}, "findings": "-"}
+    await installation.send_refused(elsewhere, path, request, code="not-your-provider", status=403)
 
 
 @pytest.mark.parametrize("day", ["31.02.2015", "24.11.2015"])
@@ -95,56 +111,21 @@ async def test_impossible_or_future_event_date_is_refused(installation: Installa
     assert "no-such-day" in str(refused.value.problem)
 
 
-async def test_refusal_needs_no_proposal_but_cannot_be_corrected_to_a_grant(installation: Installation) -> None:
-    """The application would be granted without a benefit to give."""
-    case = await prepare_hardship_case(installation)
-    await play_acts(case, until="sit")
-    sits = next(act for act in case.example_case.acts if act.do == "sit")
-    await case.stage.move_demo_clock(case.parse_local_time(sits.at))
-    at, present_accounts = (
-        f"/api/commission/v1/sittings/{case.sitting}",
-        [case.stage.accounts[entry] for entry in case.present],
-    )
-    await case.send_command("secretary", f"{at}/roll-call", {"present": present_accounts})
-    await case.send_command("secretary", f"{at}/items/{case.application}/note", {"note": "-"})
-    offered = await (await case.stage.get_client("secretary")).get(f"{at}/commands")
-    [benefit_choices] = [
-        entry["form"]["properties"]["what"]["oneOf"] for entry in offered if entry["name"] == "propose-help"
-    ]
-    assert [entry["title"].replace("\N{NO-BREAK SPACE}", " ") for entry in benefit_choices[:2]] == [
-        "Outdoor wheelchair: 50 MCI – 99 100 ₸",
-        "Indoor wheelchair: 21,5 MCI – 42 613 ₸",
-    ]
-    secretary, request = await case.stage.get_client("secretary"), {"reasons": "-", "silent": present_accounts}
-    await secretary.command(f"{at}/items/{case.application}/decision", request)
-    correction = {"member": present_accounts[0], "choice": "for", "reason": "-", "reasons": "-"}
-    path = f"{at}/corrections/{case.application}/vote"
-    await installation.send_refused(secretary, path, correction, code="nothing-proposed", status=409)
-
-
-async def test_officials_of_other_providers_do_not_learn_the_household_size(installation: Installation) -> None:
-    case = await prepare_hardship_case(installation)
-    await play_acts(case, until="compute-income")
-    elsewhere = installation.make_client(None, AccountRoleGrant(role=Role.EXECUTOR, provider="karaganda-region"))
-    path, request = f"/api/expertise/v1/applications/{case.application}/income", {"incomes": {}, "findings": "-"}
-    await installation.send_refused(elsewhere, path, request, code="not-your-provider", status=403)
-
-
 class TestConcurrentHouseholdApplications:
     @ALSO_OVER_KAFKA_IF_EXHAUSTIVE
     async def test_spouses_are_not_both_granted_the_same_benefit_concurrently(self, installation: Installation) -> None:
-        husband, wife = [await prepare_hardship_case(installation) for _ in range(2)]
+        husband, wife = [await prepare_short_case(installation, "hardship", with_household=True) for _ in range(2)]
         wife.applicant = replace(wife.applicant, number=husband.applicant.relative, relative=husband.applicant.number)
-        await take_to_sitting(installation, [husband, wife])
-        sitting = await HardshipSitting(installation, [husband, wife]).convene()
-        await sitting.record(*[{"what": "hardship", "count": "60", "votes": "for"}] * 2)
-        await sitting.sign(await sitting.draft_protocol())
+        for spouse in (husband, wife):
+            await spouse.intake.file_application(spouse.example_case.acts[0])
+            await installation.wait_until_consistent(spouse.application)
         await husband.stage.move_demo_clock(husband.parse_local_time("2015-12-04 10:00"))
         head, details = await husband.stage.get_client("head"), list[str]()
 
         async def grant(entry: ExampleCaseDriver) -> str:
             try:
-                await head.command(f"/api/commission/v1/determinations/{entry.application}/grant", {})
+                path = f"/api/commission/v1/determinations/{entry.application}/grant"
+                await head.command(path, {"what": "hardship", "count": "60"})
             except Answered as refused:
                 details.append(refused.problem["detail"])
                 return str(refused.problem["code"])
@@ -172,19 +153,3 @@ async def test_deciding_official_is_told_the_real_last_day_and_why_a_ground_does
     problem = await installation.send_refused(head, path, refusal, code="income-not-above-threshold", status=422)
     assert f"not above {format_money('12818.40')} tenge (60 % of" in problem["detail"]
     assert problem["paragraph"] == "§24.3"
-
-
-@pytest.mark.parametrize("before", variations(["draw-protocol", "determine"], always=["draw-protocol"]))
-async def test_withdrawal_after_the_vote_is_accepted_once_the_protocol_is_signed(
-    installation: Installation, before: str
-) -> None:
-    case = await prepare_hardship_case(installation)
-    await play_acts(case, until=before)
-    acts = {act.do: act for act in case.example_case.acts}
-    await case.intake.withdraw_application(acts[before])
-    await installation.wait_until_consistent(case.application)
-    if before == "draw-protocol":
-        for act in (acts["draw-protocol"], acts["sign-protocol"]):
-            await case.get_action_method(act.do)(act)
-    await installation.wait_until_consistent(case.application)
-    assert (await case.fetch_case_state(""))["status"]["code"] == "withdrawn"

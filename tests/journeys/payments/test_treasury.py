@@ -30,6 +30,7 @@ from tests.support.waiting import eventually
 from tests.support.whole_system import PROCEDURE
 
 IBAN = "KZ86125KZT5004100100"
+UNANIMOUS = {"absent": 0, "in_favour": 5, "against": 0}
 
 
 async def report(treasury: Client, order: str, line: int, outcome: str, on: str, **texts: str) -> str:
@@ -109,7 +110,7 @@ async def test_connector_pays_a_contract_its_corrected_sum(installation: Install
     correction = {"reason": "A typo", "project": {"amount": "2500000.00"}}
     await installation.send_ok("clerk", f"{INTAKE}/applications/{case.application}/corrections", correction)
     for act in example.acts[1:]:
-        state = await case.perform_action(act)
+        state = await case.perform_action(act.model_copy(update=UNANIMOUS))
     await installation.wait_until_consistent(case.application)
     agency, treasury = await connect_agency(installation, "pay")
     order, today = build_contract_order_path(UUID(case.application)), state["result"]["at"][:10]

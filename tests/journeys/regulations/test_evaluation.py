@@ -9,7 +9,6 @@ from typing import Any
 from reglament.demo import evaluation as demonstration
 from tests.journeys.evaluations import (
     CODE,
-    SCORING,
     create_and_log_in,
     open_evaluation,
 )
@@ -49,15 +48,6 @@ class TestEvaluation:
             n: r.points for n, r in expected.rows.items()
         }
 
-    async def test_evaluated_body_can_read_only_its_own_evaluation(self, installation: Installation) -> None:
-        driver, other = await open_evaluation(installation), await open_evaluation(installation)
-        await driver.import_table()
-        assert (await driver.body_client.get(driver.path()))["stage"] == "open"
-        await installation.send_refused(
-            other.body_client, driver.path(), code="unknown-evaluation", status=404, method="GET"
-        )
-        await installation.send_refused(driver.body_client, driver.path("closing"), code="wrong-role", status=403)
-
     async def test_reporter_sees_only_their_own_organisation(self, installation: Installation) -> None:
         driver = await open_evaluation(installation)
         await driver.import_table()
@@ -67,7 +57,3 @@ class TestEvaluation:
         assert [o["bin"] for o in (await reporter.get(driver.path("organisations")))["items"]] == [first]
         at = driver.path("organisations", second)
         await installation.send_refused(reporter, at, code="not-your-organisation", status=403, method="GET")
-
-    async def test_scoring_service_serves_its_openapi_description(self, installation: Installation) -> None:
-        openapi = (await installation.http.get(f"{SCORING}/openapi.json")).json()
-        assert f"{SCORING}/evaluations/{{evaluation}}/approval" in openapi["paths"]

@@ -33,33 +33,46 @@ from tests.journeys.example_cases import (
     play_and_compare,
 )
 from tests.journeys.installation import Installation
+from tests.journeys.paper_sittings import hold_sittings_on_paper
 from tests.support.variations import exhaustive_case, variations
 
 BASIC_CASES = [(code, name) for code, name in ALL_EXAMPLE_CASES if name in ("granted", "refused")]
 PAPERS_SAMPLE = [
     ("karaganda-2019/infrastructure", "granted"),
-    ("karaganda-2019/new-business-ideas", "granted"),
+    ("karaganda-2019/new-business-ideas", "late-sitting-and-protocol"),
     ("karaganda-2019/new-business-ideas", "refused"),
-    ("sozak-2015/hardship", "granted"),
+    ("sozak-2015/hardship", "by-akim"),
     ("sozak-2015/memorial-days", "granted"),
 ]
 """Together these cases produce every kind of document."""
 ENDINGS_SAMPLE = [
     ("example-2026/competition", "granted"),
     ("example-2026/hardship", "complaint"),
-    ("karaganda-2019/new-business-ideas", "late-sitting-and-protocol"),
     ("shymkent-2019/innovation-projects", "granted"),
-    ("sozak-2015/hardship", "by-akim"),
     ("sozak-2015/memorial-days", "withdrawn"),
 ]
 """`make test` also plays these cases, whose steps or endings no other journey has."""
+
+CASES_WITH_PAPER_SITTINGS = [
+    ("example-2026/hardship", "complaint"),
+    ("shymkent-2019/innovation-projects", "granted"),
+    ("sozak-2015/hardship", "by-akim"),
+]
+"""`make test` shortens their sittings. In the other cases, the members vote and sign for themselves."""
 
 
 ALL_HANDLES = ("applicant", *(person.handle for person in DEMO_OFFICIALS))
 
 
 COMMAND_CHECKED_CASE = ("karaganda-2019/new-business-ideas", "refused")
-FULLY_CHECKED_CASES = [*PAPERS_SAMPLE, ("karaganda-2019/innovation-projects", "granted")]
+FULLY_CHECKED_CASES = [
+    ("karaganda-2019/infrastructure", "granted"),
+    ("karaganda-2019/innovation-projects", "granted"),
+    ("karaganda-2019/new-business-ideas", "granted"),
+    ("karaganda-2019/new-business-ideas", "refused"),
+    ("sozak-2015/hardship", "granted"),
+    ("sozak-2015/memorial-days", "granted"),
+]
 """A case of each kind of procedure. It takes over a minute per case to let everybody try every command after each act."""
 
 
@@ -126,7 +139,7 @@ async def check_documents(installation: Installation, driver: ExampleCaseDriver,
         "receipt",
         *sitting_documents,
         *report_documents,
-        *(RESULT_DOCUMENTS[code] if name == "granted" else {"refusal", "notice"}),
+        *({"refusal", "notice"} if name == "refused" else RESULT_DOCUMENTS[code]),
     }
 
 
@@ -147,13 +160,15 @@ async def test_case_matches_its_example_case(
         driver = CommandCheckingDriver(stage, example_case, installation=installation, people=people, problems=problems)
     else:
         driver = ExampleCaseDriver(stage, example_case)
+    if not exhaustive and (code, name) in CASES_WITH_PAPER_SITTINGS:
+        hold_sittings_on_paper(driver)
 
     await play_and_compare(published, example_case, driver)
 
     assert not problems, "\n".join(dict.fromkeys(problem[:200] for problem in problems))
     policies = await installation.operator.get("/api/intake/v1/policies")
     assert not [policy["name"] for policy in policies if policy["provider"] == stage.provider_code and policy["on"]]
-    if is_embedded and (code, name) in (BASIC_CASES if exhaustive else PAPERS_SAMPLE):
+    if is_embedded and (code, name) in (*PAPERS_SAMPLE, *(BASIC_CASES if exhaustive else ())):
         await check_documents(installation, driver, name)
 
 

@@ -1,11 +1,13 @@
-"""What becomes of a call's money and of its lots when winners decline or complain, with real successors."""
+"""What becomes of a call's money and of its lots when winners decline or complain, with real successors.
+
+The commission's own tests prove the rules of the exhaustive tests here, with successors that they deliver themselves.
+"""
 
 import json
 from decimal import Decimal
 
 import pytest
 
-from reglament.client.client import Answered
 from shared.case.money.payment_orders import find_payment_order_of_case
 from shared.contracts.canonical import canonical
 from shared.procedure.editions import PublishedEdition, parse_edition
@@ -14,8 +16,7 @@ from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.competitions import Call, replace_call_money
 from tests.journeys.installation import Installation
 from tests.journeys.successors import COMMISSION, INTAKE, Chain
-from tests.support.law_today import build_competition, local_time
-from tests.support.variations import exhaustive_case
+from tests.support.law_today import build_competition
 
 pytestmark = pytest.mark.usefixtures("paper_sittings")
 
@@ -34,28 +35,6 @@ async def open_call(installation: Installation, name: str) -> Call:
     return await Call.open(installation, replace_call_money(build_competition(name), "1200000"))
 
 
-async def test_declined_money_goes_to_the_next_and_the_decliner_cannot_claim_it_back(
-    installation: Installation,
-) -> None:
-    """The ceiling of 300 MCI is 1,297,500. When the first declines, the second takes 900,000, and 300,000 are left."""
-    call = await open_call(installation, "declined")
-    with pytest.raises(Answered, match="sum-above-ceiling"):
-        await call.apply(amount="1297500.01")
-    first, second = await call.apply(2, amount="1000000"), await call.apply(3, amount="900000")
-    await call.rank("2026-03-19", {first.application: 15, second.application: 15}, first, second)
-    await first.play({"do": "decline", "at": "2026-03-20 10:00"})
-    assert (await call.get_money())["free"] == "1200000.00"
-    await second.cancel_refusal("2026-03-26 10:00")  # the call closed on 13 March
-    assert await call.rank("2026-03-27", {}, second) == [("15.00", "900000.00")]
-    assert (await call.get_money())["free"] == "300000.00"
-
-    declined = first.application
-    assert (await first.cancel_on_complaint("2026-03-30 10:00"))["succession"]["least"] is None
-    assert "lapsed-grant-cancelled" in await list_templates(first, declined)
-    assert await call.close_ranking("2026-03-31", {}, first) == [("15.00", "money-ran-out")]
-    assert (await call.get_money())["free"] == "300000.00"
-
-
 async def grant_less_than_asked(installation: Installation, name: str, *losing_sums: str) -> tuple[Call, list[Chain]]:
     """Grant the first applicant 1,000,000 of 1,200,000, and refuse the others. 200,000 are free."""
     call = await open_call(installation, name)
@@ -65,6 +44,15 @@ async def grant_less_than_asked(installation: Installation, name: str, *losing_s
     await call.rank("2026-03-19", totals, *chains, first_sum="1000000")
     assert (await call.get_money())["free"] == "200000.00"
     return call, chains
+
+
+async def test_decliner_who_complains_is_promised_no_sum(installation: Installation) -> None:
+    call, [winner] = await grant_less_than_asked(installation, "declined")
+    state, declined = await winner.play({"do": "decline", "at": "2026-03-20 10:00"}), winner.application
+    assert (state["status"]["code"], state["result"]["event"]) == ("declined", "ContractDeclined")
+    assert (await call.get_money())["free"] == "1200000.00"
+    assert (await winner.cancel_on_complaint("2026-03-30 10:00"))["succession"]["least"] is None
+    assert "lapsed-grant-cancelled" in await list_templates(winner, declined)
 
 
 async def test_complaint_closes_the_waiting_contract_and_keeps_its_sum_for_the_successor(
@@ -97,6 +85,7 @@ async def test_sum_that_is_kept_for_a_successor_stands_when_the_money_is_lowered
     assert (money["reserved"], money["free"]) == ("1000000.00", "0.00")
 
 
+@pytest.mark.exhaustive
 async def test_too_small_a_signed_grant_is_made_up_from_the_calls_money(installation: Installation) -> None:
     call, [winner] = await grant_less_than_asked(installation, "signed")
     await sign_contract(winner, "2026-03-19")
@@ -107,7 +96,8 @@ async def test_too_small_a_signed_grant_is_made_up_from_the_calls_money(installa
     assert (order and order.sum, (await call.get_money())["free"]) == ("200000.00", "0.00")
 
 
-@pytest.mark.parametrize(("official", "route"), [("clerk", "withdrawal"), exhaustive_case("head", "annulment")])
+@pytest.mark.exhaustive
+@pytest.mark.parametrize(("official", "route"), [("clerk", "withdrawal"), ("head", "annulment")])
 async def test_successor_that_ends_undecided_frees_the_sum_that_was_kept_for_it(
     installation: Installation, official: str, route: str
 ) -> None:
@@ -119,25 +109,6 @@ async def test_successor_that_ends_undecided_frees_the_sum_that_was_kept_for_it(
     money = await call.get_money()
     assert (money["free"], [entry["fits"] for entry in money["line"]]) == ("1200000.00", [True])
     assert await winner.get_reserved() == "0.00"
-
-
-async def test_head_closes_an_unsigned_contract_and_frees_its_sum_unless_it_is_contested(
-    installation: Installation,
-) -> None:
-    call, [winner] = await grant_less_than_asked(installation, "closed")
-    await call.stage.move_demo_clock(local_time("2026-04-20 10:00"))
-    applicant, path = (
-        await winner.driver.get_applicant_client(),
-        f"{INTAKE}/applications/{winner.application}/complaints",
-    )
-    filed = await applicant.command(path, {"text": "Сома аз."})
-    await installation.wait_until_consistent(winner.application)
-    closure = f"{COMMISSION}/contracts/{winner.application}/closure"
-    assert await winner.send_refused("head", closure, reason="-") == "contract-contested"
-    await applicant.command(f"{path}/{filed['id']}/withdrawal", {})
-    await installation.wait_until_consistent(winner.application)
-    await winner.send("head", closure, reason="-")
-    assert (await call.get_money())["free"] == "1200000.00"
 
 
 def build_lots(name: str) -> PublishedEdition:

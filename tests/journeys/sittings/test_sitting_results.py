@@ -6,9 +6,15 @@ import pytest
 
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.filing import COMMISSION
-from tests.journeys.hardship_sitting import HardshipSitting, convene_hardship_sitting, take_to_sitting
+from tests.journeys.hardship_sitting import (
+    HardshipSitting,
+    convene_unexamined_sitting,
+    prepare_unexamined_case,
+    take_to_sitting,
+)
 from tests.journeys.installation import Installation, Json
-from tests.journeys.officials import HARDSHIP, play_between, prepare_example_case
+from tests.journeys.officials import play_between
+from tests.support.variations import variations
 
 TEN_MCI = {"what": "hardship", "count": "10", "votes": "for"}
 REASON = {"reason": "В протоколе 10 МРП вместо 100."}
@@ -23,7 +29,7 @@ async def send_first_case_back(sitting: HardshipSitting) -> None:
 
 
 async def test_table_is_recorded_whole_or_not_at_all(installation: Installation) -> None:
-    sitting = await convene_hardship_sitting(installation, 4)
+    sitting = await convene_unexamined_sitting(installation, 4)
     chair, deputy, *others = sitting.members
     wrong = sitting.build_results(
         {**TEN_MCI, "count": "301"}, {"votes": "against"}, TEN_MCI, {"votes": "for", "recused": [deputy]}
@@ -57,7 +63,7 @@ async def test_table_is_recorded_whole_or_not_at_all(installation: Installation)
 
 
 async def test_members_own_vote_is_never_overwritten(installation: Installation) -> None:
-    sitting = await convene_hardship_sitting(installation, 1)
+    sitting = await convene_unexamined_sitting(installation, 1)
     item, results = f"{sitting.path}/items/{sitting.cases[0].application}", f"{sitting.path}/results"
     await sitting.send("secretary", f"{sitting.path}/roll-call", {"present": sitting.members})
     await sitting.send("secretary", f"{item}/note", {"note": "Заслушан акт."})
@@ -76,7 +82,7 @@ async def test_members_own_vote_is_never_overwritten(installation: Installation)
 
 
 async def test_case_is_voted_on_again_sent_back_and_granted_after_a_new_sitting(installation: Installation) -> None:
-    sitting = await convene_hardship_sitting(installation, 2)
+    sitting = await convene_unexamined_sitting(installation, 2)
     case = sitting.cases[0]
     revote = f"{sitting.path}/items/{case.application}/revote"
     referral = f"{COMMISSION}/determinations/{case.application}/referral"
@@ -116,7 +122,7 @@ async def test_case_is_voted_on_again_sent_back_and_granted_after_a_new_sitting(
 
 
 async def test_withdrawal_is_accepted_after_a_revote_and_after_a_case_is_sent_back(installation: Installation) -> None:
-    sitting = await convene_hardship_sitting(installation, 2)
+    sitting = await convene_unexamined_sitting(installation, 2)
     sent_back, reopened = sitting.cases
     await sitting.record(TEN_MCI, TEN_MCI)
     await reopened.intake.withdraw_application(reopened.example_case.acts[0])
@@ -129,11 +135,46 @@ async def test_withdrawal_is_accepted_after_a_revote_and_after_a_case_is_sent_ba
     assert [(await sitting.get_state(case))["status"]["code"] for case in sitting.cases] == ["withdrawn"] * 2
 
 
+@pytest.mark.parametrize("is_signed", variations([False, True], always=[False]))
+async def test_withdrawal_after_the_vote_is_accepted_once_the_protocol_is_signed(
+    installation: Installation, is_signed: bool
+) -> None:
+    sitting = await convene_unexamined_sitting(installation, 1)
+    [case] = sitting.cases
+    await sitting.record(TEN_MCI)
+    if is_signed:
+        await sitting.sign(await sitting.draft_protocol())
+    await case.intake.withdraw_application(case.example_case.acts[0])
+    if not is_signed:
+        assert (await sitting.get_state(case))["status"]["code"] == "in-progress"
+        await sitting.sign(await sitting.draft_protocol())
+    assert (await sitting.get_state(case))["status"]["code"] == "withdrawn"
+
+
+async def test_refusal_needs_no_proposal_but_cannot_be_corrected_to_a_grant(installation: Installation) -> None:
+    """The application would be granted without a benefit to give."""
+    sitting = await convene_unexamined_sitting(installation, 1)
+    application = sitting.cases[0].application
+    item = f"{sitting.path}/items/{application}"
+    await sitting.send("secretary", f"{sitting.path}/roll-call", {"present": sitting.members})
+    await sitting.send("secretary", f"{item}/note", {"note": "-"})
+    [proposal] = [c for c in await sitting.get("secretary", f"{sitting.path}/commands") if c["name"] == "propose-help"]
+    choices = proposal["form"]["properties"]["what"]["oneOf"]
+    assert [choice["title"].replace("\N{NO-BREAK SPACE}", " ") for choice in choices[:2]] == [
+        "Outdoor wheelchair: 50 MCI – 99 100 ₸",
+        "Indoor wheelchair: 21,5 MCI – 42 613 ₸",
+    ]
+    await sitting.send("secretary", f"{item}/decision", {"reasons": "-", "silent": sitting.members})
+    correction = {"member": sitting.members[0], "choice": "for", "reason": "-", "reasons": "-"}
+    path = f"{sitting.path}/corrections/{application}/vote"
+    await sitting.send_refused("secretary", path, correction, "nothing-proposed")
+
+
 @pytest.mark.usefixtures("paper_sittings")
 async def test_table_flags_help_that_was_already_granted_this_year(installation: Installation) -> None:
-    granted = await prepare_example_case(installation, HARDSHIP)
+    granted = await prepare_unexamined_case(installation)
     await play_between(granted, "register")
-    again = await prepare_example_case(installation, HARDSHIP)
+    again = await prepare_unexamined_case(installation)
     again.applicant = replace(again.applicant, number=granted.applicant.number)
     await take_to_sitting(installation, [again])
     sitting = await HardshipSitting(installation, [again]).convene()
