@@ -31,7 +31,7 @@ from tests.access.callers import (
 )
 from tests.journeys.evaluations import open_evaluation
 from tests.journeys.installation import Installation
-from tests.journeys.paper_sittings import PaperSittingActions
+from tests.journeys.paper_sittings import hold_sittings_on_paper
 from tests.support.agencies import add_agency
 
 INTAKE, COMMISSION, NOTIFICATION = (f"/api/{name}/v1" for name in ("intake", "commission", "notification"))
@@ -196,7 +196,7 @@ async def play_case(
     """Play an example case to its end. `observe` sees each request of the case just before it is sent."""
     driver, markers = await _prepare_driver(installation, procedure, example)
     if has_paper_sitting:
-        driver.sittings = PaperSittingActions(driver, driver.hearing, driver.competition)
+        hold_sittings_on_paper(driver)
     clients = make_outsiders(installation) | _make_officials(installation, driver)
     clients[OUTSIDE_AGENCY] = await _add_outside_agency(installation, procedure)
     other_procedure = (

@@ -11,6 +11,7 @@ from tests.browser.chromium import launch_chromium
 from tests.browser.page_checks import LayoutChecker
 from tests.browser.visitors import ACTION_TIMEOUT_MILLISECONDS, Visitors
 from tests.journeys.installation import Installation
+from tests.journeys.paper_sittings import paper_sittings  # noqa: F401 - a fixture
 from tests.support.area_installations import get_area_installation
 from tests.support.in_process_jobs import in_process_jobs  # noqa: F401 - a fixture
 

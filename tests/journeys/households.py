@@ -1,11 +1,8 @@
-"""Prepares Sozak's hardship cases: with an address for a site commission, or without a visit and a sitting."""
+"""Registers Sozak's hardship cases with an address, and passes them on to a site commission."""
 
 from typing import Any
 
 from tests.journeys.installation import Installation
-from tests.journeys.other_procedures import StepwiseDriver
-from tests.journeys.social_assistance import _build_short_edition
-from tests.support.law_today import prepare_case
 
 INTAKE, EXPERTISE = "/api/intake/v1", "/api/expertise/v1"
 HARDSHIP, PROVIDER = "sozak-2015/hardship", "sozak-social"
@@ -36,15 +33,3 @@ async def register_household(
     await installation.send_ok(clerk, f"{EXPERTISE}/applications/{application}/passed-papers", {"step": "send"})
     await installation.wait_until_consistent(application)
     return str(application)
-
-
-async def prepare_short_case(
-    installation: Installation, *, decided_at: str = "2015-12-04 10:00", **benefit: str
-) -> StepwiseDriver:
-    """Return a driver for the three acts of `grant_benefit`, for a test that stops between them."""
-    acts = (
-        {"do": "register", "at": "2015-11-23 10:20"},
-        {"do": "determine", "at": decided_at, **benefit},
-        {"do": "notify", "at": "2015-12-07 11:00"},
-    )
-    return await prepare_case(installation, _build_short_edition(), acts)

@@ -6,7 +6,7 @@ from reglament.demo.driver import ExampleCaseDriver
 from reglament.examples.format import ExampleCase, ScriptedCaseAction, parse_local_time
 from reglament.examples.loading import load_example_case
 from tests.journeys.installation import Installation
-from tests.journeys.paper_sittings import PaperSittingActions
+from tests.journeys.paper_sittings import hold_sittings_on_paper
 
 HARDSHIP = "sozak-2015/hardship"
 SENT = [{"do": "register", "at": "11-23 10:20"}, {"do": "pass-on", "step": "send", "at": "11-23 11:00"}]
@@ -51,7 +51,7 @@ async def play_register_cases(installation: Installation) -> dict[str, ExampleCa
     for key, (name, title, script) in SCRIPTS.items():
         acts = tuple(ScriptedCaseAction.model_validate(act | {"at": f"2015-{act['at']}"}) for act in script)
         case = cases[key] = ExampleCaseDriver(stage, ExampleCase(**{**dict(example), "acts": acts}))
-        case.sittings = PaperSittingActions(case, case.hearing, case.competition)
+        hold_sittings_on_paper(case)
         case.applicant = replace(case.applicant, name=name, project={"title": title})
     steps = [(act, case) for case in cases.values() for act in case.example_case.acts]
     for act, case in sorted(steps, key=lambda step: step[0].at):

@@ -38,12 +38,17 @@ async def prepare_hardship_case(
 
 
 async def prepare_short_case(
-    installation: Installation, what: str, count: str | None = None, *, with_household: bool = False
+    installation: Installation,
+    what: str | None = None,
+    count: str | None = None,
+    *,
+    with_household: bool = False,
+    decided_at: str = "2015-12-04 10:00",
 ) -> StepwiseDriver:
     """Return a driver for a case on the days of the example case `granted`, but without its home visit and sitting."""
     acts = (
         {"do": "register", "at": "2015-11-23 10:20"},
-        {"do": "determine", "at": "2015-12-04 10:00", "what": what, "count": count},
+        {"do": "determine", "at": decided_at, "what": what, "count": count},
         {"do": "notify", "at": "2015-12-07 10:00"},
     )
     return await prepare_case(installation, _build_short_edition(with_household), acts)

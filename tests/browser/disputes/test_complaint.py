@@ -2,11 +2,15 @@
 
 import re
 
+import pytest
+
 from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.browser.page_checks import LayoutChecker
 from tests.browser.visitors import Visitors
 from tests.journeys.complaints import REFUSED_ACTS, ContestedCase
 from tests.journeys.installation import Installation
+
+pytestmark = pytest.mark.usefixtures("paper_sittings")
 
 TEXT, REASONS = "Мен осы ауданда қырық жыл тұрамын.", "Тұрғылықты жері анықтамамен расталды."
 CERTIFICATE = make_sample_scan_pdf("a certificate of residence")

@@ -11,6 +11,8 @@ from tests.journeys.installation import Installation
 from tests.journeys.officials import hire_official
 from tests.support.hearing import REASONS, HeardCase, prepare_heard_case
 
+pytestmark = pytest.mark.usefixtures("paper_sittings")
+
 OBJECTION, ANSWER = "Мен Созақта қырық жыл тұрамын.", "Анықтамада басқа мекенжай көрсетілген."
 
 

@@ -1,8 +1,12 @@
 """The head cancels a refusal, and the applicant follows the application into its successor."""
 
+import pytest
+
 from tests.browser.visitors import Visitors
 from tests.journeys.installation import Installation
 from tests.journeys.successors import REFUSAL, begin_hardship
+
+pytestmark = pytest.mark.usefixtures("paper_sittings")
 
 REASON = "Табыс екі рет есептелген."
 

@@ -16,6 +16,7 @@ from tests.browser.plain_page import PlainPage, read_text
 from tests.browser.sample_pages import create_paid_list_case
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.journeys.installation import Installation
+from tests.journeys.paper_sittings import hold_sittings_on_paper
 from tests.support.variations import variations
 from tests.support.whole_system import run_installation
 
@@ -68,6 +69,7 @@ async def installation(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterato
         example = load_example_case(HARDSHIP, "granted")[1]
         for acts in list_scripts():
             driver = ExampleCaseDriver(stage, example.model_copy(update={"acts": tuple(acts)}))
+            hold_sittings_on_paper(driver)
             await driver.play_all_actions()
             await office.wait_until_consistent(driver.application)
         await stage.move_demo_clock(parse_local_time("2015-12-10 12:00", ZONE))

@@ -2,6 +2,8 @@
 
 from dataclasses import replace
 
+import pytest
+
 from reglament.demo.driver import ExampleCaseDriver
 from tests.browser.plain_page import PlainPage
 from tests.browser.visitors import Visitors
@@ -60,6 +62,7 @@ async def assert_three_million_are_stated(
     assert (state["awarded"], "3 000 000" in " ".join(notice["text"].split())) == ("3000000.00", True)
 
 
+@pytest.mark.usefixtures("paper_sittings")
 async def test_head_sees_the_verdict_in_tenge_and_a_short_budget_makes_raising_it_the_main_button(
     installation: Installation, visitors: Visitors
 ) -> None:

@@ -26,7 +26,6 @@ from tests.journeys.filing import (
     create_registered_application,
     take_granted_application,
 )
-from tests.journeys.households import prepare_short_case
 from tests.journeys.installation import Installation, Json
 from tests.journeys.outside_agencies import DISCLOSURES_SQL, SOZAK, connect_agency, find_account, read_feed
 from tests.journeys.social_assistance import (
@@ -37,6 +36,7 @@ from tests.journeys.social_assistance import (
     grant_benefit,
     pay_list,
     prepare_hardship_case,
+    prepare_short_case,
     propose_list,
 )
 from tests.support.agencies import AGENCIES_API, AddedAgency

@@ -6,9 +6,10 @@ from decimal import Decimal
 
 from shared.contracts.commission import ApplicationDetermined
 from tests.journeys.filing import COMMISSION, INTAKE, NOTIFICATION
-from tests.journeys.households import IBAN, prepare_short_case, register_household
+from tests.journeys.households import IBAN, register_household
 from tests.journeys.installation import Installation
 from tests.journeys.officials import HARDSHIP, prepare_example_case
+from tests.journeys.social_assistance import prepare_short_case
 
 REASON = {"reason": "The IIN is the neighbour's"}
 

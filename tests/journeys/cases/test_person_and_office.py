@@ -13,9 +13,10 @@ from services.notification.settings import MailSettings
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.documents.pdf_text import extract_pdf_text
-from tests.journeys.households import EXPERTISE, HARDSHIP, INTAKE, PROVIDER, prepare_short_case, register_household
+from tests.journeys.households import EXPERTISE, HARDSHIP, INTAKE, PROVIDER, register_household
 from tests.journeys.installation import Installation
 from tests.journeys.officials import play_between, prepare_example_case
+from tests.journeys.social_assistance import prepare_short_case
 
 
 def make_site_commission(installation: Installation, unit: str) -> Client:

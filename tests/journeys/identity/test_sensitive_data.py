@@ -23,9 +23,15 @@ from shared.kernel.subscriptions.held_events import list_dead_letter_events
 from shared.transport.cluster import KafkaCluster
 from tests.journeys.erasure import erase_applicant, open_path
 from tests.journeys.filing import create_registered_application
-from tests.journeys.households import prepare_short_case
 from tests.journeys.installation import DRY_RUN_HEADERS, Installation
-from tests.journeys.social_assistance import PAYMENTS, approve_list, pay_list, prepare_hardship_case, propose_list
+from tests.journeys.social_assistance import (
+    PAYMENTS,
+    approve_list,
+    pay_list,
+    prepare_hardship_case,
+    prepare_short_case,
+    propose_list,
+)
 from tests.support.variations import exhaustive_case
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 

@@ -17,9 +17,9 @@ from reglament.client.client import Answered, Client
 from reglament.demo.driver import ExampleCaseDriver
 from services.intake.offices.register import api
 from shared.identity.roles import AccountRoleGrant, Role
-from tests.journeys.households import prepare_short_case
 from tests.journeys.installation import Installation
 from tests.journeys.register_cases import play_register_cases
+from tests.journeys.social_assistance import prepare_short_case
 
 REGISTER = "/api/intake/v1/register"
 RECEIVED_DAY = {"from": "2015-11-23", "to": "2015-11-23"}

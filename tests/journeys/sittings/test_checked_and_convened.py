@@ -52,9 +52,8 @@ class TestDocumentCheck:
 class TestPostponedSitting:
     async def test_postponing_to_a_date_keeps_the_application_on_the_agenda(self, installation: Installation) -> None:
         sitting = await create_convened_sitting(installation)
-        assert (await sitting.applications[0].get_cabinet_state())["sitting"][
-            "starts_at"
-        ] == "2019-12-03T10:00:00+06:00"
+        convened = await sitting.applications[0].get_cabinet_state()
+        assert convened["sitting"]["starts_at"] == "2019-12-03T10:00:00+06:00"
         await installation.set_clock("2019-11-28 10:00")
         request = {"starts_at": format_karaganda_time("2019-12-05 10:00"), "reason": "Зал бос емес."}
         await installation.send_ok("executor", f"{sitting.path}/postponement", request)
