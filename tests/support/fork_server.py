@@ -91,14 +91,13 @@ def exit_without_unloading(code: int) -> NoReturn:
 
 def analyse_routes_once() -> None:
     """Make the APIs of all forked processes borrow routes that are already analysed."""
-    from tests.support.apis import _used_builders, build_with_borrowed_routes
+    from tests.support.apis import build_with_borrowed_routes
     from tests.support.service_apps import APPS, import_main
 
     for name, api in APPS:
         list(iter_route_contexts(api.routes))
         service, _, builder = name.partition(".")
         module = import_main(service)
-        _used_builders.add(getattr(module, builder))
         setattr(module, builder, partial(build_with_borrowed_routes, getattr(module, builder)))
 
 

@@ -11,7 +11,7 @@ from fastapi import FastAPI
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.store.vault import KeyVault
 from tests.architecture.sources import list_services
-from tests.support.apis import borrow_routes
+from tests.support.apis import build_with_borrowed_routes
 from tests.support.stores import FixedClock
 
 
@@ -29,12 +29,8 @@ def build_all_apps() -> Iterator[tuple[str, FastAPI]]:
         arguments = {"node": node, "public_key": key.public_key(), "key": key, "secret": b"secret"}
         for name, make in inspect.getmembers(main, inspect.isfunction):
             if make.__module__ == main.__name__ and inspect.signature(make).return_annotation is FastAPI:
-                yield (
-                    f"{service}.{name}",
-                    borrow_routes(
-                        make(**{p: v for p, v in arguments.items() if p in inspect.signature(make).parameters})
-                    ),
-                )
+                given = [arguments[p] for p in inspect.signature(make).parameters if p in arguments]
+                yield f"{service}.{name}", build_with_borrowed_routes(make, *given)
 
 
 APPS = list(build_all_apps())
