@@ -1,19 +1,23 @@
 """Shared fixtures: one PostgreSQL server and one Kafka broker per test run, each started when a test first needs it."""
 
+import asyncio
+import gc
 import os
 import shutil
 import signal
 import socket
 import ssl
 import subprocess
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator, Callable, Generator, Iterator
 from functools import partial
 from pathlib import Path
 from pkgutil import resolve_name
 from typing import Any
 
+import asyncpg
 import httpx
 import pytest
+import uvloop
 from argon2 import PasswordHasher
 from hypothesis import settings
 
@@ -24,9 +28,15 @@ from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.gateway.proxy_http import DEFAULT_TIMEOUTS_SECONDS
 from reglament.interpreter import tune_interpreter_after_startup, tune_interpreter_for_startup
 from shared.identity import passwords
+from tests.support.bundled_acts import load_editions_with_cache
 from tests.support.containers import ContainerPostgres, postgres_container
+from tests.support.run_files import lock_run_file
+from tests.support.stores import skip_disk_upkeep
 from tests.support.warm_stores import WarmStores
 
+GC_THRESHOLD_OBJECTS = 100_000
+"""Higher than the product's, because tests need no short pauses."""
+FIRST_CUSTOM_TYPE_OID = 10_000
 MAX_PAUSE_SECONDS = 5
 SHORT_TIMEOUTS = (
     "services.intake.agencies.feed.api.MAX_WAIT_SECONDS",
@@ -55,19 +65,53 @@ settings.register_profile("sample", settings.get_profile("untimed"), max_example
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    """Let property tests draw 25 examples, or Hypothesis's default of 100 in an exhaustive run.
+    """Cache the bundled acts, and let property tests draw 25 examples, or 100 in an exhaustive run.
 
     Only that run lets Hypothesis parse all our modules for constants to draw, which takes each worker over ten seconds.
     """
+    config.add_cleanup((patch := pytest.MonkeyPatch()).undo)
+    patch.setattr("shared.procedure.editions.load_editions_from_act_folder", load_editions_with_cache)
     if not config.getoption("exhaustive"):
-        config.add_cleanup((patch := pytest.MonkeyPatch()).undo)
         patch.setattr("hypothesis.internal.conjecture.providers.is_local_module_file", lambda _: False)
     settings.load_profile("untimed" if config.getoption("exhaustive") else "sample")
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_make_collect_report(collector: pytest.Collector) -> Generator[None, Any, Any]:
+    """Let one worker at a time import a test file, so that the others find its bytecode compiled."""
+    if not isinstance(collector, pytest.Module):
+        return (yield)
+    with lock_run_file(collector.nodeid.replace("/", ".")):
+        return (yield)
 
 
 def pytest_collection_finish() -> None:
     """Run the same after-import step as the product's processes."""
     tune_interpreter_after_startup()
+    gc.set_threshold(GC_THRESHOLD_OBJECTS)
+
+
+@pytest.fixture(scope="session")
+def _asyncio_loop_factory() -> Callable[[], asyncio.AbstractEventLoop]:
+    """Use uvloop, as the product does. pytest-asyncio's hook for this would give synchronous tests a second loop."""
+    return uvloop.new_event_loop
+
+
+@pytest.fixture(scope="session", autouse=True)
+def built_in_types_looked_up_once() -> Iterator[None]:
+    """Share what asyncpg learns about types such as `uuid[]`. Asking costs more than opening the connection."""
+    look_up, answers = asyncpg.Connection._introspect_types, {}
+
+    async def look_up_once(connection: asyncpg.Connection, oids: set[int], seconds: float | None) -> Any:
+        if max(oids) >= FIRST_CUSTOM_TYPE_OID:
+            return await look_up(connection, oids, seconds)
+        if (key := frozenset(oids)) not in answers:
+            answers[key] = await look_up(connection, oids, seconds)
+        return answers[key]
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(asyncpg.Connection, "_introspect_types", look_up_once)
+        yield
 
 
 @pytest.fixture(scope="session", autouse=True)
@@ -145,6 +189,7 @@ def embedded_postgres(locales: Path, tmp_path_factory: pytest.TempPathFactory) -
         patch.setitem(CLEAN_ENVIRONMENT, "LOCPATH", str(locales))
         server = EmbeddedPostgres(tmp_path_factory.mktemp("postgres"))
         server.start()
+    skip_disk_upkeep(server)
     yield server
     server.stop()
 

@@ -19,7 +19,6 @@ from tests.commission.office import (
 )
 from tests.commission.regions import Region, open_region
 from tests.support.apis import borrow_routes
-from tests.support.bundled_acts import cached_bundled_acts  # noqa: F401 - a fixture
 from tests.support.in_process_jobs import in_process_jobs  # noqa: F401 - a fixture
 from tests.support.stores import FixedClock, open_empty_vault
 from tests.support.warm_stores import WarmStores

@@ -18,7 +18,6 @@ from tests.intake.intake_client import MONDAY, SECRET, SIGNING_KEY, IntakeClient
 from tests.intake.online_applicant import OnlineApplicant
 from tests.intake.published_editions import publish_or_copy_editions
 from tests.support.apis import build_with_borrowed_routes
-from tests.support.bundled_acts import cached_bundled_acts  # noqa: F401 - a fixture
 from tests.support.in_process_jobs import in_process_jobs  # noqa: F401 - a fixture
 from tests.support.stores import FixedClock, open_empty_vault
 from tests.support.warm_stores import WarmStores

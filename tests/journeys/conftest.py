@@ -5,7 +5,6 @@ import pytest
 from tests.journeys.installation import Installation
 from tests.journeys.paper_sittings import paper_sittings  # noqa: F401 - a fixture
 from tests.support.area_installations import get_area_installation
-from tests.support.bundled_acts import cached_bundled_acts  # noqa: F401 - a fixture
 from tests.support.in_process_jobs import in_process_jobs  # noqa: F401 - a fixture
 
 

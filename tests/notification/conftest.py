@@ -12,7 +12,6 @@ from shared.kernel.store.vault import KeyVault
 from tests.notification.fake_smtp import FakeSmtpServer
 from tests.notification.harness import NotificationHarness
 from tests.notification.story import PROVIDER, CaseStory, utc
-from tests.support.bundled_acts import cached_bundled_acts  # noqa: F401 - a fixture
 from tests.support.stores import FixedClock, open_empty_vault
 from tests.support.warm_stores import WarmStores
 

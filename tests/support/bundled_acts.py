@@ -3,20 +3,13 @@
 from functools import cache
 from pathlib import Path
 
-import pytest
-
 from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR, PublishedEdition, load_editions_from_act_folder
 
 _load_once = cache(load_editions_from_act_folder)
 
 
-@pytest.fixture(autouse=True)
-def cached_bundled_acts(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Applies to the folder whose `conftest.py` imports it. Other acts are read each time, because tests edit them."""
-    monkeypatch.setattr("shared.procedure.editions.load_editions_from_act_folder", _load_editions)
-
-
-def _load_editions(folder: Path) -> list[PublishedEdition]:
+def load_editions_with_cache(folder: Path) -> list[PublishedEdition]:
+    """Replaces `load_editions_from_act_folder`. Other acts are read each time, because tests edit them."""
     if folder.parent == BUILT_IN_LEGAL_ACTS_DIR:
         return list(_load_once(folder))
     return load_editions_from_act_folder(folder)

@@ -73,12 +73,16 @@ class ScratchDatabase:
         return self.postgres.build_database_dsn(get_database_name(self.name), self.name)
 
 
+def skip_disk_upkeep(postgres: EmbeddedPostgres) -> None:
+    """Switch off what only a power failure or a long life would need. With hundreds of databases, it is costly."""
+    (postgres.data / "postgresql.auto.conf").write_text("fsync = off\nautovacuum = off\n")
+    os.kill(postgres.pid, signal.SIGHUP)
+
+
 @contextmanager
 def run_postgres_without_fsync(home: Path, hba_file: Path | None = None) -> Iterator[EmbeddedPostgres]:
-    """Run a server whose commits and checkpoints do not wait for the disk. Only a power failure would show the difference."""
     with EmbeddedPostgres(home, hba_file) as postgres:
-        (postgres.data / "postgresql.auto.conf").write_text("fsync = off\n")
-        os.kill(postgres.pid, signal.SIGHUP)
+        skip_disk_upkeep(postgres)
         yield postgres
 
 

@@ -3,9 +3,11 @@
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from pathlib import Path
+from unittest.mock import patch
 from uuid import uuid4
 
 import httpx
+from starlette.types import ASGIApp
 
 from reglament.client.client import Client
 from reglament.demo.environment import DemoEnvironment
@@ -24,7 +26,13 @@ from tests.support.stores import run_postgres_without_fsync
 PROCEDURE = "karaganda-2019/new-business-ideas"
 
 
-class SystemWithOrderedClock(PartitionableSystem):
+class PreparedSystem(PartitionableSystem):
+    """Runs on a copy of the prepared databases, with an `OrderedClock`."""
+
+    async def start(self) -> ASGIApp:
+        with patch("reglament.storage.stores.prepare_databases"):  # It would open forty connections to change nothing.
+            return await super().start()
+
     async def _open_clock(self) -> Clock:
         running = await super()._open_clock()
         return OrderedClock(running.pool, await running.now())
@@ -40,7 +48,7 @@ async def run_installation(mode: str, bootstrap: str | None, folder: Path) -> As
     with run_postgres_without_fsync(folder) as postgres:
         home = InstallationHome.open(postgres.home, demonstration=True)
         cluster = KafkaCluster(bootstrap, prefix=f"{uuid4().hex[:8]}.") if bootstrap else None
-        system = SystemWithOrderedClock(home, postgres, cluster)
+        system = PreparedSystem(home, postgres, cluster)
         try:
             async with (
                 serve_on_free_port(await system.start()) as url,
