@@ -48,6 +48,10 @@ def is_running(pid: int) -> bool:
     return False
 
 
+def count_threads(pid: int) -> int:
+    return len(list(Path(f"/proc/{pid}/task").iterdir()))
+
+
 @pytest.fixture
 def blocking_file(tmp_path: Path) -> Path:
     """A named pipe that blocks any process that opens it."""
@@ -58,6 +62,8 @@ def blocking_file(tmp_path: Path) -> Path:
 async def wait_for_new_child(parent_pid: int, existing_pids: list[int]) -> int:
     async with asyncio.timeout(TIMEOUT_SECONDS):
         while not (new := [pid for pid in list_child_pids(parent_pid) if pid not in existing_pids]):
+            await asyncio.sleep(0.01)
+        while count_threads(new[0]) == 1:  # It starts a thread once it has read its job.
             await asyncio.sleep(0.01)
     return new[0]
 
@@ -147,3 +153,18 @@ class TestSubprocessLimits:
         os.kill(await wait_for_new_child(os.getpid(), existing_pids), signal.SIGKILL)
         with pytest.raises(SubprocessFailed):
             await task
+
+    async def test_subprocess_that_dies_before_it_gets_its_job_raises_check_failed(
+        self, blocking_file: Path, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        start = asyncio.create_subprocess_exec
+
+        async def start_and_kill(*command, **options):
+            process = await start(*command, **options)
+            process.kill()
+            await process.wait()
+            return process
+
+        monkeypatch.setattr(asyncio, "create_subprocess_exec", start_and_kill)
+        with pytest.raises(SubprocessFailed):
+            await self.check_errors(blocking_file, TABLE_VALIDATION_RESOURCE_LIMITS)

@@ -66,7 +66,8 @@ async def run_in_subprocess(job: partial[None], on_message: SubprocessMessageHan
     )
     try:
         assert process.stdin
-        process.stdin.write(pickle.dumps(job))
+        if not process.stdin.is_closing():  # uvloop raises on a write if the subprocess has already died
+            process.stdin.write(pickle.dumps(job))
         await _read_subprocess_messages(process, on_message)
     finally:
         with suppress(ProcessLookupError):
