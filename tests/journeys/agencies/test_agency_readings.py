@@ -2,11 +2,11 @@
 
 import json
 from functools import partial
+from pathlib import Path
 from uuid import UUID, uuid4
 
 import pytest
 
-from reglament.client.client import Answered, Client
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.examples.loading import load_example_case
 from services.intake.agencies.disclosure import grants
@@ -17,12 +17,13 @@ from shared.contracts.disclosures import DisclosedPerson
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
 from shared.web.agency_readings import record_names_disclosed_to_agency
+from tests.intake.agencies.readings import CASES, get_status, look_up
+from tests.journeys.agencies.connectors import add_connector, run_connector
 from tests.journeys.erasure import erase_applicant, open_path
 from tests.journeys.filing import (
     INTAKE,
     POWER_OF_ATTORNEY_DOCUMENTS,
     SIGNER_BY_PARTY,
-    ApplicationDriver,
     create_registered_application,
     take_granted_application,
 )
@@ -39,20 +40,9 @@ from tests.journeys.social_assistance import (
     prepare_short_case,
     propose_list,
 )
-from tests.support.agencies import AGENCIES_API, AddedAgency
+from tests.support.agencies import AddedAgency
 from tests.support.identity_provider import add_portal
 from tests.support.whole_system import PROCEDURE
-
-CASES = f"{AGENCIES_API}/cases"
-
-
-async def get_status(client: Client, path: str) -> int:
-    return (await client.http.get(path, headers={"Authorization": f"Bearer {client.token}"})).status_code
-
-
-async def look_up(agency: Client, number: str, year: int) -> list[tuple[str, str, bool]]:
-    found = await agency.command(f"{AGENCIES_API}/lookups", {"number": number, "year": year})
-    return [(period["since"], period["until"], period["stopped"]) for period in found["items"]]
 
 
 async def list_agency_readings(installation: Installation, account: str) -> list[Json]:
@@ -87,32 +77,6 @@ async def test_applicant_and_auditor_see_who_read_the_name_and_on_what_ground(in
     ):
         text = (await open_path(installation, reader, path)).text
         assert [part in text for part in ("Tax office", "Legal ground: Tax Code, 24", reading["number"])] == [True] * 3
-
-
-async def test_agency_without_the_right_or_the_procedure_gets_nothing(installation: Installation) -> None:
-    filing = await create_registered_application(installation)
-    _, without_right = await connect_agency(installation, "cases", "money", "terms")
-    _, elsewhere = await connect_agency(installation, "people", "applications", "benefits", procedures=SOZAK)
-    for route in ("people", "benefits", "application", "application/form", f"application/documents/{'0' * 64}"):
-        assert await get_status(without_right, f"{CASES}/{filing.id}/{route}") == 403
-        assert await get_status(elsewhere, f"{CASES}/{filing.id}/{route}") == 404
-    for no_case in (uuid4(), filing.account):
-        assert await get_status(elsewhere, f"{CASES}/{no_case}/people") == 404
-    with pytest.raises(Answered) as refused:
-        await look_up(without_right, filing.number, 2019)
-    assert refused.value.status == 403
-    assert await list_agency_readings(installation, filing.account) == []
-
-
-async def test_lookup_of_a_stranger_is_shown_once_they_have_an_account(installation: Installation) -> None:
-    number, (_, district) = installation.new_iin(), await connect_agency(installation, "lookup")
-    assert await look_up(district, number, 2019) == []
-    filing = await ApplicationDriver(installation, number).register()
-    assert await look_up(district, number, 2019) == []  # the case is still running
-    readings = await list_agency_readings(installation, filing.account)
-    assert [(r["what"], r["application"]) for r in readings] == [("whether any help was granted", None)] * 2
-    logged = await installation.system.nodes["intake"].store.pool.fetch("select openings::text from openings")
-    assert number not in str(logged)
 
 
 async def test_erasure_reaches_exactly_the_agencies_that_had_the_person(installation: Installation) -> None:
@@ -153,39 +117,57 @@ async def test_erasure_reaches_exactly_the_agencies_that_had_the_person(installa
     assert await list_told_erasures(installation, *agencies) == [[case.application]] * 4 + [[]]
 
 
-async def test_list_is_read_by_pages_and_one_persons_erasure_is_passed_on(installation: Installation) -> None:
-    """Each person gets 5 MCI of 2016 for 9 May: 5 × 2 121 = 10 605."""
+async def test_list_is_read_by_pages_and_one_persons_erasure_is_passed_on(
+    installation: Installation, tmp_path: Path
+) -> None:
+    """Each person gets 5 MCI of 2016 for 9 May: 5 × 2 121 = 10 605. A move on 17 April stops it from 1 April.
+
+    The example connector of E-sobes follows the same list.
+    """
+
+    async def read_e_sobes_record() -> list[tuple[str, str, str | None]]:
+        await run_connector(installation, "e_sobes.py", e_sobes, tmp_path)
+        record = json.loads((tmp_path / "benefits" / f"{case.application}.json").read_text(encoding="utf-8"))
+        return [(b["person"]["name"], b["sum"], b["stop"] and b["stop"]["since"]) for b in record["benefits"]]
+
     aigul, bekzat, dana = [(installation.new_iin(), name) for name in ("Айгүл", "Бекзат", "Дана")]
     case = await propose_list(installation, aigul, bekzat, dana)
     executor, path = await case.stage.get_client("executor"), f"{CASES}/{case.application}"
     await executor.command(
         f"{INTAKE}/applications/{case.application}/people/struck", {"number": dana[0], "ground": "death"}
     )
+    e_sobes = await add_connector(installation, tmp_path, "benefits")
     await approve_list(case)
-    await executor.command(
-        f"{PAYMENTS}/circumstances", {"number": bekzat[0], "ground": "moved-away", "since": "2016-04-17"}
-    )
     await pay_list(installation, case)
     partial_reader, client = await connect_agency(installation, "people", procedures=SOZAK)
     await client.get(f"{path}/people", limit=1)
     assert await list_agency_readings(installation, await find_account(installation, bekzat[0])) == []
     [reading] = await list_agency_readings(installation, await find_account(installation, aigul[0]))
     assert reading["application"] == case.application
+    assert await read_e_sobes_record() == [("Айгүл", "10605.00", None), ("Бекзат", "10605.00", None)]
+
+    await executor.command(
+        f"{PAYMENTS}/circumstances", {"number": aigul[0], "ground": "moved-away", "since": "2016-04-17"}
+    )
+    await installation.wait_until_consistent(f"{case.application}:1")
+
+    assert await read_e_sobes_record() == [("Айгүл", "10605.00", "2016-04-01"), ("Бекзат", "10605.00", None)]
     whole_reader, client = await connect_agency(installation, "people", "benefits", "lookup", procedures=SOZAK)
     pages = [[p["name"] for p in page["items"]] async for page in client.pages(f"{path}/people", limit=2)]
     assert pages == [["Айгүл", "Бекзат"], ["Дана"]]
     given = [(b["person"]["name"], b["sum"], b["stop"]) for b in (await client.get(f"{path}/benefits"))["items"]]
     assert given == [
-        ("Айгүл", "10605.00", None),
-        ("Бекзат", "10605.00", {"since": "2016-04-01", "ground": "moved-away"}),
+        ("Айгүл", "10605.00", {"since": "2016-04-01", "ground": "moved-away"}),
+        ("Бекзат", "10605.00", None),
     ]
     found = [await look_up(client, number, 2016) for number, _ in (aigul, bekzat, dana)]
-    assert found == [[("2016-05-01", "2016-05-31", False)], [], []]
+    assert found == [[], [("2016-05-01", "2016-05-31", False)], []]
 
     await erase_applicant(installation, case, await find_account(installation, bekzat[0]))
 
     assert [p["name"] for p in (await client.get(f"{path}/people"))["items"]] == ["Айгүл", "Дана"]
     assert await list_told_erasures(installation, partial_reader, whole_reader) == [[], [case.application]]
+    assert await read_e_sobes_record() == [("Айгүл", "10605.00", "2016-04-01")]
 
     # The commission service gave the name just before the erasure, and its event reaches intake only now.
     late = [
@@ -258,14 +240,6 @@ async def test_business_grant_is_a_benefit_of_one_day_with_its_sum(installation:
     assert await look_up(client, filing.number, 2019) == [(given["since"], given["since"], False)]
 
 
-async def test_annulled_case_is_about_nobody(installation: Installation) -> None:
-    filing = await create_registered_application(installation)
-    _, client = await connect_agency(installation, "people", "applications")
-    await installation.send_ok("head", f"{filing.path}/annulment", {"reason": "A wrong IIN"})
-    assert (await client.get(f"{CASES}/{filing.id}/people"))["items"] == []
-    assert await get_status(client, f"{CASES}/{filing.id}/application") == 404
-
-
 async def test_register_reads_the_name_only_while_its_question_is_open(installation: Installation) -> None:
     filing = await create_registered_application(installation)
     agency, register = await connect_agency(installation, "answers", questions=["alive"])
@@ -280,18 +254,6 @@ async def test_register_reads_the_name_only_while_its_question_is_open(installat
     finally:
         await agency.end()
     assert len(await list_agency_readings(installation, filing.account)) == 1
-
-
-async def test_representative_is_named_in_the_application_and_sees_the_reading(installation: Installation) -> None:
-    filing, named = (
-        await create_registered_application(installation),
-        {"number": installation.new_iin(), "name": "Марат"},
-    )
-    naming = {"representative": named | {"until": "2020-06-01"}, "documents": POWER_OF_ATTORNEY_DOCUMENTS}
-    await installation.send_ok("clerk", f"{filing.path}/representative", naming)
-    _, workplace = await connect_agency(installation, "applications")
-    assert (await workplace.get(f"{CASES}/{filing.id}/application"))["representative"] == named
-    assert len(await list_agency_readings(installation, await find_account(installation, named["number"]))) == 1
 
 
 async def test_applicant_sees_a_portal_through_which_their_representative_logs_in(installation: Installation) -> None:

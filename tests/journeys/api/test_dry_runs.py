@@ -20,6 +20,7 @@ LIST_TABLES_SQL = (
     " where relkind in ('r', 'S') and nspname in ('public', 'views') and relname <> all($1)"
     " and has_table_privilege(c.oid, 'select')"
 )
+HASH_TABLE_SQL = "select '{table}', md5(coalesce(string_agg(t::text, ' ' order by t::text), '')) from {table} t"
 VOLATILE_TABLES = ["cursors", "watermarks"]
 """Tables in which the services constantly record their progress, so they are not compared."""
 MAX_ATTEMPTS = 5
@@ -29,11 +30,11 @@ async def hash_all_tables(installation: Installation) -> dict[str, Any]:
     """Return a checksum of every table of every service and of the key store."""
     pools = {name: node.store.pool for name, node in installation.system.nodes.items()}
     pools["keys"] = installation.system.nodes["intake"].vault.pool
-    checksums = {}
+    checksums: dict[str, str] = {}
     for name, pool in pools.items():
-        for row in await pool.fetch(LIST_TABLES_SQL, VOLATILE_TABLES):
-            query = f"select md5(coalesce(string_agg(t::text, ' ' order by t::text), '')) from {row['relname']} t"
-            checksums[f"{name}.{row['relname']}"] = await pool.fetchval(query)
+        tables = [row["relname"] for row in await pool.fetch(LIST_TABLES_SQL, VOLATILE_TABLES)]
+        rows = await pool.fetch(" union all ".join(HASH_TABLE_SQL.format(table=table) for table in tables))
+        checksums |= {f"{name}.{table}": checksum for table, checksum in rows}
     return checksums
 
 

@@ -1,7 +1,6 @@
 """An installation with `signatures: eds`: every signature uses a certificate, and documents can be verified offline."""
 
 import re
-from dataclasses import replace
 from io import StringIO
 from pathlib import Path
 
@@ -10,44 +9,31 @@ from rich.console import Console
 from typer.testing import CliRunner
 
 from reglament.cli import app
-from reglament.client.papers import SERVICES
 from reglament.demo import signing
 from reglament.demo.driver import ExampleCaseDriver
-from reglament.demo.people import DEMO_USERS, EXPERT_USERNAMES
+from reglament.demo.people import DEMO_USERS
 from reglament.embedded import demo_commands
 from reglament.examples.format import parse_local_time
 from reglament.examples.loading import load_example_case
 from shared.documents.embedded_signatures import verify_embedded_signatures
-from shared.eds.evidence import DigitalSignatureEvidence
 from tests.documents.pdf_text import extract_pdf_text
 from tests.eds.keys import BIN
 from tests.journeys.example_cases import PORTAL_CASES, play_and_compare
+from tests.journeys.identity.signed_documents import (
+    assert_portal_case_is_signed,
+    count_valid_signatures,
+    download_signed_documents,
+    require_certificates,
+)
 from tests.journeys.installation import Installation
-from tests.support.variations import exhaustive_case, variations
+from tests.journeys.social_assistance import play_acts
+from tests.support.variations import exhaustive_case
 from tests.support.whole_system import PROCEDURE
-
-GRANT_SIGNATURE_COUNTS = {"notice": 1, "contract": 3}
-SIGNATURE_COUNTS = {
-    "atyrau-2019/grants": {"contract": 1},
-    "atyrau-2019/infrastructure": {"extract": 1},
-    "karaganda-2019/infrastructure": {"extract": 1, "cover-letter": 1},
-    "karaganda-2019/innovation-projects": GRANT_SIGNATURE_COUNTS,
-    "karaganda-2019/new-business-ideas": GRANT_SIGNATURE_COUNTS,
-    "shymkent-2019/infrastructure": {"extract": 1},
-    "shymkent-2019/innovation-projects": GRANT_SIGNATURE_COUNTS,
-    "shymkent-2019/new-business-ideas": GRANT_SIGNATURE_COUNTS,
-}
-"""For each procedure, the documents of a granted case and the number of signatures on each."""
-FROM_HOME_SAMPLE = [
-    ("karaganda-2019/innovation-projects", "portal-granted"),
-]
 
 
 @pytest.fixture(autouse=True)
-def require_certificates(installation: Installation, monkeypatch: pytest.MonkeyPatch) -> None:
-    """All services share one verifier, which is frozen."""
-    notary = installation.system.notary
-    monkeypatch.setitem(vars(notary), "trust", replace(notary.trust, signatures="eds"))
+def certificates_only(installation: Installation, monkeypatch: pytest.MonkeyPatch) -> None:
+    require_certificates(installation, monkeypatch)
 
 
 async def prepare_example_case(installation: Installation, code: str, name: str) -> ExampleCaseDriver:
@@ -56,42 +42,15 @@ async def prepare_example_case(installation: Installation, code: str, name: str)
     return ExampleCaseDriver(stage, example_case, by_certificate=True)
 
 
-async def download_signed_documents(case: ExampleCaseDriver) -> dict[str, bytes]:
-    """Download the latest document of each kind that people sign."""
-    by_kind = {
-        paper["kind"]: (client, paper["href"])
-        for client in (await case.stage.get_client("clerk"), await case.stage.get_client("secretary"))
-        for service in SERVICES
-        for paper in await client.get(f"/api/{service}/v1/applications/{case.application}/papers")
-        if paper["kind"] not in ("receipt", "protocol-annex", "pay-list")
-    }
-    return {kind: (await client.file(href))[1] for kind, (client, href) in by_kind.items()}
-
-
-def count_valid_signatures(papers: dict[str, bytes]) -> dict[str, int]:
-    """Return the number of valid signatures on each document whose pages match its signed text."""
-    by_kind = {kind: verify_embedded_signatures(paper) for kind, paper in papers.items()}
-    return {kind: len(enclosed.signatures) for kind, enclosed in by_kind.items() if enclosed.covers_pages}
-
-
-@pytest.mark.parametrize(("code", "name"), variations(PORTAL_CASES, always=FROM_HOME_SAMPLE), ids=str)
+@pytest.mark.exhaustive
+@pytest.mark.parametrize(("code", "name"), PORTAL_CASES, ids=str)
 async def test_portal_case_matches_its_example_case_and_its_result_is_signed(
     installation: Installation, code: str, name: str
 ) -> None:
+    """In `make test`, `test_sensitive_data.py` checks one of these cases before it erases the applicant."""
     case = await prepare_example_case(installation, code, name)
     await play_and_compare(case.stage.published, case.example_case, case)
-    papers = await download_signed_documents(case)
-    assert [kind for kind, paper in papers.items() if "без ЭЦП" in extract_pdf_text(paper)] == []
-    papers.pop("protocol", None)
-    assert count_valid_signatures(papers) == {
-        "application": 1,
-        **({"refusal": 1} if "refused" in name else SIGNATURE_COUNTS[code]),
-    }
-    if any(act.do == "examine" for act in case.example_case.acts):
-        head = await case.stage.get_client("institute-head")
-        [filed] = (await head.get(f"/api/expertise/v1/expertises/{case.application}"))["conclusions"]
-        signed, _ = DigitalSignatureEvidence.model_validate(filed["eds"]).verify_at_signing_time(filed["text"])
-        assert signed.certificate_holder.iin == DEMO_USERS[EXPERT_USERNAMES[0]].number
+    await assert_portal_case_is_signed(case, name)
 
 
 @pytest.mark.parametrize(
@@ -107,6 +66,15 @@ async def test_reports_and_decisions_of_single_officials_are_signed(
     case = await prepare_example_case(installation, code, "granted")
     await case.play_all_actions()
     assert count_valid_signatures(await download_signed_documents(case)).items() >= dict.fromkeys(signed, 1).items()
+
+
+async def test_home_visit_and_income_reports_are_signed(installation: Installation) -> None:
+    case = await prepare_example_case(installation, "sozak-2015/hardship", "granted")
+    await play_acts(case, until="convene")
+    executor = await case.stage.get_client("executor")
+    papers = await executor.get(f"/api/expertise/v1/applications/{case.application}/papers")
+    reports = {paper["kind"]: (await executor.file(paper["href"]))[1] for paper in papers}
+    assert count_valid_signatures(reports) == {"report": 1, "income": 1}
 
 
 @pytest.mark.exhaustive

@@ -22,7 +22,9 @@ from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.subscriptions.held_events import list_dead_letter_events
 from shared.transport.cluster import KafkaCluster
 from tests.journeys.erasure import erase_applicant, open_path
+from tests.journeys.example_cases import play_and_compare
 from tests.journeys.filing import create_registered_application
+from tests.journeys.identity.signed_documents import assert_portal_case_is_signed, require_certificates
 from tests.journeys.installation import DRY_RUN_HEADERS, Installation
 from tests.journeys.social_assistance import (
     PAYMENTS,
@@ -35,6 +37,7 @@ from tests.journeys.social_assistance import (
 from tests.support.variations import exhaustive_case
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
+INNOVATION_PROCEDURE = "karaganda-2019/innovation-projects"
 TITLE = "Ауруханадан кейінгі ем"
 CORRECTION_REASON = "The surname is Bekova, not Bekov"
 MONTHLY_SUM = "43405.80"
@@ -245,37 +248,28 @@ async def test_erased_person_on_a_list_keeps_no_ground(installation: Installatio
     await assert_read_models_hold_nothing(installation, f"{case.application}:1", SECRETS)
 
 
-@pytest.mark.parametrize("form", ["encrypted", exhaustive_case("released")])
-@pytest.mark.parametrize(
-    ("procedure", "example"),
-    [
-        ("karaganda-2019/innovation-projects", "portal-granted"),
-        exhaustive_case("karaganda-2019/infrastructure", "granted"),
-        exhaustive_case("karaganda-2019/new-business-ideas", "refused"),
-        exhaustive_case("sozak-2015/hardship", "refused"),
-    ],
-)
-async def test_citizens_case_of_any_procedure_opens_after_erasure(
-    installation: Installation, procedure: str, example: str, form: str, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    """No bundled act gives a citizen a contract or an expert examination, so every applicant counts as one here."""
+async def prepare_citizens_case(
+    installation: Installation, procedure: str, example: str, monkeypatch: pytest.MonkeyPatch
+) -> tuple[ExampleCaseDriver, re.Pattern[str]]:
+    """Return an example case with a planted title and amount, and the pattern of its secrets.
+
+    No bundled act gives a citizen a contract or an expert examination, so every applicant counts as one here.
+    """
     monkeypatch.setattr(AnyRegistered, "get_data_owner", lambda event: DataOwner(event.applicant.person))
     published, example_case = load_example_case(procedure, example)
     start = parse_local_time(example_case.acts[0].at, published.edition.act.zone)
-    case = ExampleCaseDriver(await installation.get_stage(procedure, start), example_case)
+    stage = await installation.get_stage(procedure, start)
+    case = ExampleCaseDriver(stage, example_case)
     amount = {"amount": "1234567.00"} if "amount" in case.applicant.project else {}
     case.applicant = replace(case.applicant, project={**case.applicant.project, "title": TITLE, **amount})
     grounds = (f'"{ground.code}"|{ground.title.en}' for ground in published.edition.procedure.refusal_grounds)
-    secrets = re.compile("|".join((TITLE, r"1\s?234\s?567", *grounds)))
-    since = await read_last_positions(installation)
-    with store_events_in(form):
-        await case.play_all_actions()
-        await installation.wait_until_consistent(case.application)
-    readable = {kind for kind, text in await read_stored_events(installation, since) if secrets.search(text)}
-    assert bool(readable) == (form == "released"), readable
+    return case, re.compile("|".join((TITLE, r"1\s?234\s?567", *grounds)))
 
+
+async def assert_erasure_leaves_nothing(
+    installation: Installation, case: ExampleCaseDriver, secrets: re.Pattern[str]
+) -> None:
     await erase_applicant(installation, case)
-
     paths = await list_case_paths(installation, case)
     for reader in (
         await case.stage.get_client("head"),
@@ -283,3 +277,41 @@ async def test_citizens_case_of_any_procedure_opens_after_erasure(
     ):
         await assert_nothing_is_shown(installation, reader, paths, secrets)
     await assert_read_models_hold_nothing(installation, case.application, secrets)
+
+
+async def test_citizens_case_signed_by_certificate_opens_after_erasure(
+    installation: Installation, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """This is also the portal case whose result and signatures `make test` checks."""
+    require_certificates(installation, monkeypatch)
+    case, secrets = await prepare_citizens_case(installation, INNOVATION_PROCEDURE, "portal-granted", monkeypatch)
+    since = await read_last_positions(installation)
+    await play_and_compare(case.stage.published, case.example_case, case)
+    await installation.wait_until_consistent(case.application)
+    assert [kind for kind, text in await read_stored_events(installation, since) if secrets.search(text)] == []
+    await assert_portal_case_is_signed(case, "portal-granted")
+    await assert_erasure_leaves_nothing(installation, case, secrets)
+
+
+@pytest.mark.exhaustive
+@pytest.mark.parametrize("form", ["encrypted", "released"])
+@pytest.mark.parametrize(
+    ("procedure", "example"),
+    [
+        (INNOVATION_PROCEDURE, "portal-granted"),
+        ("karaganda-2019/infrastructure", "granted"),
+        ("karaganda-2019/new-business-ideas", "refused"),
+        ("sozak-2015/hardship", "refused"),
+    ],
+)
+async def test_citizens_case_of_any_procedure_opens_after_erasure(
+    installation: Installation, procedure: str, example: str, form: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    case, secrets = await prepare_citizens_case(installation, procedure, example, monkeypatch)
+    since = await read_last_positions(installation)
+    with store_events_in(form):
+        await case.play_all_actions()
+        await installation.wait_until_consistent(case.application)
+    readable = {kind for kind, text in await read_stored_events(installation, since) if secrets.search(text)}
+    assert bool(readable) == (form == "released"), readable
+    await assert_erasure_leaves_nothing(installation, case, secrets)

@@ -12,6 +12,7 @@ from openpyxl import load_workbook
 from reglament.client.client import Client
 from tests.intake.agencies.feed.reading import list_names, read_to_the_end
 from tests.journeys.installation import Installation, Json
+from tests.journeys.other_procedures import StepwiseDriver
 from tests.support.agencies import add_agency
 from tests.support.hearing import switch_hearing
 from tests.support.law_today import build_short_hardship, local_time, prepare_case
@@ -54,9 +55,37 @@ def pick(found: Json, *names: str) -> list[Any]:
     return [found[name] for name in names]
 
 
-async def test_successor_counts_as_its_first_application(installation: Installation) -> None:
-    head = await play_case(installation, "report", REGISTRATION, *HEARING, *LATE_REFUSAL, COMPLAINT, *SECOND_ROUND)
-    own = {"provider": "sozak-short-report"}
+async def assert_open_hearing_and_overdue_complaint_are_listed(
+    installation: Installation, driver: StepwiseDriver, head: Client, own: dict[str, str]
+) -> None:
+    """Play the case up to its complaint, and check the registers on the way."""
+    await driver.play_until("object")
+    await installation.wait_until_consistent(driver.application)
+    [heard] = (await head.get(REGISTER, **own, hearing="now"))["items"]
+    assert heard["refuse_from"] == "2026-03-17T09:00:00+05:00"  # 13 and 16 March are the days to object
+
+    await driver.play_until("complain")
+    await installation.wait_until_consistent(driver.application)
+    assert (await head.get(REGISTER, **own, hearing="now"))["items"] == []
+    [refused] = (await head.get(REGISTER, **own, outcome="refused"))["items"]
+    assert (refused["has_open_complaint"], heard["has_open_complaint"]) == (True, False)
+    assert (await head.get(f"{REGISTER}/complaints", **own, late="true"))["total"] == 0
+    await installation.stage.move_demo_clock(local_time("2026-05-12 09:00"))
+    [complaint] = (await head.get(f"{REGISTER}/complaints", **own, late="true", state="open"))["items"]
+    assert pick(complaint, "due", "overdue") == ["2026-05-08T18:30:00+05:00", True]
+
+
+async def test_disputed_case_is_listed_while_open_and_counts_as_one_application(installation: Installation) -> None:
+    published, own = build_short_hardship("report"), {"provider": "sozak-short-report"}
+    driver = await prepare_case(
+        installation, published, (REGISTRATION, *HEARING, *LATE_REFUSAL, COMPLAINT, *SECOND_ROUND)
+    )
+    await switch_hearing(installation, published, on=True)
+    head = await driver.stage.get_client("head")
+    await assert_open_hearing_and_overdue_complaint_are_listed(installation, driver, head, own)
+
+    await driver.play_all_actions()  # This moves the clock back, so the complaint is decided in time.
+    await installation.wait_until_consistent(driver.application)
     march, may = [await head.get(f"{REGISTER}/report", **own, **period) for period in (MARCH, MAY)]
     counts = pick(march["totals"], "all", "granted", "refused", "paper", "heard", "anew", "late", "sum")
     assert counts == [1, 1, 0, 1, 1, 1, 1, "64875.00"]
@@ -82,28 +111,6 @@ async def test_successor_counts_as_its_first_application(installation: Installat
     assert "anew_of" not in first[0]["data"]
     ended = [event["data"] for event in events if event["subject"] == row["id"]][-1]
     assert pick(ended, "anew_of", "sum") == [complaint["application"], "64875.00"]
-
-
-async def test_open_hearing_and_overdue_complaint_are_listed(installation: Installation) -> None:
-    own = {"provider": "sozak-short-pending"}
-    published = build_short_hardship("pending")
-    driver = await prepare_case(installation, published, (REGISTRATION, *HEARING, *LATE_REFUSAL, COMPLAINT))
-    await switch_hearing(installation, published, on=True)
-    await driver.play_until("object")
-    await installation.wait_until_consistent(driver.application)
-    head = await driver.stage.get_client("head")
-    [heard] = (await head.get(REGISTER, **own, hearing="now"))["items"]
-    assert heard["refuse_from"] == "2026-03-17T09:00:00+05:00"  # 13 and 16 March are the days to object
-
-    await driver.play_until("complain")
-    await installation.wait_until_consistent(driver.application)
-    assert (await head.get(REGISTER, **own, hearing="now"))["items"] == []
-    [refused] = (await head.get(REGISTER, **own, outcome="refused"))["items"]
-    assert (refused["has_open_complaint"], heard["has_open_complaint"]) == (True, False)
-    assert (await head.get(f"{REGISTER}/complaints", **own, late="true"))["total"] == 0
-    await installation.stage.move_demo_clock(local_time("2026-05-12 09:00"))
-    [complaint] = (await head.get(f"{REGISTER}/complaints", **own, late="true", state="open"))["items"]
-    assert pick(complaint, "due", "overdue") == ["2026-05-08T18:30:00+05:00", True]
 
 
 @pytest.mark.exhaustive
