@@ -24,8 +24,8 @@ async def browser() -> AsyncIterator[Browser]:
 
 
 @pytest.fixture(scope="session")
-def layout(browser: Browser) -> LayoutChecker:
-    return LayoutChecker(browser)
+def layout(browser: Browser, pytestconfig: pytest.Config) -> LayoutChecker:
+    return LayoutChecker(browser, is_exhaustive=pytestconfig.getoption("exhaustive"))
 
 
 @pytest.fixture(scope="module")
@@ -45,10 +45,17 @@ async def installation(
     return await get_area_installation(request.node.parent, mode, bootstrap, tmp_path_factory)
 
 
-@pytest.fixture(scope="module")
-async def module_visitors(installation: Installation, browser: Browser) -> AsyncIterator[Visitors]:
-    async with aclosing(Visitors(browser, installation.url)) as visitors:
+@pytest_asyncio.fixture(scope="session", loop_scope="session")
+async def session_visitors(browser: Browser) -> AsyncIterator[Visitors]:
+    async with aclosing(Visitors(browser, "")) as visitors:
         yield visitors
+
+
+@pytest.fixture(scope="module")
+async def module_visitors(installation: Installation, session_visitors: Visitors) -> Visitors:
+    """The files that share an installation also share its open tabs."""
+    await session_visitors.switch_site(installation.url)
+    return session_visitors
 
 
 @pytest.fixture

@@ -2,8 +2,17 @@
 
 from playwright.async_api import Locator
 
-NEXT_KEY_JS = """e => e === document.activeElement ? null
-  : e.type === 'radio' && document.activeElement.name === e.name ? 'ArrowDown' : 'Tab'"""
+NEXT_KEYS_JS = """target => {
+  const focused = document.activeElement, precedes = (a, b) => a.compareDocumentPosition(b) & a.DOCUMENT_POSITION_FOLLOWING;
+  if (target === focused) return [];
+  if (target.type === 'radio' && focused.name === target.name) return ['ArrowDown'];
+  if (focused === document.body) return ['Tab'];
+  const stops = [...document.querySelectorAll('a[href], button, input:not([type=radio]), select, textarea, summary')].filter(
+    e => precedes(focused, e) && precedes(e, target) && e.tabIndex >= 0 && !e.disabled
+      && e.checkVisibility({visibilityProperty: true}));
+  return Array(stops.length + 1).fill('Tab');
+}"""
+"""A script that lists keys which bring the focus nearer to the target, and never past it."""
 
 
 class PointerInput:
@@ -65,7 +74,8 @@ class KeyboardInput(PointerInput):
         """Move the focus to the target with Tab, or with the arrow keys inside a group of radio buttons."""
         element = await target.element_handle()
         for _ in range(200):
-            if not (key := await element.evaluate(NEXT_KEY_JS)):
+            if not (keys := await element.evaluate(NEXT_KEYS_JS)):
                 return
-            await target.page.keyboard.press(key)
+            for key in keys:
+                await target.page.keyboard.press(key)
         raise AssertionError(f"no key leads to {target}")

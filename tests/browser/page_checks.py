@@ -49,8 +49,8 @@ class LayoutChecker:
     This is much cheaper than a visit, because each width has one tab that keeps the style sheet and axe-core loaded.
     """
 
-    def __init__(self, browser: Browser) -> None:
-        self._browser = browser
+    def __init__(self, browser: Browser, is_exhaustive: bool) -> None:
+        self._browser, self._is_exhaustive = browser, is_exhaustive
         self._tabs: dict[int, Page] = {}
 
     async def assert_fits(self, page: PlainPage, width: int = 360) -> None:
@@ -58,6 +58,10 @@ class LayoutChecker:
 
     async def assert_fits_and_is_accessible(self, page: PlainPage, width: int = 360) -> None:
         await self._check(page, width, is_audited=True)
+
+    async def assert_variation_fits(self, page: PlainPage, width: int = 360) -> None:
+        """Check a page whose template another test audits. Only an exhaustive run repeats the audit."""
+        await self._check(page, width, is_audited=self._is_exhaustive)
 
     async def _check(self, page: PlainPage, width: int, is_audited: bool) -> None:
         tab = await self._get_tab(width)

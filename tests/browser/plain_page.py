@@ -90,7 +90,7 @@ class PlainPage:
         return read_text(row)
 
     async def goto(self, address: str | httpx.URL, status: int = 200) -> None:
-        self._show(await self.http.get(address), status)
+        self.show(await self.http.get(address), status)
 
     async def follow(self, selector: str = "a", text: str = "") -> None:
         await self.goto(self.response.url.join(self.find(selector, text).attrib["href"]))
@@ -101,7 +101,7 @@ class PlainPage:
 
     async def reload(self) -> None:
         """Repeat the last request, even if it posted a form."""
-        self._show(await self.http.send(self.response.request), 200)
+        self.show(await self.http.send(self.response.request))
 
     async def submit(self, answers: Mapping[str, Any] = {}, button: str = "", status: int = 200) -> None:
         """Press a button, by default the first, after answering the fields with these names. The others keep their values.
@@ -124,9 +124,9 @@ class PlainPage:
             response = await self.http.post(url, files=parts)
         else:
             response = await self.http.post(url, data=values)
-        self._show(response, status)
+        self.show(response, status)
 
-    def _show(self, response: httpx.Response, status: int) -> None:
+    def show(self, response: httpx.Response, status: int = 200) -> None:
         self.response, self.root = response, parse_html(response.text)
         assert response.status_code == status, f"{response.status_code} from {response.url}: {self.read()}"
 

@@ -29,6 +29,12 @@ pytestmark = pytest.mark.own_installation
 
 KINDS = [page.name for page in SAMPLE_PAGES]
 KINDS_WITH_PICTURES = ("service", "help-guide", "case", "application")
+AUDITED_KINDS = {
+    *("services", "help-guide", "paper", "register", "selection-mixed", "scoring", "command", "incomplete-packages"),
+    *("payments", "sitting-to-print", "application", "complaint-in-list", "second-factor", "policies"),
+    *("agency-renew", "disclosures", "evaluation-import", "comparison-body", "act-taken-over", "demonstration"),
+}
+"""The sample that `make test` checks for accessibility. `command` stands for all the forms that are built from a schema."""
 PICTURE_PATTERN = re.compile(r"/diagrams/(wide|narrow)\.svg|/help/\w+/[\w-]+\.webp")
 READ_BROWSER_STORAGE_JS = (
     "() => JSON.stringify([location, document.cookie, {...localStorage}, {...sessionStorage}, history.state, name])"
@@ -68,6 +74,7 @@ def test_sample_pages_cover_every_portal_page() -> None:
     visited = [place.address.partition("?")[0].format_map(placeholders) for place in SAMPLE_PAGES]
     seen = {next(page.path for page in pages if page.path_regex.fullmatch(address)) for address in visited}
     assert seen == {page.path for page in pages}
+    assert set(KINDS) >= AUDITED_KINDS
 
 
 @pytest.fixture(scope="module")
@@ -101,15 +108,16 @@ def rotate_languages(sample: SamplePage) -> list[Language]:
 async def test_page_is_small_safe_and_readable(
     visitors: Visitors, layout: LayoutChecker, sample: SamplePage, exhaustive: bool
 ) -> None:
-    """`make test` reads the page in one language, and checks every fifth page for accessibility.
+    """`make test` reads the page in one language and on a phone, and only `AUDITED_KINDS` also on a wide screen.
 
     The length of words matters on a phone, so only that width is repeated in other languages.
     """
     language, *other_languages = rotate_languages(sample)
     place, widths = KINDS.index(sample.name), list(VIEWPORT_HEIGHT_BY_WIDTH)
     page = await open_and_check_markup(visitors, sample, language)
-    for width in widths:
-        if exhaustive or (place % 5 == 0 and width == widths[place % 2]):
+    is_audited = sample.name in AUDITED_KINDS
+    for width in widths if exhaustive or is_audited else [360]:
+        if exhaustive or (is_audited and width == widths[place % 2]):
             await layout.assert_fits_and_is_accessible(page, width)
         else:
             await layout.assert_fits(page, width)
@@ -148,7 +156,7 @@ async def test_layout_checker_finds_a_fault(visitors: Visitors, layout: LayoutCh
         await layout.assert_fits_and_is_accessible(page)
 
 
-@pytest.mark.parametrize("sample", variations(KINDS, always=KINDS_WITH_PICTURES), indirect=True)
+@pytest.mark.parametrize("sample", variations(KINDS, always=("service", "help-guide", "case")), indirect=True)
 async def test_page_works_with_its_script_and_pictures(
     visitors: Visitors, sample: SamplePage, exhaustive: bool
 ) -> None:

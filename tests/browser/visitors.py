@@ -48,11 +48,22 @@ class Visitors:
         self._cookies: dict[str, list[Any]] = {}
         self._clients: dict[str, httpx.AsyncClient] = {}
 
+    async def switch_site(self, url: str) -> None:
+        """Start afresh at this URL. The tabs stay open if it is the same, because each is bound to its base URL."""
+        if url != self.url:
+            await self._close_tabs()
+        self.url = url
+        self.forget_users()
+
     async def open_plain(self, handle: str, address: str, language: Language = "en", status: int = 200) -> PlainPage:
         """Open a page without the browser."""
+        page = await self.open_blank(handle, language)
+        await page.goto(address, status)
+        return page
+
+    async def open_blank(self, handle: str, language: Language) -> PlainPage:
         page = PlainPage(await self.get_client(handle))
         page.http.cookies.set("lang", language, domain=page.http.base_url.host)
-        await page.goto(address, status)
         return page
 
     async def get_client(self, handle: str) -> httpx.AsyncClient:
@@ -105,9 +116,12 @@ class Visitors:
 
     async def aclose(self) -> None:
         await self._transport.aclose()
+        await self._close_tabs()
+
+    async def _close_tabs(self) -> None:
         for tabs in self._idle_tabs.values():
-            for page in tabs:
-                await page.context.close()
+            while tabs:
+                await tabs.pop().context.close()
 
 
 def end_session(page: PlainPage) -> None:

@@ -10,6 +10,7 @@ from typing import Any
 from urllib.parse import urlsplit
 from xml.etree.ElementTree import Element
 
+import httpx
 from playwright.async_api import FilePayload, Locator, Page, Response
 
 from shared.documents.sample_scan import make_sample_scan_pdf
@@ -103,18 +104,21 @@ class PageWalker:
     input_method: PointerInput | None = None
     filler: FormFiller = field(default_factory=FormFiller)
     case: str = ""
+    _found: dict[tuple[str, str], httpx.Response] = field(default_factory=dict)
+    """The page of the task that was found last, by user and URL. Doing the task need not fetch it again."""
 
     async def find_task(self, handle: str, kind: str) -> str | None:
         """Return the URL at which this user can do a step of this kind for the case, or None.
 
         It may be a sitting's page.
         """
-        http = await self.visitors.get_client(handle)
+        http = (await self.visitors.open_blank(handle, self.look.language)).http
         start = (await http.get("/work")).text
         rows: list[str] = re.findall(rf'href="([^"]+)"[^>]*data-kind="{kind}"', start)
         for url in rows:
-            page = (await http.get(url)).text
-            if self.case in url + page and ACTION_BUTTON_PATTERN.search(page):
+            page = await http.get(url)
+            if self.case in url + page.text and ACTION_BUTTON_PATTERN.search(page.text):
+                self._found = {(handle, url): page}
                 return url
         return None
 
@@ -141,8 +145,10 @@ class PageWalker:
 
     async def _run_command(self, handle: str, url: str, choose_link: Callable[[Element], Element | None]) -> str:
         """Follow the chosen link and submit its form. If no link is chosen, submit the form on the page itself."""
+        found, self._found = self._found.get((handle, url)), {}
         if self.input_method is None:
-            plain = await self.visitors.open_plain(handle, url, self.look.language)
+            plain = await self.visitors.open_blank(handle, self.look.language)
+            plain.show(found or await plain.http.get(url))
             if (link := choose_link(plain.root)) is not None:
                 await plain.goto(link.attrib["href"])
             await self.submit_plain(plain, ".now form" if link is None else "main form")

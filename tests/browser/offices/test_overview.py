@@ -137,6 +137,7 @@ async def test_overview_with_every_figure_fits_and_is_accessible(
     await layout.assert_fits_and_is_accessible(await visitors.open_plain("head", QUARTER, look.language), look.width)
 
 
+@pytest.mark.usefixtures("paper_sittings")
 async def test_figures_of_a_chosen_period_open_their_rows(installation: Installation, visitors: Visitors) -> None:
     """The period is the day of a list of recipients, in the year after the eight cases."""
     case = await create_paid_list_case(installation)

@@ -42,7 +42,7 @@ async def test_head_finds_overdue_and_late_cases_and_takes_them_away(
     assert [name for name in ("granted", "asked") if page.select(f"a[href={paths[name]}]")] == []
     await page.follow(".tabs a", "Срок нарушен")
     assert "51 532 ₸" in page.read_row(paths["granted"])
-    await layout.assert_fits_and_is_accessible(page, 1280)
+    await layout.assert_variation_fits(page, 1280)
     sheet = load_workbook(BytesIO(await page.download(text="Скачать в Excel"))).worksheets[0]
     assert {"Петрова Нина", "Әбдіров Серік"} <= {row[0] for row in sheet.values}
     await page.follow(text="Печать")

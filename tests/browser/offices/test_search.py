@@ -18,7 +18,7 @@ async def test_search_by_name_keeps_it_out_of_urls_and_survives_going_back(
     await wait_until_listed(installation, *cases)
     found = await visitors.open_plain("clerk", "/cases", "ru")
     await found.submit({"sought": "карлыгаш"})
-    await layout.assert_fits_and_is_accessible(found)
+    await layout.assert_variation_fits(found)
     async with visitors.page("clerk", DisplaySettings("ru", 360)) as page:
         addresses: list[str] = []
         page.on("request", lambda request: addresses.append(unquote(request.url)))

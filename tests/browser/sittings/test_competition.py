@@ -125,6 +125,7 @@ async def finish_and_let_a_winner_decline(competition: SampleCompetition, instal
     assert all(text in extract_pdf_text(pdf) for text in (OBJECTION, ANSWER, "Конкурс қаражаты жетпеді"))
 
 
+@pytest.mark.usefixtures("paper_sittings")
 async def test_scoring_ranking_and_hearing_on_a_phone(
     installation: Installation, visitors: Visitors, layout: LayoutChecker
 ) -> None:

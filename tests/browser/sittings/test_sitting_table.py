@@ -1,6 +1,7 @@
 """A secretary records a whole sitting by a show of hands. The MCI of 2015 is 1,982 tenge."""
 
 import re
+from dataclasses import replace
 
 import pytest
 from playwright.async_api import expect
@@ -17,7 +18,10 @@ from tests.journeys.hardship_sitting import (
     HELD_AT,
     HardshipSitting,
     convene_hardship_sitting,
+    convene_unexamined_sitting,
     create_cases_awaiting_sitting,
+    prepare_unexamined_case,
+    take_to_sitting,
 )
 from tests.journeys.installation import Installation
 from tests.support.variations import variations
@@ -84,7 +88,7 @@ async def test_sitting_is_recorded_in_two_submissions_and_one_item_is_voted_on_a
 async def test_member_adds_a_dissenting_opinion_to_a_paper_signature(
     installation: Installation, visitors: Visitors
 ) -> None:
-    sitting = await convene_hardship_sitting(installation, 1)
+    sitting = await convene_unexamined_sitting(installation, 1)
     page = await visitors.open_plain("secretary", f"/sittings/{sitting.id}", "ru")
     await page.submit(fill_row(sitting, 0, what="hardship", count="10", vote="for"), CHECK)
     await page.submit(button=RECORD_AND_DRAW)
@@ -97,6 +101,14 @@ async def test_member_adds_a_dissenting_opinion_to_a_paper_signature(
     assert page.select("[name=dissent][aria-invalid=true]")
     await page.submit({"dissent": "Ущерб больше."}, "Подписать без ЭЦП")
     assert len(page.select(".voters li", "с особым мнением")) == 1
+
+
+async def convene_on_named_applicants(installation: Installation, count: int) -> HardshipSitting:
+    cases = [await prepare_unexamined_case(installation) for _ in range(count)]
+    for case, name in zip(cases, APPLICANT_NAMES, strict=False):
+        case.applicant = replace(case.applicant, name=name)
+    await take_to_sitting(installation, cases)
+    return await HardshipSitting(installation, cases).convene()
 
 
 async def assert_table_reacts_to_input(visitors: Visitors, sitting: HardshipSitting) -> None:
@@ -119,7 +131,7 @@ async def assert_table_reacts_to_input(visitors: Visitors, sitting: HardshipSitt
 async def test_nothing_typed_is_lost_after_wrong_rows_a_change_of_mind_or_a_new_login(
     installation: Installation, visitors: Visitors, layout: LayoutChecker
 ) -> None:
-    sitting = await convene_hardship_sitting(installation, 4)
+    sitting = await convene_on_named_applicants(installation, 4)
     await assert_table_reacts_to_input(visitors, sitting)
     page = await visitors.open_plain("secretary", f"/sittings/{sitting.id}", "ru")
     typed = {

@@ -100,10 +100,10 @@ FAILED, CANCELLED = {"status": False, "code": "INVOCATION_ERROR"}, {"status": Tr
     ("replies", "expected"),
     [
         ([FAILED, CANCELLED], "Вы не подписали"),
-        ([CANCELLED], "Вы не подписали, ничего не отправлено"),
-        pytest.param([{"status": False, "code": "action.canceled"}], "Вы не подписали", marks=pytest.mark.exhaustive),
+        ([{"status": False, "code": "action.canceled"}], "Вы не подписали, ничего не отправлено"),
+        ([{"success": False}], "NCALayer не смог подписать"),
+        pytest.param([CANCELLED], "Вы не подписали, ничего не отправлено", marks=pytest.mark.exhaustive),
         pytest.param([FAILED, FAILED], "NCALayer не смог подписать", marks=pytest.mark.exhaustive),
-        pytest.param([{"success": False}], "NCALayer не смог подписать", marks=pytest.mark.exhaustive),
     ],
 )
 async def test_page_asks_again_without_a_time_stamp_only_after_a_failure(
@@ -146,6 +146,7 @@ class TestNcalayerErrorMessages:
             await page.click("[data-eds]")
             await page.get_by_text("Браузер не пускает этот сайт к NCALayer").wait_for()
 
+    @pytest.mark.exhaustive
     async def test_page_explains_that_signing_failed(self, public_site: PublicSite) -> None:
         async def send_reply(_: Any) -> Any:
             return FAILED

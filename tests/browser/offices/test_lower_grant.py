@@ -8,9 +8,12 @@ from reglament.demo.driver import ExampleCaseDriver
 from tests.browser.plain_page import PlainPage
 from tests.browser.visitors import Visitors
 from tests.documents.pdf_text import extract_pdf_text
+from tests.journeys.hardship_sitting import prepare_unexamined_case
 from tests.journeys.installation import Installation
 from tests.journeys.officials import play_between, prepare_example_case
 from tests.support.whole_system import PROCEDURE
+
+pytestmark = pytest.mark.usefixtures("paper_sittings")
 
 BUDGETS = "/api/commission/v1/budgets"
 
@@ -62,11 +65,10 @@ async def assert_three_million_are_stated(
     assert (state["awarded"], "3 000 000" in " ".join(notice["text"].split())) == ("3000000.00", True)
 
 
-@pytest.mark.usefixtures("paper_sittings")
 async def test_head_sees_the_verdict_in_tenge_and_a_short_budget_makes_raising_it_the_main_button(
     installation: Installation, visitors: Visitors
 ) -> None:
-    case = await prepare_example_case(installation, "sozak-2015/hardship")
+    case = await prepare_unexamined_case(installation)
     await play_between(case, "register", "determine")
     assert (await case.fetch_case_state(""))["awarded"] is None
     head, path = await case.stage.get_client("head"), f"{BUDGETS}/sozak-social/2015"
