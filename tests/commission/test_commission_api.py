@@ -694,6 +694,23 @@ class TestWithdrawal:
         details = await office.get_json(FARIDA, f"/sittings/{sitting}")
         assert details["items"][0]["off"] == "withdrawn"
 
+    async def test_withdrawal_during_the_vote_takes_only_its_item_off_the_agenda(
+        self, office: CommissionDriver
+    ) -> None:
+        withdrawn, remaining = [await office.create_admitted_application() for _ in range(2)]
+        sitting = await office.convene_sitting(withdrawn, remaining)
+        await office.begin_sitting(sitting)
+        await office.discuss_item(sitting, withdrawn)
+        votes = f"/sittings/{sitting}/items/{withdrawn}/votes"
+        await office.post_ok(ASEL, votes, choice="for")
+        await office.ask_to_withdraw(withdrawn)
+        await office.wait_until_processed()
+        assert await office.post_refused(BOLAT, votes, choice="for") == "not-on-agenda"
+        items = (await office.get_json(FARIDA, f"/sittings/{sitting}"))["items"]
+        assert {UUID(item["application"]): item["off"] for item in items} == {withdrawn: "withdrawn", remaining: None}
+        await office.decide_item(sitting, remaining)
+        assert (await office.load_case(remaining)).progress.get_open_step("draw-protocol")
+
     async def test_withdrawal_after_the_decision_is_declined(self, office: CommissionDriver) -> None:
         application = await office.create_admitted_application()
         sitting = await office.convene_sitting(application)

@@ -13,6 +13,7 @@ import pytest
 from services.commission.benefits.entitlement.balance import spread_received_sums_over_months
 from shared.case.money.payment_status import get_granted_benefit
 from shared.case.successors import calculate_increase_over_earlier_grants
+from shared.contracts.intake import WithdrawalRequested
 from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails
 from shared.contracts.personal import Personal
 from shared.contracts.successors import Predecessor
@@ -188,6 +189,18 @@ class TestMoneyOfBothDecisions:
         await replace_grant(district, await district.create_grant(0, "once", count="1000"), "monthly", count="200")
         assert await district.issue_pay_list() == [(0, "200.00")]
         assert await district.get_reserved_and_owed() == ("1800.00", "0.00")
+
+    async def test_withdrawn_successor_leaves_the_old_benefit_due(self, district: District) -> None:
+        office, old = district.office, await district.create_grant(0, "once", count="259500")
+        successor = await create_successor(district, old)
+        request = WithdrawalRequested(happened_at=office.clock.at, asked_through="cabinet")
+        await office.deliver_event("intake", str(successor), request, old)
+        await office.wait_until_processed()
+        ended = (await load_current_case(district, successor)).progress.ended
+        assert ended
+        assert ended.outcome == "withdrawn"
+        assert await district.issue_pay_list() == [(0, "259500.00")]
+        assert await district.get_reserved_and_owed() == ("259500.00", "0.00")
 
     async def test_official_cannot_grant_less_than_before(self, district: District) -> None:
         successor = await create_successor(district, await district.create_grant(0, "once", count="259500"))

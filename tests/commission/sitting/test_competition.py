@@ -9,8 +9,12 @@ import pytest
 
 from services.commission.sitting.model.refusals import ProtocolAlreadyApproved
 from services.notification.cabinet.standing import StandingResponse, describe_competition_result
+from services.notification.cabinet.succession import (
+    describe_predecessor_and_successor_cases,
+    select_message_about_cancelled_decision,
+)
 from shared.case.money.payment_orders import find_payment_order_of_case
-from shared.contracts.successors import HeldGrant
+from shared.contracts.successors import DecisionCancelled, HeldGrant
 from tests.commission.competitions import CALL_CLOSES, JURY, Competition, open_competition, split_total
 from tests.commission.office import ASEL, BOLAT, CHINGIZ, EXECUTOR, FARIDA, HEAD, CommissionDriver
 from tests.documents.pdf_text import extract_pdf_text
@@ -307,8 +311,17 @@ async def grant_less_than_asked(competition: Competition, *losing_sums: str) -> 
 async def test_decliner_cannot_claim_back_money_that_went_to_the_next(competition: Competition) -> None:
     first, second = await grant_less_than_asked(competition, "900000.00")
     await competition.office.post_ok(first, f"/contracts/{first}/decline")
+    assert (await competition.get_call())["free"] == "1200000.00"
     await competition.finish(await competition.rank({await competition.cancel_decision(second): ()}))
     successor = await competition.satisfy_complaint(first)
+    succession = describe_predecessor_and_successor_cases(await competition.office.load_case(successor))
+    assert succession
+    assert succession["least"] is None
+    declined = await competition.office.load_case(first)
+    cancelled = declined.get_latest_event(DecisionCancelled)
+    assert cancelled
+    message = select_message_about_cancelled_decision(declined, cancelled)
+    assert message == ("lapsed-grant-cancelled", {"successor": competition.numbers[successor]})
     await competition.rank({successor: ()})
     assert await competition.get_results(successor) == [("20.00", 1, "money-ran-out")]
     assert (await competition.get_call())["free"] == "300000.00"

@@ -59,23 +59,6 @@ async def test_earlier_help_and_the_account_are_shown_to_the_provider_only(insta
     assert (len(history["items"]), history["helped_this_year"], history["sum_this_year"]) == (1, False, "0.00")
 
 
-async def test_help_through_a_list_is_earlier_help(installation: Installation) -> None:
-    listed = await prepare_example_case(installation, "sozak-2015/memorial-days")
-    await listed.play_all_actions()
-    await installation.get_stage(HARDSHIP, await installation.system.nodes["intake"].clock.now())
-    number, name = listed.applicant.people[0]
-    application = await register_household(installation, "shu", name, "Шу, 14", number)
-    [item] = (await (await listed.stage.get_client("head")).get(f"{INTAKE}/applications/{application}/history"))[
-        "items"
-    ]
-    assert (item["id"], item["by_list"], item["outcome"], item["this_year"]) == (
-        listed.application,
-        True,
-        "granted",
-        True,
-    )
-
-
 async def test_corrected_report_keeps_its_files_and_adds_new_ones(installation: Installation) -> None:
     case = await prepare_example_case(installation, HARDSHIP)
     await case.stage.move_demo_clock(case.parse_local_time("2015-11-23 10:00"))

@@ -2,6 +2,8 @@
 
 import json
 
+import pytest
+
 from reglament.client.client import Client
 from reglament.demo.people import DEMO_PASSWORD
 from tests.documents.pdf_text import extract_pdf_text
@@ -26,11 +28,23 @@ async def list_cases(cabinet: Client) -> list[str]:
     return [item["id"] for item in (await cabinet.get(f"{CABINET}/applications"))["items"]]
 
 
+@pytest.fixture(scope="module")
+async def shared_grant(installation: Installation) -> ApplicationDriver:
+    return await take_granted_application(installation)
+
+
+@pytest.fixture
+async def filing(installation: Installation, shared_grant: ApplicationDriver) -> ApplicationDriver:
+    """A case whose contract is open. Each test names a representative of its own."""
+    await installation.set_clock("2019-12-09 10:00")
+    return shared_grant
+
+
 async def test_representative_signs_the_contract_as_the_applicant_and_is_named_on_it(
-    installation: Installation,
+    installation: Installation, filing: ApplicationDriver
 ) -> None:
     """This representative is also the provider's head, who could sign for another party."""
-    filing, number = await take_granted_application(installation), installation.new_iin()
+    number = installation.new_iin()
     grants = [{"role": "head", "provider": installation.stage.provider_code}, {"role": "applicant"}]
     account = {"name": NAME, "number": number, "grants": grants, "password": DEMO_PASSWORD}
     await installation.send_ok(installation.operator, "/api/intake/v1/accounts", account)
@@ -47,8 +61,10 @@ async def test_representative_signs_the_contract_as_the_applicant_and_is_named_o
     assert NAME in extract_pdf_text(paper)
 
 
-async def test_representative_has_no_rights_beyond_the_power_of_attorney(installation: Installation) -> None:
-    filing, number = await take_granted_application(installation), installation.new_iin()
+async def test_representative_has_no_rights_beyond_the_power_of_attorney(
+    installation: Installation, filing: ApplicationDriver
+) -> None:
+    number = installation.new_iin()
     await name_representative(filing, number, signs=False)
     request = {"party": "applicant", "digest": (await filing.get_contract())["digest"]}
     cabinet = installation.make_applicant_client(await find_account(installation, number))

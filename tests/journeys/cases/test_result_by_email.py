@@ -1,68 +1,32 @@
 """An applicant who asks for it gets the very file of the result by e-mail (Karaganda §13.6)."""
 
-import asyncio
-from contextlib import suppress
-from email.message import EmailMessage
-
 import pytest
 
 from services.notification.mail.notices import compose_email_to_applicant
 from services.notification.mail.result_rules import get_result_mail_state, list_case_events_of_type
-from services.notification.settings import MailSettings
 from shared.contracts.result_mail import ResultCopyOrdered
 from shared.documents import result_copies
-from shared.kernel.subscriptions.subscription import EventDependencyMissing
 from tests.journeys.downloads import download
 from tests.journeys.filing import (
     CABINET,
-    COMMISSION,
     INTAKE,
     NOTIFICATION,
     create_approved_sitting,
     create_registered_application,
-    take_granted_application,
 )
 from tests.journeys.installation import Installation, parse_karaganda_time
-from tests.journeys.other_procedures import EXTRACT_ACTS, EXTRACT_PROCEDURE, prepare_case
+from tests.journeys.result_mail import (
+    MAIL_SETTINGS,
+    build_result_mail_path,
+    compose_result_email,
+    list_attachments,
+    mail_server,  # noqa: F401 - a fixture
+)
 from tests.journeys.successors import REFUSAL, Chain
 from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
 from tests.support import law_today
-from tests.support.waiting import eventually
 
 REGISTRATION = {"do": "register", "at": "2026-03-02 10:10"}
-SETTINGS = MailSettings(host="127.0.0.1", sender="cabinet@reglament.example")
-
-
-@pytest.fixture
-def mail_server(installation: Installation, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Make the shared installation believe that it has a mail server. The tests compose the e-mails themselves."""
-    monkeypatch.setitem(installation.system.nodes["notification"].loops, "mail", asyncio.Event().wait)
-
-
-def build_path(application: str) -> str:
-    return f"{NOTIFICATION}/applications/{application}/result-by-email"
-
-
-async def compose_result_email(installation: Installation, application: str) -> EmailMessage:
-    """Return the e-mail for the latest order, once the issuer's files have arrived."""
-    node, mails = installation.system.nodes["notification"], list[EmailMessage | None]()
-
-    async def compose() -> bool:
-        case = await installation.load_case("notification", application)
-        for order in [e for e in case.events.values() if isinstance(e.body, ResultCopyOrdered)][-1:]:
-            with suppress(EventDependencyMissing):
-                mails.append(
-                    await compose_email_to_applicant(await node.begin_unit_of_work(), SETTINGS, application, order.id)
-                )
-        return bool(mails)
-
-    await eventually(compose)
-    assert mails[0]
-    return mails[0]
-
-
-def list_attachments(mail: EmailMessage) -> dict[str, bytes]:
-    return {(file.get_filename() or "").partition("-KRG")[0]: file.get_content() for file in mail.iter_attachments()}
 
 
 @ALSO_OVER_KAFKA_IF_EXHAUSTIVE
@@ -73,7 +37,7 @@ async def test_refusal_is_attached_as_it_is_downloaded(
     monkeypatch.setattr(result_copies, "MAX_FILE_BYTES_PER_EVENT", 9000)
     filing = await create_registered_application(installation)
     await installation.wait_until_consistent(filing.id)
-    await installation.send_ok(filing.applicant, build_path(filing.id), {})
+    await installation.send_ok(filing.applicant, build_result_mail_path(filing.id), {})
     channels = f"{CABINET}/applications/{filing.id}/channels"
     assert (await filing.applicant.get(channels))["result_by_email"] == "asked"
     await filing.refuse()
@@ -89,33 +53,13 @@ async def test_refusal_is_attached_as_it_is_downloaded(
 
 @pytest.mark.usefixtures("mail_server")
 class TestOtherResults:
-    async def test_contract_comes_with_its_signatures(self, installation: Installation) -> None:
-        filing = await take_granted_application(installation)
-        await installation.send_ok("clerk", build_path(filing.id), {})
-        await installation.wait_until_consistent(filing.id)
-        for party in ("provider", "financial-agency", "applicant"):
-            await filing.sign_contract(party)
-        mail = await compose_result_email(installation, filing.id)
-        assert list_attachments(mail) == {"contract": await download(filing.applicant, f"{filing.contract_path}/paper")}
-
     async def test_refusal_of_a_body_is_its_notice_also_when_asked_afterwards(self, installation: Installation) -> None:
         [filing] = (await create_approved_sitting(installation, "against")).applications
         await filing.notify_applicant()
-        await installation.send_ok(filing.applicant, build_path(filing.id), {})
+        await installation.send_ok(filing.applicant, build_result_mail_path(filing.id), {})
         mail = await compose_result_email(installation, filing.id)
         notices = await filing.applicant.get(f"{CABINET}/applications/{filing.id}/papers")
         assert list_attachments(mail) == {"notice": await download(filing.applicant, notices[-1]["href"])}
-
-    @pytest.mark.usefixtures("paper_sittings")
-    async def test_extract_comes_with_its_cover_letter(self, installation: Installation) -> None:
-        case = await prepare_case(installation, EXTRACT_PROCEDURE, EXTRACT_ACTS)
-        await case.play_all_actions()
-        applicant, papers = await case.get_applicant_client(), f"{COMMISSION}/results/{case.application}/papers"
-        await installation.send_ok(applicant, build_path(case.application), {})
-        mail = await compose_result_email(installation, case.application)
-        assert list_attachments(mail) == {
-            k: await download(applicant, f"{papers}/{k}") for k in ("extract", "cover-letter")
-        }
 
     async def test_result_over_the_limit_is_not_attached(
         self, installation: Installation, monkeypatch: pytest.MonkeyPatch
@@ -124,7 +68,7 @@ class TestOtherResults:
         filing = await create_registered_application(installation)
         await filing.refuse()
         await installation.wait_until_consistent(filing.id)
-        await installation.send_ok(filing.applicant, build_path(filing.id), {})
+        await installation.send_ok(filing.applicant, build_result_mail_path(filing.id), {})
         mail = await compose_result_email(installation, filing.id)
         assert "2 МБ-тан асатындықтан" in mail.get_content()
 
@@ -132,7 +76,7 @@ class TestOtherResults:
         filing = await create_registered_application(installation)
         await installation.wait_until_consistent(filing.id)
         for wanted in (True, False):
-            await installation.send_ok(filing.applicant, build_path(filing.id), {"wanted": wanted})
+            await installation.send_ok(filing.applicant, build_result_mail_path(filing.id), {"wanted": wanted})
         await filing.refuse()
         await installation.wait_until_consistent(filing.id)
         assert (await filing.applicant.get(f"{CABINET}/applications/{filing.id}/channels"))[
@@ -148,14 +92,14 @@ class TestOtherResults:
         await chain.play(REGISTRATION, REFUSAL, {"do": "notify", "at": "2026-03-12 10:00"})
         refused = chain.application
         await installation.wait_until_consistent(refused)
-        await installation.send_ok(await chain.driver.get_applicant_client(), build_path(refused), {})
+        await installation.send_ok(await chain.driver.get_applicant_client(), build_result_mail_path(refused), {})
         assert list_attachments(await compose_result_email(installation, refused))
         await chain.cancel_refusal("2026-05-13 11:00")
         await installation.wait_until_consistent(refused)
         case = await installation.load_case("notification", refused)
         [order] = list_case_events_of_type(case, ResultCopyOrdered)
         work = await installation.system.nodes["notification"].begin_unit_of_work()
-        assert await compose_email_to_applicant(work, SETTINGS, refused, order.id) is None
+        assert await compose_email_to_applicant(work, MAIL_SETTINGS, refused, order.id) is None
         assert get_result_mail_state(case, work.now) == "not-asked"
 
     async def test_clerk_sees_only_the_address_of_the_application_in_full(self, installation: Installation) -> None:
@@ -177,11 +121,13 @@ class TestOtherResults:
         await filing.withdraw()
         await installation.wait_until_consistent(filing.id)
         await installation.send_refused(
-            filing.applicant, build_path(filing.id), {}, code="no-result-to-mail", status=409
+            filing.applicant, build_result_mail_path(filing.id), {}, code="no-result-to-mail", status=409
         )
 
 
 async def test_request_needs_a_mail_server(installation: Installation) -> None:
     filing = await create_registered_application(installation)
     await installation.wait_until_consistent(filing.id)
-    await installation.send_refused(filing.applicant, build_path(filing.id), {}, code="no-mail-server", status=409)
+    await installation.send_refused(
+        filing.applicant, build_result_mail_path(filing.id), {}, code="no-mail-server", status=409
+    )

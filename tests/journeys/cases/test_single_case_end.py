@@ -125,7 +125,14 @@ class TestApplicationWithdrawnByTheCommission:
         await sitting.draft_protocol()
         await sitting.sign("member-1", "member-2")
         await sitting.approve()
-        await filing.notify_applicant()
+        for is_told in (False, True):
+            if is_told:
+                await filing.notify_applicant()
+            before = await filing.get_open_steps()
+            await filing.withdraw()
+            assert await filing.get_open_steps() == before
+        case = await installation.load_case("intake", filing.id)
+        assert [event.name for event in case.events.values()].count("WithdrawalDeclined") == 3
         await installation.send_ok(filing.applicant, f"{filing.contract_path}/decline", {})
         assert await assert_single_end(installation, filing) == "ContractDeclined"
 
@@ -149,12 +156,18 @@ class TestApplicationWithdrawnByTheCommission:
 class TestApplicantNotifiedOfARefusal:
     @ALSO_OVER_KAFKA_IF_EXHAUSTIVE
     async def test_refusal_notice_racing_with_a_withdrawal_ends_the_case_once(self, installation: Installation) -> None:
-        filing = (await create_approved_sitting(installation, "against")).applications[0]
+        sitting = await create_approved_sitting(installation, "against")
+        [filing] = sitting.applications
         await installation.wait_until_consistent(filing.id)
         async with cut_links(installation):
             await filing.notify_applicant()
             await filing.withdraw()
         assert await assert_single_end(installation, filing) == "ApplicantNotified"
+        state = await filing.get_cabinet_state()
+        assert (state["status"]["code"], state["open"]) == ("refused", [])
+        assert state["result"]["protocol"] == (await sitting.get_protocol())["number"]
+        assert state["result"]["reasons"] == "Шарттарға сәйкестігі талқыланды."
+        await installation.send_refused("head", filing.contract_path, method="GET", code="not-found", status=404)
 
 
 class TestContractDeclined:
@@ -204,6 +217,7 @@ class TestContractSigned:
 
 
 class TestCaseClosed:
+    @pytest.mark.exhaustive
     @ALSO_OVER_KAFKA_IF_EXHAUSTIVE
     async def test_closure_racing_with_signature_and_withdrawal_ends_the_case_once(
         self, installation: Installation
@@ -227,6 +241,7 @@ class TestCaseClosed:
 
 
 class TestDecisionThatDoesNotEndTheCase:
+    @pytest.mark.exhaustive
     @ALSO_OVER_KAFKA_IF_EXHAUSTIVE
     async def test_withdrawal_requested_while_links_are_cut_is_answered_once(self, installation: Installation) -> None:
         sitting = await create_decided_sitting(installation)

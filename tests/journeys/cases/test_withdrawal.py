@@ -2,8 +2,6 @@
 
 from tests.journeys.filing import (
     create_admitted_application,
-    create_approved_sitting,
-    create_convened_sitting,
     create_decided_sitting,
     create_registered_application,
 )
@@ -20,24 +18,6 @@ class TestBeforeTheVoteIsClosed:
         await installation.send_refused(
             filing.applicant, f"{filing.path}/withdrawal", {}, code="case-ended", status=409
         )
-
-    async def test_withdrawal_during_the_vote_takes_only_its_item_off_the_agenda(
-        self, installation: Installation
-    ) -> None:
-        sitting = await (await create_convened_sitting(installation, 2)).call_roll()
-        withdrawn, remaining = sitting.applications
-        await sitting.discuss(withdrawn)
-        await sitting.vote({"chair": "for", "member-1": "for"}, withdrawn)
-        await withdrawn.withdraw()
-        assert (await withdrawn.get_cabinet_state())["status"]["code"] == "withdrawn"
-        path = f"{withdrawn.agenda_item_api_path}/votes"
-        await installation.send_refused("member-2", path, {"choice": "for"}, code="not-on-agenda", status=409)
-        items = {i["application"]: i["off"] for i in (await sitting.get_details())["items"]}
-        assert items == {withdrawn.id: "withdrawn", remaining.id: None}
-        await sitting.discuss(remaining)
-        await sitting.vote(dict.fromkeys(sitting.present, "for"), remaining)
-        await sitting.decide(remaining)
-        assert await remaining.get_open_steps() == ["draw-protocol"]
 
     async def test_clerk_can_record_a_withdrawal_at_the_counter(self, installation: Installation) -> None:
         filing = await create_admitted_application(installation)
@@ -61,14 +41,3 @@ class TestAfterTheVoteIsClosed:
         for moment in ("4 December 2019", "09:00", "3 December 2019", "11:00"):
             assert moment in message["text"].replace("\u202f", " "), message
         assert await filing.get_open_steps() == ["draw-protocol"]
-
-    async def test_case_continues_after_a_declined_withdrawal(self, installation: Installation) -> None:
-        filing = (await create_approved_sitting(installation)).applications[0]
-        for is_told in (False, True):
-            if is_told:
-                await filing.notify_applicant()
-            before = await filing.get_open_steps()
-            await filing.withdraw()
-            assert await filing.get_open_steps() == before
-        case = await installation.load_case("intake", filing.id)
-        assert [event.name for event in case.events.values()].count("WithdrawalDeclined") == 2

@@ -5,8 +5,15 @@ from typing import Any
 
 import pytest
 
+from tests.journeys.downloads import download
 from tests.journeys.filing import ApplicationDriver, take_granted_application
 from tests.journeys.installation import Installation
+from tests.journeys.result_mail import (
+    build_result_mail_path,
+    compose_result_email,
+    list_attachments,
+    mail_server,  # noqa: F401 - a fixture
+)
 from tests.support.variations import exhaustive_case
 
 SIGNING_ORDERS = list(permutations(["provider", "financial-agency", "applicant"]))
@@ -20,12 +27,14 @@ async def contract_command_refused(
     return await installation.send_refused(caller, f"{filing.contract_path}/{act}", body, code=code, status=status)
 
 
+@pytest.mark.usefixtures("mail_server")
 class TestContractSigning:
     @pytest.mark.parametrize("order", [SIGNING_ORDERS[4], *map(exhaustive_case, SIGNING_ORDERS[:4:2])], ids="-".join)
     async def test_contract_is_in_force_with_the_third_signature_even_after_the_deadline(
         self, installation: Installation, order: tuple[str, ...]
     ) -> None:
         filing = await take_granted_application(installation)
+        await installation.send_ok("clerk", build_result_mail_path(filing.id), {})
         [step] = (await filing.get_cabinet_state())["open"]
         # ten working days from the approval, Friday 6 December: to 13 that is 5; 16, 17 off, 18-20: 8; 23, 24: 10
         assert (step["step"], step["due"]) == ("sign-contract", "2019-12-24T18:30:00+06:00")
@@ -48,10 +57,11 @@ class TestContractSigning:
             {"contract": None},
             contract["terms"]["protocol_number"],
         )
+        mail = await compose_result_email(installation, filing.id)
+        assert list_attachments(mail) == {"contract": await download(filing.applicant, f"{filing.contract_path}/paper")}
 
 
 class TestOverdueContract:
-    @pytest.mark.exhaustive
     async def test_overdue_contract_stays_open_until_the_head_closes_it(self, installation: Installation) -> None:
         filing = await take_granted_application(installation)
         body = {"reason": "Мерзімі өтті."}

@@ -10,9 +10,17 @@ import pytest
 from shared.case.disputes.complaint_period import find_contestable_decision
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.documents.pdf_text import extract_pdf_text
+from tests.journeys.downloads import download
+from tests.journeys.filing import INTAKE
 from tests.journeys.installation import Installation, Json
 from tests.journeys.other_procedures import EXTRACT_ACTS, EXTRACT_PROCEDURE, StepwiseDriver, prepare_case
 from tests.journeys.paper_sittings import hold_sittings_on_paper
+from tests.journeys.result_mail import (
+    build_result_mail_path,
+    compose_result_email,
+    list_attachments,
+    mail_server,  # noqa: F401 - a fixture
+)
 from tests.support import law_today
 
 COMMISSION = "/api/commission/v1"
@@ -28,7 +36,7 @@ def get_field_by_document(result: Json, key: str) -> dict[str, Any]:
     return {paper["paper"]: paper[key] for paper in result["papers"]}
 
 
-@pytest.mark.usefixtures("paper_sittings")
+@pytest.mark.usefixtures("paper_sittings", "mail_server")
 class TestGrantedByCouncil:
     async def test_applicant_gets_the_extract_only_once_it_is_issued(self, installation: Installation) -> None:
         case = await prepare_case(installation, EXTRACT_PROCEDURE, EXTRACT_ACTS)
@@ -54,6 +62,12 @@ class TestGrantedByCouncil:
         # 1 from the head's signature, Friday 29 November: Tuesday 3 December
         assert times["extract"] == ("2019-12-03T18:30", "2019-12-03T11:00")
 
+        applicant = await case.get_applicant_client()
+        await installation.send_ok(applicant, build_result_mail_path(case.application), {})
+        assert list_attachments(await compose_result_email(installation, case.application)) == {
+            kind: await download(applicant, f"{path}/papers/{kind}") for kind in ("extract", "cover-letter")
+        }
+
 
 @pytest.mark.usefixtures("paper_sittings")
 class TestRefusedByCouncil:
@@ -76,13 +90,22 @@ class TestRefusedByCouncil:
         assert (decision.explains_complaint, decision.told_at and decision.told_at.date()) == (True, date(2024, 12, 3))
 
 
-@pytest.fixture(scope="class")
+@pytest.fixture(scope="module")
 async def case(installation: Installation) -> StepwiseDriver:
     """A case whose result is prepared. Its tests only read it or are refused."""
     case = await prepare_case(installation, EXTRACT_PROCEDURE, EXTRACT_ACTS)
     hold_sittings_on_paper(case)
     await case.play_until("prepare-result")
     return case
+
+
+async def test_member_reads_the_answers_of_the_executors_check(case: StepwiseDriver) -> None:
+    member, executor = [await case.stage.get_client(handle) for handle in ("member-1", "executor")]
+    [item] = (await member.get(f"{COMMISSION}/sittings/{case.sitting}"))["items"]
+    assert item["checklist"] == (await executor.get(f"{INTAKE}/applications/{case.application}"))["checklist"]
+    questions = ("conditions", "other-support", "priority-sector", "list-of-projects")
+    answers = [(a["code"], a["paragraph"], a["answer"]) for a in item["checklist"]["answers"]]
+    assert answers == [(code, "annex 2 §5.2", True) for code in questions]
 
 
 class TestPreparedResult:

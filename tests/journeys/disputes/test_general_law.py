@@ -5,7 +5,7 @@ import re
 from datetime import date
 from functools import partial
 from typing import Any
-from uuid import UUID, uuid4
+from uuid import UUID
 
 import pytest
 
@@ -22,7 +22,6 @@ from shared.procedure.editions import PublishedEdition
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.disputes.short_cases import (
     REGISTRATION,
-    build_unexamined_hardship,
 )
 from tests.journeys.downloads import download_case_file
 from tests.journeys.installation import Installation
@@ -163,25 +162,6 @@ async def test_grant_and_its_stop_say_how_to_complain(installation: Installation
     await installation.wait_until_consistent(case.application)
     messages = (await applicant.get(f"/api/cabinet/v1/applications/{case.application}"))["messages"]
     assert "12.06.2026" in next(message["text"] for message in messages if message["template"] == "grant-stopped")
-
-
-@pytest.mark.usefixtures("paper_sittings")
-async def test_own_part_of_the_protocol_opens_once_it_is_final_and_only_to_its_applicant(
-    installation: Installation,
-) -> None:
-    case = await prepare_case(installation, build_unexamined_hardship(), (REGISTRATION, *HARDSHIP_ACTS[5:]))
-    await case.play_until("draw-protocol")
-    applicant = await case.get_applicant_client()
-    path = f"/api/commission/v1/applications/{case.application}/sittings/{case.sitting}"
-    assert await list_documents(applicant, case) == {}
-    assert (await installation.send(applicant, f"{path}/annex/paper", method="GET")).status_code == 404
-    await case.play_until("sign-protocol")
-    assert "Жақтап – 5" in await read_pdf(
-        installation, applicant, (await list_documents(applicant, case))["protocol-part"]
-    )
-    stranger = installation.make_applicant_client(str(uuid4()))
-    for part in ("protocol", "annex"):
-        assert (await installation.send(stranger, f"{path}/{part}/paper", method="GET")).status_code == 404
 
 
 async def test_chancellery_passes_up_a_file_without_the_whole_protocol_or_the_login_code(

@@ -116,6 +116,7 @@ async def test_concurrent_cancellations_register_one_successor(installation: Ins
     assert len((await (await chain.driver.get_applicant_client()).get("/api/cabinet/v1/applications"))["items"]) == 2
 
 
+@pytest.mark.exhaustive
 @pytest.mark.usefixtures("paper_sittings")
 async def test_successor_of_a_signed_contract_covers_only_the_difference(installation: Installation) -> None:
     register, *acts = build_grant_acts("2026-03-02")

@@ -1,4 +1,4 @@
-"""A successor keeps its representative, needs neither a fee nor an act in force, and can be withdrawn."""
+"""A successor keeps its representative, and needs neither a fee nor an act in force."""
 
 import json
 
@@ -9,9 +9,6 @@ from shared.case.money.fee import find_fee_status
 from shared.case.questions import list_questions_to_agencies
 from shared.contracts.canonical import canonical
 from shared.procedure.editions import parse_edition
-from tests.journeys.disputes.short_cases import (
-    begin_unpaid_grant,
-)
 from tests.journeys.filing import POWER_OF_ATTORNEY_DOCUMENTS
 from tests.journeys.installation import Installation
 from tests.journeys.successors import INTAKE, Chain
@@ -19,15 +16,6 @@ from tests.support.law_today import build_grant, prepare_case
 
 REGISTER = {"do": "register", "at": "2026-03-02 10:00"}
 REFUSE = {"do": "check", "at": "2026-03-03 10:00", "outcome": "refused", "ground": "unreliable-data"}
-
-
-async def test_withdrawn_successor_leaves_the_old_benefit_due(installation: Installation) -> None:
-    chain = await begin_unpaid_grant(installation, budget=259_500)
-    old = chain.application
-    await chain.cancel_on_complaint("2026-05-13 11:00")
-    assert (await chain.play({"do": "withdraw", "at": "2026-05-15 10:00"}))["status"]["code"] == "withdrawn"
-    chain.driver.application = old
-    assert (await chain.pay(), await chain.get_budget_left()) == ("259500.00", "0.00")
 
 
 async def test_representative_finds_the_successor_in_their_cabinet_and_acts_in_it(installation: Installation) -> None:

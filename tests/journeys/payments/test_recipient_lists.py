@@ -16,7 +16,9 @@ from reglament.examples.loading import load_example_case
 from services.intake.cases.recipient_list import handlers
 from services.intake.cases.recipient_list.refusals import RecipientAlreadyExcluded
 from tests.documents.pdf_text import extract_pdf_text
+from tests.journeys.households import HARDSHIP, register_household
 from tests.journeys.installation import Installation
+from tests.journeys.officials import prepare_example_case
 from tests.journeys.social_assistance import MEMORIAL_DAYS_PROCEDURE, approve_list, pay_list, propose_list
 
 INTAKE = "/api/intake/v1"
@@ -149,12 +151,26 @@ async def test_list_is_compared_with_known_names_and_the_acts_sum(
     assert "«Банк»" in remark or "“Банк”" in remark
 
 
-async def test_listed_person_sees_the_benefit_without_having_applied(installation: Installation) -> None:
-    number = installation.new_iin()
-    case = await propose_list(installation, (number, "Айгүл Серікқызы"))
+@pytest.fixture(scope="module")
+async def paid_list(installation: Installation) -> ExampleCaseDriver:
+    """A list of two people that was paid on 5 May 2016. Each test has a person of its own."""
+    case = await propose_list(installation, *[(installation.new_iin(), "Айгүл Серікқызы") for _ in range(2)])
     await approve_list(case)
     await pay_list(installation, case)
-    operator = case.stage.operator
+    return case
+
+
+async def test_help_through_a_list_is_earlier_help(installation: Installation, paid_list: ExampleCaseDriver) -> None:
+    stage, (number, name) = (await prepare_example_case(installation, HARDSHIP)).stage, paid_list.applicant.people[1]
+    await stage.move_demo_clock(paid_list.parse_local_time("2016-05-06 10:00"))
+    application = await register_household(installation, "shu", name, "Шу, 14", number)
+    [item] = (await (await stage.get_client("head")).get(f"{INTAKE}/applications/{application}/history"))["items"]
+    assert (item["id"], item["outcome"]) == (paid_list.application, "granted")
+    assert (item["by_list"], item["this_year"]) == (True, True)
+
+
+async def test_listed_person_sees_the_benefit_without_having_applied(paid_list: ExampleCaseDriver) -> None:
+    operator, (number, _) = paid_list.stage.operator, paid_list.applicant.people[0]
     account_request = {"number": number, "name": "Айгүл Серікқызы", "grants": [], "password": DEMO_PASSWORD}
     await operator.command(f"{INTAKE}/accounts", account_request)
     caller: Client = await operator.log_in(number, DEMO_PASSWORD)

@@ -46,6 +46,7 @@ async def grant_less_than_asked(installation: Installation, name: str, *losing_s
     return call, chains
 
 
+@pytest.mark.exhaustive
 async def test_decliner_who_complains_is_promised_no_sum(installation: Installation) -> None:
     call, [winner] = await grant_less_than_asked(installation, "declined")
     state, declined = await winner.play({"do": "decline", "at": "2026-03-20 10:00"}), winner.application

@@ -1,9 +1,6 @@
-"""The protocol is drafted, signed, corrected and approved. Then the applicant is notified."""
+"""The protocol is drafted, signed, corrected and approved, until the applicant's notice is due."""
 
-from tests.journeys.filing import (
-    create_approved_sitting,
-    create_drafted_sitting,
-)
+from tests.journeys.filing import create_drafted_sitting
 from tests.journeys.installation import Installation
 
 
@@ -41,16 +38,3 @@ class TestCorrectionBeforeApproval:
         assert [o["step"] for o in state["open"]] == ["notify"]
         [action] = [a for a in state["actions"] if a["code"] == "signing"]
         assert (action["completed_at"][:16], action["late"]) == ("2019-12-06T10:00", False)
-
-
-class TestApprovedProtocol:
-    async def test_notice_of_a_refusal_ends_the_case(self, installation: Installation) -> None:
-        sitting = await create_approved_sitting(installation, "against")
-        filing = sitting.applications[0]
-        await filing.notify_applicant()
-        state = await filing.get_cabinet_state()
-        result = state["result"]
-        assert (state["status"]["code"], state["open"]) == ("refused", [])
-        assert (result["event"], result["protocol"]) == ("ApplicantNotified", (await sitting.get_protocol())["number"])
-        assert result["reasons"] == "Шарттарға сәйкестігі талқыланды."
-        await installation.send_refused("head", filing.contract_path, method="GET", code="not-found", status=404)
