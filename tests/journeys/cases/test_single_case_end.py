@@ -217,7 +217,6 @@ class TestContractSigned:
 
 
 class TestCaseClosed:
-    @pytest.mark.exhaustive
     @ALSO_OVER_KAFKA_IF_EXHAUSTIVE
     async def test_closure_racing_with_signature_and_withdrawal_ends_the_case_once(
         self, installation: Installation
