@@ -4,7 +4,9 @@ import asyncio
 
 from playwright.async_api import Page, Route, expect
 
+from tests.browser.sample_pages import create_waiting_case
 from tests.browser.visitors import DisplaySettings, Visitors
+from tests.journeys.installation import Installation
 
 REPORT_PANEL_JS = """() => {
   const panel = document.getElementById("waiting"), now = performance.now.bind(performance);
@@ -28,7 +30,9 @@ async def hold_requests_until_panel_shows(page: Page, pattern: str) -> asyncio.F
     return shown
 
 
-async def test_panel_shows_until_a_slow_download_begins(visitors: Visitors) -> None:
+async def test_panel_shows_until_a_slow_download_begins(installation: Installation, visitors: Visitors) -> None:
+    case = await create_waiting_case(installation)  # An empty register offers no download.
+    await installation.wait_until_consistent(case.application)
     async with visitors.page("clerk", DisplaySettings("ru")) as page:
         await page.goto("/cases")
         shown = await hold_requests_until_panel_shows(page, "**/register.xlsx*")
