@@ -156,7 +156,7 @@ async def test_layout_checker_finds_a_fault(visitors: Visitors, layout: LayoutCh
         await layout.assert_fits_and_is_accessible(page)
 
 
-@pytest.mark.parametrize("sample", variations(KINDS, always=("service", "help-guide", "case")), indirect=True)
+@pytest.mark.parametrize("sample", variations(KINDS, always=KINDS_WITH_PICTURES), indirect=True)
 async def test_page_works_with_its_script_and_pictures(
     visitors: Visitors, sample: SamplePage, exhaustive: bool
 ) -> None:
