@@ -17,10 +17,10 @@ def in_process_jobs(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPa
     """Applies to the folder whose `conftest.py` imports it, except to tests marked `real_subprocess`."""
     if not request.node.get_closest_marker("real_subprocess"):
         for module in MODULES_THAT_START_JOBS:
-            monkeypatch.setattr(f"{module}.run_in_subprocess", _run_in_thread)
+            monkeypatch.setattr(f"{module}.run_in_subprocess", run_job_in_thread)
 
 
-async def _run_in_thread(job: partial[None], on_message: SubprocessMessageHandler, _limits: ResourceLimits) -> None:
+async def run_job_in_thread(job: partial[None], on_message: SubprocessMessageHandler, _limits: ResourceLimits) -> None:
     """Run the job without limits. The job and its messages are still serialised, as they are for the pipes."""
     lines: list[str] = []
     copied_job = pickle.loads(pickle.dumps(job))

@@ -57,7 +57,7 @@ def build_hardship(name: str = "today") -> PublishedEdition:
 
     Its threshold of income is 60 % of `regional-minimum`, which `prepare_stage` enters for its year and the next.
     """
-    edition = _take_over("sozak-2015/hardship", f"sozak-{name}")
+    edition = take_over_procedure("sozak-2015/hardship", f"sozak-{name}")
     edition["procedure"]["means"]["at_most"]["of"] = "regional-minimum"
     return parse_edition(canonical(edition))
 
@@ -68,7 +68,7 @@ def build_short_hardship(name: str = "today") -> PublishedEdition:
 
     A case takes three commands instead of twenty. Its benefits and the deadline of its decision are Sozak's.
     """
-    edition = _take_over("sozak-2015/hardship", f"sozak-short-{name}")
+    edition = take_over_procedure("sozak-2015/hardship", f"sozak-short-{name}")
     del edition["act"]["units"], edition["act"]["offices"]
     shorten_hardship(edition["procedure"])
     return parse_edition(canonical(edition))
@@ -87,13 +87,13 @@ def shorten_hardship(procedure: dict[str, Any]) -> None:
 @cache
 def build_grant(name: str = "today", procedure: str = "new-business-ideas") -> PublishedEdition:
     """Return Karaganda's grant as `karaganda-NAME/PROCEDURE`, of the provider `karaganda-NAME`."""
-    return parse_edition(canonical(_take_over(f"karaganda-2019/{procedure}", f"karaganda-{name}")))
+    return parse_edition(canonical(take_over_procedure(f"karaganda-2019/{procedure}", f"karaganda-{name}")))
 
 
 @cache
 def build_competition(name: str) -> PublishedEdition:
     """Return the example act's competition as `example-NAME/competition`, of the provider `example-NAME`."""
-    return parse_edition(canonical(_take_over("example-2026/competition", f"example-{name}")))
+    return parse_edition(canonical(take_over_procedure("example-2026/competition", f"example-{name}")))
 
 
 async def prepare_stage(
@@ -122,7 +122,7 @@ async def prepare_case(
     return StepwiseDriver(await prepare_stage(installation, published, scripted[0].at), example_case)
 
 
-def _take_over(procedure_code: str, code: str) -> dict[str, Any]:
+def take_over_procedure(procedure_code: str, code: str) -> dict[str, Any]:
     """Return a bundled edition as JSON data, with `code` as the code of its act and of its provider."""
     edition: dict[str, Any] = json.loads(load_all_editions()[procedure_code].text)
     act, procedure = edition["act"], edition["procedure"]

@@ -1,0 +1,52 @@
+"""The simulated office's procedures. They are bundled ones, taken over by one provider so that they share its budgets."""
+
+import json
+from functools import cache
+from typing import Any
+
+from shared.contracts.canonical import canonical
+from shared.procedure.editions import PublishedEdition, parse_edition
+from tests.support.law_today import shorten_hardship, take_over_procedure
+
+PROVIDER = "simulated"
+SOURCE_BY_KIND = {
+    "benefit": "example-2026/hardship",
+    "direct": "example-2026/hardship",
+    "list": "sozak-2015/memorial-days",
+    "competition": "example-2026/competition",
+    "grant": "karaganda-2019/innovation-projects",
+}
+"""A `direct` benefit is decided by the head without a sitting, so a history reaches its payments in three commands."""
+CALLS = (
+    {"code": "autumn", "opens": "2026-11-02T09:00:00", "closes": "2026-11-06T18:00:00", "tenge": "1800000"},
+    {"code": "winter", "opens": "2026-12-01T09:00:00", "closes": "2026-12-23T18:00:00", "tenge": "1800000"},
+)
+
+
+@cache
+def build_edition(kind: str) -> PublishedEdition:
+    edition = take_over_procedure(SOURCE_BY_KIND[kind], f"{PROVIDER}-{kind}")
+    act, procedure = edition["act"], edition["procedure"]
+    act["example"] = False
+    procedure["provider"] |= {"code": PROVIDER, "number_prefix": "SIM"}
+    if kind == "direct":
+        shorten_hardship(procedure)
+        procedure["code"] = "direct"
+        act["sections"] = []
+    if kind == "competition":
+        procedure["calls"]["announced"] = [procedure["calls"]["announced"][0] | call for call in CALLS]
+    if kind != "benefit":
+        act.pop("units", None)
+        act.pop("offices", None)
+        for step in (step for action in procedure["actions"] for step in action["steps"]):
+            step.pop("office", None)
+    return parse_edition(canonical(edition))
+
+
+def build_amended_edition(kind: str, number: int) -> PublishedEdition:
+    """Return an edition whose benefits are `number` MCI larger, or whose title changed if it has no benefits."""
+    edition: dict[str, Any] = json.loads(build_edition(kind).text)
+    edition["procedure"]["title"]["en"] += f" ({number})"
+    for benefit in (edition["procedure"].get("gives") or {}).get("what", ()):
+        benefit["mci"] = str(int(float(benefit["mci"])) + number)
+    return parse_edition(canonical(edition))

@@ -1,0 +1,185 @@
+"""Makes one move at a time, and checks the invariants that concern a single command."""
+
+import json
+from collections import Counter
+from dataclasses import dataclass, field
+from datetime import datetime
+from itertools import chain
+from random import Random
+from typing import Any, NamedTuple
+
+import httpx
+
+from services.intake.main import publish_editions
+from shared.documents.sample_scan import make_sample_scan_pdf
+from tests.simulation.acts import PROVIDER, build_amended_edition
+from tests.simulation.bank import Bank
+from tests.simulation.forms import PEOPLE, Variations, fill_plainly
+from tests.simulation.moves import Move
+from tests.simulation.office import INTAKE, Json
+from tests.simulation.violations import Violation
+from tests.simulation.world import World
+
+INPUTS_TRIED_FOR_A_REFUSED_COMMAND = 200
+COMMANDS_THAT_MAY_REPEAT_AN_ENTRY = {"vote", "score", "discuss", "propose-help", "propose-sum", "opine"}
+"""These belong to a step, but entering the same values again rightly changes nothing."""
+COMMANDS_FOR_WHICH_NO_INPUT_MAY_FIT = {
+    "lift-circumstance", "send-registry", "tell-circumstance", "record-share-sent-back", "register", "register-again",
+}  # fmt: skip
+"""These are offered for any person, whose number the user types."""
+
+
+class SentCommand(NamedTuple):
+    move: Move
+    offer: Json
+    body: Json
+    at: datetime
+
+
+def needs_confirmation(offer: Json) -> bool:
+    return any(said["format"] == "pending" for said in offer["says"])
+
+
+@dataclass
+class Player:
+    """`sent` lists the accepted commands, and `refusals` counts the others by name and error code."""
+
+    world: World
+    bank: Bank
+    sent: list[SentCommand] = field(default_factory=list)
+    refusals: Counter[tuple[str, str]] = field(default_factory=Counter)
+    editions: int = 0
+
+    async def play(self, move: Move, offer: Json | None = None) -> bool:
+        """Make the move and return whether it happened. Pass its `offer` if it was fetched in the present state."""
+        system = self.world.office.system
+        system.advance_clock(minutes=1)
+        if self.world.today not in self.world.days:
+            self.world.days.append(self.world.today)
+        if move.at and not (offer := offer or await self.find_offer(move)):
+            return False
+        system.failpoint = move.crash or None
+        has_happened = await (self._send_command(move, offer) if offer else self._make_other_move(move))
+        await (system.lag(Random(move.lag)) if move.lag else system.settle())
+        system.failpoint = None
+        await self._catch_up(move.name)
+        return has_happened
+
+    async def settle(self) -> None:
+        await self.world.office.system.settle()
+        await self._catch_up("")
+
+    async def _catch_up(self, new_case_name: str) -> None:
+        system = self.world.office.system
+        self.world.learn_from_events(new_case_name)
+        if system.logged_errors:
+            raise Violation("logged-error", system.logged_errors[0])
+        if system.is_settled:
+            await self.bank.pay_new_orders()
+
+    async def find_offer(self, move: Move) -> Json | None:
+        offers = self.list_alike(await self.world.fetch_offers(move.by, move.at), move.do, move.item)[move.nth :]
+        return offers[0] if offers and not offers[0]["blocked"] else None
+
+    def list_alike(self, offers: list[Json], name: str, item: str) -> list[Json]:
+        return [offer for offer in offers if (offer["name"], self.name_item(offer)) == (name, item)]
+
+    def name_item(self, offer: Json) -> str:
+        case = self.world.find_case(offer["item"])
+        return case.name if case else ""
+
+    def build_variations(self, random: Random) -> Variations:
+        return Variations(random, [(day - self.world.today).days for day in self.world.days] or [0])
+
+    async def load_choices(self, move: Move, schema: Json) -> None:
+        """Put the choices that a form only links to into the form."""
+        if path := schema.pop("options", None):
+            listed = await self.world.office.send(self.world.get_token(move.by, move.at), "GET", path)
+            schema["oneOf"] = listed.raise_for_status().json()
+        for inner in (*schema.get("properties", {}).values(), *filter(None, [schema.get("items")])):
+            await self.load_choices(move, inner)
+
+    async def find_accepted_input(self, move: Move, offer: Json) -> Json | None:
+        """Return an `enter` with which the command passes a dry run, or None if none of many does."""
+        await self.load_choices(move, offer["form"])
+        variations = self.build_variations(Random(0))
+        tried: list[Json] = []
+        earlier = [sent.move.enter for sent in reversed(self.sent) if sent.move.do == move.do]
+        varied = (variations.choose(offer["form"]) for _ in range(INPUTS_TRIED_FOR_A_REFUSED_COMMAND))
+        for enter in chain([{}], earlier, varied):
+            if enter not in tried:
+                tried.append(enter)
+                body = self.world.resolve(fill_plainly(offer["form"], enter))
+                if (await self._send(move, offer, body, is_dry_run=True)).is_success:
+                    return enter
+        return None
+
+    async def _send_command(self, move: Move, offer: Json) -> bool:
+        system = self.world.office.system
+        await self.load_choices(move, offer["form"])
+        was_settled, body = system.is_settled, self.world.resolve(fill_plainly(offer["form"], move.enter))
+        store = system.nodes[offer["href"].split("/")[2]].store
+        is_step = offer["step"] and move.do not in COMMANDS_THAT_MAY_REPEAT_AN_ENTRY and was_settled
+        head = await store.get_head_position() if is_step else None
+        response = await self._send(move, offer, body)
+        if response.is_success:
+            self.sent.append(SentCommand(move, offer, body, system.clock.at))
+            if is_step and head == await store.get_head_position():
+                raise Violation("command-without-effect", f"{move.do} was accepted and did nothing")
+            return True
+        problem = response.json()
+        code = "/".join([problem["code"], *(error.get("code", "") for error in problem.get("errors") or ())])
+        self.refusals[move.do, code] += 1
+        needs_backdating = any(error.get("pointer") == "/at" for error in problem.get("errors") or ())
+        must_fit = was_settled and not needs_backdating and move.do not in COMMANDS_FOR_WHICH_NO_INPUT_MAY_FIT
+        if must_fit and await self.find_accepted_input(move, offer) is None:
+            raise Violation(f"offered-but-impossible {move.do}", f"{code}: {problem.get('errors') or problem['title']}")
+        return False
+
+    async def _send(self, move: Move, offer: Json, body: Json, is_dry_run: bool = False) -> httpx.Response:
+        token, office = self.world.get_token(move.by, move.at), self.world.office
+        payload: Json = {"json": await self._upload_scans(token, offer["form"], body)}
+        if offer["media_type"] != "application/json":
+            files = [(name, file) for name, value in body.items() for file in self._build_files(value)]
+            payload = {"data": {name: value for name, value in body.items() if name not in dict(files)}, "files": files}
+        return await office.send(token, offer["method"], offer["href"], is_dry_run=is_dry_run, **payload)
+
+    def _build_files(self, value: Any) -> list[tuple[str, bytes, str]]:
+        if value in ("scan", ["scan"]):
+            return [("scan.pdf", make_sample_scan_pdf("scan"), "application/pdf")]
+        if value != "table":
+            return []
+        accounts = [self.world.resolve(f"account-{number}") for number in (11, 12)]
+        rows = [
+            f"{self.world.resolve(person)};Text;{account};{self.world.today:%d.%m.%Y}"
+            for person, account in zip(PEOPLE, [*accounts, ""], strict=True)
+        ]
+        return [("table.csv", "\n".join(["ИИН;ФИО;IBAN;Дата", *rows]).encode(), "text/csv")]
+
+    async def _upload_scans(self, token: str, form: Json, body: Json) -> Json:
+        text = json.dumps(body)
+        if '"uploaded-scan"' in text:
+            path = next(inner["upload"] for inner in form["properties"].values() if "upload" in inner)
+            response = await self.world.office.send(token, "POST", path, files={"file": self._build_files("scan")[0]})
+            text = text.replace("uploaded-scan", response.json().get("id", ""))
+        return json.loads(text)
+
+    async def _make_other_move(self, move: Move) -> bool:
+        office = self.world.office
+        match move.do:
+            case "wait":
+                office.system.advance_clock(**move.enter)
+                await office.system.sweep_deadlines()
+            case "policy":
+                [(policy, is_on)] = move.enter.items()
+                await office.command(
+                    "operator", f"{INTAKE}/providers/{PROVIDER}/policies/{policy}", {"on": is_on}, "PUT"
+                )
+            case "edition":
+                self.editions += 1
+                await publish_editions(
+                    office.system.nodes["intake"], [build_amended_edition(move.enter["of"], self.editions)]
+                )
+            case "bank":
+                return await self.bank.report(move.nth, move.enter["outcome"])
+        return True

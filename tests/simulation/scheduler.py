@@ -1,0 +1,208 @@
+"""Chooses the moves of one history from a seed."""
+
+from collections import Counter
+from collections.abc import AsyncIterator
+from dataclasses import dataclass, field, replace
+from datetime import date
+from random import Random
+from string import ascii_uppercase
+
+from shared.case.disputes.complaints import list_complaints
+from tests.simulation.forms import PEOPLE, SUMS
+from tests.simulation.moves import Move
+from tests.simulation.office import Json
+from tests.simulation.player import Player, needs_confirmation
+from tests.simulation.progress import ACTORS_BY_STEP_KIND, FORWARD_COMMANDS, OFFICIALS, Progress
+from tests.simulation.system import FAILPOINTS
+from tests.simulation.world import KnownCase
+
+KIND_WEIGHTS = {"direct": 10, "benefit": 1, "list": 2, "competition": 2, "grant": 1}
+MOVE_WEIGHTS = {
+    "any": 50,
+    "forward": 28,
+    "payment": 7,
+    "bank": 5,
+    "wait": 6,
+    "register": 2,
+    "policy": 1,
+    "edition": 0.5,
+}
+POLICIES = ("four-eyes", "separate-duties", "hearing", "complete-contracts")
+WAITS_IN_DAYS = (1, 1, 3, 7, 30)
+LAST_DAY = date(2027, 6, 1)
+EMPHASES = (0.3, 1, 1, 3)
+PLACES = ("intake", "expertise", "commission", "notification", "sitting", "benefit", "payments", "budgets", "request")
+MAX_OPENING_STEPS = 40
+MAX_MOVES_PER_COMMAND = 10
+SWITCHED_OFF_SHARE = 0.3
+WEIGHT_BY_COMMAND = {
+    **dict.fromkeys(("write-to-office", "write-to-applicant", "add-note", "request-document", "give-code"), 0.01),
+    **dict.fromkeys(("replace-documents", "name-executor", "register-again", "remove-scan", "correct-note"), 0.03),
+    **dict.fromkeys(("withdraw", "annul-registration", "cancel-sitting", "take-off-item", "set-budget"), 0.15),
+    **dict.fromkeys(("correct-registration", "take-stop-back", "record-court-decision"), 0.3),
+}
+"""These are nearly always on offer. The first ones touch no step and no money, and the last ones end what was built."""
+Choice = tuple[Move, Json | None]
+
+
+@dataclass
+class Scheduler:
+    """Each history leaves out a random part of the commands and stresses some places, so that the rest meet more often."""
+
+    player: Player
+    seed: int
+    commands: int
+    tried: Counter[str] = field(default_factory=Counter)
+
+    def __post_init__(self) -> None:
+        self.world, self.progress, self.random = self.player.world, Progress(self.player), Random(self.seed)
+        self.kinds = self.random.choices(
+            list(KIND_WEIGHTS), list(KIND_WEIGHTS.values()), k=self.random.choice((1, 1, 2))
+        )
+        self.move_weights = [weight * self.random.choice(EMPHASES) for weight in MOVE_WEIGHTS.values()]
+        self.emphasis_by_place = {place: self.random.choice(EMPHASES) for place in PLACES}
+        self.max_applications = self.random.choice((1, 1, 2, 4))
+        self.lag_chance, self.crash_chance = self.random.choice((0, 0, 0.1, 0.4)), self.random.choice((0, 0, 0.1))
+
+    async def choose_moves(self) -> AsyncIterator[Choice]:
+        """Yield moves until enough commands were accepted. The caller makes each before it asks for the next."""
+        for policy in POLICIES:
+            if self.random.random() < 0.2:
+                yield Move("policy", enter={policy: True}), None
+        if days := self.random.choice((0, 0, 30, 50)):
+            yield Move("wait", enter={"days": days}), None
+        async for choice in self._open():
+            yield choice
+        enough = len(self.player.sent) // 2 + self.commands
+        for _ in range(self.commands * MAX_MOVES_PER_COMMAND):
+            if len(self.player.sent) >= enough:
+                return
+            if choice := await self._choose_move():
+                yield self._add_faults(choice[0]), choice[1]
+
+    async def _open(self) -> AsyncIterator[Choice]:
+        """Register applications and take each to a random depth, so that the history starts in deep states."""
+        for kind in self.kinds:
+            for _ in range(self.random.choice((2, 3) if kind == "competition" else (1, 1, 1, 2))):
+                yield self._register(kind), None
+        for case in list(self.world.cases.values()):
+            if case.kind == "competition" and (step := await self.progress.find_next_step(case, ("admit",))):
+                yield step
+        last_commands = self.random.sample(FORWARD_COMMANDS, self.random.choice((0, 3, 6)))
+        for case in list(self.world.cases.values()):
+            for _ in range(MAX_OPENING_STEPS):
+                if not (choice := await self._go_forward(case)) or choice[0].do in last_commands:
+                    break
+                yield choice
+
+    def _add_faults(self, move: Move) -> Move:
+        lag = self.random.randrange(1, 1000) if self.random.random() < self.lag_chance else 0
+        may_crash = move.do not in ("wait", "edition")  # No client retries these.
+        crash = self.random.choice(FAILPOINTS) if may_crash and self.random.random() < self.crash_chance else ""
+        return replace(move, lag=lag, crash=crash)
+
+    async def _choose_move(self) -> Choice | None:
+        [what] = self.random.choices(list(MOVE_WEIGHTS), self.move_weights)
+        choose = self.random.choice
+        if what == "register" or not self.world.cases:
+            return (
+                (self._register(choose(self.kinds)), None) if len(self.world.chains) < self.max_applications else None
+            )
+        match what:
+            case "any":
+                return await self._choose_any_command(self._choose_case())
+            case "forward":
+                return await self._go_forward(self._choose_case())
+            case "payment":
+                return await self.progress.find_payment()
+            case "bank" if count := sum(transfer.outcome != "returned" for transfer in self.player.bank.transfers):
+                return Move(
+                    "bank", nth=self.random.randrange(count), enter={"outcome": choose(("paid", "returned"))}
+                ), None
+            case "wait" if self.world.today < LAST_DAY:
+                return Move("wait", enter={"days": choose(WAITS_IN_DAYS)}), None
+            case "policy":
+                return Move("policy", enter={choose(POLICIES): choose((True, False))}), None
+            case "edition":
+                return Move("edition", enter={"of": choose(self.kinds)}), None
+        return None
+
+    def _choose_case(self) -> KnownCase:
+        """The newest case of a chain is chosen most often, and a withdrawn application seldom."""
+        chains = list(self.world.chains.values())
+        [chain] = self.random.choices(chains, [0.1 if chain[-1].is_withdrawn else 1 for chain in chains])
+        return chain[-1] if self.random.random() < 0.5 else self.random.choice(chain)
+
+    def _register(self, kind: str) -> Move:
+        count, choose = len(self.world.chains), self.random.choice
+        enter: Json = {"applicant.number": f"firm-{count + 1}"}
+        if kind in ("direct", "benefit"):
+            enter = {"applicant.number": choose(PEOPLE[: count + 1]), "project.happened_on": "printed-today"}
+        elif kind != "list":
+            enter |= {"applicant.kind": "legal-entity", "project.amount": choose(SUMS[2:])}
+        name = ascii_uppercase[count]
+        return Move("register", at=f"counter {kind}", enter=enter | {"project.title": name}, name=name)
+
+    async def _go_forward(self, case: KnownCase) -> Choice | None:
+        if self.player.sent and needs_confirmation(self.player.sent[-1].offer):
+            return await self.progress.find_confirmation()
+        loaded = await self.world.load(case, "intake")
+        if any(complaint.is_open for complaint in list_complaints(loaded)):
+            return await self.progress.find_command("official", f"intake {case.name}", ("satisfy-complaint",))
+        if step := await self.progress.find_next_step(case):
+            return await self._vary(*step) if step[0].do in ("grant-service", "propose-help") else step
+        is_waiting = not loaded.progress.ended and self.world.today < LAST_DAY and self.random.random() < 0.9
+        return (Move("wait", enter={"days": 7}), None) if is_waiting else None
+
+    async def _choose_any_command(self, case: KnownCase) -> Choice | None:
+        actor, place = await self._choose_place(case)
+        offers = await self.world.fetch_offers(actor, place)
+        usable = [offer for offer in offers if not offer["blocked"] and not self._is_switched_off(offer["name"])]
+        if not usable:
+            return None
+        alike = Counter(offer["name"] for offer in usable)
+        weights = [self._weigh(offer["name"]) / alike[offer["name"]] for offer in usable]
+        if self.random.random() > 3 * sum(weights):
+            return None
+        [offer] = self.random.choices(usable, weights)
+        self.tried[offer["name"]] += 1
+        move = self.progress.build_move(actor, place, offers, offer)
+        if offer["name"] == "register-again":
+            move = replace(move, name=ascii_uppercase[len(self.world.chains)])
+        return await self._vary(move, offer)
+
+    async def _vary(self, move: Move, offer: Json) -> Choice:
+        await self.player.load_choices(move, offer["form"])
+        return replace(move, enter=self.player.build_variations(self.random).choose(offer["form"])), offer
+
+    def _weigh(self, command: str) -> float:
+        """Prefer the commands that this history has seldom tried."""
+        return WEIGHT_BY_COMMAND.get(command, 1) / (1 + self.tried[command])
+
+    def _is_switched_off(self, command: str) -> bool:
+        return command not in FORWARD_COMMANDS and Random(f"{self.seed} {command}").random() < SWITCHED_OFF_SHARE
+
+    async def _choose_place(self, case: KnownCase) -> tuple[str, str]:
+        official, progress = self.random.choice(OFFICIALS), (await self.world.load(case, "intake")).progress
+        weights = {
+            (official, f"intake {case.name}"): 3.0,
+            ("applicant", f"intake {case.name}"): 0.7,
+            (official, "budgets"): 0.2,
+        }
+        weights[official, f"commission {case.name}"] = 1 if case.kind == "direct" and progress.ended else 3
+        if not progress.ended:
+            weights["official", f"{progress.custodian} {case.name}"] = 2
+            weights[official, f"notification {case.name}"] = 0.3
+        for opened in progress.open_steps:
+            for actor in ACTORS_BY_STEP_KIND.get(opened.step.kind, ()):
+                weights[actor, f"{progress.custodian} {case.name}"] = 1
+        if case.sitting and not progress.ended:
+            weights["official", f"sitting {case.name}"] = 6
+        if case.is_granted:
+            weights[official, "payments"] = 4
+            for share in [f" {n + 1}" for n in range(len(case.shares))] if case.kind == "list" else [""]:
+                weights[official, f"benefit {case.name}{share}"] = 5
+        if any(needs_confirmation(sent.offer) for sent in self.player.sent[-5:]):
+            weights[official, "request 1"] = 3
+        emphasised = [weight * self.emphasis_by_place[place.split()[0]] for (_, place), weight in weights.items()]
+        return self.random.choices(list(weights), emphasised)[0]

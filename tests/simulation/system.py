@@ -1,0 +1,181 @@
+"""All services in this process, on their own PostgreSQL server. Nothing runs until a move lets it."""
+
+import logging
+import os
+from collections.abc import AsyncIterator
+from contextlib import ExitStack, asynccontextmanager
+from dataclasses import dataclass, field
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from random import Random
+from types import SimpleNamespace
+from unittest.mock import patch
+
+import httpx
+from starlette.types import ASGIApp
+
+from reglament.embedded.system import EmbeddedSystem
+from reglament.service_apps import build_signature_verifier
+from reglament.storage.home import InstallationHome
+from services.commission.payments.order import recipient_lists
+from services.intake.main import publish_calendars
+from services.notification.queues.sweep import escalate_overdue_actions
+from services.notification.queues.remind import send_due_reminders
+from shared.contracts.topics import SERVICES
+from shared.kernel.commands.cache import clear_cache
+from shared.kernel.node import ServiceNode
+from shared.kernel.store.event_store import EventStorePosition
+from tests.simulation.databases import SavedDatabase
+from tests.simulation.loops import Crash, SteppedLoop, is_in_stepped_loop, wait_for_turn
+from tests.simulation.network import Network
+from tests.support.in_process_jobs import MODULES_THAT_START_JOBS, run_job_in_thread
+from tests.support.prepared_databases import copy_prepared_databases
+from tests.support.stores import FixedClock, run_postgres_without_fsync
+
+START = datetime(2026, 11, 2, 5, tzinfo=UTC)
+FAILPOINTS = (
+    "append: before commit",
+    "append: committed",
+    "follower: before effect",
+    "follower: before cursor",
+    "follower: before commit",
+    "follower: committed",
+)
+MAX_LAGGING_STEPS = 12
+
+
+@dataclass
+class SimulatedSystem(EmbeddedSystem):
+    """`failpoint` is the place at which the next arrival crashes. `logged_errors` collects the product's error log."""
+
+    clock: FixedClock = field(default_factory=lambda: FixedClock(START))
+    ids: Random = field(default_factory=lambda: Random(0))
+    failpoint: str | None = None
+    logged_errors: list[str] = field(default_factory=list)
+    loops: list[SteppedLoop] = field(default_factory=list)
+    network: Network = field(init=False)
+    http: httpx.AsyncClient = field(init=False)
+    _saved_databases: list[SavedDatabase] = field(default_factory=list)
+    _saved_positions: dict[str, EventStorePosition] = field(default_factory=dict)
+
+    async def start(self) -> ASGIApp:
+        for service in SERVICES:
+            node = self.nodes[service] = await self._build_service_node(service, self.clock)
+            with patch.object(ServiceNode, "start_background_loops"):
+                await node.start()
+            self.loops += [
+                SteppedLoop(f"{service} {name}", loop)
+                for name, loop in sorted(node.loops.items())
+                if name.startswith(("views:", "reactions"))
+            ]
+        self.network = Network({service: node.store for service, node in self.nodes.items()})
+        await publish_calendars(self.nodes["intake"])
+        app = self._build_gateway(self.clock, build_signature_verifier(self.nodes["intake"], self.home.secret))
+        self.http = httpx.AsyncClient(base_url="http://127.0.0.1", transport=httpx.ASGITransport(app))
+        return app
+
+    async def stop(self) -> None:
+        for loop in self.loops:
+            await loop.stop()
+        for saved in self._saved_databases:
+            await saved.connection.close()
+        await super().stop()
+
+    def start_feed(self) -> None:
+        """The feed's loop polls until an agency exists, so add it only after one does."""
+        for name, model in self.nodes["intake"].sequential_read_models.items():
+            self.loops.append(SteppedLoop(f"intake {name}", model.run))
+
+    @property
+    def is_settled(self) -> bool:
+        return not self.network.queues and not any(loop.has_work for loop in self.loops)
+
+    async def settle(self) -> None:
+        """Deliver and process events until none is left."""
+        await self.network.collect()
+        while not self.is_settled:
+            await self.network.deliver_all()
+            for loop in self.loops:
+                if loop.has_work:
+                    await loop.take_turn()
+            await self.network.collect()
+
+    async def lag(self, random: Random) -> None:
+        """Deliver and process only some of the events, one at a time and in any order."""
+        for _ in range(random.randrange(MAX_LAGGING_STEPS)):
+            await self.network.collect()
+            if self.network.queues:
+                await self.network.deliver_one(random)
+            if busy := [loop for loop in self.loops if loop.has_work]:
+                await random.choice(busy).take_turn()
+        await self.network.collect()
+
+    async def sweep_deadlines(self) -> None:
+        await self.network.advance_watermarks("notification")
+        await escalate_overdue_actions(self.nodes["notification"])
+        await send_due_reminders(self.nodes["notification"])
+
+    def advance_clock(self, **duration: float) -> None:
+        self.clock.at += timedelta(**duration)
+
+    def crash_if_chosen(self, point: str) -> None:
+        if point == self.failpoint:
+            self.failpoint = None
+            if is_in_stepped_loop():
+                raise Crash
+            clear_cache()
+            raise ConnectionResetError  # A command's caller learns no outcome, and it is retried with the same key.
+
+    async def save_state(self) -> None:
+        await self.settle()
+        self._saved_positions = dict(self.network.positions)
+        for name in (*SERVICES, "vault"):
+            dsn = self.postgres.build_database_dsn(f"reglament_{name}")
+            self._saved_databases.append(await SavedDatabase.save(dsn))
+
+    async def restore_state(self) -> None:
+        for loop in self.loops:
+            await loop.stop()
+        for saved in self._saved_databases:
+            await saved.restore()
+        clear_cache()
+        recipient_lists._batch_end_line_numbers_cache.clear()
+        self.network = Network(self.network.stores, dict(self._saved_positions))
+        self.clock.at, self.failpoint = START, None
+        self.ids.seed(1)
+        self.logged_errors.clear()
+        await self.settle()
+
+
+class _ErrorCollector(logging.Handler):
+    def __init__(self, lines: list[str]) -> None:
+        super().__init__(logging.ERROR)
+        self.lines = lines
+
+    def emit(self, record: logging.LogRecord) -> None:
+        fields = getattr(record, "fields", {})
+        self.lines.append(f"{record.getMessage()} {fields.get('error', '')} {' < '.join(fields.get('at', ())[:-4:-1])}")
+
+
+@asynccontextmanager
+async def run_simulated_system(folder: Path) -> AsyncIterator[SimulatedSystem]:
+    """Another server's open transaction would hide events for a moment, so the system gets a server of its own."""
+    await copy_prepared_databases(folder)
+    with run_postgres_without_fsync(folder) as postgres, ExitStack() as stack:
+        system = SimulatedSystem(InstallationHome.open(postgres.home, demonstration=True), postgres)
+        replacements = {
+            "uuid.os": SimpleNamespace(urandom=system.ids.randbytes, environ=os.environ),
+            "shared.kernel.subscriptions.subscription.wait_for_wakeup": wait_for_turn,
+            "shared.kernel.runtime.failpoints.trigger_test_failpoint": system.crash_if_chosen,
+            "services.intake.agencies.feed.subscription.PAUSE_BETWEEN_BATCHES_SECONDS": 0,
+            **{f"{module}.run_in_subprocess": run_job_in_thread for module in MODULES_THAT_START_JOBS},
+        }
+        for target, replacement in replacements.items():
+            stack.enter_context(patch(target, replacement))
+        logging.getLogger("reglament").addHandler(collector := _ErrorCollector(system.logged_errors))
+        stack.callback(logging.getLogger("reglament").removeHandler, collector)
+        try:
+            await system.start()
+            yield system
+        finally:
+            await system.stop()
