@@ -172,6 +172,14 @@ class TestProtocolSigning:
         with pytest.raises(DissentAfterSignature):
             sitting.sign_protocol(BOLAT, digest, SIGNED_AT, member_text(BOLAT, "too risky"))
 
+    def test_dissenting_opinion_is_refused_once_a_protocol_without_approval_is_final(self) -> None:
+        sitting = build_drafted_sitting(terms=build_terms().model_copy(update={"approved": False}))
+        digest = sitting.drafted_protocol.digest
+        for member in MEMBERS:
+            sitting.sign_protocol(member, digest, SIGNED_AT, scans=("ab" * 32,))
+        with pytest.raises(ProtocolAlreadyApproved):
+            sitting.sign_protocol(BOLAT, digest, SIGNED_AT, member_text(BOLAT, "too risky"))
+
     def test_refusal_to_sign_is_recorded_with_its_reason(self) -> None:
         sitting = build_drafted_sitting()
         sitting.record_member_did_not_sign(BOLAT, member_text(BOLAT, "on sick leave"), SIGNED_AT)

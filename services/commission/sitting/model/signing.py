@@ -128,7 +128,7 @@ class ProtocolSigning(SittingMeeting):
         """Record a member's signature of the text with this digest, optionally with a dissenting opinion.
 
         For a signature on paper, `scans` holds the digests of the files that show it. The secretary records such a
-        signature, so the member may still sign again to add a dissenting opinion.
+        signature, so the member may still sign again to add a dissenting opinion, until the protocol is final.
         """
         protocol = self._get_protocol_for_signer(member)
         self._require_current_protocol_digest(digest)
@@ -139,7 +139,7 @@ class ProtocolSigning(SittingMeeting):
             adds_dissent = answer.scans and dissent and not (scans and answer.dissent)
             if not adds_dissent:
                 return
-        if protocol.is_approved:
+        if protocol.is_approved or (dissent and protocol.is_final):
             raise ProtocolAlreadyApproved
         self._record_protocol_signed(member, digest, dissent, at, scans, entered_by)
 

@@ -56,7 +56,8 @@ async def record_paper_signatures(
     dissents = await wrap_member_texts_as_personal_data(
         work, body, dict.fromkeys(command.dissenting, f"{note.kk}\n{note.ru}")
     )
-    for member in signers:
+    pending = sitting.drafted_protocol.pending_signers
+    for member in sorted(signers, key=pending.__contains__):  # the last missing signature may make the protocol final
         sitting.sign_protocol(member, command.digest, at, dissents.get(member), scans, acting.account)
     if command.approved and (approver := sitting.drafted_protocol.approver):
         sitting.approve_protocol(approver, command.digest, at, scans, acting.account)
