@@ -166,6 +166,7 @@ def _offer_to_record_paper_approval(sitting: Sitting, approver_name: str, is_own
         {"sitting": sitting.sitting},
         {"digest": sitting.drafted_protocol.digest, "members": [], "dissenting": [], "approved": True},
         step_kind="approve-protocol" if is_own_step else None,
+        example={"approved": True},  # a dry run sends only the required fields
         schema=PAPER_SIGNATURE_SCHEMA,
         summary_values={"approver": approver_name},
     )

@@ -60,11 +60,13 @@ async def test_chair_approves_only_after_the_hearing_and_the_answer(sitting: Hel
     [item] = await office.get_json(BOLAT, f"{sitting.path}/refused-items")
     assert (item["waits_for"], item["hearing"]["objections"][0]["text"]) == ("answer", "I have rented a workshop.")
 
-    answering = (await sitting.list_commands())["answer-objections"]
-    assert answering["form"]["properties"]["answers"]["required"] == [str(objection)]
+    commands = await sitting.list_commands()
+    assert "KRG/2019/000001" in commands["record-paper-approval"]["blocked"]["detail"]
+    assert commands["answer-objections"]["form"]["properties"]["answers"]["required"] == [str(objection)]
     answers = f"{sitting.path}/items/{sitting.loser}/answers"
     assert await office.post_refused(FARIDA, answers, answers={str(uuid4()): "No."}) == "unknown-objection"
     await office.post_ok(FARIDA, answers, answers={str(objection): "The lease has expired."})
+    assert (await sitting.list_commands())["record-paper-approval"]["blocked"] is None
     assert "code" not in await sitting.approve(digest)
     hearing = await sitting.load_hearing()
     assert (hearing.state, hearing.objections[0].answer_text) == ("refused", "The lease has expired.")
