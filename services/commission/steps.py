@@ -28,7 +28,8 @@ def build_new_or_repeated_step_completion(
     """Build the `StepDone` record for an event that completes the case's step of this kind, or one part of it.
 
     The step may already be complete. The new record then keeps the deadline of the earlier completion, but lists the
-    events that the step depends on now. Raises StepNotOpenYet or StepTimeBeforePrerequisite.
+    events that the step depends on now. Raises StepNotOpenYet, StepTimeBeforePrerequisite or
+    LaterStepReliesOnSitting.
     """
     step = case.get_current_step(kind).code
     previous = _find_event_that_completed_step(case, step, part)
@@ -39,6 +40,7 @@ def build_new_or_repeated_step_completion(
         raise LaterStepReliesOnSitting(number=case.registered.number)  # a new answer would void the later step
     if part is None and kind != "convene":
         _require_case_not_handed_over_since(case, step)
+        require_no_later_step_done(case, kind)
     case.require_step_time_not_too_early(previous.at, at, case.get_step_action(step))
     return previous.step.model_copy(
         update={
@@ -54,6 +56,7 @@ def build_step_undo_data(case: Case, kind: str, at: datetime) -> StepDone:
     """Build the `StepDone` record that an event carries when it undoes the case's step of this kind."""
     step = case.get_current_step(kind).code
     _require_case_not_handed_over_since(case, step)
+    require_no_later_step_done(case, "decide" if kind == "convene" else kind)  # until the vote, any sitting may end
     return case.build_step_undo_data(step, at)
 
 

@@ -10,7 +10,6 @@ import pytest
 
 from services.commission.main import app
 from services.commission.reactions import when_case_changes_then_answer_withdrawal_request
-from services.commission.sitting.withdrawal import VoteClosedConcurrently
 from shared.case.loading import load_case
 from shared.contracts.case import WithdrawalDeclined
 from shared.contracts.commission import ContractPartySigned
@@ -18,6 +17,7 @@ from shared.contracts.intake import WithdrawalRequested
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.checks.signed_documents import find_documents_with_missing_file
+from shared.kernel.store.event_store import Conflict
 from shared.web.access import find_routes_without_access_rule
 from shared.web.idempotency import find_routes_without_idempotency_key
 from tests.commission.office import (
@@ -780,8 +780,9 @@ class TestWithdrawal:
         path = f"/sittings/{sitting}/items/{application}/decision"
         await office.post_ok(FARIDA, path, reasons="feasible", silent=MEMBERS)
         row = (await office.store.read_stream(f"intake:{application}"))[-1]
-        with pytest.raises(VoteClosedConcurrently):
-            await when_case_changes_then_answer_withdrawal_request(work, row)
+        await when_case_changes_then_answer_withdrawal_request(work, row)
+        with pytest.raises(Conflict):
+            await work.commit()
 
     async def test_repeated_withdrawal_request_is_answered_once(self, office: CommissionDriver) -> None:
         application = await office.create_admitted_application()

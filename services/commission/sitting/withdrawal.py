@@ -6,11 +6,8 @@ from shared.contracts.commission import ApplicationScheduled
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-class VoteClosedConcurrently(Exception):
-    """The vote on an agenda item was closed after its case was loaded, so the case must be loaded again."""
-
-
 async def take_case_off_agenda(work: UnitOfWork, case: Case) -> None:
+    """Take an undecided case off its agenda. If its vote was closed after the case was loaded, the commit conflicts."""
     scheduled = case.get_latest_event(ApplicationScheduled)
     if scheduled is None or any(done.step.kind == "decide" for done in case.progress.done):
         return
@@ -18,7 +15,5 @@ async def take_case_off_agenda(work: UnitOfWork, case: Case) -> None:
     item = sitting.items.get(case.application)
     if item is None or item.removal_reason or item.is_sent_back:
         return
-    if item.vote_count:
-        raise VoteClosedConcurrently
-    sitting.remove_agenda_item(case.application, "withdrawn", work.now)
+    sitting.withdraw_agenda_item(case.application, work.now)
     work.save_aggregate(sitting)

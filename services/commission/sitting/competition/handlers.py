@@ -5,8 +5,10 @@ from datetime import datetime
 from uuid import UUID
 
 from services.commission.access import COMMISSION_API_PREFIX, SITTING_PARTICIPANT_ROLES
+from services.commission.benefits.grant_budget.budget import release_money_if_no_longer_granted
 from services.commission.duties import require_not_barred_from_deciding_case
 from services.commission.sitting.access import (
+    load_cases,
     load_sitting_as_participant,
     load_sitting_as_secretary,
     require_still_voting_member,
@@ -36,8 +38,9 @@ from services.commission.sitting.model.refusals import (
     SittingDidNotTakePlace,
 )
 from services.commission.sitting.model.state import AgendaItem
-from services.commission.steps import require_no_later_step_done
+from services.commission.sitting.withdrawal import take_case_off_agenda
 from shared.case.loading import load_case
+from shared.case.withdrawal import answer_withdrawal_requests
 from shared.documents.issuing import DocumentIssuer
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -154,6 +157,8 @@ async def close_ranking(
     """
     at = command.resolve_action_time(work)
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting)
+    if await _answer_withdrawals_of_lost_results(work, sitting) and not sitting.active_agenda_items:
+        return str(sitting_id)
     contest, items = await load_competition_ranked_at_sitting(work, sitting), sitting.active_agenda_items
     if sitting.end_reason:
         raise SittingDidNotTakePlace
@@ -175,14 +180,29 @@ async def close_ranking(
     return str(sitting_id)
 
 
+async def _answer_withdrawals_of_lost_results(work: UnitOfWork, sitting: Sitting) -> bool:
+    """Answer the withdrawals of ranked cases that have lost their result, and return whether there are such cases.
+
+    An earlier release left these requests unanswered. Restoring the result first would make them too late.
+    """
+    ranked = await load_cases(work, [item.application for item in sitting.active_agenda_items if item.standing])
+    undecided = [case for case in ranked if case.standing_vote is None]
+    for case in undecided:
+        await answer_withdrawal_requests(work, case, take_case_off_agenda)
+        if case.progress.ended:
+            await release_money_if_no_longer_granted(work, case)
+    return bool(undecided)
+
+
 async def recalculate_ranking_and_save_sitting(work: UnitOfWork, issuer: DocumentIssuer, sitting: Sitting) -> None:
     """Save a sitting after a correction of the members' points or attendance.
 
     If the sitting has already ranked the competing applications, calculate the whole competition's ranking again.
     """
     ranked = [item for item in sitting.active_agenda_items if item.standing]
-    if not (ranked and sitting.pending_events):
-        work.save_aggregate(sitting)
+    is_corrected = bool(sitting.pending_events)
+    work.save_aggregate(sitting)  # first, because a corrected roll call undoes the decision in every case
+    if not (ranked and is_corrected):
         return
     contest = await load_competition_ranked_at_sitting(work, sitting)
     raise_combined_request_errors(_find_items_lacking_points_or_quorum(contest, sitting, ranked, silent=()))
@@ -225,15 +245,18 @@ def _find_items_lacking_points_or_quorum(
 async def _rank_agenda_items_and_save(
     work: UnitOfWork, issuer: DocumentIssuer, contest: Contest, sitting: Sitting, items: list[AgendaItem], at: datetime
 ) -> None:
-    """Rank these agenda items and record the results that changed. Then update budgets and announce refusals, as after
-    a vote.
+    """Rank these agenda items and record each result that is new, or that its case has lost. Then update budgets and
+    announce refusals, as after a vote.
     """
     placings = contest.rank_agenda_items(sitting, items)
-    changed = [
-        a for a, placing in placings.items() if _record_ranking_result_of_item(sitting, contest.entries[a], placing, at)
-    ]
-    for application in changed:
-        require_no_later_step_done(contest.entries[application].case, "decide")
+    changed = []
+    for application, placing in placings.items():
+        entry = contest.entries[application]
+        if _record_ranking_result_of_item(sitting, entry, placing, at):
+            changed.append(application)
+        elif entry.case.standing_vote is None:
+            sitting.repeat_decision(application)
+            changed.append(application)
     work.save_aggregate(sitting)
     await check_decisions_and_apply_their_effects(work, issuer, sitting, changed, at)
 

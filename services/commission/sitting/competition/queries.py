@@ -85,7 +85,7 @@ async def load_ranking(
         **await _describe_competition(work, sitting, language),
         closes=contest.current.closes,
         is_final=is_final,
-        is_outdated=is_closed and calculated != recorded,
+        is_outdated=is_closed and not is_final and (calculated != recorded or not all(c.standing_vote for c in cases)),
         members={m: body.names[m].text if m in body.names else None for m in present},
         abstention=sitting.terms.rules.abstention,
         money=_format_tenge(contest.current.call.tenge),

@@ -133,6 +133,13 @@ class SittingAgenda(Aggregate):
             raise AgendaItemAlreadyDecided
         self._record_agenda_item_removed(application, why, moved_to, at)
 
+    def withdraw_agenda_item(self, application: UUID, at: datetime) -> None:
+        """Remove the item of a withdrawn case.
+
+        The item may have a result that its case has lost, because an earlier release corrected the roll call.
+        """
+        self._record_agenda_item_removed(self.get_agenda_item(application).application, "withdrawn", None, at)
+
     def postpone_sitting(
         self, starts_at: datetime | None, composition: DecidingBodyMembership, reason: str, at: datetime
     ) -> None:
@@ -224,7 +231,9 @@ class SittingAgenda(Aggregate):
     def _record_agenda_item_removed(
         self, application: UUID, why: AgendaRemovalReason, moved_to: UUID | None, at: datetime
     ) -> None:
-        self.items[application].removal_reason = why
+        item = self.items[application]
+        item.removal_reason = why
+        item.vote_count = item.standing = item.reasons = item.ground = item.decided_at = None
 
     @event(SittingPostponed)
     def _record_sitting_postponed(

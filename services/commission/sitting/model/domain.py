@@ -154,6 +154,11 @@ class Sitting(SittingScoring):
             self._reopen_protocol("reasons", reason, at)
             self._record_recounted_decisions({application: item.vote_count}, {application: reasons}, ground=ground)
 
+    def repeat_decision(self, application: UUID) -> None:
+        """Record an item's decision again, unchanged. Its case needs that after a correction of the roll call."""
+        if count := self.get_agenda_item(application).vote_count:
+            self._record_recounted_decisions({application: count}, {})
+
     def reopen_vote(self, application: UUID, reason: str, at: datetime) -> None:
         """Clear an item's votes and decision, so that its proposal can be changed and voted on again."""
         self._require_sitting_decides_by_vote()

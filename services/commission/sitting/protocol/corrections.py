@@ -4,7 +4,11 @@ from uuid import UUID
 
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.grant_budget.budget import release_money_if_no_longer_granted
-from services.commission.sitting.access import load_sitting_as_secretary, require_benefit_proposed_for_granted_items
+from services.commission.sitting.access import (
+    load_cases,
+    load_sitting_as_secretary,
+    require_benefit_proposed_for_granted_items,
+)
 from services.commission.sitting.commands import (
     CorrectDecisionReasons,
     CorrectDiscussionNote,
@@ -15,7 +19,6 @@ from services.commission.sitting.commands import (
 from services.commission.sitting.competition.handlers import recalculate_ranking_and_save_sitting
 from services.commission.sitting.decisions import check_decisions_and_apply_their_effects
 from services.commission.sitting.withdrawal import take_case_off_agenda
-from services.commission.steps import require_no_later_step_done
 from shared.case.loading import load_case
 from shared.case.withdrawal import answer_withdrawal_requests
 from shared.documents.issuing import DocumentIssuer
@@ -37,14 +40,17 @@ async def correct_roll_call(
     }
     voted_on = [item.application for item in sitting.active_agenda_items if item.vote_count]
     sitting.correct_roll_call(command.present, command.reason, work.now, reasons)
-    if sitting.terms.competition and not sitting.end_reason:
+    if sitting.end_reason:
+        work.save_aggregate(sitting)
+        for case in await load_cases(work, voted_on):
+            await answer_withdrawal_requests(work, case)  # it may have waited for the protocol
+            await release_money_if_no_longer_granted(work, case)
+    elif sitting.terms.competition:
         await recalculate_ranking_and_save_sitting(work, issuer, sitting)
-        return str(sitting_id)
-    await require_benefit_proposed_for_granted_items(
-        work, sitting, [item.application for item in sitting.active_agenda_items]
-    )
-    work.save_aggregate(sitting)
-    await check_decisions_and_apply_their_effects(work, issuer, sitting, voted_on, work.now, takes_grounds=False)
+    else:
+        await require_benefit_proposed_for_granted_items(work, sitting, voted_on)
+        work.save_aggregate(sitting)
+        await check_decisions_and_apply_their_effects(work, issuer, sitting, voted_on, work.now, takes_grounds=False)
     return str(sitting_id)
 
 
@@ -110,7 +116,6 @@ async def reopen_vote(
     sitting.reopen_vote(application, command.reason, work.now)
     case = await load_case(work, application)
     case.require_case_not_ended()
-    require_no_later_step_done(case, "decide")
     work.save_aggregate(sitting)
     await answer_withdrawal_requests(work, case, take_case_off_agenda)  # it may have waited for the protocol
     await release_money_if_no_longer_granted(work, case)
