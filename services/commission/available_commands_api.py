@@ -9,7 +9,7 @@ from fastapi import APIRouter, Depends, Query, Request
 from services.commission.access import COMMISSION_API_PREFIX, OperatorOrAuditorCaller
 from services.commission.available_commands import offer_application_commands, offer_sitting_commands
 from services.commission.benefits.stop.other_names import build_iin_name_mismatch_warnings
-from services.commission.body.access import load_all_deciding_bodies, load_deciding_body
+from services.commission.body.access import get_local_date_of_body, load_all_deciding_bodies, load_deciding_body
 from services.commission.body.titles import collect_required_deciding_bodies
 from services.commission.body_available_commands import offer_create_deciding_body_commands, offer_membership_commands
 from services.commission.decisions.determination.available_commands import build_announce_refusal_commands
@@ -93,9 +93,9 @@ async def list_deciding_body_commands(
     request: Request, body: UUID, caller: OperatorOrAuditorCaller
 ) -> list[AvailableCommandResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
-    return await filter_available_commands(
-        request, offer_membership_commands(await load_deciding_body(work, body), work.now.date(), caller.account)
-    )
+    loaded_body = await load_deciding_body(work, body)
+    today = get_local_date_of_body(loaded_body, await load_regulation_edition_contents(work.store), work.now)
+    return await filter_available_commands(request, offer_membership_commands(loaded_body, today, caller.account))
 
 
 @router.get("/sittings/{sitting}/commands", name="of_sitting", summary="Commands available to me in this sitting")

@@ -66,13 +66,20 @@ def offer_membership_commands(body: DecidingBody, today: date, sample_account: U
             )
             if seat is not DecidingBodySeat.SECRETARY:
                 yield _offer_to_appoint_person_without_account(body, seat, today)
-    for tenure in current_tenures:
+    yield from _offer_to_end_appointments(body, today)
+
+
+def _offer_to_end_appointments(body: DecidingBody, today: date) -> Iterator[CandidateCommand]:
+    for tenure in body.tenures:
+        is_latest = tenure is body.find_latest_tenure(tenure.account, tenure.seat)
+        if not (is_latest and tenure.is_seat_held_on_or_after(today)):
+            continue
         name = body.names.get(tenure.account)
         earliest = max(today, tenure.since).isoformat()
         yield CandidateCommand(
             "relieve",
             remove_from_deciding_body,
-            path_params,
+            {"body": body.body},
             preset_fields={"account": str(tenure.account), "seat": tenure.seat},
             schema={"until": {"type": "string", "format": "date", "default": earliest}},
             example={"until": earliest},

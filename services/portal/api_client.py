@@ -4,6 +4,7 @@ import base64
 from collections.abc import Awaitable, Mapping
 from contextvars import ContextVar
 from dataclasses import dataclass
+from datetime import datetime
 from functools import lru_cache
 from typing import Any, TypeVar
 from urllib.parse import quote
@@ -11,6 +12,7 @@ from urllib.parse import quote
 import httpx
 from pydantic import BaseModel
 
+from services.portal.formatting import DEFAULT_TIME_ZONE
 from shared.identity.source_address import ACCESS_PROBE_HEADER, build_source_address_headers, get_signed_source_address
 
 ResultT = TypeVar("ResultT")
@@ -128,8 +130,8 @@ class ApiClient:
 
     @property
     def today(self) -> str:
-        """The ISO date in UTC by the API's clock, or an empty string before the first response."""
-        return (self.now or "")[:10]
+        """The ISO date in the default time zone by the API's clock, or an empty string before the first response."""
+        return datetime.fromisoformat(self.now).astimezone(DEFAULT_TIME_ZONE).date().isoformat() if self.now else ""
 
     async def get(self, path: str, **params: Any) -> Any:
         query = {name: value for name, value in params.items() if value} or None

@@ -24,6 +24,11 @@ async def api():
         yield ApiClient(http, "http://127.0.0.1:1", None, "en", "a browser")
 
 
+def test_today_is_the_local_day(api):
+    api.now = "2026-12-31T19:30:00+00:00"
+    assert api.today == "2027-01-01"
+
+
 async def test_a_read_needs_no_socket(api):
     assert await api.get("/cases", limit=5, cursor=None) == {"query": "limit=5"}
 

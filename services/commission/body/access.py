@@ -1,14 +1,17 @@
 """Loads commissions and councils (deciding bodies) and checks who may see their work."""
 
 import json
-from datetime import date
+from collections.abc import Iterable
+from datetime import date, datetime
 from uuid import UUID
 
 from services.commission.body.domain import DecidingBody
+from shared.calendar.today import date_in_default_zone
 from shared.case.people.read_access import CaseAccessScope, CasePart, can_read_case_part
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller, CallerLacksRoleInCommissionOrCouncil
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.act import RegulationEdition
 
 DECIDING_BODY_STREAMS_SQL = (
     "select stream from events where type = 'body.formed' and data::jsonb @> $1::jsonb order by stream"
@@ -30,6 +33,12 @@ async def load_all_deciding_bodies(work: UnitOfWork) -> list[DecidingBody]:
 async def load_deciding_body(work: UnitOfWork, body_id: UUID) -> DecidingBody:
     """Load a deciding body by id. Raises NotFound."""
     return await work.load_aggregate(DecidingBody, DecidingBody.create_id(body_id))
+
+
+def get_local_date_of_body(body: DecidingBody, editions: Iterable[RegulationEdition], at: datetime) -> date:
+    """Return the date of an instant in the time zone of the provider's latest act."""
+    acts = [edition.act for edition in editions if edition.procedure.provider.code == body.provider]
+    return acts[-1].get_local_date(at) if acts else date_in_default_zone(at)
 
 
 def require_deciding_body_access(caller: Caller, body: DecidingBody, *days: date) -> None:

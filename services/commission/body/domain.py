@@ -176,14 +176,15 @@ class DecidingBody(Aggregate):
     def remove_from_seat(self, account: UUID, seat: DecidingBodySeat, until: date) -> None:
         """Remove a person from a position in the commission or council. `until` is their first day without it.
 
-        Raises PersonDoesNotHoldPosition or RemovalDateBeforeAppointment.
+        An end that is already set can be brought forward. Raises PersonDoesNotHoldPosition or
+        RemovalDateBeforeAppointment.
         """
-        tenure = next((t for t in reversed(self.tenures) if (t.account, t.seat) == (account, seat)), None)
-        if tenure is None or (tenure.until is not None and tenure.until != until):
+        tenure = self.find_latest_tenure(account, seat)
+        if tenure is None or (tenure.until is not None and tenure.until < until):
             raise PersonDoesNotHoldPosition
         if until < tenure.since:
             raise RemovalDateBeforeAppointment(since=tenure.since)
-        if tenure.until is None:
+        if tenure.until != until:
             self._record_person_removed_from_seat(account, seat, until)
 
     def require_matching_kind_and_provider(self, kind: str, provider: str) -> None:
@@ -206,6 +207,9 @@ class DecidingBody(Aggregate):
             self._record_sitting_date_set(sitting, entry.number, day)
 
     # -- reading
+
+    def find_latest_tenure(self, account: UUID, seat: DecidingBodySeat) -> CommissionMembershipPeriod | None:
+        return next((t for t in reversed(self.tenures) if (t.account, t.seat) == (account, seat)), None)
 
     def list_sittings_on_or_after(self, day: date) -> list[UUID]:
         return [sitting for sitting, entry in self.sittings.items() if entry.day >= day]
@@ -253,10 +257,8 @@ class DecidingBody(Aggregate):
 
     @event(PersonRemovedFromSeat)
     def _record_person_removed_from_seat(self, account: UUID, seat: DecidingBodySeat, until: date) -> None:
-        self.tenures = [
-            t.model_copy(update={"until": until}) if (t.account, t.seat, t.until) == (account, seat, None) else t
-            for t in self.tenures
-        ]
+        latest = self.find_latest_tenure(account, seat)
+        self.tenures = [t.model_copy(update={"until": until}) if t is latest else t for t in self.tenures]
 
     @event(SittingDateSet)
     def _record_sitting_date_set(self, sitting: UUID, number: str, day: date) -> None:

@@ -25,7 +25,7 @@ class MembershipPeriodResponse(BaseModel):
 
 @published_as("BodyShown")
 class DecidingBodyResponse(BaseModel):
-    """A deciding body (commission or council). `today` is its composition on the current day (UTC)."""
+    """A deciding body (commission or council). `today` is its composition on the current local day."""
 
     id: UUID
     kind: str = Field(examples=["competition-commission"])

@@ -133,6 +133,14 @@ class TestRelievedMember:
         body.remove_from_seat(ASEL, DecidingBodySeat.CHAIR, MARCH_15)
         assert not body.collect_events()
 
+    def test_end_can_be_brought_forward(self, body: DecidingBody) -> None:
+        body.remove_from_seat(ASEL, DecidingBodySeat.CHAIR, date(2019, 3, 10))
+        assert [body.get_membership_on_day(date(2019, 3, day)).chair for day in (9, 10)] == [ASEL, None]
+
+    def test_end_cannot_be_put_off(self, body: DecidingBody) -> None:
+        with pytest.raises(PersonDoesNotHoldPosition):
+            body.remove_from_seat(ASEL, DecidingBodySeat.CHAIR, APRIL_1)
+
     def test_person_without_the_seat_cannot_be_relieved(self, body: DecidingBody) -> None:
         with pytest.raises(PersonDoesNotHoldPosition):
             body.remove_from_seat(BOLAT, DecidingBodySeat.CHAIR, MARCH_15)

@@ -1,5 +1,6 @@
 """The operator's available commands on bodies: form a required body, fill its seats, and relieve members."""
 
+from datetime import datetime
 from typing import Any
 
 import pytest
@@ -63,6 +64,16 @@ def test_seat_holder_can_be_relieved(seat_commands: dict[str, dict[str, Any]]) -
     relieve = seat_commands["relieve chair"]
     assert relieve["item"] == f"chair.{ASEL}"
     assert [line["value"] for line in relieve["says"]] == ["A. B.", "төраға"]
+
+
+async def test_seat_can_be_ended_until_local_midnight_of_its_last_day(office: CommissionDriver) -> None:
+    path = f"/bodies/{office.body}"
+    await office.post_ok(OPERATOR, f"{path}/reliefs", account=ASEL, seat="chair", until="2019-12-01")
+    for moment, is_seated in (("2019-11-30T23:30:00+06:00", True), ("2019-12-01T00:30:00+06:00", False)):
+        office.clock.at = datetime.fromisoformat(moment).astimezone(RECEIVED_AT.tzinfo)
+        offered = [command["item"] for command in await office.get_json(OPERATOR, f"{path}/commands")]
+        chair = (await office.get_json(OPERATOR, path))["today"]["chair"]
+        assert (f"chair.{ASEL}" in offered, chair == str(ASEL)) == (is_seated, is_seated)
 
 
 async def test_executor_cannot_list_seat_commands(office: CommissionDriver) -> None:
