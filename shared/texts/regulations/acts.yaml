@@ -51,6 +51,8 @@ commands:
     fields:
       figure: {title: {kk: "Көрсеткіш", ru: "Показатель", en: "Figure"}}
       tenge: {title: {kk: "Мөлшері, теңге", ru: "Размер, тенге", en: "How much, in tenge"}, format: money}
+      previous: {title: {kk: "Бұрынғы мөлшері, теңге", ru: "Прежний размер, тенге", en: "The previous value, in tenge"}, format: money}
+      change_confirmed: {title: {kk: "Мөлшері дереккөзбен салыстырылды, қате жоқ", ru: "Размер сверен с источником, ошибки нет", en: "I have compared the value with its source, and it is right"}}
       since:
         title: {kk: "Қай күннен бастап", ru: "С какого дня", en: "From which day"}
         hint: {kk: "Қатені түзету үшін сол күнді қайта көрсетіңіз", ru: "Чтобы исправить ошибку, укажите тот же день", en: "To correct a mistake, enter the same day again"}
@@ -59,6 +61,10 @@ commands:
         hint: {kk: "Заң немесе статистика дерегі", ru: "Закон или данные статистики", en: "The law or the official statistics"}
 
 problems:
+  large-change-of-figure:
+    title: {kk: "Жаңа мөлшер бұрынғыдан тым алшақ", ru: "Новый размер сильно отличается от прежнего", en: "The new value is far from the previous one"}
+    detail: {kk: "Бұрын {previous:money} теңге еді, енгізілгені {tenge:money} теңге.", ru: "Было {previous:money} тенге, введено {tenge:money} тенге.", en: "It was {previous:money} tenge, and you entered {tenge:money} tenge."}
+    fix: {kk: "Санды түзетіңіз немесе оның дұрыс екенін растаңыз.", ru: "Исправьте число или подтвердите, что оно верно.", en: "Correct the number, or confirm that it is right."}
   no-archive:
     title: {kk: "Файл ZIP мұрағаты емес", ru: "Файл не является архивом ZIP", en: "The file is not a ZIP archive"}
     fix: {kk: "Актінің қалтасын ZIP мұрағатына салып, соны жіберіңіз.", ru: "Упакуйте папку акта в архив ZIP и отправьте его.", en: "Pack the act's folder as a ZIP archive and send that."}

@@ -107,6 +107,24 @@ class TestSocialAssistanceOfAnotherDistrict:
         assert (await get_figures())["regional-minimum"] == ("30000.00", None)
 
 
+async def test_form_shows_the_previous_figure_and_has_a_large_change_confirmed(counter: IntakeClient) -> None:
+    """The MCI of 2019 is 2,525 tenge, and a quarter more is 3,156.25."""
+
+    async def enter(tenge: str, is_confirmed: bool) -> str | None:
+        body = {"figure": "mci", "since": "2019-12-01", "tenge": tenge, "source": "-", "change_confirmed": is_confirmed}
+        code: str | None = (
+            (await counter.post("/acts/sozak-2015/figures", body, Role.OPERATOR, provider=None)).json().get("code")
+        )
+        return code
+
+    commands = (await counter.get("/procedures/sozak-2015/hardship/commands", Role.OPERATOR, provider=None)).json()
+    command = next(command for command in commands if command["item"] == "mci")
+    assert command["says"][-1]["value"] == "2525.00"
+    assert command["form"]["properties"]["change_confirmed"]["shown_after"] == "large-change-of-figure"
+    assert [await enter(tenge, False) for tenge in ("252.50", "3156.26")] == ["large-change-of-figure"] * 2
+    assert (await enter("3156.25", False), await enter("25250", True)) == (None, None)
+
+
 async def test_figure_needs_a_plausible_year_and_a_source(counter: IntakeClient) -> None:
     for since, source, expected_word in (("0026-01-01", " ", "early"), ("2206-01-01", "x" * 301, "late")):
         body = {"figure": "mci", "since": since, "tenge": "4325", "source": source}

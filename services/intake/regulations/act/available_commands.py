@@ -8,7 +8,12 @@ from zoneinfo import ZoneInfo
 from services.intake.regulations.act import api, handlers
 from services.intake.regulations.act.calls import list_calls_for_applications
 from services.intake.regulations.act.examples import list_example_editions
-from services.intake.regulations.act.figures import find_missing_reference_amount_date, list_reference_amount_codes
+from services.intake.regulations.act.figures import (
+    find_missing_reference_amount_date,
+    find_previous_value,
+    list_reference_amount_codes,
+)
+from services.intake.regulations.act.refusals import LargeChangeOfFigure
 from shared.case.policies import Policy
 from shared.procedure.act import LegalAct, RegulationEdition
 from shared.procedure.display_names import get_display_names
@@ -44,14 +49,21 @@ def list_available_commands(
         yield _build_announce_application_period_command(edition, now, local_now)
     for code in list_reference_amount_codes([edition]):
         since = find_missing_reference_amount_date(edition.act, code, local_now.date(), entered) or local_now.date()
+        previous = find_previous_value(code, since, entered)
         yield CandidateCommand(
             "set-figure",
             handlers.set_reference_amount,
             {"act": act},
             {"figure": code},
             item=code,
-            schema={"since": {"type": "string", "format": "date", "default": since.isoformat()}},
-            summary_values={"figure": get_reference_amount_title(code)},
+            schema={
+                "since": {"type": "string", "format": "date", "default": since.isoformat()},
+                "change_confirmed": {"type": "boolean", "required": [], "shown_after": LargeChangeOfFigure.code()},
+            },
+            summary_values={
+                "figure": get_reference_amount_title(code),
+                **({"previous": f"{previous:.2f}"} if previous else {}),
+            },
         )
     yield _build_copy_act_for_region_command(edition, sibling_editions, language)
 

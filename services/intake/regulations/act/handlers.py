@@ -26,7 +26,11 @@ from services.intake.regulations.act.commands import (
     SetStatutoryReferenceAmount,
 )
 from services.intake.regulations.act.domain import LegalActAggregate
-from services.intake.regulations.act.figures import list_reference_amount_codes
+from services.intake.regulations.act.figures import (
+    find_previous_value,
+    list_reference_amount_codes,
+    require_small_change,
+)
 from services.intake.regulations.act.parsing import ParsedLegalAct, parse_act_archive
 from services.intake.regulations.act.refusals import (
     ApplicationNumberPrefixTaken,
@@ -50,7 +54,7 @@ from services.intake.regulations.edition.editions import (
 )
 from services.intake.regulations.edition.refusals import LegalActNotInForce
 from shared.case.loading import load_regulation_edition_contents
-from shared.case.money.figures import build_subject_id_for_reference_amounts
+from shared.case.money.figures import build_subject_id_for_reference_amounts, load_entered_reference_amounts
 from shared.case.policies import Policy
 from shared.contracts.intake import ActPapersPublished, FigureSet
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
@@ -372,14 +376,16 @@ async def set_reference_amount(
 ) -> str:
     """Publish a new value of a reference amount, such as the MCI.
 
-    Raise NotFound if the legal act does not exist or does not use this amount.
+    Raise NotFound if the legal act does not exist or does not use this amount, or LargeChangeOfFigure.
     """
     if command.figure not in list_reference_amount_codes(
         e for e in await load_regulation_edition_contents(work.store) if e.act.code == act
     ):
         raise NotFound
-    await work.load_stream_version_before_append(build_subject_id_for_reference_amounts(act))
-    fields = command.model_dump() | {"tenge": f"{command.tenge:.2f}"}
+    entered = await load_entered_reference_amounts(work, act)
+    if command.change_confirmed is False:
+        require_small_change(find_previous_value(command.figure, command.since, entered), command.tenge)
+    fields = command.model_dump(exclude={"change_confirmed"}) | {"tenge": f"{command.tenge:.2f}"}
     work.record_integration_event(
         build_subject_id_for_reference_amounts(act), FigureSet(happened_at=work.now, **fields)
     )

@@ -230,3 +230,14 @@ class CallHasNoMoneyToShare(Refused):
 
     status = 422
     field = "/tenge"
+
+
+class LargeChangeOfFigure(Refused):
+    """The figure's new value (`tenge`) is so far from the `previous` one that it may be mistyped.
+
+    Send `change_confirmed: true` to enter it.
+    """
+
+    status = 422
+    field = "/tenge"
+    param_names = ("previous", "tenge")
