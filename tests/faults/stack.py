@@ -23,13 +23,17 @@ from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 @dataclass
 class StackProcess:
-    """A stack with its own home and port. `known_processes` holds every process that has ever belonged to it."""
+    """A stack with its own home and port. `known_processes` holds every process that has ever belonged to it.
+
+    `kept_down_at` is the last monotonic time at which a test deliberately kept a server down.
+    """
 
     home: Path
     brokers: int = 1
     replicas: int = 2
     port: int = field(default_factory=find_free_port)
     known_processes: set[ProcessIdentity] = field(default_factory=set)
+    kept_down_at: float = 0.0
 
     def __enter__(self) -> Self:
         """Start the stack with `replicas` workers and API processes per service."""

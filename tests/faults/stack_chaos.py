@@ -33,6 +33,7 @@ Operation = Callable[[StackProcess], Awaitable[None]]
 class StackChaosRun:
     """One chaos run. `recoveries` holds the seconds from each kill until the killed process works again.
 
+    Deliberate outages are not counted: a long run keeps the database down for a minute, and then Kafka for another.
     `failures` describes the processes that did not come back, and the operator's commands that failed.
     """
 
@@ -112,7 +113,7 @@ class StackChaosRun:
                 self.failures.append(f"{victim.name} is stuck after it was killed")
                 break
             await asyncio.sleep(0.1)
-        self.recoveries.append(time.monotonic() - started_at)
+        self.recoveries.append(time.monotonic() - max(started_at, self.stack.kept_down_at))
 
     async def _wait_until_idle(self) -> None:
         """Wait until all services have caught up or the timeout expires.
@@ -154,4 +155,5 @@ async def keep_down(stack: StackProcess, role: str, seconds: float) -> None:
         for row in stack.list_processes():
             if row.role == role and row.pid:
                 await stack.kill(row)
+        stack.kept_down_at = time.monotonic()
         await asyncio.sleep(0.05)
