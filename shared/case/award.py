@@ -1,8 +1,10 @@
 """Derives from a case's events whether a commission's grant is still in force, and whether the applicant has been told."""
 
+from datetime import date
+
 from shared.case.case import Case
 from shared.case.withdrawal import PROTOCOL_STEP_KINDS
-from shared.contracts.commission import ApplicationDecided
+from shared.contracts.commission import ApplicationDecided, ApplicationScheduled
 from shared.contracts.hearing import RefusalIntended
 
 CASE_OUTCOMES_WITHOUT_GRANT = ("refused", "withdrawn", "declined", "closed")
@@ -23,6 +25,17 @@ def is_decision_to_grant_in_force(case: Case) -> bool:
         return False
     decisions = [done for done in progress.done if done.step.kind in ("decide", "determine")]
     return bool(case.standing_vote and decisions and decisions[-1].outcome == "granted")
+
+
+def find_day_of_vote(case: Case) -> date | None:
+    """Return the day for which the members saw the sums of the vote in force, or None if there is no such vote.
+
+    It is the day of their sitting, even if the secretary recorded the vote later.
+    """
+    scheduled = case.get_latest_event(ApplicationScheduled)
+    if scheduled is None or case.standing_vote is None:
+        return None
+    return case.calendar.to_local_date(max(scheduled.starts_at, case.applied_at))
 
 
 def is_sitting_protocol_final(case: Case) -> bool:

@@ -8,12 +8,14 @@ from datetime import datetime
 from decimal import Decimal
 from uuid import UUID
 
+from shared.calendar.deadline import add_months
 from shared.case.case import Case
 from shared.case.events import CaseEvent, get_event_time_sort_key
-from shared.contracts.commission import ApplicationDecided, ApplicationDetermined, CaseClosed
+from shared.contracts.commission import ApplicationDecided, ApplicationDetermined, CaseClosed, Giving
 from shared.contracts.complaints import ComplaintDecided
 from shared.contracts.intake import ApplicationRefused
 from shared.contracts.successors import DecisionCancelled, GrantReinstated, GrantReplaced
+from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
 
 FIRST_DECISION_TIME_KEY = "first-decision"
 DECISION_EVENT_TYPES = (ApplicationDetermined, ApplicationRefused, ApplicationDecided)
@@ -65,13 +67,22 @@ def find_last_decision(case: Case) -> CaseEvent | None:
     return max(decisions, key=get_event_time_sort_key, default=None)
 
 
-def get_year_that_grant_counts_for(case: Case, decided_at: datetime) -> int:
+def get_year_that_grant_counts_for(case: Case, decided_at: datetime, benefit: Giving | None = None) -> int:
     """Return the calendar year that a benefit granted at this time counts towards, for limits such as "once a year".
 
     If the case repeats a cancelled decision, that is the year of the first decision, so that a successful complaint
-    does not use up the next year's claim. No legal text says so; it is assumed.
+    does not use up the next year's claim. For the same reason, a benefit that runs to the end of the year of a
+    commission's vote counts for that year. No legal text says so; both are assumed.
+
+    `benefit` defaults to the one that the case has granted.
     """
-    return case.calendar.to_local_date(case.registered.moments.get(FIRST_DECISION_TIME_KEY, decided_at)).year
+    if first_decision_at := case.registered.moments.get(FIRST_DECISION_TIME_KEY):
+        return case.calendar.to_local_date(first_decision_at).year
+    determined, gives = case.get_latest_event(ApplicationDetermined), case.procedure.gives
+    benefit = benefit or (determined.gives if determined else None)
+    if gives and benefit and benefit.every and benefit.payments and not gives.get_benefit(benefit.what).times:
+        return add_months(benefit.first, (benefit.payments - 1) * PAYMENT_INTERVAL_MONTHS[benefit.every]).year
+    return case.calendar.to_local_date(decided_at).year
 
 
 def find_grant_replaced_event(case: Case) -> GrantReplaced | None:

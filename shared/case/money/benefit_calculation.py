@@ -25,19 +25,23 @@ def calculate_benefit(
     decided_on: date,
     people: int | None = None,
     entered: OperatorEnteredReferenceAmounts | None = None,
+    voted_on: date | None = None,
 ) -> Giving:
     """Calculate the payments of a proposed benefit in tenge. `people` is the size of a list of recipients, if any.
 
     Acts state many amounts as multiples of the monthly calculation index (MCI), which changes every year. No act says
     which year's index applies, so we use the index on `decided_on`. That is normally the day of the decision. For a
     list of recipients, it is the day of the occasion, such as a holiday.
+
+    `voted_on` is the day of a commission's vote, if there was one. It fixes the period, so that a decision after New
+    Year does not add a year of payments on which nobody voted.
     """
     definition, count = gives.get_benefit(proposal.what), Decimal(proposal.count)
     if definition.valid:
         return _build_non_cash_benefit(proposal, decided_on, definition.valid, definition.renew)
     index = get_reference_amount(MONTHLY_CALCULATION_INDEX_CODE, decided_on, entered) if definition.mci else None
     payment_sum = round_to_tiyn(count * index.tenge if index else count)
-    payments = _count_benefit_payments(definition, applied_on, decided_on)
+    payments = _count_benefit_payments(definition, applied_on, voted_on or decided_on)
     return Giving(
         what=definition.code,
         count=proposal.count,
@@ -77,7 +81,7 @@ def _count_benefit_payments(definition: BenefitDefinition, applied: date, decide
     """Return how many payments a benefit consists of.
 
     A one-time benefit has one. A recurring benefit has as many as the act says. If the act gives no number, payments
-    run from the month of application to the end of the year of the decision.
+    run from the month of application to the end of the year in which the benefit was `decided`.
     """
     if not definition.every or definition.times:
         return definition.times or 1

@@ -7,6 +7,13 @@ commands:
       ru: Будет составлено решение с вашей подписью. Дело перейдёт к следующему действию.
       en: The decision is issued with your signature. The case continues with its next action.
     done: {kk: "Оң шешім қабылданды", ru: "Положительное решение принято", en: "The service is granted"}
+    fields: &difference
+      voted_total:
+        title: {kk: "Комиссия басқа сомаға дауыс берді, теңге", ru: "Комиссия голосовала за другую сумму, тенге", en: "The commission voted for another sum, tenge"}
+        format: money
+      difference_confirmed:
+        title: {kk: "Сома комиссия дауыс берген сомадан өзгеше екенін растаймын", ru: "Подтверждаю сумму, хотя комиссия голосовала за другую", en: "I confirm the sum, although the commission voted for another"}
+        hint: {kk: "Сома шешім қабылданған күнгі АЕК бойынша есептеледі", ru: "Сумма считается по МРП на день решения", en: "The sum uses the MCI of the day of the decision"}
   grant-instead:
     rare: [in_kind]
     title: {kk: "Шешімді түзету: қызмет көрсету", ru: "Исправить решение: оказать услугу", en: "Correct the decision: grant"}
@@ -15,6 +22,7 @@ commands:
       ru: Прежнее решение и его документ утратят силу. Заявителю сообщат новое.
       en: The earlier decision and its document are no longer valid. The applicant will be notified of the new decision.
     done: {kk: "Шешім түзетілді, қызмет көрсетіледі", ru: "Решение исправлено на положительное", en: "The decision is corrected to a grant"}
+    fields: *difference
   refuse-instead:
     title: {kk: "Шешімді түзету: бас тарту", ru: "Исправить решение: отказать", en: "Correct the decision: refuse"}
     effect: *instead
@@ -59,6 +67,16 @@ problems:
     title: {kk: "Сома сіз көргеннен бері өзгерді", ru: "Сумма изменилась с тех пор, как вы её видели", en: "The sum has changed since you read it"}
     detail: {kk: "Қазір: {total:money} теңге.", ru: "Теперь это {total:money} тенге.", en: "It is {total:money} tenge now."}
     fix: {kk: "Іс бетінен шешімді қайта ашып, соманы тексеріңіз.", ru: "Откройте решение заново со страницы дела и проверьте сумму.", en: "Open the decision again from the case's page, and check the sum."}
+  sum-differs-from-vote:
+    title: {kk: "Сома комиссия дауыс берген сомадан өзгеше", ru: "Сумма отличается от той, за которую голосовала комиссия", en: "The sum differs from the one that the commission voted for"}
+    detail:
+      kk: "Комиссия {voted:money} теңгеге дауыс берді, ал шешімде {total:money} теңге."
+      ru: "Комиссия голосовала за {voted:money} тенге, а в решении {total:money} тенге."
+      en: "The commission voted for {voted:money} tenge, and the decision grants {total:money} tenge."
+    fix:
+      kk: Айырманы растаңыз немесе істі комиссияға қайтарыңыз.
+      ru: Подтвердите разницу или верните дело в комиссию.
+      en: Confirm the difference, or send the case back to the commission.
   no-conclusion-to-send-back:
     title: {kk: Бұл өтінімді комиссия қараған жоқ, ru: Эту заявку комиссия не рассматривала, en: No commission has heard this application}
     fix:

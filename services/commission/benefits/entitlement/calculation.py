@@ -1,4 +1,4 @@
-"""Checks a proposed benefit against the procedure: its amount, and the deadline for applying."""
+"""Checks a proposed benefit against the procedure: its amount, the deadline for applying, and the vote on it."""
 
 from datetime import date
 from decimal import Decimal
@@ -10,13 +10,19 @@ from services.commission.benefits.entitlement.refusals import (
     UnknownBenefit,
 )
 from shared.calendar.deadline import compute_applicant_deadline
+from shared.case.award import find_day_of_vote
 from shared.case.case import Case
-from shared.contracts.commission import Proposed
+from shared.case.money.benefit_calculation import calculate_benefit
+from shared.case.money.figures import build_subject_id_for_reference_amounts, collect_reference_amounts
+from shared.contracts.commission import ApplicationDecided, Giving, Proposed
+from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import (
     LIFE_EVENT_DATE_FIELD,
+    MONTHLY_CALCULATION_INDEX_CODE,
     BenefitRules,
     parse_life_event_date,
 )
+from shared.procedure.figures import OperatorEnteredReferenceAmounts, ReferenceAmountNotSet, find_reference_amount
 
 
 def validate_benefit_proposal(gives: BenefitRules, what: str | None, count: Decimal | None) -> Proposed:
@@ -51,3 +57,34 @@ def find_missed_application_deadline(case: Case, gives: BenefitRules, proposal: 
         return None
     last = case.calendar.to_local_date(compute_applicant_deadline(event_day, definition.within, case.calendar).at)
     return last if case.calendar.to_local_date(case.applied_at) > last else None
+
+
+async def calculate_benefit_as_voted(work: UnitOfWork, case: Case, benefit: Giving) -> Giving | None:
+    """Return the case's benefit with the sums that its commission voted for.
+
+    Return None if no commission fixed a sum, or if the MCI of the sitting's day is unknown. The number of payments
+    differs from that of `benefit` only if an earlier release granted it after New Year.
+    """
+    gives, day = case.procedure.gives, find_day_of_vote(case)
+    if gives is None or day is None or case.procedure.people or not benefit.payments:
+        return None
+    entered = await _load_amounts_known_at_vote(work, case, day) if benefit.figure else None
+    try:
+        voted = calculate_benefit(gives, benefit, benefit.first, day, entered=entered)
+    except ReferenceAmountNotSet:
+        return None
+    payments = min(voted.payments, benefit.payments)
+    sums = {"sum": voted.sum, "payments": payments, "total": f"{Decimal(voted.sum) * payments:.2f}"}
+    return benefit.model_copy(update={"figure": voted.figure, "source": voted.source, **sums})
+
+
+async def _load_amounts_known_at_vote(work: UnitOfWork, case: Case, day: date) -> OperatorEnteredReferenceAmounts:
+    """Return the reference amounts as they stood when the vote was recorded, or today's if the MCI was missing then."""
+    rows = await work.load_events(build_subject_id_for_reference_amounts(case.edition.act.code))
+    if not rows:
+        return {}
+    recorded_at = max(row.at for row in await work.load_events(case.subject) if row.type == ApplicationDecided.name())
+    known = collect_reference_amounts(row for row in rows if row.at <= recorded_at)
+    return (
+        known if find_reference_amount(MONTHLY_CALCULATION_INDEX_CODE, day, known) else collect_reference_amounts(rows)
+    )

@@ -17,6 +17,7 @@ from services.commission.benefits.entitlement.recipient import BenefitRecipient
 from services.commission.benefits.entitlement.refusals import MonthsAlreadyCoveredByLaterGrant
 from services.commission.benefits.entitlement.updates import load_benefit_recipients
 from shared.calendar.deadline import add_months
+from shared.case.award import find_day_of_vote
 from shared.case.case import Case
 from shared.case.money.benefit_calculation import calculate_benefit
 from shared.case.money.benefit_texts import get_benefit_definition
@@ -142,7 +143,8 @@ async def calculate_benefit_of_case(
     """
     gives, entered = case.procedure.gives, await load_entered_reference_amounts(work, case.edition.act.code)
     assert gives
-    ordinary = calculate_benefit(gives, proposal, _get_benefit_start_date(case, earlier_grants), day, people, entered)
+    starts_on = _get_benefit_start_date(case, earlier_grants)
+    ordinary = calculate_benefit(gives, proposal, starts_on, day, people, entered, find_day_of_vote(case))
     if not (case.registered.anew_of and ordinary.every):
         return ordinary
     covered = {month for grant in earlier_grants for month in grant.covered_months}

@@ -79,13 +79,11 @@ async def grant_benefit(
     LessThanBefore, ShorterThanBefore, NoBudgetForYear, InsufficientBudget or ReferenceAmountNotSet.
     """
     day, definition = case.calendar.to_local_date(at), gives.get_benefit(proposal.what)
-    earlier_grants, claim_year = (
-        await find_earlier_grants(work, case, definition),
-        get_year_that_grant_counts_for(case, at),
-    )
+    earlier_grants = await find_earlier_grants(work, case, definition)
     starts_on = renewed.last_day + ONE_DAY if renewed else day
     benefit = await calculate_benefit_of_case(work, case, proposal, earlier_grants, starts_on)
     benefit = benefit.model_copy(update={"renews": renewed and renewed.number})
+    claim_year = get_year_that_grant_counts_for(case, at, benefit)
     _require_benefit_not_granted_yet(gives, benefit, earlier_grants, claim_year)
     if gives.once_a_year:
         await _require_benefit_unclaimed_in_year(work, case, gives, benefit, claim_year)

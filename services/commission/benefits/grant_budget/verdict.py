@@ -3,9 +3,10 @@
 from contextlib import suppress
 from decimal import Decimal
 
+from services.commission.benefits.entitlement.calculation import calculate_benefit_as_voted
 from services.commission.benefits.entitlement.earlier_grants import calculate_benefit_of_case, find_earlier_grants
 from services.commission.benefits.grant_budget.schemas import VerdictResponse
-from shared.case.award import is_sitting_protocol_final
+from shared.case.award import find_day_of_vote, is_sitting_protocol_final
 from shared.case.case import Case
 from shared.case.money.benefit_texts import describe_benefit, describe_benefit_proposal, get_benefit_amount_unit
 from shared.contracts.commission import ApplicationDetermined, Giving, Proposed
@@ -65,16 +66,14 @@ async def _describe_benefit_voted_for(
 async def _find_benefit_with_calculated_sums(
     work: UnitOfWork, case: Case, gives: BenefitRules, proposed: Proposed
 ) -> Giving | None:
-    """Return the benefit with its sums in tenge, or None if the year's monthly calculation index (MCI) is unknown.
-
-    A granted benefit has its recorded sums. A benefit that was only proposed is calculated as of today or, if the case
-    has ended, as of the day on which it ended.
-    """
-    determined, ended = case.get_latest_event(ApplicationDetermined), case.progress.ended
+    """Return the benefit with the sums that were voted for, or None if the MCI of the sitting's day is unknown."""
+    determined = case.get_latest_event(ApplicationDetermined)
     if determined and determined.gives:
-        return determined.gives
+        return await calculate_benefit_as_voted(work, case, determined.gives)
     earlier = await find_earlier_grants(work, case, gives.get_benefit(proposed.what))
-    day = case.calendar.to_local_date(ended.at if ended else work.now)
+    day = find_day_of_vote(case)
+    assert day
     with suppress(ReferenceAmountNotSet):
-        return await calculate_benefit_of_case(work, case, proposed, earlier, day)
+        benefit = await calculate_benefit_of_case(work, case, proposed, earlier, day)
+        return await calculate_benefit_as_voted(work, case, benefit)
     return None

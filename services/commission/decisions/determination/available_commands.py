@@ -11,6 +11,7 @@ from typing import Any
 from services.commission.benefits.entitlement.available_commands import EXAMPLE_BUDGET_FOR_DRY_RUN
 from services.commission.benefits.entitlement.budget import YearlyBudget
 from services.commission.benefits.entitlement.calculation import (
+    calculate_benefit_as_voted,
     find_missed_application_deadline,
     validate_benefit_proposal,
 )
@@ -26,6 +27,7 @@ from services.commission.decisions.determination.handlers import (
     get_benefit_proposed_by_commission,
 )
 from services.commission.decisions.determination.referral import find_advisory_commission_sitting, send_application_back
+from services.commission.decisions.determination.refusals import SumDiffersFromVote
 from shared.case.case import Case
 from shared.case.disputes.refusal_grounds import get_applicable_refusal_ground_titles
 from shared.case.money.benefit_texts import (
@@ -68,7 +70,7 @@ async def offer_grant_or_refuse_commands(work: UnitOfWork, case: Case, language:
     day = get_benefit_occasion_date(case) if case.procedure.people else case.calendar.to_local_date(work.now)
     summary = await _build_summary_for_deciding_official(work, case, gives, day, language) if gives else {}
     form = _build_benefit_fields_of_grant_form(case.procedure, language)
-    form["preset_fields"] |= {"total": summary.get("total")}
+    _add_sum_confirmation_fields(form, case.procedure, summary)
     rights = await find_renewable_non_cash_benefits(work, case)
     grounds = {"ground": get_applicable_refusal_ground_titles(case, language, work.now)}
     if correctable:
@@ -173,6 +175,19 @@ def _build_benefit_fields_of_grant_form(procedure: Procedure, language: Language
     }
 
 
+def _add_sum_confirmation_fields(form: dict[str, Any], procedure: Procedure, summary: dict[str, object]) -> None:
+    """Make the form send the total that it shows, and ask the official to confirm a difference from the vote.
+
+    A decision with an earlier date can differ although today's does not, so the checkbox also appears after that error.
+    """
+    form["preset_fields"] |= {"total": summary.get("total")}
+    if not (procedure.gives and procedure.body) or procedure.people:
+        form["omitted_fields"] = ("difference_confirmed",)
+        return
+    on_error = {} if "voted_total" in summary else {"required": [], "shown_after": SumDiffersFromVote.code()}
+    form["schema"] = {"difference_confirmed": {"type": "boolean", **on_error}}
+
+
 def _build_required_field_schemas(*fields: str) -> dict[str, Any]:
     """Return the JSON schemas of these fields of the grant command, so that its form can require them.
 
@@ -229,6 +244,8 @@ async def _describe_benefit_about_to_be_granted(
             words = {name: text[language] for name, text in describe_benefit(case.procedure, benefit).items()}
             each = words["sum"] if people or definition.every else None
             summary |= {"each": each, "for_months": words.get("months"), "total": benefit.total}
+            voted = await calculate_benefit_as_voted(work, case, benefit)
+            summary["voted_total"] = voted.total if voted and voted.total != benefit.total else None
     return summary
 
 

@@ -19,6 +19,8 @@ class GrantApplication(BackdatableCommand):
     - `renews`: for an applicant who holds a renewable non-cash benefit, the number of the application that granted it.
       Send `separate` to grant a new benefit instead.
     - `total`: the sum in tenge that the official was shown. The command fails if the sum has changed since.
+    - `difference_confirmed`: whether the official accepts a sum that differs from the one that a commission voted for.
+      If it is left out, the right `total` counts as that confirmation.
     """
 
     reasons: PrintedText | None = None
@@ -27,6 +29,7 @@ class GrantApplication(BackdatableCommand):
     in_kind: PrintedText | None = None
     renews: str | None = Field(None, max_length=64)
     total: TengeAmount | None = None
+    difference_confirmed: bool | None = None
     signature: Signature | None = None
 
 

@@ -8,7 +8,7 @@ from decimal import Decimal
 from typing import Any
 from uuid import UUID
 
-from services.commission.benefits.entitlement.calculation import validate_benefit_proposal
+from services.commission.benefits.entitlement.calculation import calculate_benefit_as_voted, validate_benefit_proposal
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.handlers import grant_benefit, revoke_benefit
 from services.commission.benefits.entitlement.refusals import (
@@ -38,7 +38,11 @@ from services.commission.decisions.determination.corrections import (
     list_official_decisions,
 )
 from services.commission.decisions.determination.domain import OfficialDecision
-from services.commission.decisions.determination.refusals import BenefitAmountChanged, BenefitToRenewNotSpecified
+from services.commission.decisions.determination.refusals import (
+    BenefitAmountChanged,
+    BenefitToRenewNotSpecified,
+    SumDiffersFromVote,
+)
 from services.commission.duties import require_not_barred_from_deciding_case
 from services.commission.sitting.access import load_sitting
 from shared.case.case import Case
@@ -69,8 +73,8 @@ async def grant_application(
 ) -> str:
     """Grant an application and store the signed decision.
 
-    Raises CommissionFoundNoNeedForAssistance, GoodsInsteadOfMoneyNotAllowed, BenefitToRenewNotSpecified, or an error
-    from granting the benefit.
+    Raises CommissionFoundNoNeedForAssistance, GoodsInsteadOfMoneyNotAllowed, BenefitToRenewNotSpecified,
+    SumDiffersFromVote, or an error from granting the benefit.
 
     Raises BenefitAmountChanged if the total differs from the one shown to the official. This check is skipped if the
     command states its own time (`at`). The official was shown today's total, and the total for another day can rightly
@@ -81,6 +85,8 @@ async def grant_application(
     gives, in_kind = await _grant_benefit(work, case, command, at), _as_personal_data(case, command.in_kind)
     if gives and command.at is None and command.total not in (None, Decimal(gives.total)):
         raise BenefitAmountChanged(total=gives.total)
+    if gives:
+        await _require_voted_or_confirmed_sum(work, case, gives, command)
     document = build_grant_decision_document(
         case, command.reasons, gives, command.in_kind, official, at, issuer.specimens
     )
@@ -97,6 +103,18 @@ async def grant_application(
     await record_grants_in_budgets(work, [case])
     await _draft_contract(work, issuer, case, at)
     return case.subject
+
+
+async def _require_voted_or_confirmed_sum(
+    work: UnitOfWork, case: Case, benefit: Giving, command: GrantApplication
+) -> None:
+    if command.difference_confirmed or (
+        command.difference_confirmed is None and command.total == Decimal(benefit.total)
+    ):
+        return
+    voted = await calculate_benefit_as_voted(work, case, benefit)
+    if voted and voted.total != benefit.total:
+        raise SumDiffersFromVote(voted=voted.total, total=benefit.total)
 
 
 async def _draft_contract(work: UnitOfWork, issuer: DocumentIssuer, case: Case, at: datetime) -> None:

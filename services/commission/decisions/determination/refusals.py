@@ -28,5 +28,16 @@ class BenefitAmountChanged(Refused, code="sum-changed"):
     param_names = ("total",)
 
 
+class SumDiffersFromVote(Refused):
+    """The benefit's `total` differs from the sum that the commission `voted` for, usually because the MCI has changed.
+
+    Send `difference_confirmed: true` to grant it.
+    """
+
+    status = 422
+    field = "/difference_confirmed"
+    param_names = ("voted", "total")
+
+
 class NoConclusionToSendBack(Refused):
     """The official decides this application without a commission or council, so it cannot be sent back to one."""
