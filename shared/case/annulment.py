@@ -20,11 +20,16 @@ def is_annulment_pending_or_done(case: Case) -> bool:
 
 
 def is_annulled(case: Case) -> bool:
-    """Return whether the case was annulled, that is, ended because it was registered for the wrong person.
-
-    Such a case belongs in no list and no count.
-    """
+    """Return whether the case was annulled, that is, ended because it was registered for the wrong person."""
     return case.progress.ended is not None and case.progress.ended.is_annulment
+
+
+def is_left_out_of_register(case: Case) -> bool:
+    """Return whether the case belongs in no list and no count, because it was annulled.
+
+    A successor that an earlier release let a clerk annul stays, because it stands for its whole chain.
+    """
+    return is_annulled(case) and not case.registered.predecessors
 
 
 def is_event_about_annulment(case: Case, body: CaseFact) -> bool:

@@ -27,6 +27,10 @@ problems:
     title: {kk: "Бұл өтінімді өтініш беруші өз кабинетінен берген", ru: "Эту заявку заявитель подал из своего кабинета", en: "The applicant filed this application in their own cabinet"}
     detail: {kk: "ЖСН қолмен терілмеген, сондықтан онда қате болмайды.", ru: "ИИН не вводили вручную, поэтому ошибки в нём нет.", en: "Nobody typed its IIN, so it cannot be wrong."}
     fix: {kk: "Өтінім керек болмаса, өтініш беруші оны кері қайтара алады.", ru: "Если заявка не нужна, заявитель может её отозвать.", en: "If the application is not wanted, the applicant can withdraw it."}
+  successor-not-annullable:
+    title: {kk: "Бұл істе күші жойылған шешім қайта қабылданады", ru: "В этом деле заново принимается отменённое решение", en: "This case makes a cancelled decision again"}
+    detail: {kk: "ЖСН қолмен терілмеген, ол {number} ісінен көшірілген.", ru: "ИИН не вводили вручную: он перенесён из дела {number}.", en: "Nobody typed its IIN: it was copied from case {number}."}
+    fix: {kk: "Іс бойынша шешім қабылдау керек. Қате туралы басшыға хабарлаңыз.", ru: "По делу нужно принять решение. Об ошибке сообщите руководителю.", en: "The case must be decided. Tell the head about any mistake."}
   annulment-too-late:
     title: {kk: "Тіркеудің күшін енді жоюға болмайды", ru: "Аннулировать регистрацию уже нельзя", en: "It is too late to annul the registration"}
     detail: {kk: "Іс бойынша шешім қабылданған: {decided_at}.", ru: "По делу принято решение: {decided_at}.", en: "The case was decided: {decided_at}."}

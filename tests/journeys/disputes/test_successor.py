@@ -8,6 +8,8 @@ from typing import Any
 import pytest
 
 from reglament.examples.loading import load_example_case
+from services.intake.cases.application.domain import Application
+from shared.case.loading import load_case
 from shared.case.money.payment_orders import find_payment_order_of_case
 from tests.journeys.disputes.short_cases import (
     REGISTRATION,
@@ -87,7 +89,7 @@ async def test_successor_of_too_small_a_grant_pays_the_difference(installation: 
     assert [(item["sum"], item["anew_of"] is not None) for item in history["items"]] == [("173000.00", True)]
 
 
-async def test_annulled_successor_gives_the_old_benefit_back(installation: Installation) -> None:
+async def test_successor_annulled_by_an_earlier_release_leaves_the_old_benefit(installation: Installation) -> None:
     """Of a million, 100 MCI leave 567,500 tenge, and 60 MCI leave 740,500."""
     chain, benefit = await begin_unpaid_grant(installation), {"what": "living-alone", "count": "100"}
     old = chain.application
@@ -99,8 +101,19 @@ async def test_annulled_successor_gives_the_old_benefit_back(installation: Insta
     assert await chain.get_budget_left() == "567500.00"
     assert await chain.send_refused("executor", f"{COMMISSION}/entitlements/{old}/payments") == "nothing-due"
 
-    await chain.send("head", f"{INTAKE}/applications/{chain.application}/annulment", reason="-")
+    annulment = f"{INTAKE}/applications/{chain.application}/annulment"
+    assert await chain.send_refused("head", annulment, reason="-") == "successor-not-annullable"
+    work = await installation.system.nodes["intake"].begin_unit_of_work()
+    case = await load_case(work, chain.application)
+    application = await work.load_aggregate(Application, Application.create_id(case.application))
+    application.request_annulment("-", work.now)
+    work.save_aggregate(application)
+    await work.commit()
     await installation.wait_until_consistent(chain.application)
+    rows = (await chain.get("head", f"{INTAKE}/register?limit=100"))["items"]
+    assert [(row["outcome"], row["sum"]) for row in rows if row["id"] in (old, chain.application)] == [
+        ("granted", "259500.00")
+    ]
     assert await chain.get_budget_left() == "740500.00"
     chain.driver.application = old
     assert await chain.pay() == "259500.00"

@@ -51,6 +51,9 @@ async def test_person_on_two_lists_is_paid_once_and_the_dead_are_not_paid(instal
         (3, 1, 2, "21210.00"),
         (2, 1, 1, "10605.00"),
     ]
+    await installation.wait_until_consistent(second.application)
+    sums = {row["id"]: row["sum"] for row in (await executor.get(f"{INTAKE}/register?limit=100"))["items"]}
+    assert [sums[case.application] for case in (first, second)] == ["21210.00", "10605.00"]
     lines = (await executor.get(f"{INTAKE}/applications/{second.application}/people"))["lines"]
     number = (await first.fetch_case_state(""))["number"]
     assert [(line["name"], line["elsewhere"]) for line in lines] == [("Бекзат", number), ("Ерлан", None)]

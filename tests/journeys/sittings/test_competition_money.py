@@ -98,14 +98,10 @@ async def test_too_small_a_signed_grant_is_made_up_from_the_calls_money(installa
 
 
 @pytest.mark.exhaustive
-@pytest.mark.parametrize(("official", "route"), [("clerk", "withdrawal"), ("head", "annulment")])
-async def test_successor_that_ends_undecided_frees_the_sum_that_was_kept_for_it(
-    installation: Installation, official: str, route: str
-) -> None:
-    call, [winner, _] = await grant_less_than_asked(installation, route, "1000000")
+async def test_successor_that_ends_undecided_frees_the_sum_that_was_kept_for_it(installation: Installation) -> None:
+    call, [winner, _] = await grant_less_than_asked(installation, "withdrawal", "1000000")
     await winner.cancel_on_complaint("2026-03-20 10:00")
-    body = {"reason": "-"} if route == "annulment" else {}
-    await winner.send(official, f"{INTAKE}/applications/{winner.application}/{route}", **body)
+    await winner.send("clerk", f"{INTAKE}/applications/{winner.application}/withdrawal")
     await installation.wait_until_consistent(winner.application)
     money = await call.get_money()
     assert (money["free"], [entry["fits"] for entry in money["line"]]) == ("1200000.00", [True])

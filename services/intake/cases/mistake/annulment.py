@@ -12,7 +12,11 @@ from services.intake.cases.application.schemas import get_corrected_registration
 from services.intake.cases.application.submission import PORTAL_CHANNEL
 from services.intake.cases.mistake.access import ROLES_THAT_UNDO_DATA_ENTRY_ERRORS, authorize_official_to_undo_mistake
 from services.intake.cases.mistake.commands import AnnulRegistration
-from services.intake.cases.mistake.refusals import AnnulmentTooLate, OnlineApplicationNotAnnullable
+from services.intake.cases.mistake.refusals import (
+    AnnulmentTooLate,
+    OnlineApplicationNotAnnullable,
+    SuccessorNotAnnullable,
+)
 from services.intake.identity.account import accounts
 from services.intake.identity.account.notices import save_account
 from shared.case.annulment import is_annulled, require_no_annulment_request
@@ -39,7 +43,7 @@ async def annul_registration(
 ) -> str:
     """Request the annulment of a case. The service that is responsible for the case then ends it, as for a withdrawal.
 
-    Raise CaseEnded, RegistrationAnnulled, OnlineApplicationNotAnnullable or AnnulmentTooLate.
+    Raise CaseEnded, RegistrationAnnulled, OnlineApplicationNotAnnullable, SuccessorNotAnnullable or AnnulmentTooLate.
     """
     case = await load_current_case(work, acting, application_id)
     authorize_official_to_undo_mistake(work, acting.caller, case)
@@ -47,6 +51,8 @@ async def annul_registration(
     require_no_annulment_request(case)
     if case.registered.channel == PORTAL_CHANNEL:
         raise OnlineApplicationNotAnnullable
+    if predecessors := case.registered.predecessors:
+        raise SuccessorNotAnnullable(number=predecessors[-1].number)
     if cutoff := find_event_that_blocks_annulment(case):
         raise AnnulmentTooLate(decided_at=case.format_local_time(cutoff.at))
     application = await work.load_aggregate(Application, Application.create_id(case.application))

@@ -6,6 +6,7 @@ replaces the earlier case's row, and keeps the day on which the application was 
 
 from collections.abc import Sequence
 from datetime import date, datetime
+from decimal import Decimal
 from typing import Any
 
 from services.intake.offices.register.filters import RegisterOutcome
@@ -13,7 +14,8 @@ from services.intake.offices.search.context import RegisterProjectionContext
 from services.intake.offices.search.projections import list_open_steps_by_deadline
 from shared.calendar.calendar import Calendar
 from shared.calendar.explanation import list_dates_in_inclusive_range
-from shared.case.annulment import is_annulled
+from shared.case.annulment import is_left_out_of_register
+from shared.case.award import find_day_of_vote
 from shared.case.case import Case
 from shared.case.conversation import is_applicant_message_unanswered
 from shared.case.deadlines.action_times import list_action_durations
@@ -36,7 +38,7 @@ _SORT_CODE_BY_KAZAKH_LETTER = {ord(letter): 0x400 + place for place, letter in e
 
 def build_case_register_rows(subject: str, rows: list[EventRow], context: RegisterProjectionContext) -> ReadModelRows:
     case = context.get_case("intake", subject, rows)
-    if is_annulled(case) or find_decision_cancelled_event(case):
+    if is_left_out_of_register(case) or find_decision_cancelled_event(case):
         return []
     registered, steps, chain = (
         case.registered,
@@ -62,24 +64,42 @@ def build_case_register_rows(subject: str, rows: list[EventRow], context: Regist
             ),
             **_build_date_columns(case),
             **_build_deadline_columns(chain),
-            **_build_outcome_and_sum_columns(chain),
+            **_build_outcome_and_sum_columns(chain, context),
             **_build_hearing_complaint_and_successor_columns(chain),
             **_build_action_duration_columns(case),
         }
     ]
 
 
-def _build_outcome_and_sum_columns(chain: Sequence[Case]) -> dict[str, str | None]:
+def _build_outcome_and_sum_columns(chain: Sequence[Case], context: RegisterProjectionContext) -> dict[str, str | None]:
     """Return the application's outcome and granted sum. `chain` holds the application's cases, oldest first.
 
     The sum of a cancelled grant still counts until a later case makes a new grant.
     """
     outcome = get_case_status_for_register(chain[-1])
-    standing = next((case for case in reversed(chain) if get_case_status_for_register(case) == "granted"), None)
+    granted = [case for case in chain if get_case_status_for_register(case) == "granted"]
+    if not granted:
+        return {"outcome": outcome, "sum": None}
+    total = (
+        _sum_grants_to_listed_people(granted, context) if granted[-1].procedure.people else get_granted_sum(granted[-1])
+    )
     return {
-        "outcome": "granted" if standing and outcome != "running" else outcome,
-        "sum": get_granted_sum(standing) if standing and not standing.is_erased else None,
+        "outcome": "running" if outcome == "running" else "granted",
+        "sum": None if granted[-1].is_erased else total,
     }
+
+
+def _sum_grants_to_listed_people(cases: Sequence[Case], context: RegisterProjectionContext) -> str | None:
+    """Return what these lists granted together. Each of them skipped the people who already had the benefit."""
+    benefits = {
+        case: determination.gives
+        for case in cases
+        if (determination := case.get_latest_event(ApplicationDetermined))
+        and determination.gives
+        and not determination.gives.last
+    }
+    totals = [Decimal(b.sum) * b.payments * context.count_people_granted(case) for case, b in benefits.items()]
+    return f"{sum(totals):.2f}" if totals else None
 
 
 def _build_hearing_complaint_and_successor_columns(chain: Sequence[Case]) -> dict[str, Any]:
@@ -187,7 +207,8 @@ def _calculate_sum_proposed_by_commission(case: Case, context: RegisterProjectio
     assert isinstance(vote.body, ApplicationDecided)
     if vote.body.gives is None:
         return None
-    received_on, voted_on = map(case.calendar.to_local_date, (case.applied_at, vote.at))
+    received_on, voted_on = case.calendar.to_local_date(case.applied_at), find_day_of_vote(case)
+    assert voted_on
     entered = context.reference_amounts_by_act.get(case.edition.act.code)
     try:
         benefit = calculate_benefit(case.procedure.gives, vote.body.gives, received_on, voted_on, entered=entered)

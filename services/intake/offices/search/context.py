@@ -6,6 +6,7 @@ The projections share this loader, so each case is built from its events only on
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import cast
+from uuid import UUID
 
 from pydantic_core import from_json
 
@@ -14,9 +15,11 @@ from shared.case.money.figures import build_subject_id_for_reference_amounts, co
 from shared.case.projections import ProjectionContext, load_projection_context
 from shared.contracts.commission import ApplicationDecided
 from shared.contracts.intake import AnyRegistered
+from shared.contracts.people import PeopleGranted, PeopleProposed, part_of
 from shared.kernel.projections.fold import PicklableEventRow
 from shared.kernel.store.event_store import EventRow, EventStore
 from shared.kernel.store.vault import KeyVault
+from shared.kernel.subscriptions.subscription import EventDependencyMissing
 from shared.procedure.figures import OperatorEnteredReferenceAmounts
 
 
@@ -26,10 +29,20 @@ class RegisterProjectionContext(ProjectionContext):
 
     - `reference_amounts_by_act`: the amounts that the operator entered, which convert a proposed benefit to tenge.
     - `earlier_events`: the events of the same application's earlier cases, whose decisions were cancelled, by case id.
+    - `granted_by_last_batch`: the number of people whom a list granted its benefit, by the subject of its last batch.
     """
 
     reference_amounts_by_act: Mapping[str, OperatorEnteredReferenceAmounts] = field(default_factory=dict)
     earlier_events: Mapping[str, Sequence[EventRow]] = field(default_factory=dict)
+    granted_by_last_batch: Mapping[str, int] = field(default_factory=dict)
+
+    def count_people_granted(self, case: Case) -> int:
+        """Return how many people an approved list granted. Raises EventDependencyMissing until its last batch is in."""
+        listed = case.get_latest_event(PeopleProposed)
+        batch = part_of(case.application, listed.parts) if listed else case.subject
+        if batch not in self.granted_by_last_batch:
+            raise EventDependencyMissing(batch)
+        return self.granted_by_last_batch[batch]
 
     def list_predecessors(self, case: Case) -> list[Case]:
         """Return the same application's earlier cases, whose decisions were cancelled, oldest first. Most cases have none."""
@@ -41,11 +54,22 @@ async def load_register_projection_context(
     store: EventStore, vault: KeyVault, rows: Sequence[EventRow]
 ) -> RegisterProjectionContext:
     earlier = await _load_events_of_replaced_cases(store, rows)
-    context = await load_projection_context(store, vault, [*rows, *(r for case in earlier.values() for r in case)])
+    all_rows = [*rows, *(r for case in earlier.values() for r in case)]
+    context = await load_projection_context(store, vault, all_rows)
     amounts = await _load_reference_amounts(store, rows, context)
     return RegisterProjectionContext(
-        context.keys, context.editions, reference_amounts_by_act=amounts, earlier_events=earlier
+        context.keys,
+        context.editions,
+        reference_amounts_by_act=amounts,
+        earlier_events=earlier,
+        granted_by_last_batch=await _count_people_granted_by_lists(store, all_rows),
     )
+
+
+async def _count_people_granted_by_lists(store: EventStore, rows: Sequence[EventRow]) -> dict[str, int]:
+    batches = [part_of(UUID(r.subject), from_json(r.data)["parts"]) for r in rows if r.type == PeopleProposed.name()]
+    events = await store.read_streams(f"commission:{batch}" for batch in batches) if batches else ()
+    return {row.subject or "": from_json(row.data)["so_far"] for row in events if row.type == PeopleGranted.name()}
 
 
 async def _load_events_of_replaced_cases(store: EventStore, rows: Sequence[EventRow]) -> dict[str, list[EventRow]]:

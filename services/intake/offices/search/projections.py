@@ -12,7 +12,7 @@ from services.intake.offices.search.context import load_register_projection_cont
 from services.intake.offices.search.normalization import extract_words_for_search_index
 from services.intake.offices.search.refusals import TooManySearchResults
 from shared.calendar.calendar import get_all_calendar_data_versions
-from shared.case.annulment import is_annulled
+from shared.case.annulment import is_left_out_of_register
 from shared.case.case import Case
 from shared.case.deadlines.overdue import get_earliest_deadline
 from shared.case.deadlines.total_deadline import get_overall_case_deadline
@@ -161,7 +161,7 @@ def build_application_search_index_rows(
     subject: str, rows: list[EventRow], context: ProjectionContext
 ) -> ReadModelRows:
     case = context.get_case("intake", subject, rows)
-    if is_annulled(case):
+    if is_left_out_of_register(case):
         return []
     registered, ended = case.registered, case.progress.ended
     steps_by_deadline = list_open_steps_by_deadline(case)
@@ -197,7 +197,7 @@ APPLICATIONS_PROJECTION = Projection(
     load_register_projection_context,
     build_application_search_index_rows,
     person_column="person",
-    fold_version=3,
+    fold_version=4,
     inputs_version=get_all_calendar_data_versions,
 )
 
