@@ -40,7 +40,7 @@ class ResultActions:
         elif procedure.gives and not (procedure.body or procedure.people):
             request = step_requests.grant_application(application, **self.case.build_benefit_fields(act))
         else:
-            request = step_requests.grant_application(application, difference_confirmed=True)
+            request = step_requests.grant_application(application)
         return await self.case.send_signed_command(self.case.find_username_for_step_kind("determine"), *request)
 
     async def sign_contract(self, act: ScriptedCaseAction) -> str:

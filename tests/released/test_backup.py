@@ -31,9 +31,6 @@ from tests.support.agencies import add_agency
 from tests.support.variations import variations
 from tests.support.waiting import eventually
 
-GRANT_AFTER_NEW_YEAR = "/api/commission/v1/determinations/05794bb3-0cab-499c-a71a-87b34a258fa1/grant"
-"""A recorded grant at the MCI of 2019, on which the commission had voted at that of 2015."""
-
 pytestmark = pytest.mark.server
 
 PASSWORD = "demonstration-only"
@@ -147,11 +144,6 @@ async def test_unfinished_case_from_the_backup_can_continue(restored: RestoredIn
                 await caller.command(step["path"], body)
             refusals.append(f"{step['path']} answers {refusal.value.status} {refusal.value.problem['code']}")
             await caller.command(f"{step['then'][1]}/account", {"iban": IBAN}, method="PUT")
-        if step["path"] == GRANT_AFTER_NEW_YEAR:
-            with pytest.raises(Answered) as refusal:
-                await caller.to_sign(step["path"], body)
-            refusals.append(f"{step['path']} answers {refusal.value.status} {refusal.value.problem['code']}")
-            body = body | {"difference_confirmed": True}
         if step.get("signed"):
             body = await signing.add_signature(caller, restored.numbers[step["who"]], step["path"], body)
         assert await caller.command(step["path"], body), step["path"]

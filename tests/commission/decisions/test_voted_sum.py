@@ -88,7 +88,6 @@ async def test_new_year_changes_only_the_index_and_the_head_confirms_that(region
     assert [line["value"] for line in command["says"] if line["format"] == "money"] == ["21208.00", "20200.00"]
     assert (command["blocked"], "difference_confirmed" in command["form"]["required"]) == (None, True)
     assert await get_voted_sum(office, application) == "20200.00"
-    assert await office.post_refused(HEAD, grant) == "sum-differs-from-vote"
     assert await office.post_refused(HEAD, grant, total="21208", difference_confirmed=False) == "sum-differs-from-vote"
     await office.post_ok(HEAD, grant, total="21208", difference_confirmed=True)
     assert await get_voted_sum(office, application) == "20200.00"
@@ -110,4 +109,5 @@ async def test_index_that_is_corrected_after_the_vote_needs_confirmation(region:
     figure = FigureSet(happened_at=office.clock.at, figure="mci", since=date(2019, 1, 1), tenge="25250.00", source="-")
     await office.deliver_event("intake", f"figures:{act}", figure)
     assert await get_voted_sum(office, application) == "20200.00"
-    assert await office.post_refused(HEAD, f"/determinations/{application}/grant") == "sum-differs-from-vote"
+    grant = f"/determinations/{application}/grant"
+    assert await office.post_refused(HEAD, grant, difference_confirmed=False) == "sum-differs-from-vote"

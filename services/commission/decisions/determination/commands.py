@@ -20,7 +20,7 @@ class GrantApplication(BackdatableCommand):
       Send `separate` to grant a new benefit instead.
     - `total`: the sum in tenge that the official was shown. The command fails if the sum has changed since.
     - `difference_confirmed`: whether the official accepts a sum that differs from the one that a commission voted for.
-      If it is left out, the right `total` counts as that confirmation.
+      Send `false` to have such a sum refused. If it is left out, the sums are not compared.
     """
 
     reasons: PrintedText | None = None

@@ -85,8 +85,8 @@ async def grant_application(
     gives, in_kind = await _grant_benefit(work, case, command, at), _as_personal_data(case, command.in_kind)
     if gives and command.at is None and command.total not in (None, Decimal(gives.total)):
         raise BenefitAmountChanged(total=gives.total)
-    if gives:
-        await _require_voted_or_confirmed_sum(work, case, gives, command)
+    if gives and command.difference_confirmed is False:
+        await _require_sum_as_voted(work, case, gives)
     document = build_grant_decision_document(
         case, command.reasons, gives, command.in_kind, official, at, issuer.specimens
     )
@@ -105,13 +105,7 @@ async def grant_application(
     return case.subject
 
 
-async def _require_voted_or_confirmed_sum(
-    work: UnitOfWork, case: Case, benefit: Giving, command: GrantApplication
-) -> None:
-    if command.difference_confirmed or (
-        command.difference_confirmed is None and command.total == Decimal(benefit.total)
-    ):
-        return
+async def _require_sum_as_voted(work: UnitOfWork, case: Case, benefit: Giving) -> None:
     voted = await calculate_benefit_as_voted(work, case, benefit)
     if voted and voted.total != benefit.total:
         raise SumDiffersFromVote(voted=voted.total, total=benefit.total)
