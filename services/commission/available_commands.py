@@ -79,7 +79,7 @@ async def _offer_decision_and_benefit_commands(
     today, gives = case.calendar.to_local_date(work.now), case.procedure.gives
     offers = await offer_grant_or_refuse_commands(work, case, language)
     entitlement = await work.find_aggregate(Entitlement, Entitlement.create_id(case.application)) if gives else None
-    if entitlement and not entitlement.annulled:
+    if entitlement:
         offers += offer_entitlement_commands(case, entitlement, today, language)
     return offers
 

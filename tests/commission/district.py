@@ -32,10 +32,11 @@ from tests.support.waiting import eventually
 IINS = sorted({make_valid_iin_or_bin(f"900101{place:05d}") for place in range(40_000, 40_400)})
 
 
-def _build_edition(provider: str, for_lists: bool, **gives: Any) -> PublishedEdition:
+def _build_edition(provider: str, for_lists: bool, notifies: bool, **gives: Any) -> PublishedEdition:
     """Build the memorial-days edition or, without `for_lists`, a variant for individual applicants.
 
-    The variant grants 1,000 tenge a month (until the end of the year, or for two years), or 5,000 tenge once.
+    The variant grants 1,000 tenge a month (until the end of the year, or for two years), or 5,000 tenge once. With
+    `notifies`, a clerk must tell the applicant, and until then the decision can be corrected.
     """
     edition = load_memorial_days_edition().edition.model_dump(mode="json", exclude_unset=True, by_alias=True)
     definition = edition["procedure"]
@@ -51,6 +52,9 @@ def _build_edition(provider: str, for_lists: bool, **gives: Any) -> PublishedEdi
         definition["gives"] |= {"what": given, "in_kind": {"assumed": True}, **gives}
         definition |= {"people": None, "actions": definition["actions"][:-1]}
         definition["ends"][-1]["after"] = ["determine.granted"]
+    if notifies:
+        definition["actions"][-1]["steps"][-1] = {"kind": "notify", "role": "chancellery", "after": ["determine"]}
+        definition["ends"][-2]["after"], definition["ends"][-1]["after"] = ["notify.refused"], ["notify.granted"]
     return to_published_edition(RegulationEdition.model_validate(edition))
 
 
@@ -82,8 +86,8 @@ class District:
         await self.set_budget("1000000.00")
         return self
 
-    async def publish_edition(self, for_lists: bool, **gives: Any) -> None:
-        published = _build_edition(self.code, for_lists, **gives)
+    async def publish_edition(self, for_lists: bool, *, notifies: bool = False, **gives: Any) -> None:
+        published = _build_edition(self.code, for_lists, notifies, **gives)
         published_event = intake.EditionPublished(
             happened_at=RECEIVED_AT, procedure=MEMORIAL_DAYS_PROCEDURE, edition=published.text
         )

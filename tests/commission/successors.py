@@ -1,5 +1,6 @@
 """Cancels decisions in the test district, as intake would, and applies again."""
 
+from typing import Any
 from uuid import UUID, uuid4
 
 from services.intake.cases.application.publish import (
@@ -14,6 +15,16 @@ from shared.case.money.payment_details import get_payment_details
 from shared.contracts.intake import ApplicationAdmitted
 from shared.contracts.payment_details import ApplicantDetailsGiven
 from tests.commission.district import District
+from tests.commission.office import EXECUTOR, HEAD
+
+TITLE = {"title": {"kk": "Көмек", "ru": "Помощь", "en": "Help"}, "assumed": True}
+BENEFITS = [
+    {"code": "once", "tenge": "500000", "up_to": True, **TITLE},
+    {"code": "monthly", "tenge": "5000", "up_to": True, "every": "month", **TITLE},
+    {"code": "index", "mci": "1", "every": "month", **TITLE},
+    {"code": "long-right", "valid": {"months": 12}, **TITLE},
+    {"code": "short-right", "valid": {"months": 1}, **TITLE},
+]
 
 
 async def load_current_case(district: District, application: UUID) -> Case:
@@ -33,3 +44,19 @@ async def create_successor(district: District, application: UUID) -> UUID:
     step = (await load_current_case(district, successor)).build_step_completion_data("check", outcome="admitted", at=at)
     await office.deliver_event("intake", str(successor), ApplicationAdmitted(happened_at=at, step=step), case.person)
     return successor
+
+
+async def grant(district: District, application: UUID, what: str, **fields: Any) -> str | None:
+    """Grant the application, and return the error code if that is refused."""
+    response = await district.office.post(HEAD, f"/determinations/{application}/grant", what=what, **fields)
+    return None if response.is_success else str(response.json()["code"])
+
+
+async def replace_grant(district: District, application: UUID, what: str, **fields: Any) -> UUID:
+    successor = await create_successor(district, application)
+    assert await grant(district, successor, what, **fields) is None
+    return successor
+
+
+async def get_entitlement(district: District, application: UUID) -> Any:
+    return await district.office.get_json(EXECUTOR, f"/entitlements/{application}")

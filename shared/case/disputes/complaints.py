@@ -196,6 +196,11 @@ def is_benefit_resumption_awaited(case: Case, complaint: CaseComplaint) -> bool:
     )
 
 
+def list_quashed_stops_awaiting_resumption(case: Case) -> list[GrantStopped]:
+    awaited = (complaint for complaint in list_complaints(case) if is_benefit_resumption_awaited(case, complaint))
+    return [stop for complaint in awaited if (stop := find_contested_decision_to_stop_benefit(case, complaint))]
+
+
 def is_overpayment_debt_disputed(case: Case) -> bool:
     """Return whether the applicant's debt for an overpaid benefit is disputed, so that the office may not collect it.
 

@@ -198,6 +198,9 @@ problems:
     title: {kk: Бұл тоқтатылған, ru: Это уже прекращено, en: It is stopped already}
     detail: {kk: "Тоқтатылған күні: {since}.", ru: "Прекращено с этого дня: {since}.", en: "Since: {since}."}
     fix: {kk: Ертерек күнді ғана көрсетуге болады., ru: Указать можно только более ранний день., en: Only an earlier day can be given.}
+  stop-was-quashed:
+    title: {kk: "Бұл тоқтатудың күші шағым бойынша жойылған", ru: "Это прекращение отменено по жалобе", en: "A complaint has cancelled this stop"}
+    fix: {kk: "Сол негіз бен сол күн бойынша қайта тоқтатуға болмайды. Жаңа негіз туындаса, оның күнін көрсетіңіз.", ru: "По тому же основанию и с того же дня прекратить снова нельзя. Если возникло новое основание, укажите его день.", en: "The same ground and day cannot be used again. If a new ground has arisen, enter its day."}
   nothing-to-stop:
     title: {kk: Ол күні тоқтататын ештеңе қалмайды, ru: К этому дню прекращать уже нечего, en: By that day nothing is left to stop}
     fix: {kk: Күнді тексеріңіз., ru: Проверьте день., en: Check the day.}

@@ -20,7 +20,6 @@ from services.commission.benefits.entitlement.refusals import (
     BenefitAmountAboveMaximum,
     BenefitAmountFixedByLaw,
     BenefitAmountMissing,
-    BenefitEndsBeforeStopDate,
     BudgetBelowReservedAmount,
     InsufficientBudget,
     NoPaymentDue,
@@ -214,8 +213,6 @@ class TestTimeLimitedRight:
         entitlement = Entitlement(uuid4(), build_certificate_benefit({"months": 36}, date(2024, 3, 26)), NOW)
         with pytest.raises(NoPaymentDue):
             entitlement.pay_due_months(date(2027, 3, 25), OFFICIAL, NOW)
-        with pytest.raises(BenefitEndsBeforeStopDate):
-            entitlement.stop_benefit("closed", date(2027, 3, 26), OFFICIAL, NOW, UTC)
         entitlement.stop_benefit("closed", date(2025, 5, 20), OFFICIAL, NOW, UTC)
         assert (entitlement.benefit_stopped_since, entitlement.overpaid_amount) == (date(2025, 5, 20), Decimal(0))
 

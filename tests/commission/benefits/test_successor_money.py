@@ -5,7 +5,6 @@ The district's applications arrive on 11 April 2016 and are first decided on the
 
 from datetime import UTC, date, datetime
 from decimal import Decimal
-from typing import Any
 from uuid import UUID
 
 import pytest
@@ -20,17 +19,16 @@ from shared.contracts.successors import Predecessor
 from tests.commission.confirmations import get_waiting_paths, set_policy
 from tests.commission.district import District
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
-from tests.commission.successors import create_successor, load_current_case
+from tests.commission.successors import (
+    BENEFITS,
+    TITLE,
+    create_successor,
+    get_entitlement,
+    grant,
+    load_current_case,
+    replace_grant,
+)
 from tests.commission.treasury import IBAN, Treasury, name_pay_list
-
-TITLE = {"title": {"kk": "Көмек", "ru": "Помощь", "en": "Help"}, "assumed": True}
-BENEFITS = [
-    {"code": "once", "tenge": "500000", "up_to": True, **TITLE},
-    {"code": "monthly", "tenge": "5000", "up_to": True, "every": "month", **TITLE},
-    {"code": "index", "mci": "1", "every": "month", **TITLE},
-    {"code": "long-right", "valid": {"months": 12}, **TITLE},
-    {"code": "short-right", "valid": {"months": 1}, **TITLE},
-]
 
 
 @pytest.fixture
@@ -41,27 +39,11 @@ async def district(shared_office: CommissionDriver) -> District:
     return district
 
 
-async def grant(district: District, application: UUID, what: str, **fields: Any) -> str | None:
-    """Grant the application, and return the error code if that is refused."""
-    response = await district.office.post(HEAD, f"/determinations/{application}/grant", what=what, **fields)
-    return None if response.is_success else str(response.json()["code"])
-
-
 async def create_refusal(district: District) -> UUID:
     application = await district.create_application(0)
     ground = (await load_current_case(district, application)).procedure.refusal_grounds[0].code
     await district.office.post_ok(HEAD, f"/determinations/{application}/refusal", ground=ground, reasons="-")
     return application
-
-
-async def replace_grant(district: District, application: UUID, what: str, **fields: Any) -> UUID:
-    successor = await create_successor(district, application)
-    assert await grant(district, successor, what, **fields) is None
-    return successor
-
-
-async def get_entitlement(district: District, application: UUID) -> Any:
-    return await district.office.get_json(EXECUTOR, f"/entitlements/{application}")
 
 
 async def get_reserved(district: District, year: int) -> str:

@@ -194,42 +194,25 @@ class EntitlementBalance:
             since=self.benefit_stopped_since,
         )
 
-    def was_one_time_benefit_paid_by_date(self, day: date, zone: tzinfo) -> bool:
-        """Return whether a one-time benefit had been paid in full by this day.
-
-        Such a benefit can be paid in several parts if it replaces the benefit of a cancelled decision.
-        """
-        paid_by_then = self._list_payments_made_up_to_day(day, zone)
-        return (
-            bool(paid_by_then) and len(paid_by_then) == len(self.unreturned_payments) and not self.unpaid_sum_by_month
-        )
-
     def _list_payment_ordinals_recipient_may_keep(self, arose: date, zone: tzinfo) -> tuple[int, ...]:
-        """Return the ordinals of the payments that the recipient keeps when a partly paid one-time benefit is stopped.
+        """Return the ordinals of the parts of a one-time benefit that were sent by the day on which a stop's ground arose.
 
-        These are the payments made by the day on which the reason for the stop (such as death) arose.
+        Returned payments are included, because a return may turn out to be a mistake.
         """
-        if self.gives.every or self.was_one_time_benefit_paid_by_date(arose, zone):
-            return ()
-        return tuple(payment.ordinal for payment in self._list_payments_made_up_to_day(arose, zone))
+        payments = () if self.gives.every else self.sent_payments
+        return tuple(payment.ordinal for payment in payments if payment.at.astimezone(zone).date() <= arose)
 
-    def _list_payments_made_up_to_day(self, day: date, zone: tzinfo) -> list[SentPayment]:
-        return [payment for payment in self.unreturned_payments if payment.at.astimezone(zone).date() <= day]
-
-    def calculate_benefit_stop_date(self, arose: date, zone: tzinfo) -> date:
+    def calculate_benefit_stop_date(self, arose: date) -> date:
         """Return the date from which the benefit stops, given the day on which the reason (such as death) arose.
 
         A non-cash benefit stops from that day. A money benefit stops from the first day of that month.
 
-        We assume that a one-time sum is stopped too if it was still unpaid on that day. For example, an unpaid sum for
-        March is stopped by a death in April, so the result is 1 March.
+        We assume that a one-time sum is stopped even if it was granted for an earlier month. For example, an unpaid sum
+        for March is stopped by a death in April, so the result is 1 March.
         """
         if self.gives.last:
             return arose
-        return min(
-            arose.replace(day=1),
-            date.max if self.gives.every or self.was_one_time_benefit_paid_by_date(arose, zone) else self.gives.first,
-        )
+        return min(arose.replace(day=1), date.max if self.gives.every else self.gives.first)
 
     def find_payment_stop(self, ground: str, arose: date | None = None) -> PaymentStop | None:
         """Return the stop of payments that has this reason code (`ground`) and arose on the given day.

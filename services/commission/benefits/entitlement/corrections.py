@@ -8,19 +8,20 @@ from services.commission.benefits.confirmation.handlers import (
     is_confirmation_required,
     queue_for_confirmation,
 )
+from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.commands import ChooseCashPayment, SetBankAccount
-from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.four_eyes import (
     CONFIRMATION_KIND_BY_COMMAND_TYPE,
     build_queued_command_deduplication_key,
 )
 from services.commission.benefits.entitlement.payee import get_applicant_name, get_personal_text_or_empty
-from services.commission.benefits.entitlement.succession import load_last_replacement_of_entitlement
+from services.commission.benefits.entitlement.updates import change_payment_details
 from services.commission.benefits.entitlement.values import PaymentDetailsChange
 from services.commission.duties import is_account_barred_from_paying_case
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.money.payment_details import pays_money_to_applicant
+from shared.case.successors import get_original_application_id
 from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails, PaymentDetailsChanged
 from shared.contracts.personal import Personal
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -66,7 +67,7 @@ def _build_request_to_confirm_correction(
     proposal = Proposal(
         provider=case.registered.provider,
         kind=CONFIRMATION_KIND_BY_COMMAND_TYPE[type(command)],
-        target=build_queued_command_deduplication_key(case.application, command),
+        target=build_queued_command_deduplication_key(get_original_application_id(case), command),
         application=case.application,
         entitlement=case.application,
         is_correction=True,
@@ -76,17 +77,4 @@ def _build_request_to_confirm_correction(
 
 
 async def apply_corrected_payment_details(work: UnitOfWork, case: Case, change: PaymentDetailsChange) -> None:
-    """Record corrected payment details on the case's benefit or, if none is granted yet, on the case itself.
-
-    If a later case's benefit has replaced this one, that benefit gets the details too, because it is the one being
-    paid.
-    """
-    if entitlement := await work.find_aggregate(Entitlement, Entitlement.create_id(case.application)):
-        entitlement.set_payment_details(change)
-        work.save_aggregate(entitlement)
-        _, newest = await load_last_replacement_of_entitlement(work, case, entitlement)
-        if newest is not entitlement:
-            newest.set_payment_details(change)
-            work.save_aggregate(newest)
-    else:
-        work.record_integration_event(case.subject, PaymentDetailsChanged(**dict(change)))
+    await change_payment_details(work, await load_chain(work, case), change)

@@ -12,9 +12,6 @@ from eventsourcing.domain import event
 
 from services.commission.benefits.entitlement.balance import EntitlementBalance, spread_received_sums_over_months
 from services.commission.benefits.entitlement.refusals import (
-    BenefitAlreadyStopped,
-    BenefitEndsBeforeStopDate,
-    BenefitStopReasonNotRecorded,
     NoPaymentDue,
     NoPaymentMadeForMonth,
     NoRepaymentToCancel,
@@ -155,12 +152,13 @@ class Entitlement(EntitlementBalance, Aggregate):
         spared: tuple[int, ...] = ()
 
     class BenefitResumed(Aggregate.Event, SensitiveModel):
-        """The benefit was resumed because it had been stopped by mistake."""
+        """The benefit was resumed because it had been stopped by mistake. `quashed` is true after a complaint."""
 
         stop: Annotated[PaymentStop, Sensitive(BLANK_PAYMENT_STOP)]
         reason: Personal
         by: UUID
         at: datetime
+        quashed: bool = False
 
     class OverpaymentRepaid(Aggregate.Event, SensitiveModel):
         """The recipient repaid some or all of an overpayment."""
@@ -209,6 +207,9 @@ class Entitlement(EntitlementBalance, Aggregate):
         self.replaced_by: UUID | None = None
         self.stops: list[PaymentStop] = []
         self.spared_payments: dict[PaymentStop, tuple[int, ...]] = {}
+        self.stop_authors: dict[PaymentStop, UUID] = {}
+        self.undone_stops: set[tuple[str, date]] = set()
+        self.quashed_stops: set[tuple[str, date]] = set()
         self.repayments: list[Decimal] = []
         self.annulled = False
 
@@ -269,33 +270,28 @@ class Entitlement(EntitlementBalance, Aggregate):
         details_changed = month in self.months_paid_before_change and sent.to != self.payment_details
         self._record_payment_returned_by_bank(month, reason, by, at, details_changed, sent.ordinal)
 
-    def stop_benefit(self, ground: str, since: date, by: UUID, at: datetime, zone: tzinfo) -> None:
-        """Stop the benefit for a legal reason, such as death.
+    def stop_benefit(
+        self, ground: str, arose: date, by: UUID, at: datetime, zone: tzinfo, *, claims_paid_sum: bool = False
+    ) -> None:
+        """Record a stop of this benefit's chain, unless it is already recorded. The chain decides whether it applies.
 
-        Raises BenefitAlreadyStopped for the same reason and day, or BenefitEndsBeforeStopDate.
+        The recipient keeps the parts of a one-time sum that were sent by the day `arose`, unless `claims_paid_sum`.
         """
-        first = self.calculate_benefit_stop_date(since, zone)
-        if same := self.find_payment_stop(ground, since):
-            raise BenefitAlreadyStopped(since=same.since)
-        if first > self.last_benefit_date:
-            raise BenefitEndsBeforeStopDate
-        self._record_benefit_stopped(
-            PaymentStop(first, ground, since), by, at, self._list_payment_ordinals_recipient_may_keep(since, zone)
-        )
+        if not self.find_payment_stop(ground, arose):
+            spared = () if claims_paid_sum else self._list_payment_ordinals_recipient_may_keep(arose, zone)
+            stop = PaymentStop(self.calculate_benefit_stop_date(arose), ground, arose)
+            self._record_benefit_stopped(stop, by, at, spared)
 
-    def resume_benefit(self, stop: PaymentStop | None, reason: Personal, by: UUID, at: datetime) -> None:
+    def resume_benefit(self, stop: PaymentStop, reason: Personal, by: UUID, at: datetime, *, quashed: bool) -> None:
         """Resume a benefit that was stopped by mistake.
 
-        Raises BenefitStopReasonNotRecorded. Raises OverpaymentAlreadyRepaid if the recipient has already repaid money
-        that was owed only because of this stop.
+        Raises OverpaymentAlreadyRepaid if the recipient has already repaid money that was owed only because of this stop.
         """
-        if stop is None:
-            raise BenefitStopReasonNotRecorded
         if self.repaid_amount > self._calculate_sum_paid_for_stopped_months(
             [other for other in self.stops if other != stop]
         ):
             raise OverpaymentAlreadyRepaid
-        self._record_benefit_resumed(stop, reason, by, at)
+        self._record_benefit_resumed(stop, reason, by, at, quashed)
 
     def record_repayment(self, amount: Decimal, by: UUID, at: datetime) -> None:
         """Record that the recipient repaid overpaid money. Raises RepaymentExceedsDebt if it is more than is owed."""
@@ -384,11 +380,16 @@ class Entitlement(EntitlementBalance, Aggregate):
     @event(BenefitStopped)
     def _record_benefit_stopped(self, stop: PaymentStop, by: UUID, at: datetime, spared: tuple[int, ...]) -> None:
         self.stops.append(stop)
-        self.spared_payments[stop] = spared
+        self.spared_payments[stop], self.stop_authors[stop] = spared, by
 
     @event(BenefitResumed)
-    def _record_benefit_resumed(self, stop: PaymentStop, reason: Personal, by: UUID, at: datetime) -> None:
+    def _record_benefit_resumed(
+        self, stop: PaymentStop, reason: Personal, by: UUID, at: datetime, quashed: bool
+    ) -> None:
         self.stops = [other for other in self.stops if other != stop]
+        self.undone_stops.add((stop.ground, stop.arose))
+        if quashed:
+            self.quashed_stops.add((stop.ground, stop.arose))
 
     @event(OverpaymentRepaid)
     def _record_overpayment_repaid(self, sum: str, by: UUID, at: datetime) -> None:

@@ -19,6 +19,7 @@ from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import get_payee
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from shared.case.case import Case
+from shared.case.successors import get_original_application_id
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext, Command
 
@@ -61,10 +62,12 @@ def build_entitlement_confirmation_request(
     work: UnitOfWork, author: UUID, case: Case, entitlement: Entitlement, command: Command
 ) -> ConfirmationRequest:
     kind, payee = CONFIRMATION_KIND_BY_COMMAND_TYPE[type(command)], get_payee(case, entitlement)
+    is_for_chain = kind in ("account", "cash") and not entitlement.share
+    key = get_original_application_id(case) if is_for_chain else entitlement.key
     proposal = Proposal(
         provider=case.registered.provider,
         kind=kind,
-        target=build_queued_command_deduplication_key(entitlement.key, command),
+        target=build_queued_command_deduplication_key(key, command),
         application=case.application,
         entitlement=entitlement.key,
         pinned_versions={entitlement.key: entitlement.version} if kind in COMMAND_KINDS_TIED_TO_BENEFIT_STATE else {},
@@ -76,8 +79,8 @@ def build_entitlement_confirmation_request(
 def build_queued_command_deduplication_key(key: UUID, command: Command) -> str:
     """Return the key that identifies duplicates among the commands that wait for a second official.
 
-    The key names the entitlement and the kind of change. Setting a bank account and choosing cash share a key. Returned
-    payments get a separate key for each month.
+    The key names the entitlement and the kind of change. Setting a bank account and choosing cash share one key for the
+    whole chain. Returned payments get a separate key for each month.
     """
     if isinstance(command, commands.SetBankAccount | commands.ChooseCashPayment):
         return f"details:{key}"

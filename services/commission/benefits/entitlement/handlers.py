@@ -156,7 +156,7 @@ async def revoke_benefit(work: UnitOfWork, case: Case, gives: BenefitRules, at: 
     """Annul the benefit that an official granted at the time `at`, and undo everything else that `grant_benefit` did."""
     entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(case.application))
     if earlier := await find_earlier_entitlement(work, case):
-        await annul_entitlement_and_restore_earlier_one(work, entitlement, earlier[1])
+        await annul_entitlement_and_restore_earlier_one(work, case, entitlement, *earlier)
     else:
         async with save_entitlement_and_budget_on_exit(work, entitlement):
             entitlement.annul_grant()

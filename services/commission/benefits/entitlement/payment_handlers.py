@@ -6,6 +6,7 @@ from datetime import date
 from uuid import UUID
 
 from services.commission.benefits.confirmation.handlers import get_confirming_official
+from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.commands import (
     CancelLastRepayment,
     ChooseCashPayment,
@@ -23,11 +24,12 @@ from services.commission.benefits.entitlement.refusals import (
 )
 from services.commission.benefits.entitlement.succession import (
     hold_payments_if_failed_account_is_reused,
-    load_last_replacement_of_entitlement,
     require_payment_not_sent_in_earlier_case,
 )
 from services.commission.benefits.entitlement.updates import (
+    change_payment_details,
     notify_recipient_if_payment_is_on_hold,
+    prepare_for_payment,
     reapply_reasons_to_stop_benefit,
     save_entitlement_and_budget_on_exit,
 )
@@ -51,8 +53,10 @@ async def record_payment(work: UnitOfWork, acting: ActorContext, key: UUID, _: R
 
     Raises NoPaymentDue, PaymentCameBackFromAccount, or ApplicantNotNotifiedYet if the applicant has not been notified.
     """
-    async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
-        await require_not_barred_from_paying_case(work, case, acting.account)
+    case, entitlement = await load_entitlement_for_executor(work, acting, key)
+    await require_not_barred_from_paying_case(work, case, acting.account)
+    await prepare_for_payment(work, case, entitlement)
+    async with save_entitlement_and_budget_on_exit(work, entitlement):
         today = case.calendar.to_local_date(work.now)
         if entitlement.get_months_due_for_payment(today) and not (case.progress.ended or entitlement.share):
             raise ApplicantNotNotifiedYet
@@ -64,30 +68,27 @@ async def record_payment(work: UnitOfWork, acting: ActorContext, key: UUID, _: R
 async def set_payment_details(
     work: UnitOfWork, acting: ActorContext, key: UUID, command: SetBankAccount | ChooseCashPayment
 ) -> str:
-    """Set the recipient's bank account, or choose payment in cash.
+    """Set the recipient's bank account, or choose payment in cash, for the whole chain.
 
     After the bank has returned a payment, entering the same account again confirms it and lets payments continue.
 
     Raises InvalidBankAccountNumber if the IBAN is invalid, or BenefitReplaced.
     """
-    async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
-        await require_not_barred_from_paying_case(work, case, acting.account)
-        if replacement := find_grant_replaced_event(case):
-            raise BenefitReplaced(number=replacement.number)
-        payee, details = get_payee(case, entitlement), PaymentDetails(cash=True)
-        if isinstance(command, SetBankAccount):
-            if (iban := parse_iban(command.iban)) is None:
-                raise InvalidBankAccountNumber
-            details = PaymentDetails(iban=payee.as_personal_data(iban))
-        if details != payee.details or entitlement.has_returned_payment:
-            entitlement.set_payment_details(
-                PaymentDetailsChange(
-                    payment=details,
-                    by=acting.account,
-                    happened_at=work.now,
-                    confirmed_by=get_confirming_official(acting),
-                )
-            )
+    case, entitlement = await load_entitlement_for_executor(work, acting, key)
+    await require_not_barred_from_paying_case(work, case, acting.account)
+    if replacement := find_grant_replaced_event(case):
+        raise BenefitReplaced(number=replacement.number)
+    payee, details = get_payee(case, entitlement), PaymentDetails(cash=True)
+    if isinstance(command, SetBankAccount):
+        if (iban := parse_iban(command.iban)) is None:
+            raise InvalidBankAccountNumber
+        details = PaymentDetails(iban=payee.as_personal_data(iban))
+    chain = await load_chain(work, case, entitlement)
+    if details != payee.details or entitlement.has_returned_payment or chain.find_newer_details(case, entitlement):
+        change = PaymentDetailsChange(
+            payment=details, by=acting.account, happened_at=work.now, confirmed_by=get_confirming_official(acting)
+        )
+        await change_payment_details(work, chain, change)
     return str(key)
 
 
@@ -131,7 +132,7 @@ async def make_returned_monthly_payments_due_again(
         async with save_entitlement_and_budget_on_exit(work, entitlement):
             entitlement.record_payment_returned_by_bank(month, personal_reason, by, work.now, ordinal)
     await reapply_reasons_to_stop_benefit(work, case, entitlement)
-    newest_case, newest = await load_last_replacement_of_entitlement(work, case, entitlement)
+    newest_case, newest = (await load_chain(work, case, entitlement)).grants[-1]
     if newest is not entitlement and entitlement.has_returned_payment:
         async with save_entitlement_and_budget_on_exit(work, newest):
             hold_payments_if_failed_account_is_reused(work, newest_case, newest, case, entitlement)

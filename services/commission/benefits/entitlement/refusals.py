@@ -187,3 +187,10 @@ class BenefitReplaced(Refused):
     """The payment details cannot be changed, because this benefit was replaced by that of the later case with this `number`."""
 
     param_names = ("number",)
+
+
+class StopWasQuashed(Refused):
+    """The benefit cannot be stopped on this ground and day, because a complaint has cancelled that very stop."""
+
+    status = 422
+    field = "/ground"

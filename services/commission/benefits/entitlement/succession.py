@@ -6,16 +6,12 @@ cases is paid. Returned payments and overpayments are still recorded on the enti
 """
 
 from collections.abc import AsyncIterator
-from contextlib import suppress
 from datetime import date, datetime
 
+from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.domain import Entitlement
-from services.commission.benefits.entitlement.payee import get_payee, list_payment_details_changes
-from services.commission.benefits.entitlement.refusals import (
-    BenefitAlreadyStopped,
-    BenefitEndsBeforeStopDate,
-    PaymentSentInEarlierCase,
-)
+from services.commission.benefits.entitlement.payee import get_payee
+from services.commission.benefits.entitlement.refusals import PaymentSentInEarlierCase
 from services.commission.benefits.entitlement.updates import adjust_money_reserved_in_budgets
 from shared.case.case import Case
 from shared.case.loading import load_case
@@ -49,32 +45,6 @@ async def require_payment_not_sent_in_earlier_case(work: UnitOfWork, case: Case,
         raise PaymentSentInEarlierCase(number=paying[0].registered.number)
 
 
-async def load_last_replacement_of_entitlement(
-    work: UnitOfWork, case: Case, entitlement: Entitlement
-) -> tuple[Case, Entitlement]:
-    """Return the newest entitlement that replaced the given one, together with its case.
-
-    An entitlement is replaced when its decision is cancelled and made again. If that never happened, return the given
-    case and entitlement.
-    """
-    while successor := entitlement.replaced_by:
-        case = await load_case(work, successor)
-        entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(successor))
-    return case, entitlement
-
-
-async def list_replaced_and_replacing_entitlements(
-    work: UnitOfWork, case: Case, entitlement: Entitlement
-) -> list[tuple[Case, Entitlement]]:
-    """Return the application's other entitlements, both older and newer, each with its case.
-
-    An application has several if its decision was cancelled and made again. Stopping the benefit must stop them all.
-    """
-    newest = await load_last_replacement_of_entitlement(work, case, entitlement)
-    chain = [newest, *[found async for found in iter_earlier_entitlements(work, newest[0])]]
-    return [found for found in chain if found[1] is not entitlement]
-
-
 async def replace_earlier_entitlement(
     work: UnitOfWork, case: Case, entitlement: Entitlement, earlier_case: Case, earlier: Entitlement, at: datetime
 ) -> None:
@@ -86,32 +56,12 @@ async def replace_earlier_entitlement(
     reserved = earlier.reservations
     entitlement.take_over(reserved, earlier.net_received_sum_by_month, at)
     earlier.hand_over(case.application, case.registered.number, at)
-    assert work.actor.account  # only an official grants
-    for stop in earlier.stops:
-        with suppress(BenefitAlreadyStopped, BenefitEndsBeforeStopDate):
-            entitlement.stop_benefit(stop.ground, stop.arose, work.actor.account, work.now, case.calendar.zone)
-    _copy_payment_details_to_new_entitlement(work, case, entitlement, earlier_case, earlier)
+    (await load_chain(work, case, entitlement)).bring_up_to_date(case, entitlement, work)
+    if earlier.has_returned_payment:
+        hold_payments_if_failed_account_is_reused(work, case, entitlement, earlier_case, earlier)
     await adjust_money_reserved_in_budgets(work, case.application, reserved, entitlement.reservations)
     work.save_aggregate(earlier)
     work.save_aggregate(entitlement)
-
-
-def _copy_payment_details_to_new_entitlement(
-    work: UnitOfWork, case: Case, entitlement: Entitlement, earlier_case: Case, earlier: Entitlement
-) -> None:
-    """Set the new entitlement's payment details to the latest ones entered in its own case or in the cancelled case.
-
-    If the bank has returned a payment from that account, put the new entitlement's payments on hold.
-    """
-    changes = [
-        *list_payment_details_changes(earlier_case, earlier)[-1:],
-        *list_payment_details_changes(case, entitlement)[-1:],
-    ]
-    newest = max(reversed(changes), key=lambda change: change.happened_at, default=None)
-    if newest and newest.payment != get_payee(case, entitlement).details:
-        entitlement.set_payment_details(newest)
-    if earlier.has_returned_payment:
-        hold_payments_if_failed_account_is_reused(work, case, entitlement, earlier_case, earlier)
 
 
 def hold_payments_if_failed_account_is_reused(
@@ -127,13 +77,14 @@ def hold_payments_if_failed_account_is_reused(
 
 
 async def annul_entitlement_and_restore_earlier_one(
-    work: UnitOfWork, entitlement: Entitlement, earlier: Entitlement
+    work: UnitOfWork, case: Case, entitlement: Entitlement, earlier_case: Case, earlier: Entitlement
 ) -> None:
     """Annul a granted benefit, and restore the `earlier` benefit that it had replaced.
 
     The money reserved in the budget goes back to the earlier amount. Both entitlements are saved.
     """
     reserved = entitlement.reservations
+    (await load_chain(work, case, entitlement)).bring_up_to_date(earlier_case, earlier, work)
     entitlement.annul_grant()
     earlier.reinstate(work.now)
     await adjust_money_reserved_in_budgets(work, entitlement.application, reserved, earlier.reservations)

@@ -1,4 +1,4 @@
-"""Updates a granted benefit and its budget in one commit, and stops the benefit for recorded reasons such as death."""
+"""Updates a granted benefit, the rest of its chain and their budgets in one commit."""
 
 from collections.abc import AsyncIterator, Iterable, Mapping, Sequence
 from contextlib import asynccontextmanager
@@ -6,14 +6,18 @@ from decimal import Decimal
 from uuid import UUID
 
 from services.commission.benefits.entitlement.budget import YearlyBudget
+from services.commission.benefits.entitlement.chain import BenefitChain, load_chain
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.erasures import hide_benefit_stop_reasons_of_erased_people
 from services.commission.benefits.entitlement.payee import find_reason_payment_cannot_be_sent
 from services.commission.benefits.entitlement.recipient import BenefitRecipient, ReasonToStopBenefits
+from services.commission.benefits.entitlement.values import PaymentDetailsChange
 from shared.case.case import Case
 from shared.case.loading import load_case
+from shared.contracts.payment_details import PaymentDetailsChanged
 from shared.contracts.people import part_of
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.benefits import Stop
 
 
 @asynccontextmanager
@@ -93,13 +97,46 @@ async def load_benefit_recipients(work: UnitOfWork, provider: str, marks: Sequen
     return recipients
 
 
+async def change_payment_details(work: UnitOfWork, chain: BenefitChain, change: PaymentDetailsChange) -> None:
+    """Record new payment details in every case of a chain: on its benefit or, if none is granted, on the case itself."""
+    for case, entitlement in chain.links:
+        if entitlement:
+            async with save_entitlement_and_budget_on_exit(work, entitlement):
+                entitlement.set_payment_details(change)
+        else:
+            work.record_integration_event(case.subject, PaymentDetailsChanged(**dict(change)))
+
+
+async def prepare_for_payment(work: UnitOfWork, case: Case, entitlement: Entitlement) -> None:
+    """Apply any stop or account that an earlier release recorded in only a part of the entitlement's chain."""
+    chain = await load_chain(work, case, entitlement)
+    if chain.lags_behind(case, entitlement):
+        async with save_entitlement_and_budget_on_exit(work, entitlement):
+            chain.bring_up_to_date(case, entitlement, work)
+
+
+async def stop_chain(
+    work: UnitOfWork, chain: BenefitChain, reason: ReasonToStopBenefits, *, claims_paid_sum: bool = False
+) -> None:
+    """Stop every benefit of a chain. With `claims_paid_sum`, even a one-time sum that was paid in time is owed."""
+    for case, entitlement in chain.grants:
+        async with save_entitlement_and_budget_on_exit(work, entitlement):
+            entitlement.stop_benefit(*reason, work.now, case.calendar.zone, claims_paid_sum=claims_paid_sum)
+
+
 async def apply_reasons_to_stop_benefit(
     work: UnitOfWork, case: Case, entitlement: Entitlement, circumstances: Iterable[ReasonToStopBenefits]
 ) -> None:
+    """Stop the benefit's chain for the circumstances that were recorded about its recipient earlier.
+
+    A temporary circumstance stays on the person when its stop is undone for one chain, so that chain skips it.
+    """
+    chain = await load_chain(work, case, entitlement)
     for circumstance in circumstances:
-        if is_benefit_stopped_by_reason(case, entitlement, circumstance):
-            async with save_entitlement_and_budget_on_exit(work, entitlement):
-                entitlement.stop_benefit(*circumstance, work.now, case.calendar.zone)
+        ground = find_stop_ground(case, circumstance.ground)
+        is_undone = ground and not ground.for_good and chain.was_stop_undone(circumstance.ground, circumstance.since)
+        if not is_undone and is_chain_stopped_by(chain, circumstance):
+            await stop_chain(work, chain, circumstance)
 
 
 async def reapply_reasons_to_stop_benefit(work: UnitOfWork, case: Case, entitlement: Entitlement) -> None:
@@ -119,24 +156,30 @@ def get_payee_pseudonym(case: Case, entitlement: Entitlement) -> str | None:
     return entitlement.share.of.mark if entitlement.share else case.registered.applicant.mark
 
 
-def is_benefit_stopped_by_reason(case: Case, entitlement: Entitlement, circumstance: ReasonToStopBenefits) -> bool:
-    """Return whether this reason (such as death or moving away) stops the granted benefit.
+def find_stop_ground(case: Case, code: str) -> Stop | None:
+    return case.procedure.gives.find_benefit_stop_reason_by_code(code) if case.procedure.gives else None
+
+
+def is_chain_stopped_by(chain: BenefitChain, circumstance: ReasonToStopBenefits) -> bool:
+    """Return whether this circumstance (such as death or moving away) stops the chain's benefits.
 
     It does not in these situations:
 
-    - The procedure does not list the reason.
-    - The benefit is a one-time sum that was paid before the reason arose. This rule is our assumption.
-    - The reason is temporary, and the person applied after it arose. Officials examined that application with the newer
+    - The procedure does not list the ground.
+    - The benefit is a one-time sum that was paid before the ground arose. This rule is our assumption.
+    - The ground is temporary, and the person applied after it arose. Officials examined that application with the newer
       facts.
-    - The benefit ended earlier, or is already stopped for this reason and day.
+    - The benefit ended earlier, or is already stopped for this ground and day.
+    - A complaint has cancelled the stop for this ground and day.
     """
-    (ground, since, _), gives, zone = circumstance, case.procedure.gives, case.calendar.zone
-    if gives is None or (stop_ground := gives.find_benefit_stop_reason_by_code(ground)) is None:
+    (code, since, _), case = circumstance, chain.case
+    if (ground := find_stop_ground(case, code)) is None:
         return False
-    if not (stop_ground.for_good or entitlement.share) and since < case.calendar.to_local_date(case.applied_at):
+    if not (ground.for_good or case.procedure.people) and since < case.calendar.to_local_date(case.applied_at):
         return False
-    if not entitlement.gives.every and entitlement.was_one_time_benefit_paid_by_date(since, zone):
-        return False
-    return entitlement.calculate_benefit_stop_date(
-        since, zone
-    ) <= entitlement.last_benefit_date and not entitlement.find_payment_stop(ground, since)
+    return not (
+        chain.was_paid_in_full_by(since)
+        or chain.ends_before(since)
+        or chain.is_stopped_for(code, since)
+        or chain.was_stop_quashed(code, since)
+    )

@@ -6,10 +6,11 @@ is stored only if a person's payment is stopped, is returned by the bank or wait
 
 from collections.abc import Sequence
 
+from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.handlers import get_yearly_budget_stream_id
 from services.commission.benefits.entitlement.recipient import ReasonToStopBenefits, RecipientListMembership
-from services.commission.benefits.entitlement.updates import apply_reasons_to_stop_benefit, is_benefit_stopped_by_reason
+from services.commission.benefits.entitlement.updates import is_chain_stopped_by, stop_chain
 from services.commission.benefits.entitlement.values import RecipientListPersonEntry
 from services.commission.benefits.recipient_list.domain import RecipientListPayment
 from shared.case.case import Case
@@ -55,19 +56,21 @@ async def find_or_build_listed_person_entitlement(
 
 async def stop_benefit_for_recorded_reasons(
     work: UnitOfWork, case: Case, entitlement: Entitlement, circumstances: Sequence[ReasonToStopBenefits]
-) -> None:
-    """Stop a granted benefit for each recorded reason (such as death) that applies to it.
+) -> bool:
+    """Stop a benefit's chain for each circumstance (such as death) that applies to it, and return whether any did.
 
     If the person is on a list of recipients that is not paid yet, also exclude them from its payment.
     """
-    if entitlement.share and any(
-        is_benefit_stopped_by_reason(case, entitlement, circumstance) for circumstance in circumstances
-    ):
+    chain = await load_chain(work, case, entitlement)
+    applicable = [circumstance for circumstance in circumstances if is_chain_stopped_by(chain, circumstance)]
+    if entitlement.share and applicable:
         payment = await load_recipient_list_payment(work, case)
         if payment.paid_at is None:
             payment.exclude_person_from_payment(entitlement.share.of.person)
             work.save_aggregate(payment)
-    await apply_reasons_to_stop_benefit(work, case, entitlement, circumstances)
+    for circumstance in applicable:
+        await stop_chain(work, chain, circumstance)
+    return bool(applicable)
 
 
 async def load_recipient_list_payment(work: UnitOfWork, case: Case) -> RecipientListPayment:

@@ -14,6 +14,7 @@ from services.commission.benefits.confirmation.handlers import (
     queue_for_confirmation,
     run_command_without_commit,
 )
+from services.commission.benefits.entitlement.chain import BenefitChain, load_chain
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.earlier_grants import require_no_overlapping_grant
 from services.commission.benefits.entitlement.payee import get_payee
@@ -25,7 +26,6 @@ from services.commission.benefits.entitlement.payment_handlers import (
 from services.commission.benefits.entitlement.recipient import BenefitRecipient, ReasonToStopBenefits
 from services.commission.benefits.entitlement.refusals import BenefitStopDateInFuture
 from services.commission.benefits.entitlement.updates import (
-    is_benefit_stopped_by_reason,
     load_benefit_recipients,
     save_entitlement_and_budget_on_exit,
     save_recipient_with_changed_stop_reasons,
@@ -39,6 +39,7 @@ from services.commission.benefits.stop.own_benefits import require_no_personal_i
 from services.commission.benefits.stop.refusals import GroundIsPermanent
 from services.commission.benefits.stop.registry import BenefitStopTableEntry
 from shared.case.case import Case
+from shared.case.disputes.complaints import list_quashed_stops_awaiting_resumption
 from shared.case.refusals import UnknownRefusalGround
 from shared.identity.digests import compute_person_pseudonym
 from shared.identity.names import hash_name_words_for_same_person_check
@@ -110,8 +111,7 @@ async def stop_all_entitlements(
     if recipient.record_reason_to_stop_benefits(circumstance, work.now, name_words):
         await save_recipient_with_changed_stop_reasons(work, recipient)
         async for case, entitlement in iter_entitlements(work, recipient):
-            has_stopped |= is_benefit_stopped_by_reason(case, entitlement, circumstance)
-            await stop_benefit_for_recorded_reasons(work, case, entitlement, [circumstance])
+            has_stopped |= await stop_benefit_for_recorded_reasons(work, case, entitlement, [circumstance])
     return has_stopped
 
 
@@ -178,12 +178,29 @@ async def resume_all_entitlements(
     `mistake.by` is the official who cancels that record.
     """
     async for case, entitlement in iter_entitlements(work, recipient):
-        if stop := entitlement.find_payment_stop(mistake.ground, mistake.since):
-            async with save_entitlement_and_budget_on_exit(work, entitlement):
-                entitlement.resume_benefit(
-                    stop, get_payee(case, entitlement).as_personal_data(reason), mistake.by, work.now
-                )
-            await require_no_overlapping_grant(work, case, entitlement)
+        await resume_chain(work, await load_chain(work, case, entitlement), mistake, reason)
+
+
+async def resume_chain(work: UnitOfWork, chain: BenefitChain, mistake: ReasonToStopBenefits, reason: str) -> None:
+    """Undo a stop in every case of a chain, in the name of `mistake.by`.
+
+    Annulled benefits are included, because a corrected decision can grant them again.
+    """
+    stopped = [
+        (case, entitlement, stop)
+        for case, entitlement in chain.links
+        if entitlement and (stop := entitlement.find_payment_stop(mistake.ground, mistake.since))
+    ]
+    is_quashed = any(
+        (contested.ground, contested.since) == (stop.ground, stop.since)
+        for case, _, stop in stopped
+        for contested in list_quashed_stops_awaiting_resumption(case)
+    )
+    for case, entitlement, stop in stopped:
+        personal_reason = get_payee(case, entitlement).as_personal_data(reason)
+        async with save_entitlement_and_budget_on_exit(work, entitlement):
+            entitlement.resume_benefit(stop, personal_reason, mistake.by, work.now, quashed=is_quashed)
+        await require_no_overlapping_grant(work, case, entitlement)
 
 
 async def load_payer_and_check_benefit_stop_reason(

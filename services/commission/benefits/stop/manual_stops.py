@@ -1,30 +1,33 @@
-"""Command handlers with which an official stops or resumes one granted benefit.
+"""Command handlers with which an official stops or resumes one granted benefit, together with the rest of its chain.
 
-A permanent reason, such as death, applies to the person, so it affects all of that person's benefits.
+A permanent ground, such as death, applies to the person. It has the same effect as when it is reported to the office.
 """
 
 from datetime import timedelta
 from uuid import UUID
 
+from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.commands import ResumePayments, StopPayments
 from services.commission.benefits.entitlement.domain import Entitlement
-from services.commission.benefits.entitlement.earlier_grants import require_no_overlapping_grant
-from services.commission.benefits.entitlement.payee import get_payee
-from services.commission.benefits.entitlement.payment_handlers import (
-    load_entitlement_for_executor,
-    open_entitlement_for_update,
-)
+from services.commission.benefits.entitlement.payment_handlers import load_entitlement_for_executor
 from services.commission.benefits.entitlement.recipient import BenefitRecipient, ReasonToStopBenefits
-from services.commission.benefits.entitlement.refusals import BenefitStopDateInFuture, DateTooLongBeforeApplication
-from services.commission.benefits.entitlement.succession import list_replaced_and_replacing_entitlements
+from services.commission.benefits.entitlement.refusals import (
+    BenefitAlreadyStopped,
+    BenefitEndsBeforeStopDate,
+    BenefitStopDateInFuture,
+    BenefitStopReasonNotRecorded,
+    DateTooLongBeforeApplication,
+    StopWasQuashed,
+)
 from services.commission.benefits.entitlement.updates import (
-    apply_reasons_to_stop_benefit,
+    find_stop_ground,
     get_payee_pseudonym,
     load_benefit_recipients,
-    save_entitlement_and_budget_on_exit,
     save_recipient_with_changed_stop_reasons,
+    stop_chain,
 )
-from services.commission.benefits.stop.handlers import resume_all_entitlements, stop_all_entitlements
+from services.commission.benefits.recipient_list.shares import stop_benefit_for_recorded_reasons
+from services.commission.benefits.stop.handlers import resume_all_entitlements, resume_chain, stop_all_entitlements
 from shared.case.case import Case
 from shared.case.refusals import UnknownRefusalGround
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -36,29 +39,39 @@ ONE_YEAR = timedelta(days=365)
 async def stop_payments(work: UnitOfWork, acting: ActorContext, key: UUID, command: StopPayments) -> str:
     """Stop the payments of a granted benefit for a legal reason, such as moving away.
 
-    Raises UnknownRefusalGround, BenefitStopDateInFuture or DateTooLongBeforeApplication.
+    Raises UnknownRefusalGround, BenefitStopDateInFuture, DateTooLongBeforeApplication, StopWasQuashed,
+    BenefitAlreadyStopped or BenefitEndsBeforeStopDate.
     """
-    async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
-        if not (case.procedure.gives and case.procedure.gives.find_benefit_stop_reason_by_code(command.ground)):
-            raise UnknownRefusalGround
-        if command.since > case.calendar.to_local_date(work.now):
-            raise BenefitStopDateInFuture
-        if command.since < case.calendar.to_local_date(case.applied_at) - ONE_YEAR:
-            raise DateTooLongBeforeApplication
-        entitlement.stop_benefit(command.ground, command.since, acting.account, work.now, case.calendar.zone)
+    case, entitlement = await load_entitlement_for_executor(work, acting, key)
+    if (ground := find_stop_ground(case, command.ground)) is None:
+        raise UnknownRefusalGround
+    if command.since > case.calendar.to_local_date(work.now):
+        raise BenefitStopDateInFuture
+    if command.since < case.calendar.to_local_date(case.applied_at) - ONE_YEAR:
+        raise DateTooLongBeforeApplication
+    if entitlement.annulled:
+        raise BenefitEndsBeforeStopDate
+    chain, rows_before = await load_chain(work, case, entitlement), len(work.pending_rows)
+    if chain.was_stop_quashed(command.ground, command.since):
+        raise StopWasQuashed
     reason = ReasonToStopBenefits(command.ground, command.since, acting.account)
-    for other_case, other in await list_replaced_and_replacing_entitlements(work, case, entitlement):
-        await apply_reasons_to_stop_benefit(work, other_case, other, [reason])
+    if ground.for_good:
+        await stop_benefit_for_recorded_reasons(work, case, entitlement, [reason])
+    elif not chain.ends_before(command.since):
+        await stop_chain(work, chain, reason, claims_paid_sum=chain.was_paid_in_full_by(command.since))
     if recipient := await _load_recipient_if_stop_is_permanent(work, case, entitlement, command.ground):
         await stop_all_entitlements(work, recipient, reason)
+    if len(work.pending_rows) == rows_before:
+        same = entitlement.find_payment_stop(command.ground, command.since)
+        raise BenefitAlreadyStopped(since=same.since) if same else BenefitEndsBeforeStopDate
     return str(key)
 
 
 async def resume_payments(work: UnitOfWork, acting: ActorContext, key: UUID, command: ResumePayments) -> str:
     """Resume the payments of a granted benefit that was stopped by mistake.
 
-    Raises InsufficientBudget if the freed money was granted to other people, and MonthsAlreadyCoveredByLaterGrant if
-    the freed months were granted to the same person again.
+    Raises BenefitStopReasonNotRecorded, InsufficientBudget if the freed money was granted to other people, and
+    MonthsAlreadyCoveredByLaterGrant if the freed months were granted to the same person again.
     """
     await resume_stopped_benefit(work, *await load_entitlement_for_executor(work, acting, key), command, acting.account)
     return str(key)
@@ -68,36 +81,24 @@ async def resume_stopped_benefit(
     work: UnitOfWork, case: Case, entitlement: Entitlement, command: ResumePayments, by: UUID
 ) -> None:
     """Resume a stopped benefit in the name of the official `by`. Raises the same errors as `resume_payments`."""
-    mistaken_stop = entitlement.find_payment_stop(command.ground)
-    async with save_entitlement_and_budget_on_exit(work, entitlement):
-        reason = get_payee(case, entitlement).as_personal_data(command.reason)
-        entitlement.resume_benefit(mistaken_stop, reason, by, work.now)
-    await require_no_overlapping_grant(work, case, entitlement)
-    for other_case, other in await list_replaced_and_replacing_entitlements(work, case, entitlement):
-        if mistaken_stop and (same_stop := other.find_payment_stop(command.ground, mistaken_stop.arose)):
-            async with save_entitlement_and_budget_on_exit(work, other):
-                other.resume_benefit(same_stop, reason, by, work.now)
-            await require_no_overlapping_grant(work, other_case, other)
-    if mistaken_stop and (
-        recipient := await _load_recipient_if_stop_is_permanent(work, case, entitlement, command.ground)
-    ):
-        recipient.retract_mistaken_benefit_stop_reason(mistaken_stop.ground, mistaken_stop.arose, by, work.now)
+    if (stop := entitlement.find_payment_stop(command.ground)) is None:
+        raise BenefitStopReasonNotRecorded
+    mistake = ReasonToStopBenefits(stop.ground, stop.arose, by)
+    await resume_chain(work, await load_chain(work, case, entitlement), mistake, command.reason)
+    if recipient := await _load_recipient_if_stop_is_permanent(work, case, entitlement, command.ground):
+        recipient.retract_mistaken_benefit_stop_reason(stop.ground, stop.arose, by, work.now)
         await save_recipient_with_changed_stop_reasons(work, recipient)
-        mistake = ReasonToStopBenefits(mistaken_stop.ground, mistaken_stop.arose, by)
         await resume_all_entitlements(work, recipient, mistake, command.reason)
 
 
 async def _load_recipient_if_stop_is_permanent(
-    work: UnitOfWork, case: Case, entitlement: Entitlement, ground: str
+    work: UnitOfWork, case: Case, entitlement: Entitlement, code: str
 ) -> BenefitRecipient | None:
     """Return the benefit's recipient if the reason to stop payments is permanent, such as death.
 
     Otherwise return None, because the reason may concern only this one benefit.
     """
-    stop_ground, mark = (
-        case.procedure.gives and case.procedure.gives.find_benefit_stop_reason_by_code(ground),
-        get_payee_pseudonym(case, entitlement),
-    )
-    if not (stop_ground and stop_ground.for_good and mark):
+    ground, mark = find_stop_ground(case, code), get_payee_pseudonym(case, entitlement)
+    if not (ground and ground.for_good and mark):
         return None
     return (await load_benefit_recipients(work, case.registered.provider, [mark]))[mark]

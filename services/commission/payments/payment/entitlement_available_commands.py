@@ -6,7 +6,7 @@ from datetime import date
 from services.commission.benefits.entitlement import api
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import get_payee
-from services.commission.benefits.entitlement.refusals import ReturnAlreadyRecorded
+from services.commission.benefits.entitlement.refusals import BenefitAlreadyStopped, ReturnAlreadyRecorded
 from services.commission.benefits.stop import api as circumstances
 from shared.case.case import Case
 from shared.case.money.payment_status import get_titles_of_reasons_to_stop_benefit, is_granted_in_kind
@@ -17,7 +17,7 @@ from shared.web.available_commands.offer import CandidateCommand
 def offer_entitlement_commands(
     case: Case, entitlement: Entitlement, today: date, language: Language
 ) -> Iterator[CandidateCommand]:
-    if get_payee(case, entitlement).is_personal_data_erased:
+    if entitlement.annulled or get_payee(case, entitlement).is_personal_data_erased:
         return
     path_params, grounds = {"entitlement": entitlement.key}, get_titles_of_reasons_to_stop_benefit(case, language)
     due = {"total": f"{entitlement.calculate_unpaid_sum_for_months(entitlement.get_months_due_for_payment(today)):.2f}"}
@@ -30,15 +30,14 @@ def offer_entitlement_commands(
         yield CandidateCommand("choose-cash", api.choose_cash_payment, path_params)
     if entitlement.paid_months and not is_granted_in_kind(case):
         yield _offer_to_record_returned_payment(case, entitlement, today)
-    example = {"since": min(entitlement.gives.first, today).isoformat()}
-    choices = {"ground": grounds}
-    if grounds and entitlement.months:
+    if grounds:
         yield CandidateCommand(
-            "stop-payments", circumstances.stop_benefit_payments, path_params, choices=choices, example=example
-        )
-    elif grounds:
-        yield CandidateCommand(
-            "stop-right", circumstances.stop_benefit_payments, path_params, choices=choices, example=example
+            "stop-payments" if entitlement.months else "stop-right",
+            circumstances.stop_benefit_payments,
+            path_params,
+            choices={"ground": grounds},
+            example={"since": min(entitlement.gives.first, today).isoformat()},
+            example_refusals=(BenefitAlreadyStopped,),
         )
     if entitlement.stops:
         stop_choices = {"ground": {stop.ground: grounds[stop.ground] for stop in entitlement.stops}}

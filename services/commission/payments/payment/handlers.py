@@ -14,6 +14,7 @@ from uuid import UUID, uuid4
 
 from services.commission.benefits.confirmation.domain import ConfirmationRequest, Proposal
 from services.commission.benefits.confirmation.handlers import is_confirmation_required, queue_for_confirmation
+from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import find_reason_payment_cannot_be_sent, get_payee
 from services.commission.benefits.entitlement.payer import load_payer
@@ -28,6 +29,7 @@ from services.commission.benefits.entitlement.returned_accounts import (
 )
 from services.commission.benefits.entitlement.updates import (
     notify_recipient_if_payment_is_on_hold,
+    prepare_for_payment,
     save_entitlement_and_budget_on_exit,
 )
 from services.commission.duties import require_not_barred_from_paying_case
@@ -80,7 +82,10 @@ async def load_queued_pay_list_payments(
     for case, entitlement in await load_entitlements_with_cases(work, keys):
         is_unchanged = entitlement.version == request.proposal.pinned_versions[entitlement.key]
         months = entitlement.get_months_due_for_payment(case.calendar.to_local_date(request.requested_at))
-        is_payable = is_unchanged and not get_payee(case, entitlement).is_personal_data_erased
+        is_payable = is_unchanged and not (
+            get_payee(case, entitlement).is_personal_data_erased
+            or (await load_chain(work, case, entitlement)).lags_behind(case, entitlement)
+        )
         payments.append(DuePayment(case, entitlement, months if is_payable else ()))
     return payments
 
@@ -89,15 +94,7 @@ async def select_payments_for_next_pay_list(
     work: UnitOfWork, acting: ActorContext, provider: str, today: date, limit: int
 ) -> list[DuePayment]:
     """Return the payments for the next pay list. Raises NoPaymentDue or NobodyCanBePaid."""
-    payments = [
-        DuePayment(case, entitlement, months)
-        for case, entitlement in await _load_entitlements_to_pay(work, acting, provider, today, limit)
-        if (months := entitlement.get_months_due_for_payment(today))
-        and not (
-            get_payee(case, entitlement).is_personal_data_erased
-            or find_reason_payment_cannot_be_sent(case, entitlement)
-        )
-    ]
+    payments = await _load_due_payments(work, acting, provider, today, limit)
     if not payments:
         totals = await projections.query_payment_totals(work.store, provider, today)
         held = totals["unbanked"] + totals["returned"]
@@ -152,32 +149,44 @@ async def _emit_pay_list_drawn_event(
     work.record_integration_event(subject, drawn)
 
 
-async def _load_entitlements_to_pay(
+async def _load_due_payments(
     work: UnitOfWork, acting: ActorContext, provider: str, today: date, limit: int
-) -> list[tuple[Case, Entitlement]]:
-    """Return up to `limit` benefits that are due and that the calling official may pay. The rest wait for another official.
+) -> list[DuePayment]:
+    """Return up to `limit` payments that are due and that the calling official may make. The rest wait for another official.
 
     Raises OfficialIsPartyToCase or DeciderMayNotPay if the caller is barred from paying every due entitlement.
     """
-    payable: list[tuple[Case, Entitlement]] = []
+    payments: list[DuePayment] = []
     bars: list[OfficialBarredFromCase] = []
-    while len(payable) < limit:
-        wanted, seen = limit - len(payable), len(payable) + len(bars)
+    seen = 0
+    while (wanted := limit - len(payments)) > 0:
         keys = await projections.query_entitlement_keys_in_category(
             work.store, provider, today, "payable", wanted, seen
         )
+        seen += len(keys)
         for case, entitlement in await load_entitlements_with_cases(work, keys):
             try:
-                await require_caller_not_party_to_case(work, acting.identity, case)
-                await require_not_barred_from_paying_case(work, case, acting.account)
-                payable.append((case, entitlement))
+                if months := await _list_months_to_pay(work, acting, case, entitlement, today):
+                    payments.append(DuePayment(case, entitlement, months))
             except OfficialBarredFromCase as bar:
                 bars.append(bar)
         if len(keys) < wanted:
             break
-    if bars and not payable:
+    if bars and not payments:
         raise bars[0]
-    return payable
+    return payments
+
+
+async def _list_months_to_pay(
+    work: UnitOfWork, acting: ActorContext, case: Case, entitlement: Entitlement, today: date
+) -> tuple[date, ...]:
+    await require_caller_not_party_to_case(work, acting.identity, case)
+    await require_not_barred_from_paying_case(work, case, acting.account)
+    if get_payee(case, entitlement).is_personal_data_erased:
+        return ()
+    await prepare_for_payment(work, case, entitlement)
+    is_held = find_reason_payment_cannot_be_sent(case, entitlement)
+    return () if is_held else entitlement.get_months_due_for_payment(today)
 
 
 async def notify_recipients_who_cannot_be_paid(work: UnitOfWork, acting: ActorContext, provider: str) -> str:

@@ -1,0 +1,133 @@
+"""The chain of one application: its first case and its successors, which share one account and one set of stops.
+
+Each case has its own `Entitlement`, so every stop and every change of account is written to all of them in one commit.
+"""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import date
+from typing import NamedTuple
+from uuid import UUID
+
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.payee import get_payee, list_payment_details_changes
+from services.commission.benefits.entitlement.values import PaymentDetailsChange, PaymentStop
+from shared.case.case import Case
+from shared.case.loading import load_case
+from shared.case.refusals import UnknownApplication
+from shared.case.successors import find_decision_cancelled_event
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.subscriptions.subscription import EventDependencyMissing
+
+
+class ChainLink(NamedTuple):
+    """One case of a chain. It has no `entitlement` until it grants a benefit."""
+
+    case: Case
+    entitlement: Entitlement | None
+
+
+@dataclass(frozen=True, slots=True)
+class BenefitChain:
+    """The cases of one application, oldest first. `case` is the one from which the chain was loaded.
+
+    The chain of a person on a list of recipients has only that list.
+    """
+
+    case: Case
+    links: list[ChainLink]
+
+    @property
+    def grants(self) -> list[tuple[Case, Entitlement]]:
+        """The benefits that were granted and not annulled. Only the last one is paid."""
+        return [(case, entitlement) for case, entitlement in self.links if entitlement and not entitlement.annulled]
+
+    @property
+    def entitlements(self) -> list[Entitlement]:
+        return [entitlement for _, entitlement in self.grants]
+
+    def was_paid_in_full_by(self, day: date) -> bool:
+        """Return whether the chain gives a one-time sum, and all its parts had been paid by this day."""
+        payments = [payment for entitlement in self.entitlements for payment in entitlement.unreturned_payments]
+        if not payments or self.entitlements[-1].gives.every or self.entitlements[-1].unpaid_sum_by_month:
+            return False
+        return all(self.case.calendar.to_local_date(payment.at) <= day for payment in payments)
+
+    def ends_before(self, day: date) -> bool:
+        """Return whether a ground that arose on this day comes too late to stop anything."""
+        if self.was_paid_in_full_by(day):
+            return self.entitlements[-1].last_benefit_date < day.replace(day=1)
+        return all(e.last_benefit_date < e.calculate_benefit_stop_date(day) for e in self.entitlements)
+
+    def is_stopped_for(self, ground: str, arose: date) -> bool:
+        return all(entitlement.find_payment_stop(ground, arose) for entitlement in self.entitlements)
+
+    def was_stop_undone(self, ground: str, arose: date) -> bool:
+        return any((ground, arose) in e.undone_stops for _, e in self.links if e)
+
+    def was_stop_quashed(self, ground: str, arose: date) -> bool:
+        return any((ground, arose) in e.quashed_stops for _, e in self.links if e)
+
+    def lags_behind(self, case: Case, entitlement: Entitlement) -> bool:
+        """Return whether an entitlement lacks one of the chain's stops, or its latest account."""
+        return any(self._iter_missing_stops(entitlement)) or self.find_newer_details(case, entitlement) is not None
+
+    def bring_up_to_date(self, case: Case, entitlement: Entitlement, work: UnitOfWork) -> None:
+        """Give an entitlement the chain's stops and its latest account. The caller saves it and adjusts the budget.
+
+        A successor's new entitlement needs this, and so does one that an earlier release left out of a change.
+        """
+        for stop, author in self._iter_missing_stops(entitlement):
+            entitlement.stop_benefit(stop.ground, stop.arose, author, work.now, case.calendar.zone)
+        if change := self.find_newer_details(case, entitlement):
+            entitlement.set_payment_details(change)
+
+    def _iter_missing_stops(self, entitlement: Entitlement) -> Iterator[tuple[PaymentStop, UUID]]:
+        for other in self.entitlements:
+            for stop in other.stops:
+                if not entitlement.find_payment_stop(stop.ground, stop.arose):
+                    yield stop, other.stop_authors[stop]
+
+    def find_newer_details(self, case: Case, entitlement: Entitlement) -> PaymentDetailsChange | None:
+        """Return the chain's latest change of payment details, unless the entitlement already has those details.
+
+        At equal times the older case counts, because a change can miss a successor that has not arrived yet.
+        """
+        changes = [change for link in self.links for change in list_payment_details_changes(*link)[-1:]]
+        latest = max(changes, key=lambda change: change.happened_at, default=None)
+        return latest if latest and latest.payment != get_payee(case, entitlement).details else None
+
+
+async def load_chain(work: UnitOfWork, case: Case, entitlement: Entitlement | None = None) -> BenefitChain:
+    """Load the chain of a case. `entitlement` is that case's own, which need not be saved yet.
+
+    A case that has not reached this service is left out. It has no benefit, and catches up when it grants one.
+    """
+    newest = own = ChainLink(case, entitlement or await _find_entitlement(work, case.application))
+    if entitlement and entitlement.share:
+        return BenefitChain(case, [own])
+    while (successor := _find_successor_id(newest)) and (link := await _find_link(work, successor)):
+        newest = link
+    earlier = [
+        own if predecessor.application == case.application else await _find_link(work, predecessor.application)
+        for predecessor in newest.case.registered.predecessors
+    ]
+    return BenefitChain(case, [*filter(None, earlier), newest])
+
+
+def _find_successor_id(link: ChainLink) -> UUID | None:
+    if link.entitlement and link.entitlement.replaced_by:
+        return link.entitlement.replaced_by
+    cancelled = find_decision_cancelled_event(link.case)
+    return cancelled.successor if cancelled else None
+
+
+async def _find_link(work: UnitOfWork, application: UUID) -> ChainLink | None:
+    try:
+        return ChainLink(await load_case(work, application), await _find_entitlement(work, application))
+    except (UnknownApplication, EventDependencyMissing):
+        return None
+
+
+async def _find_entitlement(work: UnitOfWork, application: UUID) -> Entitlement | None:
+    return await work.find_aggregate(Entitlement, Entitlement.create_id(application))

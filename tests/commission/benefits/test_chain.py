@@ -1,0 +1,262 @@
+"""An application and its successors have one account and one set of stops, whichever case a command names.
+
+The district's applications arrive on 11 April 2016 and are first decided on the 20th.
+"""
+
+from collections.abc import Callable
+from datetime import UTC, date, datetime
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
+from services.commission.benefits.entitlement.updates import save_entitlement_and_budget_on_exit
+from shared.contracts.commission import GrantStopped
+from shared.contracts.complaints import ComplaintDecided, ComplaintRegistered
+from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails, PaymentDetailsChanged
+from shared.contracts.personal import Personal
+from shared.contracts.successors import DecisionCancelled
+from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
+from tests.commission.confirmations import get_waiting_paths, set_policy
+from tests.commission.district import District
+from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
+from tests.commission.successors import BENEFITS, create_successor, get_entitlement, load_current_case, replace_grant
+from tests.commission.treasury import IBAN
+
+ON_EITHER_CASE = pytest.mark.parametrize("entered_on", [0, 1], ids=["old", "successor"])
+
+
+@pytest.fixture
+async def district(shared_office: CommissionDriver) -> District:
+    shared_office.grants.clear()
+    district = await District(shared_office).set_up()
+    await district.publish_edition(False, what=BENEFITS, once_a_year=None)
+    return district
+
+
+async def create_half_paid_chain(district: District) -> tuple[UUID, UUID]:
+    """Pay 1,000 on 20 April, and grant a successor 1,500 on 20 May."""
+    old = await district.create_grant(0, "once", count="1000")
+    await district.issue_pay_list()
+    district.set_date(5, 20)
+    return old, await replace_grant(district, old, "once", count="1500")
+
+
+async def stop(district: District, application: UUID, ground: str, since: str) -> str | None:
+    """Stop a benefit by hand, and return the error code if that is refused."""
+    response = await district.office.post(EXECUTOR, f"/entitlements/{application}/stop", ground=ground, since=since)
+    return None if response.is_success else str(response.json()["code"])
+
+
+async def list_stopped(district: District, *applications: UUID) -> list[bool]:
+    return [bool((await get_entitlement(district, application))["stopped"]) for application in applications]
+
+
+async def read_next_pay_list(district: District) -> list[tuple[str, int]]:
+    """Draw the first pay list, and return the account and the sum of each line."""
+    await district.issue_pay_list()
+    return [(row[3], row[4]) for row in await district.read_table_rows(f"{district.payments_path}/pay-lists/1")]
+
+
+async def correct_account(district: District, application: UUID) -> None:
+    person = (await load_current_case(district, application)).person
+    payment = PaymentDetails(iban=Personal(person=person, text=IBAN))
+    corrected = ApplicantDetailsGiven(happened_at=district.office.clock.at, payment=payment, corrected_by=EXECUTOR)
+    await district.office.deliver_event("intake", str(application), corrected, person)
+    await district.office.wait_until_processed()
+
+
+async def announce_successor(district: District, old: UUID) -> UUID:
+    successor = await create_successor(district, old)
+    cancelled = DecisionCancelled(happened_at=district.office.clock.at, successor=successor, number="SZK/2016/000002")
+    await district.office.deliver_event("intake", str(old), cancelled)
+    return successor
+
+
+async def correct_to_refusal(district: District, application: UUID) -> None:
+    ground = (await load_current_case(district, application)).procedure.refusal_grounds[0].code
+    path = f"/determinations/{application}/corrections/refusal"
+    await district.office.post_ok(HEAD, path, ground=ground, reasons="-", correction="-")
+
+
+async def change_one_entitlement(district: District, application: UUID, change: Callable[[Entitlement], Any]) -> None:
+    """Change an entitlement without the rest of its chain, as earlier releases did."""
+
+    async def handle(work: UnitOfWork) -> str:
+        _, entitlement = await load_entitlement_with_case(work, application)
+        async with save_entitlement_and_budget_on_exit(work, entitlement):
+            change(entitlement)
+        return ""
+
+    await district.office.node.execute_command(handle, SYSTEM_ACTOR)
+
+
+async def quash_stop(district: District, application: UUID) -> None:
+    """Satisfy a complaint about the benefit's stop, and resume the benefit as an executor."""
+    office, complaint, case = district.office, uuid4(), await load_current_case(district, application)
+    at = datetime(2026, 1, 12, tzinfo=UTC)
+    contested, stopped = next((e.id, e.body) for e in case.events.values() if isinstance(e.body, GrantStopped))
+    times = dict.fromkeys(("happened_at", "received_at", "pass_on_by", "answer_by"), at)
+    fields = {"complaint": complaint, "number": "1", "about": "stop", "contested": contested}
+    for event in (
+        ComplaintRegistered.model_validate({"handed_in_through": "cabinet", **fields, **times}),
+        ComplaintDecided(happened_at=at, complaint=complaint, about="stop", outcome="cancelled", decided_by="court"),
+    ):
+        await office.deliver_event("intake", str(application), event, case.person)
+    await office.post_ok(EXECUTOR, f"/entitlements/{application}/resumption", ground=stopped.ground, reason="-")
+
+
+class TestStops:
+    @ON_EITHER_CASE
+    async def test_stop_from_the_application_claims_everything(self, district: District, entered_on: int) -> None:
+        chain = await create_half_paid_chain(district)
+        assert await stop(district, chain[entered_on], "unreliable-data", "2016-04-10") is None
+        assert await district.issue_pay_list() == []
+        assert await district.get_reserved_and_owed() == ("1000.00", "1000.00")
+        assert await stop(district, chain[1 - entered_on], "unreliable-data", "2016-04-10") == "stopped-already"
+
+    @ON_EITHER_CASE
+    async def test_stop_spares_the_part_that_was_paid_in_time(self, district: District, entered_on: int) -> None:
+        chain = await create_half_paid_chain(district)
+        assert await stop(district, chain[entered_on], "moved-away", "2016-04-25") is None
+        assert await list_stopped(district, *chain) == [True, True]
+        assert await district.get_reserved_and_owed() == ("1000.00", "0.00")
+
+    @ON_EITHER_CASE
+    async def test_stop_of_a_paid_sum_claims_both_parts(self, district: District, entered_on: int) -> None:
+        chain = await create_half_paid_chain(district)
+        await district.issue_pay_list()
+        district.set_date(6, 20)
+        assert await stop(district, chain[entered_on], "unreliable-data", "2016-06-01") == "nothing-to-stop"
+        assert await stop(district, chain[entered_on], "unreliable-data", "2016-04-25") is None
+        assert await district.get_reserved_and_owed() == ("1500.00", "500.00")
+        assert await stop(district, chain[entered_on], "unreliable-data", "2016-05-25") is None
+        assert await district.get_reserved_and_owed() == ("1500.00", "1500.00")
+
+    async def test_right_cannot_be_stopped_after_its_last_day(self, district: District) -> None:
+        right = await district.create_grant(0, "short-right")
+        district.set_date(6, 20)
+        assert await stop(district, right, "moved-away", "2016-05-20") == "nothing-to-stop"
+        assert await stop(district, right, "moved-away", "2016-05-19") is None
+
+    async def test_death_entered_on_a_paid_sum_is_only_a_report(self, district: District) -> None:
+        paid = await district.create_grant(0, "once", count="1000")
+        await district.issue_pay_list()
+        unpaid = await district.create_grant(0, "monthly", count="100")
+        district.set_date(4, 28)
+        assert await stop(district, paid, "death", "2016-04-22") is None
+        assert await list_stopped(district, paid, unpaid) == [False, True]
+        assert await district.get_reserved_and_owed() == ("1000.00", "0.00")
+        assert await stop(district, paid, "death", "2016-04-22") == "nothing-to-stop"
+
+    async def test_undone_stop_does_not_come_back_with_a_return_or_a_successor(self, district: District) -> None:
+        office, old = district.office, await district.create_grant(0, "once", count="1000")
+        await district.record_circumstance(0, "2016-04-15", "moved-away")
+        await office.post_ok(EXECUTOR, f"/entitlements/{old}/resumption", ground="moved-away", reason="-")
+        await district.issue_pay_list()
+        await office.post_ok(EXECUTOR, f"/entitlements/{old}/sent-back", month="2016-04-01", reason="-")
+        new = await replace_grant(district, old, "once", count="1500")
+        assert await list_stopped(district, old, new) == [False, False]
+        assert await stop(district, new, "moved-away", "2016-04-15") is None  # an official's new decision
+
+    async def test_quashed_stop_cannot_be_entered_or_reported_again(self, district: District) -> None:
+        old = await district.create_grant(0, "monthly", count="100")
+        await district.record_circumstance(0, "2016-04-15")
+        await quash_stop(district, old)
+        await district.record_circumstance(0, "2016-04-15")
+        new = await replace_grant(district, old, "monthly", count="200")
+        assert await stop(district, new, "death", "2016-04-15") == "stop-was-quashed"
+        assert await list_stopped(district, old, new) == [False, False]
+        assert await stop(district, new, "death", "2016-04-16") is None
+
+    async def test_successor_takes_over_a_stop_that_only_an_official_can_make(self, district: District) -> None:
+        old = await district.create_grant(0, "monthly", count="100")
+        await stop(district, old, "moved-away", "2016-03-01")
+        await replace_grant(district, old, "monthly", count="200")
+        assert await district.get_reserved_and_owed() == ("0.00", "0.00")
+
+
+class TestAccount:
+    async def test_correction_in_a_running_successor_reaches_the_old_benefit(self, district: District) -> None:
+        old = await district.create_grant(0, "monthly", count="100")
+        await correct_account(district, await create_successor(district, old))
+        assert await read_next_pay_list(district) == [(IBAN, 100)]
+
+    async def test_running_successor_shows_the_account_of_the_old_benefit(self, district: District) -> None:
+        old = await district.create_grant(0, "monthly", count="100")
+        successor = await announce_successor(district, old)
+        await district.office.put(EXECUTOR, f"/entitlements/{old}/account", iban=IBAN)
+        changed = (await load_current_case(district, successor)).get_latest_event(PaymentDetailsChanged)
+        assert changed
+        assert changed.payment.account_ending == IBAN[-4:]
+
+    async def test_newer_request_replaces_one_in_another_case(self, district: District) -> None:
+        old = await district.create_grant(0, "monthly", count="100")
+        await set_policy(district, "four-eyes", on=True)
+        await district.office.put(EXECUTOR, f"/entitlements/{old}/cash")
+        [first] = await get_waiting_paths(district)
+        await correct_account(district, await create_successor(district, old))
+        [second] = await get_waiting_paths(district)
+        assert second != first
+
+
+class TestCorrectedDecision:
+    @pytest.fixture
+    async def chain(self, district: District) -> tuple[UUID, UUID]:
+        """Grant 100 a month, and then 200 in a successor."""
+        await district.publish_edition(False, what=BENEFITS, once_a_year=None, notifies=True)
+        old = await district.create_grant(0, "monthly", count="100")
+        successor = await announce_successor(district, old)
+        await district.office.post_ok(HEAD, f"/determinations/{successor}/grant", what="monthly", count="200")
+        return old, successor
+
+    async def test_reinstated_benefit_has_the_successors_account(
+        self, district: District, chain: tuple[UUID, UUID]
+    ) -> None:
+        await district.office.put(EXECUTOR, f"/entitlements/{chain[1]}/account", iban=IBAN)
+        await correct_to_refusal(district, chain[1])
+        reinstated = await get_entitlement(district, chain[0])
+        assert (reinstated["account"], reinstated["due"]) == (IBAN, "100.00")
+
+    async def test_annulled_grant_offers_nothing(self, district: District, chain: tuple[UUID, UUID]) -> None:
+        await correct_to_refusal(district, chain[1])
+        assert await district.office.get_json(EXECUTOR, f"/entitlements/{chain[1]}/commands") == []
+
+    async def test_stop_undone_meanwhile_does_not_come_back_with_the_grant(
+        self, district: District, chain: tuple[UUID, UUID]
+    ) -> None:
+        await stop(district, chain[1], "moved-away", "2016-04-15")
+        await correct_to_refusal(district, chain[1])
+        await district.office.post_ok(EXECUTOR, f"/entitlements/{chain[0]}/resumption", ground="moved-away", reason="-")
+        fields = {"what": "monthly", "count": "300", "correction": "-"}
+        await district.office.post_ok(HEAD, f"/determinations/{chain[1]}/corrections/grant", **fields)
+        assert await list_stopped(district, *chain) == [False, False]
+        assert await district.get_reserved_and_owed() == ("2700.00", "0.00")
+
+
+class TestChainOfAnEarlierRelease:
+    async def test_half_stopped_chain_is_stopped_by_the_next_pay_list(self, district: District) -> None:
+        old, new = await create_half_paid_chain(district)
+        at = district.office.clock.at
+        await change_one_entitlement(
+            district, old, lambda e: e.stop_benefit("unreliable-data", date(2016, 4, 10), EXECUTOR, at, UTC)
+        )
+        assert await district.office.post_refused(EXECUTOR, f"/entitlements/{new}/payments") == "nothing-due"
+        await district.create_grant(1, "once", count="700")
+        assert await district.issue_pay_list() == [(1, "700.00")]
+        assert await district.get_reserved_and_owed() == ("1700.00", "1000.00")
+
+    async def test_old_benefit_is_paid_to_the_account_of_its_running_successor(self, district: District) -> None:
+        old = await district.create_grant(0, "monthly", count="100")
+        successor = await announce_successor(district, old)
+        payment = PaymentDetails(iban=Personal(person=old, text=IBAN))
+
+        async def change_successor(work: UnitOfWork) -> str:
+            await work.load_stream_version_before_append(str(successor))
+            changed = PaymentDetailsChanged(happened_at=work.now, payment=payment, by=EXECUTOR)
+            return str(work.record_integration_event(str(successor), changed))
+
+        await district.office.node.execute_command(change_successor, SYSTEM_ACTOR)
+        assert await read_next_pay_list(district) == [(IBAN, 100)]
