@@ -259,6 +259,42 @@ class PaymentReturnedData(CaseEventData):
     sum: Tenge = None
 
 
+class PaymentReturnCancelledData(CaseEventData):
+    """A `payment.returned` was a mistake, so `sum` counts as paid again."""
+
+    name = "payment.return-cancelled"
+    rights = ("money", "pay")
+
+    sum: Tenge = None
+
+
+class PaymentRecordedData(CaseEventData):
+    """The provider paid a benefit outside the payment orders, or handed over goods of this value."""
+
+    name = "payment.recorded"
+    rights = ("money", "pay")
+
+    sum: Tenge = None
+
+
+class RepaymentRecordedData(CaseEventData):
+    """The recipient gave back overpaid money."""
+
+    name = "repayment.recorded"
+    rights = ("money", "pay")
+
+    sum: Tenge = None
+
+
+class RepaymentCancelledData(CaseEventData):
+    """A `repayment.recorded` was a mistake, so `sum` is owed again."""
+
+    name = "repayment.cancelled"
+    rights = ("money", "pay")
+
+    sum: Tenge = None
+
+
 class GrantStoppedData(CaseEventData):
     """A granted benefit stops on the day `since`. On a list of recipients, it is one person's benefit."""
 
@@ -329,6 +365,10 @@ EVENT_DATA_CLASSES: tuple[type[AgencyEventData], ...] = (
     PaymentOrderedData,
     PaymentConfirmedData,
     PaymentReturnedData,
+    PaymentReturnCancelledData,
+    PaymentRecordedData,
+    RepaymentRecordedData,
+    RepaymentCancelledData,
     GrantStoppedData,
     GrantResumedData,
     GrantReplacedData,

@@ -11,6 +11,7 @@ from pydantic import Field
 
 from shared.contracts.common import CaseFact, Contract, Decision, Digest, ExplainsComplaint, Instant, PublicFact
 from shared.contracts.hearing import AnswersObjections
+from shared.contracts.money import BenefitEvent
 from shared.contracts.payment_details import PaymentDetails
 from shared.contracts.personal import PaperCodes, Personal
 from shared.contracts.sensitive import FreeText, Sensitive, SensitiveModel, SensitiveText
@@ -179,30 +180,37 @@ class ApplicationDetermined(AnswersObjections, SensitiveModel):
     explains_complaint: ExplainsComplaint = False
 
 
-class PaymentMade(CaseFact, SensitiveModel):
+class PaymentMade(BenefitEvent):
     """The provider released the granted benefit for the listed months. Only `PaymentConfirmed` says that it arrived.
 
     `to` says where the money was sent. It names neither an account nor cash if an official recorded a payment to a
     person without payment details. It is null for goods, and in events of earlier releases.
+
+    `payment` numbers the case's payments from 1. `order` is the path of the pay list, and is null for a payment outside
+    the pay lists. Earlier releases left both null.
     """
 
     months: Annotated[tuple[date, ...], Sensitive(())]
     sum: SensitiveText
     to: PaymentDetails | None = None
+    payment: int | None = None
+    order: str | None = None
 
 
-class PaymentSentBack(CaseFact, SensitiveModel):
+class PaymentSentBack(BenefitEvent):
     """The bank returned the payment for `month`, so the payment is due again.
 
-    `owed` is the overpaid amount that the recipient has not yet repaid.
+    `owed` is the overpaid amount that the recipient has not yet repaid. `payment` is the payment's number. Events of
+    earlier releases lack it, and mean the month's latest payment.
     """
 
     month: date
     sum: SensitiveText
     owed: SensitiveText
+    payment: int | None = None
 
 
-class GrantStopped(CaseFact, SensitiveModel):
+class GrantStopped(BenefitEvent):
     """A granted benefit was stopped: from the day `since`, no money is paid and a granted right is no longer valid.
 
     `ground` is the code of the legal reason for stopping, as defined in the procedure. `owed` is the overpaid amount.
@@ -214,11 +222,17 @@ class GrantStopped(CaseFact, SensitiveModel):
     explains_complaint: ExplainsComplaint = False
 
 
-class MoneyReturned(CaseFact, SensitiveModel):
-    """The recipient repaid part of an overpayment. `owed` is the amount that remains to be repaid."""
+class MoneyReturned(BenefitEvent):
+    """The recipient repaid part of an overpayment. `owed` is the amount that remains to be repaid.
+
+    `repayment` numbers the case's repayments from 1, and `on` is the day on which the money came. Earlier releases left
+    both null.
+    """
 
     sum: SensitiveText
     owed: SensitiveText
+    repayment: int | None = None
+    on: date | None = None
 
 
 class ProtocolDrawn(AnswersObjections):

@@ -1,14 +1,14 @@
 """Integration events about a benefit after it was granted. Other such events are in `shared.contracts.commission`."""
 
 from datetime import date
-from typing import Annotated
+from typing import Annotated, Literal
 from uuid import UUID
 
 from pydantic import AwareDatetime
 
 from shared.contracts.common import CaseFact, Contract, PublicFact
 from shared.contracts.payment_details import PaymentDetails
-from shared.contracts.sensitive import DataOwner, Sensitive, SensitiveModel
+from shared.contracts.sensitive import DataOwner, Sensitive, SensitiveModel, SensitiveText
 
 
 class Standing(Contract):
@@ -16,16 +16,59 @@ class Standing(Contract):
 
     `due` lists the unpaid months, including future ones. `owed` is the overpaid amount that has not been repaid yet. If
     the benefit is stopped, `ground` says why and `since` says from which day.
+
+    `sums` has the unpaid sum of each month in `due`, and `repaid` is the total of the recipient's repayments. Earlier
+    releases published neither, so there `repaid` is null.
     """
 
     due: tuple[date, ...]
     owed: str
     ground: str | None = None
     since: date | None = None
+    sums: tuple[str, ...] = ()
+    repaid: str | None = None
 
 
-class GrantResumed(CaseFact):
-    """A benefit that had been stopped by mistake was resumed. The whole grant is valid again, and nothing is owed."""
+class BenefitEvent(CaseFact, SensitiveModel):
+    """Base class of the events that change what is due or owed in an applicant's benefit.
+
+    `standing` is the result, so a reader needs only the case's latest such event. Earlier releases left it null.
+    """
+
+    standing: Annotated[Standing | None, Sensitive(None)] = None
+
+
+class StandingChanged(BenefitEvent):
+    """What is due or owed changed for a reason that has no event of its own, such as a corrected decision."""
+
+
+class GrantResumed(BenefitEvent):
+    """A benefit that had been stopped by mistake was resumed. The whole grant is valid again."""
+
+
+class RepaymentCancelled(BenefitEvent):
+    """The repayment with the number `repayment` was recorded by mistake, so its `sum` is owed again."""
+
+    repayment: int
+    sum: SensitiveText
+
+
+class PaymentReturnCancelled(BenefitEvent):
+    """The return of these `months` of the payment with the number `payment` was recorded by mistake.
+
+    They count as paid again. If they were sent a second time meanwhile, the recipient owes that second payment.
+    """
+
+    payment: int
+    months: Annotated[tuple[date, ...], Sensitive(())]
+    sum: SensitiveText
+
+
+class MoneyMovement(Contract):
+    """A payment outside the pay lists, a repayment, or the cancellation of a return or a repayment."""
+
+    kind: Literal["payment-recorded", "return-cancelled", "repayment-recorded", "repayment-cancelled"]
+    sum: str
 
 
 class ShareChanged(PublicFact, SensitiveModel):
@@ -40,6 +83,7 @@ class ShareChanged(PublicFact, SensitiveModel):
     - `paid_to`: where the payment of `paid_at` was sent.
     - `held`: the sum stays due until an official enters or confirms the payment details.
     - `reports_return`: this very change is the return of the payment. Earlier releases did not say so.
+    - `movement`: any other money that this very change moved. Earlier releases did not say so either.
     """
 
     application: UUID
@@ -58,6 +102,7 @@ class ShareChanged(PublicFact, SensitiveModel):
     paid_to: PaymentDetails | None = None
     held: bool = False
     reports_return: bool = False
+    movement: Annotated[MoneyMovement | None, Sensitive(None)] = None
 
     def get_data_owner(self) -> DataOwner:
         return DataOwner(self.person)

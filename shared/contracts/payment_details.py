@@ -51,3 +51,7 @@ class PaymentHeld(CaseFact):
 
     The granted money stays due.
     """
+
+
+class PaymentHoldLifted(CaseFact):
+    """The applicant's account can be used again, because the return of a payment from it was recorded by mistake."""

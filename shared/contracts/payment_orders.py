@@ -58,7 +58,8 @@ class PayListDrawn(PublicFact, SensitiveModel):
 class PaymentConfirmed(CaseFact, SensitiveModel):
     """The treasury reported that it paid `sum` to the applicant on the day `on`, as line `line` of the order `order`.
 
-    For a benefit, this confirms the latest `PaymentMade` with the same `months`. A grant by contract has no months.
+    For a benefit, this confirms the `PaymentMade` with the same `payment` or, if that is null, the latest one with the
+    same `months`. A grant by contract has no months.
     `reference` is the treasury's own number of the transfer, if it gave one.
     """
 
@@ -68,6 +69,7 @@ class PaymentConfirmed(CaseFact, SensitiveModel):
     sum: SensitiveText
     months: Annotated[tuple[date, ...], Sensitive(())] = ()
     reference: FreeText = ""
+    payment: int | None = None
 
 
 class ContractPaymentReturned(CaseFact, SensitiveModel):

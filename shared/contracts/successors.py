@@ -8,8 +8,9 @@ from typing import Annotated
 from uuid import UUID
 
 from shared.contracts.common import CaseFact, Contract
+from shared.contracts.money import BenefitEvent
 from shared.contracts.personal import Personal
-from shared.contracts.sensitive import Sensitive, SensitiveModel
+from shared.contracts.sensitive import Sensitive
 
 
 class Predecessor(Contract):
@@ -47,7 +48,7 @@ class DecisionCancelled(CaseFact):
     reason: Personal | None = None
 
 
-class GrantReplaced(CaseFact):
+class GrantReplaced(BenefitEvent):
     """A benefit granted in a later case (`successor`) replaced this case's benefit. This case pays nothing more.
 
     `number` is the successor's. The successor's sum includes what was paid in this case.
@@ -57,14 +58,14 @@ class GrantReplaced(CaseFact):
     number: str
 
 
-class GrantReinstated(CaseFact):
+class GrantReinstated(BenefitEvent):
     """This case's benefit is valid again, because the later decision that replaced it was taken back.
 
     That happened before the applicant was notified of the later decision.
     """
 
 
-class EarlierPaymentsCounted(CaseFact, SensitiveModel):
+class EarlierPaymentsCounted(BenefitEvent):
     """Payments made under the application's cancelled decisions were deducted from the payments due in this case.
 
     `sums` maps each month to the tenge treated as already paid. When these amounts change, such as when the bank

@@ -342,6 +342,20 @@ money-returned:
     kk: "Сізден {sum} теңге алдық. Тағы {owed} теңге қайтару қалды."
     ru: "Мы получили от Вас {sum} тенге. Осталось вернуть {owed} тенге."
     en: "We received {sum} tenge from you. {owed} tenge remains to be repaid."
+repayment-cancelled:
+  values: [sum, owed]
+  title: {kk: Қайтару туралы жазба қате болған, ru: Возврат денег был записан по ошибке, en: A repayment was recorded by mistake}
+  text:
+    kk: "Сізден {sum} теңге алынды деген жазбаның күші жойылды. Қайтарылуға тиіс сома: {owed} теңге."
+    ru: "Запись о получении от Вас {sum} тенге отменена. Осталось вернуть {owed} тенге."
+    en: "The record that you repaid {sum} tenge was cancelled. {owed} tenge remains to be repaid."
+payment-return-cancelled:
+  values: [sum, owed]
+  title: {kk: Банк қайтарды деген жазба қате болған, ru: Возврат банком был записан по ошибке, en: A returned payment was recorded by mistake}
+  text:
+    kk: "Банк {sum} теңгені қайтарды деген жазбаның күші жойылды. Бұл ақша сізге жетпеген болса, бөлімге хабарласыңыз. Артық төленген, қайтарылуға тиіс сома: {owed} теңге."
+    ru: "Запись о том, что банк вернул {sum} тенге, отменена. Если эти деньги до Вас не дошли, обратитесь в отдел. Излишне выплачено и подлежит возврату: {owed} тенге."
+    en: "The record that the bank returned {sum} tenge was cancelled. If this money did not reach you, contact the department. Overpaid, to be repaid: {owed} tenge."
 told:
   values: [number, body, ground, reasons, protocol, "protocol_day:day"]
   title: {kk: Нәтиже туралы хабарлама, ru: Уведомление о результате, en: Notice of the result}

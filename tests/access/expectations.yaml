@@ -411,6 +411,8 @@ commission:
   POST /entitlements/{entitlement}/returns: executor
   POST /entitlements/{entitlement}/returns/undone: executor
   POST /entitlements/{entitlement}/sent-back: executor
+  POST /entitlements/{entitlement}/sent-back/confirmation: executor
+  POST /entitlements/{entitlement}/sent-back/undone: executor
   POST /entitlements/{entitlement}/stop: executor
 
   GET /confirmations/{confirmation}: account-readers

@@ -33,8 +33,8 @@ def handle_event(since: date, client: AgencyClient, event: Json) -> None:
 
 
 def is_to_be_paid(line: Json) -> bool:
-    """A line that was sent back is due on a later order. Paying it here too would pay it twice."""
-    return bool(line["number"]) and "outcome" not in line and "sent_back" not in line
+    """A line that was sent back is due on a later order. Paying it here too would pay it twice. A stopped one is not due."""
+    return bool(line["number"]) and line.keys().isdisjoint({"outcome", "sent_back", "stopped"})
 
 
 def write_bank_file(client: AgencyClient, order: str) -> None:

@@ -59,7 +59,7 @@ from shared.contracts.intake import (
     RepresentativeNamed,
     WithdrawalRequested,
 )
-from shared.contracts.money import GrantResumed
+from shared.contracts.money import GrantResumed, PaymentReturnCancelled, RepaymentCancelled
 from shared.contracts.notification import ActionEscalated, ApplicantNotified, EscalationWithdrawn
 from shared.contracts.payment_details import PaymentHeld
 from shared.contracts.result import ResultIssued
@@ -352,15 +352,23 @@ def _build_message_about_commission_event(
             return _build_benefit_stopped_message(case, body)
         case GrantResumed():
             return "grant-resumed", {}
-        case MoneyReturned():
-            return "money-returned", {
-                "sum": format_money_for_message(body.sum),
-                **build_amount_owed_params(case, body.owed),
-            }
+        case MoneyReturned() | RepaymentCancelled() | PaymentReturnCancelled():
+            return _build_debt_message(case, body)
         case ResultIssued():
             registered = {"registered": ", ".join(body.numbers.values())} if body.numbers else {}
             return f"result-{_get_main_result_document_code(body)}", {**build_decision_params(case, body), **registered}
     return None
+
+
+def _build_debt_message(
+    case: Case, body: MoneyReturned | RepaymentCancelled | PaymentReturnCancelled
+) -> tuple[str, MessageTemplateParams]:
+    if isinstance(body, MoneyReturned):
+        template, owed = "money-returned", body.owed
+    else:
+        template = "repayment-cancelled" if isinstance(body, RepaymentCancelled) else "payment-return-cancelled"
+        owed = body.standing.owed if body.standing else ""
+    return template, {"sum": format_money_for_message(body.sum), **build_amount_owed_params(case, owed)}
 
 
 def _build_benefit_stopped_message(case: Case, body: GrantStopped) -> tuple[str, MessageTemplateParams]:

@@ -11,6 +11,7 @@ from pydantic import BaseModel, Field
 
 from services.notification.cabinet.payment_details import describe_payment_destination
 from shared.case.case import Case
+from shared.case.money.payment_status import list_uncancelled_returns
 from shared.contracts.commission import PaymentMade, PaymentSentBack
 from shared.contracts.payment_orders import ContractPaymentReturned, PaymentConfirmed
 
@@ -26,9 +27,10 @@ class GrantPaymentResponse(BaseModel):
 
 
 def list_benefit_payments(case: Case) -> list[dict[str, Any]]:
-    """Return the payments of the applicant's benefit and their returns, oldest first."""
+    """Return the payments of the applicant's benefit and their returns, oldest first. Cancelled returns are left out."""
     entries: list[dict[str, Any]] = []
-    sent_by_month: dict[date, dict[str, Any]] = {}
+    sent: dict[int | date, dict[str, Any]] = {}  # by number, and each month's latest for events that name none
+    returns, count = list_uncancelled_returns(case), 0
     for event in sorted(case.events.values(), key=lambda event: event.version):
         match body := event.body:
             case PaymentMade():
@@ -38,13 +40,15 @@ def list_benefit_payments(case: Case) -> list[dict[str, Any]]:
                     "months": [*map(str, body.months)],
                 }
                 entries.append({"at": case.format_local_time(event.at), "sum": body.sum, **fields})
-                sent_by_month |= dict.fromkeys(body.months, entries[-1])
-            case PaymentSentBack():
+                count = body.payment or count + 1
+                sent |= dict.fromkeys((count, *body.months), entries[-1])
+            case PaymentSentBack() if any(body is returned for returned in returns):
                 fields = {"back": True, "to": None, "months": [str(body.month)]}
                 entries.append({"at": case.format_local_time(event.at), "sum": body.sum, **fields})
-                sent_by_month.get(body.month, {}).update(paid_on=None, reference=None)
+                sent.get(body.payment or body.month, {}).update(paid_on=None, reference=None)
             case PaymentConfirmed() if body.months:
-                sent_by_month.get(body.months[0], {}).update(paid_on=str(body.on), reference=body.reference or None)
+                confirmed = sent.get(body.payment or body.months[0], {})
+                confirmed.update(paid_on=str(body.on), reference=body.reference or None)
     return entries
 
 

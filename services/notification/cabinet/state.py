@@ -46,9 +46,8 @@ from shared.case.events import CaseEvent
 from shared.case.money.carry_out import build_payment_deadline_response_fields
 from shared.case.money.payment_details import find_payment_hold_reason
 from shared.case.money.payment_status import (
-    calculate_overpayment_debt,
-    calculate_paid_sums_by_month,
     calculate_payment_status,
+    describe_debt,
 )
 from shared.case.people.assignees import get_involved_offices_except_provider
 from shared.case.people.representation import get_representative, get_representative_name
@@ -260,7 +259,7 @@ def build_granted_benefit_json(case: Case) -> JsonObject | None:
         "stopped": status.ground
         and {"title": build_display_name_placeholder("stop", status.ground), "since": str(status.since)},
         "disputed": is_overpayment_debt_disputed(case),
-        **calculate_overpayment_debt(status, calculate_paid_sums_by_month(case, determined.gives)),
+        **describe_debt(status),
     }
 
 

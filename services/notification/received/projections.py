@@ -58,7 +58,7 @@ def _build_rows_for_recipient_batch(subject: str, rows: list[EventRow], context:
         raise EventDependencyMissing(subject)
     granted_parts = [PeopleGranted.model_validate_json(row.data) for row in rows if row.type == PeopleGranted.name()]
     share_by_person = {
-        person: share.model_dump(mode="json", exclude={"payment", "paid_to"})
+        person: share.model_dump(mode="json", exclude={"payment", "paid_to", "movement"})
         for person, share in get_latest_payment_change_per_recipient(rows, context.keys).items()
     }
     return [
@@ -83,7 +83,7 @@ RECEIVED_BENEFITS_PROJECTION = Projection(
     load_projection_context,
     build_benefit_read_model_rows,
     person_column="person",
-    fold_version=3,
+    fold_version=4,
 )
 
 

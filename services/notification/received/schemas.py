@@ -1,7 +1,6 @@
 """The response schema of a benefit that a person receives, through a beneficiary list or their own application."""
 
 from datetime import date, datetime
-from decimal import Decimal
 from typing import Any
 from uuid import UUID
 
@@ -15,13 +14,13 @@ from shared.case.money.benefit_texts import calculate_max_benefit_payment, descr
 from shared.case.money.payment_details import PaymentHoldReason
 from shared.case.money.payment_status import (
     ZERO_TENGE,
-    calculate_overpayment_debt,
-    calculate_paid_sums_by_month,
     calculate_payment_status,
+    describe_debt,
     get_titles_of_reasons_to_stop_benefit,
+    list_uncancelled_returns,
 )
 from shared.case.successors import find_grant_replaced_event
-from shared.contracts.commission import ApplicationDetermined, Giving, PaymentMade, PaymentSentBack
+from shared.contracts.commission import ApplicationDetermined, Giving, PaymentMade
 from shared.contracts.money import ShareChanged, Standing
 from shared.contracts.people import ListPaid
 from shared.contracts.schema_names import published_as
@@ -99,17 +98,16 @@ def build_benefit_response_for_listed_recipient(
         paid_at,
         language,
         **extra_fields,
-        **calculate_overpayment_debt(status, {gives.first: Decimal(gives.sum)} if paid_at else {}),
     )
 
 
 def build_benefit_response_for_applicant(case: Case, gives: Giving, language: Language) -> ReceivedBenefitResponse:
-    status, paid, returned_payment = (
+    status, paid, returns = (
         calculate_payment_status(case, gives),
         case.get_latest_event(PaymentMade),
-        case.get_latest_event(PaymentSentBack),
+        list_uncancelled_returns(case),
     )
-    is_due_again = returned_payment is not None and returned_payment.month in status.due
+    is_due_again = bool(returns) and returns[-1].month in status.due
     paid_at = paid.happened_at if paid and not is_due_again else None
     extra_fields: dict[str, Any] = {"application": case.application, "day": None, "sent_back": is_due_again}
     extra_fields |= build_payment_fields_for_applicant(case) | {"disputed": is_overpayment_debt_disputed(case)}
@@ -122,7 +120,6 @@ def build_benefit_response_for_applicant(case: Case, gives: Giving, language: La
         paid_at,
         language,
         **extra_fields,
-        **calculate_overpayment_debt(status, calculate_paid_sums_by_month(case, gives)),
     )
 
 
@@ -149,5 +146,6 @@ def _build_received_benefit_response(
         next=min(status.due, default=None),
         stopped=status.ground and get_titles_of_reasons_to_stop_benefit(case, language)[status.ground],
         since=status.since,
+        **describe_debt(status),
         **extra_fields,
     )

@@ -109,6 +109,13 @@ line-returned: {kk: "Банк қайтарды", ru: "Банк вернул", en
 line-sent: {kk: "Төлеуге берілді", ru: "Передано к выплате", en: "Sent for payment"}
 order-unreported: {kk: "Қазынашылық бұл төлемдер туралы ештеңе хабарлаған жоқ, сондықтан ақшаның жеткені белгісіз.", ru: "Казначейство ничего не сообщало об этих выплатах, поэтому неизвестно, дошли ли деньги.", en: "No treasury has reported on these payments, so it is not known whether the money arrived."}
 line-sent-back: {kk: "Орындаушы ақшаның қайтарылғанын жазды", ru: "Исполнитель записал возврат денег", en: "An executor recorded a return"}
+line-stopped: {kk: "Тоқтатылған: төленбеуі немесе қайтарылуы тиіс", ru: "Прекращено: не выплачивать или взыскать", en: "Stopped: not to be paid, or to be repaid"}
+returns-contradicted: {kk: "Тексеруді қажет ететін қайтарулар: {0}", ru: "Возвраты, которые нужно проверить: {0}", en: "Returns to check: {0}"}
+return-contradicted:
+  kk: "Төлем қайтты деп жазылған, ал қазынашылық оны төленді деп хабарлады. Қайтарудың күші жойылғанша немесе ол расталғанша алушыға ақша жіберілмейді."
+  ru: "Выплата записана как вернувшаяся, но казначейство сообщило, что она выплачена. Пока возврат не отменят или не подтвердят, деньги получателю не отправляют."
+  en: "A payment is recorded as returned, but the treasury reports it as paid. Nothing is sent to the recipient until the return is undone or confirmed."
+benefit-repayments: {kk: "Алушы қайтарған ақша", ru: "Возвращено получателем", en: "Repayments"}
 line-unreported: {kk: "Қазынашылықтан әлі хабар жоқ", ru: "Казначейство пока не ответило", en: "Not reported yet"}
 
 # Words about a commission's verdict and a provider's budgets.

@@ -20,13 +20,13 @@ from shared.case.money.payment_status import calculate_payment_status, get_grant
 from shared.case.policies import Policy, load_policies
 from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.commission import ApplicationDetermined, Giving, GrantStopped, PaymentMade, PaymentSentBack
-from shared.contracts.money import GrantResumed
-from shared.contracts.payment_details import PaymentDetailsChanged, PaymentHeld
+from shared.contracts.money import BenefitEvent, GrantResumed
+from shared.contracts.payment_details import PaymentDetailsChanged, PaymentHeld, PaymentHoldLifted
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import PaymentTimeLimit
 from shared.procedure.general_law import CarryOutRule, find_time_limit_to_carry_out_decision
 
-EVENT_TYPES_AFFECTING_PAYMENT_HOLD = (PaymentHeld, PaymentDetailsChanged, PaymentMade)
+EVENT_TYPES_AFFECTING_PAYMENT_HOLD = (PaymentHeld, PaymentHoldLifted, PaymentDetailsChanged, PaymentMade)
 """The event types that put a payment on hold or release it. The latest such event decides.
 
 A payment is on hold while the recipient has no usable bank account.
@@ -116,6 +116,11 @@ def find_payment_deadline(case: Case) -> PaymentDeadline | None:
     return PaymentDeadline(since, cause, deadline, rule.paragraph, is_held, decision.late_payment_escalates)
 
 
+def _affects_payment(event: CaseEvent) -> bool:
+    body = event.body
+    return isinstance(body, PAYMENT_EVENT_TYPES) or (isinstance(body, BenefitEvent) and body.standing is not None)
+
+
 def _is_payment_outstanding(case: Case, gives: Giving, decided_on: date) -> bool:
     return any(month <= decided_on for month in calculate_payment_status(case, gives).due)
 
@@ -127,10 +132,8 @@ def _find_payment_release_event_and_hold_flag(
 
     A change of account restarts the time limit only if the money was held. Otherwise an office could move its own deadline.
     """
-    changes = sorted(
-        (e for e in case.events.values() if isinstance(e.body, PAYMENT_EVENT_TYPES)), key=lambda e: e.version
-    )
-    known = [event for event in case.events.values() if not isinstance(event.body, PAYMENT_EVENT_TYPES)]
+    changes = sorted(filter(_affects_payment, case.events.values()), key=lambda event: event.version)
+    known = [event for event in case.events.values() if not _affects_payment(event)]
     release, is_held, was_payable = None, False, True
     for change in changes:
         known.append(change)

@@ -3,8 +3,15 @@
 from typing import Literal
 
 from shared.case.case import Case
-from shared.contracts.commission import PaymentMade, PaymentSentBack
-from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails, PaymentDetailsChanged, PaymentHeld
+from shared.case.money.payment_status import list_uncancelled_returns
+from shared.contracts.commission import PaymentMade
+from shared.contracts.payment_details import (
+    ApplicantDetailsGiven,
+    PaymentDetails,
+    PaymentDetailsChanged,
+    PaymentHeld,
+    PaymentHoldLifted,
+)
 from shared.procedure.format import Procedure
 
 PaymentHoldReason = Literal["no-account", "returned"]
@@ -34,11 +41,11 @@ def get_payment_details(case: Case) -> PaymentDetails | None:
 
 def find_payment_hold_reason(case: Case) -> PaymentHoldReason | None:
     """Return the reason why payment to the applicant is on hold, as last reported by the commission service."""
-    event_types = (PaymentHeld, PaymentDetailsChanged, PaymentMade)
+    event_types = (PaymentHeld, PaymentHoldLifted, PaymentDetailsChanged, PaymentMade)
     events = [event for event in case.events.values() if isinstance(event.body, event_types)]
     if not events or not isinstance(max(events, key=lambda event: event.version).body, PaymentHeld):
         return None
     came_back_earlier = case.registered.anew_of and get_payment_details(case)  # under the cancelled decision
-    if came_back_earlier or case.get_latest_event(PaymentSentBack):
+    if came_back_earlier or list_uncancelled_returns(case):
         return "returned"
     return None if get_payment_details(case) else "no-account"  # the details may arrive after the decision

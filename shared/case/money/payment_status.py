@@ -1,23 +1,29 @@
-"""Derives a granted benefit's payment status from integration events: payments due, stops and debt."""
+"""Reads a granted benefit's payment status from integration events. Only commission calculates it."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from datetime import date
 from decimal import Decimal
 from uuid import UUID
 
 from shared.calendar.deadline import add_months
 from shared.case.case import Case
-from shared.case.successors import find_grant_replaced_event
+from shared.case.money.earlier_standing import complete_standing_of_share, replay_events_without_standing
 from shared.contracts.commission import (
     ApplicationDetermined,
     Giving,
-    GrantStopped,
     MoneyReturned,
     PaymentMade,
     PaymentSentBack,
 )
-from shared.contracts.money import GrantResumed, ShareChanged, Standing
-from shared.contracts.successors import EarlierPaymentsCounted
+from shared.contracts.common import PublicFact
+from shared.contracts.money import (
+    BenefitEvent,
+    MoneyMovement,
+    PaymentReturnCancelled,
+    RepaymentCancelled,
+    ShareChanged,
+    Standing,
+)
 from shared.kernel.store.event_store import EventRow
 from shared.kernel.store.vault import KeyRing
 from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
@@ -48,71 +54,50 @@ def is_granted_in_kind(case: Case) -> bool:
 
 
 def calculate_payment_status(case: Case, gives: Giving) -> Standing:
-    unpaid, owed, ground, since = calculate_unpaid_sums_by_month(case, gives), ZERO_TENGE, None, None
+    """Return the standing that commission last published for the case's benefit. Until it does, everything is due."""
+    by_version = {event.version: event.body for event in case.events.values() if isinstance(event.body, BenefitEvent)}
+    changes = [by_version[version] for version in sorted(by_version)]
+    if changes and changes[-1].standing:
+        return changes[-1].standing
+    months = tuple(list_payment_months(gives))
+    granted = Standing(due=months, sums=(gives.sum,) * len(months), owed=ZERO_TENGE, repaid=ZERO_TENGE)
+    return replay_events_without_standing(granted, changes) if changes else granted
+
+
+def describe_debt(status: Standing) -> dict[str, str]:
+    """Return the response fields `overpaid`, `returned` (the part that was repaid) and `owed`, in tenge."""
+    repaid = status.repaid or ZERO_TENGE
+    return {"overpaid": f"{Decimal(status.owed) + Decimal(repaid):.2f}", "returned": repaid, "owed": status.owed}
+
+
+def find_money_movement(event: PublicFact) -> MoneyMovement | None:
+    """Describe a payment outside the pay lists, a repayment, or the cancellation of a return or a repayment.
+
+    Return None for any other event, and for those of earlier releases, which have no number.
+    """
+    match event:
+        case PaymentMade(payment=int(), order=None):
+            return MoneyMovement(kind="payment-recorded", sum=event.sum)
+        case PaymentReturnCancelled():
+            return MoneyMovement(kind="return-cancelled", sum=event.sum)
+        case MoneyReturned(repayment=int()):
+            return MoneyMovement(kind="repayment-recorded", sum=event.sum)
+        case RepaymentCancelled():
+            return MoneyMovement(kind="repayment-cancelled", sum=event.sum)
+    return None
+
+
+def list_uncancelled_returns(case: Case) -> list[PaymentSentBack]:
+    """Return the returns of the applicant's payments, oldest first, without those that were recorded by mistake."""
+    returns: list[PaymentSentBack] = []
     for event in sorted(case.events.values(), key=lambda e: e.version):
-        match change := event.body:
-            case GrantStopped():
-                owed, ground, since = change.owed, change.ground, change.since
-            case GrantResumed():
-                owed, ground, since = ZERO_TENGE, None, None
-            case MoneyReturned() | PaymentSentBack():
-                owed = change.owed
-    due = tuple(month for month in sorted(unpaid) if since is None or month < since)
-    return Standing(due=due, owed=owed, ground=ground, since=since)
-
-
-def calculate_unpaid_sums_by_month(case: Case, gives: Giving) -> dict[date, Decimal]:
-    """Return the unpaid part of each month's payment, even if the benefit is stopped.
-
-    The result is empty if the benefit of a later case has replaced this one.
-    """
-    if find_grant_replaced_event(case):
-        return {}
-    paid, counted = calculate_paid_sums_by_month(case, gives), case.get_latest_event(EarlierPaymentsCounted)
-    rests = {
-        month: _calculate_payment_net_of_earlier_cases(gives, counted, month) - paid.get(month, 0)
-        for month in list_payment_months(gives)
-    }
-    return {month: rest for month, rest in rests.items() if rest > 0}
-
-
-def calculate_paid_sums_by_month(case: Case, gives: Giving) -> dict[date, Decimal]:
-    """Return how much was paid to the applicant in this case for each month, less what the bank returned.
-
-    A payment always covers the whole remaining amount of the months that it names.
-    """
-    paid, counted = dict[date, Decimal](), None
-    for event in sorted(case.events.values(), key=lambda e: e.version):
-        match change := event.body:
-            case EarlierPaymentsCounted():
-                counted = change
-            case PaymentMade():
-                paid |= {
-                    month: _calculate_payment_net_of_earlier_cases(gives, counted, month) for month in change.months
-                }
-            case PaymentSentBack() if change.month in paid:
-                paid[change.month] -= Decimal(change.sum)
-    return {month: amount for month, amount in paid.items() if amount > 0}
-
-
-def _calculate_payment_net_of_earlier_cases(
-    gives: Giving, counted: EarlierPaymentsCounted | None, month: date
-) -> Decimal:
-    """Return a month's benefit payment, minus what was already paid for that month under cancelled decisions."""
-    return Decimal(gives.sum) - Decimal(counted.sums.get(month, 0) if counted else 0)
-
-
-def calculate_overpayment_debt(status: Standing, paid_sum_by_month: Mapping[date, Decimal]) -> dict[str, str]:
-    """Return a recipient's debt, in tenge, for payments received after the benefit was stopped.
-
-    - `overpaid`: the total paid for the months in which the benefit was already stopped.
-    - `returned`: how much of that total was repaid.
-    - `owed`: how much is still to be repaid.
-    """
-    overpaid = sum(
-        (paid for month, paid in paid_sum_by_month.items() if status.since and month >= status.since), Decimal(0)
-    )
-    return {"overpaid": f"{overpaid:.2f}", "returned": f"{overpaid - Decimal(status.owed):.2f}", "owed": status.owed}
+        match body := event.body:
+            case PaymentSentBack():
+                returns.append(body)
+            case PaymentReturnCancelled(months=months, payment=payment):
+                latest = {r.month: r for r in returns if r.month in months and r.payment in (None, payment)}
+                returns = [r for r in returns if latest.get(r.month) is not r]
+    return returns
 
 
 def get_latest_payment_change_per_recipient(rows: Iterable[EventRow], keys: KeyRing) -> dict[UUID, ShareChanged]:
@@ -124,7 +109,9 @@ def get_latest_payment_change_per_recipient(rows: Iterable[EventRow], keys: KeyR
     changes = sorted((row for row in rows if row.type == ShareChanged.name()), key=lambda row: row.version)
     latest = {c.person: c for c in (ShareChanged.model_validate_json(row.data, context=keys) for row in changes)}
     return {
-        person: change if keys.has_key(person) else change.copy_with_blanks(change.get_data_owner())
+        person: complete_standing_of_share(change)
+        if keys.has_key(person)
+        else change.copy_with_blanks(change.get_data_owner())
         for person, change in latest.items()
     }
 

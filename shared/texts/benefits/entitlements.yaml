@@ -17,6 +17,8 @@ commands:
       ru: Отмечайте, только если отдел уже сам отправил всё, что причиталось по сегодняшний день. Получателю сообщат.
       en: Use this only if the office has already sent everything due by today in another way. The recipient is notified.
     done: {kk: "Төлем белгіленді", ru: "Выплата отмечена", en: "The payment is recorded"}
+    fields:
+      reference: &reference {title: {kk: "Банк құжатының нөмірі", ru: "Номер документа банка", en: "Number of the bank's paper"}}
   record-sent-back:
     title: {kk: "Банк ақшаны қайтарды", ru: "Банк вернул выплату", en: "Record a payment returned by the bank"}
     effect:
@@ -27,6 +29,30 @@ commands:
     fields:
       month: {title: {kk: "Қай айдікі", ru: "За какой месяц", en: "For which month"}}
       reason: {title: {kk: "Себебі", ru: "Причина", en: "Why"}}
+      payment: &payment {title: {kk: "Төлем: нөмірі, жіберілген күні, теңге", ru: "Выплата: номер, день отправки, тенге", en: "Payment: number, day of sending, tenge"}}
+      reference: *reference
+      "on": &on {title: {kk: "Ақша қай күні түсті", ru: "Когда поступили деньги", en: "When the money came"}, hint: {kk: "Бос қалса, бүгін.", ru: "Если не указать, сегодня.", en: "Today, if left empty."}}
+  undo-sent-back:
+    title: {kk: "Банк қайтарды деген қате жазбаның күшін жою", ru: "Отменить ошибочную запись о возврате банком", en: "Undo a wrongly recorded return by the bank"}
+    effect:
+      kk: Төлем қайтадан төленген болып саналады. Ақша осы аралықта қайта жіберілген болса, алушы екінші төлемді қайтаруға тиіс. Алушыға хабарланады.
+      ru: Выплата снова считается сделанной. Если деньги уже отправили повторно, получатель должен вернуть вторую выплату. Получателю сообщат.
+      en: The payment counts as made again. If the money was sent again meanwhile, the recipient owes that second payment. The recipient is notified.
+    done: {kk: "Банк қайтарды деген жазбаның күші жойылды", ru: "Запись о возврате банком отменена", en: "The record of the return is undone"}
+    fields:
+      payment: *payment
+      month: {title: {kk: "Тек осы ай үшін", ru: "Только за этот месяц", en: "Only for this month"}}
+      reason: {title: {kk: "Себебі", ru: "Причина", en: "Why"}}
+  confirm-sent-back:
+    title: {kk: "Ақшаның шынымен қайтқанын растау", ru: "Подтвердить, что деньги действительно вернулись", en: "Confirm that the payment did come back"}
+    effect:
+      kk: Қазынашылық төленді деп хабарласа да, қайтару күшінде қалады. Ақшаны қайта жіберуге болады.
+      ru: Возврат остаётся в силе, хотя казначейство сообщило о выплате. Деньги можно отправить снова.
+      en: The return stands, although the treasury reported the payment as paid. The money can be sent again.
+    done: {kk: "Қайтару расталды", ru: "Возврат подтверждён", en: "The return is confirmed"}
+    fields:
+      payment: *payment
+      reference: *reference
   record-return:
     title: {kk: "Артық төленген ақша қайтарылды", ru: "Излишне выплаченное вернули", en: "Record a repayment"}
     effect:
@@ -38,6 +64,8 @@ commands:
       sum:
         title: {kk: "Қайтарылған сома, теңге", ru: "Сколько вернули, тенге", en: "Amount repaid, tenge"}
         format: money
+      reference: *reference
+      "on": *on
   choose-cash:
     title: {kk: "Қолма-қол ақшамен төлеу", ru: "Платить наличными", en: "Pay in cash from now on"}
     effect:
@@ -63,10 +91,12 @@ commands:
   take-return-back:
     title: {kk: "Қате жазылған қайтарудың күшін жою", ru: "Отменить ошибочную запись о возврате", en: "Undo a wrongly entered repayment"}
     effect:
-      kk: Соңғы жазылған қайтару есептелмейді, қарыз сонша өседі. Содан кейін дұрыс соманы жазыңыз.
-      ru: Последний записанный возврат не считается, долг вырастет на эту сумму. Затем запишите верную.
-      en: The last repayment entered no longer counts, and that amount is owed again. Then enter the correct amount.
+      kk: Бұл қайтару есептелмейді, қарыз сонша өседі. Содан кейін дұрыс соманы жазыңыз.
+      ru: Этот возврат не считается, долг вырастет на эту сумму. Затем запишите верную.
+      en: The repayment no longer counts, and that amount is owed again. Then enter the correct amount.
     done: {kk: "Қайтару туралы жазбаның күші жойылды", ru: "Запись о возврате отменена", en: "The repayment entry is undone"}
+    fields:
+      repayment: {title: {kk: "Қайтару: нөмірі, күні, теңге", ru: "Возврат: номер, день, тенге", en: "Repayment: number, day, tenge"}}
   name-account:
     title: {kk: "Банк шотын көрсету", ru: "Указать счёт в банке", en: "Enter the bank account"}
     effect:
@@ -85,6 +115,8 @@ commands:
       ru: Названное в решении считается выданным. Деньги за него не выплачивают.
       en: The goods named in the decision count as handed over. No money is paid for them.
     done: {kk: "Заттай берілгені белгіленді", ru: "Выдача отмечена", en: "The handover is recorded"}
+    fields:
+      reference: {title: {kk: "Беру туралы құжаттың нөмірі", ru: "Номер документа о выдаче", en: "Number of the receipt"}}
 
 fields:
   sent_on:
@@ -188,9 +220,34 @@ problems:
       ru: "Возврат этой выплаты уже записан. День её отправки: {sent}."
       en: "The return of the payment that was sent on {sent} is already recorded."
     fix:
-      kk: Банк кейінгі төлемді де қайтарса, оны алушының бетінде сол төлемнің күнімен жазыңыз. Екеуі бір күні жіберілсе, келесі күнді көрсетіңіз.
-      ru: Если банк вернул и повторную выплату, запишите это на странице получателя с её датой. Если обе отправлены в один день, укажите следующий день.
-      en: If the bank has returned the later payment too, record that on the recipient's page with its date. If both were sent on one day, enter the next day.
+      kk: Банк кейінгі төлемді де қайтарса, оны алушының бетінде сол төлемнің күнімен жазыңыз. Екеуі бір күні жіберілсе, төлемді нөмірі бойынша таңдаңыз.
+      ru: Если банк вернул и повторную выплату, запишите это на странице получателя с её датой. Если обе отправлены в один день, выберите выплату по номеру.
+      en: If the bank has returned the later payment too, record that on the recipient's page with its date. If both were sent on one day, choose the payment by its number.
+  returned-payment-unclear:
+    title: {kk: "Қай төлемнің қайтқаны белгісіз", ru: "Неясно, какая выплата вернулась", en: "It is unclear which payment came back"}
+    fix: {kk: "Қайтқан төлем жіберілген күнді (sent_on) көрсетіңіз. Ол күні екі төлем жіберілсе, алушының бетінде төлемді (payment) таңдаңыз.", ru: "Укажите день отправки вернувшейся выплаты (sent_on). Если в тот день отправили две, выберите выплату (payment) на странице получателя.", en: "Add the day on which it was sent (sent_on). If two were sent on that day, choose the payment (payment) on the recipient's page."}
+  no-return-to-cancel:
+    title: {kk: "Бұл төлем қайтты деп жазылмаған", ru: "Возврат этой выплаты не записан", en: "No return is recorded for this payment"}
+    fix: {kk: "Төлемді және айды тексеріңіз.", ru: "Проверьте выплату и месяц.", en: "Check the payment and the month."}
+  return-reported-by-treasury:
+    title: {kk: "Бұл төлемнің қайтқанын қазынашылықтың өзі хабарлаған", ru: "О возврате этой выплаты сообщило само казначейство", en: "The treasury itself reports this return"}
+    fix: {kk: "Бұл қате болса, алдымен қазынашылық төлемді төленді деп хабарлауы керек.", ru: "Если это ошибка, сначала казначейство должно сообщить, что деньги выплачены.", en: "If that is a mistake, the treasury must first report the payment as paid."}
+  return-not-contradicted:
+    title: {kk: "Бұл қайтаруды растаудың қажеті жоқ", ru: "Этот возврат не нужно подтверждать", en: "This return needs no confirmation"}
+    fix: {kk: "Қазынашылық төленді деп хабарлаған төлемді таңдаңыз.", ru: "Выберите выплату, которую казначейство считает выплаченной.", en: "Choose a payment that the treasury reports as paid."}
+  payment-awaits-check-of-return:
+    title: {kk: "Қайтты деп жазылған төлемді қазынашылық төленді деп хабарлады", ru: "Казначейство считает выплаченной сумму, записанную как возврат", en: "The treasury reports a returned payment as paid"}
+    detail: {kk: "Өтінім нөмірі: {number}.", ru: "Номер заявки: {number}.", en: "In application {number}."}
+    fix: {kk: "Банктен нақтылаңыз, содан кейін алушының бетінде қайтарудың күшін жойыңыз немесе оны растаңыз.", ru: "Уточните в банке, затем на странице получателя отмените или подтвердите возврат.", en: "Ask the bank, and then undo or confirm the return on the recipient's page."}
+  repayment-already-recorded:
+    title: {kk: "Бұл ақшаның қайтарылғаны бұрын жазылған", ru: "Этот возврат денег уже записан", en: "This repayment is already recorded"}
+    fix: {kk: "Бұл басқа төлем болса, оның өз күні мен құжатын көрсетіңіз.", ru: "Если это другой платёж, укажите его день и документ.", en: "If this is another one, enter its own day and reference."}
+  repayment-needs-reference:
+    title: {kk: "Сомасы мен күні осындай қайтару растауды күтіп тұр", ru: "Возврат с той же суммой и днём уже ждёт подтверждения", en: "A repayment with the same sum and day awaits confirmation"}
+    fix: {kk: "Бұл басқа төлем болса, банк құжатының нөмірін (reference) көрсетіңіз.", ru: "Если это другой платёж, укажите номер документа банка (reference).", en: "If this is another one, add the number of the bank's paper (reference)."}
+  bank-date-in-future:
+    title: {kk: "Бұл күн әлі келген жоқ", ru: "Этот день ещё не наступил", en: "This day is in the future"}
+    fix: {kk: "Күнін банк құжатымен салыстырыңыз.", ru: "Сверьте дату с документом банка.", en: "Compare the date with the bank's paper."}
   never-paid:
     title: {kk: Бұл ай үшін төлем жасалмаған, ru: За этот месяц не платили, en: Nothing was paid for this month}
     fix: {kk: Басқа айды таңдаңыз., ru: Выберите другой месяц., en: Choose another month.}

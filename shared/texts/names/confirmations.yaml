@@ -2,6 +2,8 @@
 account: {kk: Алушының банк шоты, ru: Счёт получателя, en: The recipient's bank account}
 cash: {kk: Қолма-қол төлеуге ауысу, ru: Переход на выплату наличными, en: A change to payment in cash}
 sent-back: {kk: Банк қайтарған төлем, ru: Возврат выплаты банком, en: A payment returned by the bank}
+sent-back-undone: {kk: Банк қайтарды деген жазбаның күшін жою, ru: Отмена записи о возврате банком, en: The cancellation of a return by the bank}
+sent-back-confirmed: {kk: Қазынашылық төленді деген ақшаның қайтуы, ru: Возврат вопреки сообщению казначейства, en: A return that the treasury contradicts}
 payment: {kk: Төлем тізімінен тыс төлеу немесе беру, ru: Выплата или выдача вне платёжного списка, en: A payment or handover outside the pay lists}
 repayment: {kk: Артық төленген ақшаның қайтарылуы, ru: Возврат излишне выплаченного, en: A repayment}
 repayment-undone: {kk: Қайтару жазбасының күшін жою, ru: Отмена записи о возврате, en: The cancellation of a repayment}

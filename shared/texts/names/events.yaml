@@ -63,6 +63,10 @@ PaymentConfirmed: {kk: Қазынашылық төлемді растады, ru:
 ContractPaymentReturned: {kk: Шарт бойынша төлем қайтарылды, ru: Платёж по договору возвращён, en: The payment under the contract came back}
 ShareConfirmed: {kk: Қазынашылық тізімдегі адамға төлемді растады, ru: Казначейство подтвердило выплату человеку из списка, en: The treasury confirmed the payment to somebody on the list}
 PaymentOrderRead: {kk: Сыртқы ұйым төлем тапсырмасын оқыды, ru: Внешняя организация прочитала платёжное поручение, en: An agency read a payment order}
+PaymentReturnCancelled: {kk: Банк қайтарды деген жазбаның күші жойылды, ru: Запись о возврате банком отменена, en: The record of a returned payment was cancelled}
+PaymentHoldLifted: {kk: Шотты қайта пайдалануға болады, ru: Счёт снова можно использовать, en: The account can be used again}
+RepaymentCancelled: {kk: Қайтару туралы жазбаның күші жойылды, ru: Запись о возврате денег отменена, en: The record of a repayment was cancelled}
+StandingChanged: {kk: Төлемдер қайта есептелді, ru: Выплаты пересчитаны, en: The payments were recalculated}
 GrantStopped: {kk: Төлем тоқтатылды, ru: Выплаты прекращены, en: The payments were stopped}
 GrantResumed: {kk: Қате тоқтатудың күші жойылды, ru: Ошибочное прекращение отменено, en: A mistaken stop was undone}
 ShareChanged: {kk: Тізімдегі адамның төлемі өзгерді, ru: Изменилась выплата человеку из списка, en: The payment to somebody on the list changed}

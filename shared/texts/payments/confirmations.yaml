@@ -23,6 +23,8 @@ commands:
       account: {title: {kk: "Қазіргі деректемелер", ru: "Нынешние реквизиты", en: "Current payment details"}}
       new_account: {title: {kk: "Жаңа деректемелер", ru: "Новые реквизиты", en: "New payment details"}}
       sent_to: {title: {kk: "Қайда жіберілген", ru: "Куда отправляли", en: "Sent to"}}
+      came_on: {title: {kk: "Ақша қай күні түсті", ru: "Когда поступили деньги", en: "When the money came"}}
+      bank_paper: {title: {kk: "Құжаттың нөмірі", ru: "Номер документа", en: "Number of the paper"}}
       month: {title: {kk: "Қай айдікі", ru: "За какой месяц", en: "For which month"}}
       ground: {title: {kk: "Тоқтату негізі", ru: "Основание прекращения", en: "Ground for stopping"}}
       why: {title: {kk: "Не болды", ru: "Что произошло", en: "What happened"}}

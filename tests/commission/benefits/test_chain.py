@@ -15,6 +15,7 @@ from services.commission.benefits.entitlement.payment_handlers import load_entit
 from services.commission.benefits.entitlement.updates import save_entitlement_and_budget_on_exit
 from shared.contracts.commission import GrantStopped
 from shared.contracts.complaints import ComplaintDecided, ComplaintRegistered
+from shared.contracts.money import StandingChanged
 from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails, PaymentDetailsChanged
 from shared.contracts.personal import Personal
 from shared.contracts.successors import DecisionCancelled
@@ -135,6 +136,15 @@ class TestStops:
         assert await stop(district, chain[entered_on], "unreliable-data", "2016-05-25") is None
         assert await district.get_reserved_and_owed() == ("1500.00", "1500.00")
 
+    async def test_later_stop_does_not_publish_the_earlier_one_again(self, district: District) -> None:
+        grant = await district.create_grant(0, "monthly", count="100")
+        district.set_date(6, 20)
+        await stop(district, grant, "moved-away", "2016-05-15")
+        await stop(district, grant, "institution", "2016-06-15")
+        await district.office.post_ok(EXECUTOR, f"/entitlements/{grant}/resumption", ground="institution", reason="-")
+        events = (await load_current_case(district, grant)).events.values()
+        assert [event.name for event in events][-3:] == ["GrantStopped", "StandingChanged", "StandingChanged"]
+
     async def test_right_cannot_be_stopped_after_its_last_day(self, district: District) -> None:
         right = await district.create_grant(0, "short-right")
         district.set_date(6, 20)
@@ -219,6 +229,18 @@ class TestCorrectedDecision:
         await correct_to_refusal(district, chain[1])
         reinstated = await get_entitlement(district, chain[0])
         assert (reinstated["account"], reinstated["due"]) == (IBAN, "100.00")
+
+    async def test_corrected_grant_publishes_its_own_standing(self, district: District) -> None:
+        await district.publish_edition(False, what=BENEFITS, once_a_year=None, notifies=True)
+        grant = await district.create_grant(0, "monthly", count="100")
+        district.set_date(5, 20)
+        await stop(district, grant, "moved-away", "2016-05-15")
+        fields = {"what": "monthly", "count": "300", "correction": "-"}
+        await district.office.post_ok(HEAD, f"/determinations/{grant}/corrections/grant", **fields)
+        changed = (await load_current_case(district, grant)).get_latest_event(StandingChanged)
+        assert changed
+        assert changed.standing
+        assert changed.standing.sums == ("300.00",)
 
     async def test_annulled_grant_offers_nothing(self, district: District, chain: tuple[UUID, UUID]) -> None:
         await correct_to_refusal(district, chain[1])

@@ -144,10 +144,10 @@ async def test_only_a_repeated_repayment_replaces_a_waiting_one_even_once_the_po
     await confirm_only_request(district)
     await office.post_ok(EXECUTOR, f"{path}/stop", ground="moved-away", since="2016-04-12")
     for amount in ("400", "300", "400"):
-        await office.post_ok(EXECUTOR, f"{path}/returns", sum=amount)
+        await office.post_ok(EXECUTOR, f"{path}/returns", sum=amount, reference=f"№ {amount}")
     assert len(await get_waiting_paths(district)) == 2
     await set_policy(district, "four-eyes", on=False)
-    await office.post_ok(EXECUTOR, f"{path}/returns", sum="400")
+    await office.post_ok(EXECUTOR, f"{path}/returns", sum="400", reference="№ 400")
     await confirm_only_request(district)
     assert (await office.get_json(EXECUTOR, path))["owed"] == "300.00"
 

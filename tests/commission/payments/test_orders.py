@@ -49,7 +49,6 @@ async def test_payment_returned_twice_is_sent_once_more_and_late_reports_leave_i
     await enter_account_again(district, grant)
     assert await district.issue_pay_list() == [(0, "2000.00")]
     assert await treasury.report(first, (1, "returned"), reference="TR-2") == []
-    assert await treasury.report(first, (1, "paid")) == [("payment-already-returned", "/lines/0/outcome")]
     assert await district.issue_pay_list() == []
     assert await treasury.report(name_pay_list(district, 2), (1, "paid"), reference="TR-3") == []
     sent, back = (False, None), (True, None)
@@ -71,7 +70,7 @@ async def test_first_report_on_an_old_order_spares_the_newer_payment(district: D
     lines = [*await treasury.read(first), *await treasury.read(name_pay_list(district, 2))]
     assert [line.get("sent_back") for line in lines] == [True, None]
     assert (await district.office.get_json(EXECUTOR, f"{first}/outcomes"))["items"][0]["sent_back"]
-    assert await treasury.report(first, (1, "paid")) == [("payment-already-returned", "/lines/0/outcome")]
+    assert await treasury.report(first, (1, "paid")) == []
     assert await treasury.report(first, (1, "returned")) == []
     assert (await district.office.get_json(EXECUTOR, f"/entitlements/{grant}"))["paid"] == ["2016-04-01"]
 
@@ -87,6 +86,8 @@ async def test_report_that_races_with_an_executors_return_makes_the_sum_due_once
         district.office.post(EXECUTOR, f"/entitlements/{grant}/sent-back", month="2016-04-01", reason="Жабық"),
     )
     assert await list_cabinet_payments(district, grant) == [(False, None), (True, None)]
+    # If `paid` came second, it contradicts the return.
+    await district.office.post(EXECUTOR, f"/entitlements/{grant}/sent-back/confirmation", payment=1, reference="7")
     await enter_account_again(district, grant)
     assert [await district.issue_pay_list() for _ in range(2)] == [[(0, "1000.00")], []]
 
@@ -116,7 +117,7 @@ async def test_refused_line_leaves_the_whole_report_unrecorded(district: Distric
     assert await treasury.report(order, (1, "paid"), on="2098-04-21") == [("outcome-date-in-future", "/lines/0/on")]
     assert await treasury.report(order, (1, "paid"), on="2016-04-19") == [("outcome-date-too-early", "/lines/0/on")]
     assert await treasury.report(order, (2, "returned"), on="2020-01-13") == []
-    assert await treasury.report(order, (1, "paid"), (2, "paid")) == [("payment-already-returned", "/lines/1/outcome")]
+    assert await treasury.report(order, (1, "paid"), (2, "paid")) == [("outcome-date-too-early", "/lines/1/on")]
     assert [line.get("outcome") for line in await treasury.read(order)] == [None, "returned"]
 
 

@@ -18,6 +18,8 @@ ConfirmationKind = Literal[
     "account",
     "cash",
     "sent-back",
+    "sent-back-undone",
+    "sent-back-confirmed",
     "payment",
     "repayment",
     "repayment-undone",

@@ -79,10 +79,17 @@ async def close_duplicate_confirmation_requests(work: UnitOfWork, newer: Confirm
     Call this even for a command that is not queued: older commands stay queued after the policy `four-eyes` is switched
     off.
     """
+    for older in await list_duplicate_confirmation_requests(work, newer):
+        await close_confirmation_request(work, older, "replaced", None, newer.requested_by)
+
+
+async def list_duplicate_confirmation_requests(
+    work: UnitOfWork, newer: ConfirmationRequest
+) -> list[ConfirmationRequest]:
     queue = await load_confirmation_queue(work, newer.proposal.provider)
-    for entry in [entry for entry in queue.waiting.values() if entry.target == newer.proposal.target]:
-        if newer.is_duplicate_of(older := await load_confirmation_request(work, entry.request)):
-            await close_confirmation_request(work, older, "replaced", None, newer.requested_by)
+    entries = [entry for entry in queue.waiting.values() if entry.target == newer.proposal.target]
+    waiting = [await load_confirmation_request(work, entry.request) for entry in entries]
+    return [older for older in waiting if newer.is_duplicate_of(older)]
 
 
 async def close_confirmation_request(

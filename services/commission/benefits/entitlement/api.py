@@ -6,11 +6,13 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Path, Request
 
 from services.commission.access import COMMISSION_API_PREFIX
-from services.commission.benefits.entitlement import payment_handlers
+from services.commission.benefits.entitlement import payment_handlers, returns
 from services.commission.benefits.entitlement.budget import YearlyBudget
 from services.commission.benefits.entitlement.commands import (
     CancelLastRepayment,
+    CancelPaymentReturn,
     ChooseCashPayment,
+    ConfirmPaymentReturn,
     RecordOverpaymentRepayment,
     RecordPayment,
     RecordPaymentReturnedByBank,
@@ -67,8 +69,24 @@ async def record_payment_returned_by_bank(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: RecordPaymentReturnedByBank
 ) -> CommandAcceptedResponse:
     return await by.execute(
-        run_or_queue_for_confirmation, payment_handlers.record_payment_returned_by_bank, entitlement, command
+        run_or_queue_for_confirmation, returns.record_payment_returned_by_bank, entitlement, command
     )
+
+
+@entitlement_router.post("/sent-back/undone", status_code=201, summary="Undo a return that was recorded by mistake")
+async def cancel_payment_return(
+    entitlement: EntitlementId, by: ExecutorCommandRequest, command: CancelPaymentReturn
+) -> CommandAcceptedResponse:
+    return await by.execute(run_or_queue_for_confirmation, returns.cancel_payment_return, entitlement, command)
+
+
+@entitlement_router.post(
+    "/sent-back/confirmation", status_code=201, summary="Confirm a return that the treasury contradicts"
+)
+async def confirm_payment_return(
+    entitlement: EntitlementId, by: ExecutorCommandRequest, command: ConfirmPaymentReturn
+) -> CommandAcceptedResponse:
+    return await by.execute(run_or_queue_for_confirmation, returns.confirm_payment_return, entitlement, command)
 
 
 @entitlement_router.post("/returns", name="give_back", status_code=201, summary="Record that overpaid money came back")
@@ -79,7 +97,7 @@ async def record_repayment(
 
 
 @entitlement_router.post(
-    "/returns/undone", name="undo_return", status_code=201, summary="Undo the last repayment, which was a mistake"
+    "/returns/undone", name="undo_return", status_code=201, summary="Undo a repayment that was a mistake"
 )
 async def cancel_last_repayment(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: CancelLastRepayment

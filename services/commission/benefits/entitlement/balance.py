@@ -7,6 +7,7 @@ from uuid import UUID
 
 from services.commission.benefits.entitlement.values import (
     PaymentStop,
+    Repayment,
     SentPayment,
 )
 from shared.calendar.deadline import add_months
@@ -31,6 +32,13 @@ def spread_received_sums_over_months(
     return {month: amount for month, amount in counted.items() if amount}
 
 
+def _sum_by_month(payments: Iterable[SentPayment]) -> dict[date, Decimal]:
+    sums: dict[date, Decimal] = {}
+    for payment in payments:
+        sums[payment.month] = sums.get(payment.month, 0) + payment.sum
+    return sums
+
+
 class EntitlementBalance:
     """The base class of `Entitlement` that calculates what is paid, due and owed. The aggregate's events set the
     attributes.
@@ -38,6 +46,8 @@ class EntitlementBalance:
     - `sent_payments`: every payment that was sent.
     - `unreturned_payments`: the sent payments that the bank has not returned.
     - `spared_payments`: for each stop of the benefit, the ordinals of the payments that the recipient may keep.
+    - `recorded_repayments`: the repayments that were not cancelled.
+    - `reported_returns`: the ordinals of the payments that the treasury itself reports as returned.
     - `earlier_sums`: what was paid under cancelled decisions on the same application, by month.
     - `earlier_reservations`: what those decisions reserved, by the budget's stream id.
     """
@@ -51,7 +61,8 @@ class EntitlementBalance:
     unreturned_payments: list[SentPayment]
     stops: list[PaymentStop]
     spared_payments: dict[PaymentStop, tuple[int, ...]]
-    repayments: list[Decimal]
+    recorded_repayments: list[Repayment]
+    reported_returns: set[int]
     earlier_sums: dict[date, Decimal]
     earlier_reservations: dict[str, Decimal]
     replaced_by: UUID | None
@@ -65,16 +76,17 @@ class EntitlementBalance:
         return min(self.stops).since if self.stops else None
 
     @property
+    def repayments(self) -> list[Decimal]:
+        return [repayment.sum for repayment in self.recorded_repayments]
+
+    @property
     def repaid_amount(self) -> Decimal:
         return sum(self.repayments, Decimal(0))
 
     @property
     def paid_sum_by_month(self) -> dict[date, Decimal]:
         """The sum paid to the benefit's recipient for each month, not counting payments that the bank returned."""
-        sums: dict[date, Decimal] = {}
-        for payment in self.unreturned_payments:
-            sums[payment.month] = sums.get(payment.month, 0) + payment.sum
-        return sums
+        return _sum_by_month(self.unreturned_payments)
 
     @property
     def paid_months(self) -> tuple[date, ...]:
@@ -91,9 +103,12 @@ class EntitlementBalance:
     def net_received_sum_by_month(self) -> dict[date, Decimal]:
         """The sum that the benefit's recipient has received for each month, minus the recipient's repayments.
 
-        Payments under earlier, cancelled decisions on the same application are included.
+        Payments under earlier, cancelled decisions on the same application are included. Money that was sent twice is
+        left out together with its repayments, because it stays this entitlement's debt.
         """
-        paid, repaid, sums = self.paid_sum_by_month, self.repaid_amount, {}
+        doubled, sums = self._calculate_doubled_sums(self.unreturned_payments, self.earlier_sums), {}
+        paid = {month: amount - doubled[month] for month, amount in self.paid_sum_by_month.items()}
+        repaid = max(self.repaid_amount - sum(doubled.values()), Decimal(0))
         for month in reversed(self.months):
             repaid -= (taken := min(repaid, paid.get(month, Decimal(0))))
             sums[month] = paid.get(month, 0) + self.earlier_sums.get(month, 0) - taken
@@ -116,6 +131,29 @@ class EntitlementBalance:
         """
         return tuple(payment for payment in self.unreturned_payments if payment.ordinal == ordinal)
 
+    def list_returned_parts_of_payment(self, ordinal: int) -> list[SentPayment]:
+        return [p for p in self.sent_payments if p.ordinal == ordinal and p not in self.unreturned_payments]
+
+    @property
+    def cancellable_returns(self) -> list[SentPayment]:
+        """The returned payments, except those whose return the treasury itself reports."""
+        returned = (payment for payment in self.sent_payments if payment not in self.unreturned_payments)
+        return [payment for payment in returned if payment.ordinal not in self.reported_returns]
+
+    def can_be_returned(self, payment: SentPayment) -> bool:
+        """Return whether the bank can have returned this payment, which it cannot once the recipient has repaid it."""
+        others = [other for other in self.unreturned_payments if other != payment]
+        return self._calculate_overpayment(others, self.stops, self.earlier_sums) >= self.repaid_amount
+
+    def is_payment_claimed_back(self, ordinal: int) -> bool:
+        """Return whether any part of a payment is for a stopped month, or pays a month for the second time."""
+        doubled = self._calculate_doubled_sums(self.unreturned_payments, self.earlier_sums)
+        return any(
+            self._is_stopped(part, self.stops)
+            or (doubled[part.month] and part == self.find_payment_not_returned_by_bank(part.month))
+            for part in self.list_unreturned_monthly_parts_of_payment(ordinal)
+        )
+
     def find_payment_not_returned_by_bank(self, month: date, ordinal: int | None = None) -> SentPayment | None:
         """Return the latest payment for this month that the bank has not returned. If `ordinal` is given, it must match."""
         candidates = (payment for payment in reversed(self.unreturned_payments) if payment.month == month)
@@ -132,17 +170,31 @@ class EntitlementBalance:
         on_day = [payment for payment in by_then if payment.at.astimezone(zone).date() == day]
         return next(iter(on_day or by_then[-1:] or sent), None)
 
+    def was_sent_twice_in_one_day(self, payment: SentPayment, zone: tzinfo) -> bool:
+        """Return whether another payment has the same month and day of sending, so that only its ordinal identifies it."""
+        days = [other.at.astimezone(zone).date() for other in self.sent_payments if other.month == payment.month]
+        return days.count(payment.at.astimezone(zone).date()) > 1
+
     @property
     def overpaid_amount(self) -> Decimal:
-        """The overpayment: the amount paid for months in which the benefit was already stopped, minus the recipient's
-        repayments.
-        """
-        return self._calculate_sum_paid_for_stopped_months(self.stops) - self.repaid_amount
+        """What the recipient still owes: the money for stopped months and the money sent twice, minus repayments."""
+        return self._calculate_overpayment(self.unreturned_payments, self.stops, self.earlier_sums) - self.repaid_amount
 
-    def _calculate_sum_paid_for_stopped_months(self, stops: Collection[PaymentStop]) -> Decimal:
-        return sum((p.sum for p in self.unreturned_payments if self._is_overpayment(p, stops)), Decimal(0))
+    def _calculate_overpayment(
+        self, payments: Collection[SentPayment], stops: Collection[PaymentStop], earlier: Mapping[date, Decimal]
+    ) -> Decimal:
+        stopped = _sum_by_month(payment for payment in payments if self._is_stopped(payment, stops))
+        doubled = self._calculate_doubled_sums(payments, earlier)
+        return sum((max(amount, stopped.get(month, Decimal(0))) for month, amount in doubled.items()), Decimal(0))
 
-    def _is_overpayment(self, payment: SentPayment, stops: Collection[PaymentStop]) -> bool:
+    def _calculate_doubled_sums(
+        self, payments: Iterable[SentPayment], earlier: Mapping[date, Decimal]
+    ) -> dict[date, Decimal]:
+        """Return how much each paid month got beyond its sum. That happens if a mistaken return had it sent again."""
+        each, paid = Decimal(self.gives.sum), _sum_by_month(payments)
+        return {month: max(amount + earlier.get(month, 0) - each, Decimal(0)) for month, amount in paid.items()}
+
+    def _is_stopped(self, payment: SentPayment, stops: Collection[PaymentStop]) -> bool:
         """Return whether a payment was made for a month in which the benefit was stopped by one of these stops."""
         return any(payment.month >= s.since and payment.ordinal not in self.spared_payments[s] for s in stops)
 
@@ -172,13 +224,29 @@ class EntitlementBalance:
     def reservations(self) -> dict[str, Decimal]:
         """The sum that this benefit reserves in each yearly budget, by the budget's stream id.
 
-        A benefit that was replaced after its decision was cancelled reserves nothing: the new benefit takes its
-        reservation over. That reservation stays in its original budget even after the year ends, so resending an old
-        returned payment needs no new money.
+        A benefit that was replaced after its decision was cancelled reserves only what it sent twice and did not get
+        back. The new benefit takes the rest over.
         """
-        if self.budget is None or self.replaced_by:
+        shares = {} if self.replaced_by else self.transferable_reservations
+        if self.budget and (doubled := self._unrepaid_doubled_sum):
+            shares[self.budget] = shares.get(self.budget, 0) + doubled
+        return shares
+
+    @property
+    def _unrepaid_doubled_sum(self) -> Decimal:
+        doubled = self._calculate_doubled_sums(self.unreturned_payments, self.earlier_sums)
+        return max(sum(doubled.values(), Decimal(0)) - self.repaid_amount, Decimal(0))
+
+    @property
+    def transferable_reservations(self) -> dict[str, Decimal]:
+        """The reservations that a successor takes over.
+
+        They stay in their original budgets even after the year ends, so resending an old returned payment needs no new
+        money.
+        """
+        if self.budget is None:
             return {}
-        rest, shares = self.cost_to_budget, {}
+        rest, shares = self.cost_to_budget - self._unrepaid_doubled_sum, {}
         for budget, reserved in self.earlier_reservations.items():
             shares[budget] = min(rest, reserved)
             rest -= shares[budget]
@@ -187,8 +255,11 @@ class EntitlementBalance:
     @property
     def payment_status(self) -> Standing:
         ground = min(self.stops).ground if self.stops else None
+        due, unpaid = self.get_months_due_for_payment(date.max), self.unpaid_sum_by_month
         return Standing(
-            due=self.get_months_due_for_payment(date.max),
+            due=due,
+            sums=tuple(f"{unpaid[month]:.2f}" for month in due),
+            repaid=f"{self.repaid_amount:.2f}",
             owed=f"{self.overpaid_amount:.2f}",
             ground=ground,
             since=self.benefit_stopped_since,
@@ -213,6 +284,12 @@ class EntitlementBalance:
         if self.gives.last:
             return arose
         return min(arose.replace(day=1), date.max if self.gives.every else self.gives.first)
+
+    def is_stop_redundant(self, stop: PaymentStop) -> bool:
+        """Return whether an earlier stop already has all the effects of this one."""
+        others = [other for other in self.stops if other != stop]
+        overpaid = self._calculate_overpayment(self.unreturned_payments, others, self.earlier_sums)
+        return min(self.stops) < stop and overpaid == self.overpaid_amount + self.repaid_amount
 
     def find_payment_stop(self, ground: str, arose: date | None = None) -> PaymentStop | None:
         """Return the stop of payments that has this reason code (`ground`) and arose on the given day.

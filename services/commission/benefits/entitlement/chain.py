@@ -68,6 +68,9 @@ class BenefitChain:
     def was_stop_quashed(self, ground: str, arose: date) -> bool:
         return any((ground, arose) in e.quashed_stops for _, e in self.links if e)
 
+    def find_case_with_contradicted_return(self) -> Case | None:
+        return next((case for case, entitlement in self.grants if entitlement.contradicted_returns), None)
+
     def lags_behind(self, case: Case, entitlement: Entitlement) -> bool:
         """Return whether an entitlement lacks one of the chain's stops, or its latest account."""
         return any(self._iter_missing_stops(entitlement)) or self.find_newer_details(case, entitlement) is not None

@@ -37,23 +37,46 @@ IinOrBin = Annotated[
 PaymentSentOn = Annotated[
     PlausibleDate | None,
     Field(
-        description="The day on which the returned payment was sent, from the bank's document. Always send it. Without it,"
-        " the month's latest payment counts as returned, so reporting an old return again makes the money due twice"
+        description="The day on which the returned payment was sent, from the bank's document. It is needed if the month"
+        " was sent more than once"
     ),
 ]
+PaymentNumber = Annotated[int, Field(ge=0, lt=2**31, description="The `number` in the entitlement's `payments`")]
+BankReference = Annotated[NonEmptyInputText, Field(max_length=200, description="The number of the bank's document")]
+DayMoneyCame = Annotated[PlausibleDate | None, Field(description="The day on which the money came. Defaults to today")]
 
 
 class RecordPayment(Command):
     """Records that all payments due by today were made."""
 
+    reference: BankReference | None = None
+
 
 @published_as("RecordSentBack")
 class RecordPaymentReturnedByBank(Command):
-    """Records that the bank sent back the payment for `month`."""
+    """Records that the bank sent back the payment for `month`. `sent_on` or `payment` says which one."""
 
     month: PlausibleDate
     reason: NonEmptyInputText
     sent_on: PaymentSentOn = None
+    payment: PaymentNumber | None = None
+    on: DayMoneyCame = None
+    reference: BankReference | None = None
+
+
+class CancelPaymentReturn(Command):
+    """Cancels a return that was recorded by mistake: for one `month` of the payment, or by default for all of them."""
+
+    payment: PaymentNumber
+    month: PlausibleDate | None = None
+    reason: NonEmptyInputText
+
+
+class ConfirmPaymentReturn(Command):
+    """Confirms from the bank's document that a payment did come back, although the treasury reported it as paid."""
+
+    payment: PaymentNumber
+    reference: BankReference
 
 
 class StopPayments(Command):
@@ -90,10 +113,15 @@ class RecordOverpaymentRepayment(Command):
     """Records that the recipient repaid all or part of an overpayment."""
 
     sum: Annotated[TengeAmount, Field(gt=0)]
+    on: DayMoneyCame = None
+    reference: BankReference | None = None
 
 
 @published_as("UndoReturn")
 class CancelLastRepayment(Command):
-    """Cancels the most recently recorded repayment as a data-entry error."""
+    """Cancels a repayment as a data-entry error."""
 
     reason: NonEmptyInputText
+    repayment: int | None = Field(
+        None, ge=1, lt=2**31, description="The `number` in the entitlement's `repayments`. Defaults to the latest"
+    )

@@ -15,16 +15,22 @@ from services.commission.benefits.entitlement.refusals import (
     NoPaymentDue,
     NoPaymentMadeForMonth,
     NoRepaymentToCancel,
+    NoReturnToCancel,
     OverpaymentAlreadyRepaid,
     PaymentCameBackFromAccount,
+    RepaymentAlreadyRecorded,
     RepaymentExceedsDebt,
+    ReturnNotContradicted,
+    ReturnReportedByTreasury,
 )
 from services.commission.benefits.entitlement.values import (
     BLANK_BENEFIT,
     BLANK_PAYMENT_STOP,
+    BankReport,
     PaymentDetailsChange,
     PaymentStop,
     RecipientListPersonEntry,
+    Repayment,
     ReturnedAccount,
     SentPayment,
     make_entitlement_key,
@@ -40,7 +46,7 @@ from shared.kernel.commands.aggregate import Aggregate, ApplicantLookup, DomainE
 class Entitlement(EntitlementBalance, Aggregate):
     """A benefit granted to an applicant or to a person on a list of recipients. It continues after the case has ended.
 
-    Each payment is identified by its month. If the benefit replaces that of a cancelled decision, only the difference
+    Payments and repayments are numbered. If the benefit replaces that of a cancelled decision, only the difference
     is paid for each month. If the bank then returns a payment made under the cancelled decision, that sum becomes due
     here as well.
     """
@@ -114,10 +120,14 @@ class Entitlement(EntitlementBalance, Aggregate):
         at: datetime
 
     class BenefitPaid(Aggregate.Event, SensitiveModel):
+        """A payment was sent: on the pay list with the path `order`, or outside the pay lists under `reference`."""
+
         months: Annotated[tuple[date, ...], Sensitive(())]
         by: UUID
         at: datetime
         to: PaymentDetails | None = None
+        order: str | None = None
+        reference: Personal | None = None
 
     class PaymentReturnedByBank(Aggregate.Event):
         """The bank sent a payment back, so that month is due again.
@@ -133,6 +143,37 @@ class Entitlement(EntitlementBalance, Aggregate):
         at: datetime
         details_changed: bool = False
         ordinal: int | None = None
+        report: BankReport | None = None
+
+    class ReturnContradicted(Aggregate.Event):
+        """The treasury reported as paid a payment whose return is recorded. The chain is not paid until that is settled."""
+
+        ordinal: int
+        report: BankReport
+        by: UUID
+        at: datetime
+
+    class ReturnConfirmed(Aggregate.Event):
+        """A recorded return was confirmed: by the treasury, or by an executor after the treasury had contradicted it."""
+
+        ordinal: int
+        report: BankReport
+        by: UUID
+        at: datetime
+
+    class ReturnCancelled(Aggregate.Event, SensitiveModel):
+        """The return of these months of a payment was recorded by mistake, so they count as paid again."""
+
+        ordinal: int
+        months: Annotated[tuple[date, ...], Sensitive(())]
+        reason: Personal
+        by: UUID
+        at: datetime
+
+    class HoldLifted(Aggregate.Event):
+        """The account can be used again, because the return that had blocked it was cancelled."""
+
+        at: datetime
 
     class HeldForReturnedAccount(Aggregate.Event):
         """Payments were put on hold, because the bank returned another benefit's payment from the same account."""
@@ -161,18 +202,21 @@ class Entitlement(EntitlementBalance, Aggregate):
         quashed: bool = False
 
     class OverpaymentRepaid(Aggregate.Event, SensitiveModel):
-        """The recipient repaid some or all of an overpayment."""
+        """The recipient repaid some or all of an overpayment on the day `on`."""
 
         sum: Annotated[str, Sensitive("0.00")]
         by: UUID
         at: datetime
+        on: date | None = None
+        reference: Personal | None = None
 
     class RepaymentCancelled(Aggregate.Event):
-        """The most recent repayment was cancelled because it was entered by mistake."""
+        """A repayment was entered by mistake. Events of earlier releases have no `ordinal`, and mean the latest one."""
 
         reason: Personal
         by: UUID
         at: datetime
+        ordinal: int | None = None
 
     @staticmethod
     def create_id(application: UUID, share: RecipientListPersonEntry | None = None) -> str:
@@ -201,7 +245,14 @@ class Entitlement(EntitlementBalance, Aggregate):
             if self.paid_at
         ]
         self.unreturned_payments = list(self.sent_payments)
+        self.payment_orders: dict[int, str] = {}
+        self.payment_references: dict[int, str] = {}
         self.last_returned_sum = Decimal(0)
+        self.return_times: dict[SentPayment, datetime] = {}
+        self.returns_blocking_account: set[SentPayment] = set()
+        self.reported_returns: set[int] = set()
+        self.contradicted_returns: dict[int, BankReport] = {}
+        self.last_settled_contradiction: BankReport | None = None
         self.earlier_sums: dict[date, Decimal] = {}
         self.earlier_reservations: dict[str, Decimal] = {}
         self.replaced_by: UUID | None = None
@@ -210,7 +261,9 @@ class Entitlement(EntitlementBalance, Aggregate):
         self.stop_authors: dict[PaymentStop, UUID] = {}
         self.undone_stops: set[tuple[str, date]] = set()
         self.quashed_stops: set[tuple[str, date]] = set()
-        self.repayments: list[Decimal] = []
+        self.recorded_repayments: list[Repayment] = []
+        self.last_repayment: Repayment | None = None  # the one that was last recorded or cancelled
+        self.repayment_count = 0
         self.annulled = False
 
     # -- personal data
@@ -224,18 +277,28 @@ class Entitlement(EntitlementBalance, Aggregate):
 
         Earlier releases stored these values unencrypted, so deleting the recipient's key does not remove them.
         """
-        self.gives, self.months, self.stops, self.repayments = BLANK_BENEFIT, [], [], []
+        self.gives, self.months, self.stops, self.recorded_repayments = BLANK_BENEFIT, [], [], []
         self.sent_payments, self.unreturned_payments, self.earlier_sums = [], [], {}
+        self.contradicted_returns = {}
 
     # -- rules
 
-    def pay_due_months(self, until: date, by: UUID, at: datetime, to: PaymentDetails | None = None) -> None:
+    def pay_due_months(
+        self,
+        until: date,
+        by: UUID,
+        at: datetime,
+        to: PaymentDetails | None = None,
+        *,
+        order: str | None = None,
+        reference: Personal | None = None,
+    ) -> None:
         """Record payment of all months due up to `until`. Raises NoPaymentDue or PaymentCameBackFromAccount."""
         if not (months := self.get_months_due_for_payment(until)):
             raise NoPaymentDue
         if self.has_returned_payment:
             raise PaymentCameBackFromAccount
-        self._record_benefit_paid(months, by, at, to)
+        self._record_benefit_paid(months, by, at, to, order, reference)
 
     def tell_recipient_of_hold(self, at: datetime) -> None:
         """Tell the recipient, once, that money cannot be sent without usable payment details."""
@@ -250,14 +313,24 @@ class Entitlement(EntitlementBalance, Aggregate):
         )
 
     def recount_earlier_payments(self, received: Mapping[date, Decimal], at: datetime) -> None:
-        """Update the sums already received under a cancelled decision, after one of those payments was returned or repaid."""
-        if (
-            sums := spread_received_sums_over_months(received, self.months, Decimal(self.gives.sum))
-        ) != self.earlier_sums:
+        """Update the sums already received under a cancelled decision, after one of those payments was returned or repaid.
+
+        Raises RepaymentExceedsDebt if the recipient has repaid money here that would then not have been overpaid.
+        """
+        sums = spread_received_sums_over_months(received, self.months, Decimal(self.gives.sum))
+        if self.repaid_amount > self._calculate_overpayment(self.unreturned_payments, self.stops, sums):
+            raise RepaymentExceedsDebt(owed=f"{self.overpaid_amount:.2f}")
+        if sums != self.earlier_sums:
             self._record_earlier_payments_counted(sums, at)
 
     def record_payment_returned_by_bank(
-        self, month: date, reason: Personal, by: UUID, at: datetime, ordinal: int | None = None
+        self,
+        month: date,
+        reason: Personal,
+        by: UUID,
+        at: datetime,
+        ordinal: int | None = None,
+        report: BankReport | None = None,
     ) -> None:
         """Record that the bank sent back a month's payment: the one with this sequence number, or else the latest.
 
@@ -265,10 +338,28 @@ class Entitlement(EntitlementBalance, Aggregate):
         """
         if (sent := self.find_payment_not_returned_by_bank(month, ordinal)) is None:
             raise NoPaymentMadeForMonth
-        if self._is_overpayment(sent, self.stops) and sent.sum > self.overpaid_amount:
+        if not self.can_be_returned(sent):
             raise RepaymentExceedsDebt(owed=f"{self.overpaid_amount:.2f}")
         details_changed = month in self.months_paid_before_change and sent.to != self.payment_details
-        self._record_payment_returned_by_bank(month, reason, by, at, details_changed, sent.ordinal)
+        self._record_payment_returned_by_bank(month, reason, by, at, details_changed, sent.ordinal, report)
+
+    def cancel_return(self, ordinal: int, month: date | None, reason: Personal, by: UUID, at: datetime) -> None:
+        """Cancel the mistaken return of a payment, or of one of its months.
+
+        Raises NoReturnToCancel, or ReturnReportedByTreasury until the treasury reports the payment as paid.
+        """
+        months = tuple(p.month for p in self.list_returned_parts_of_payment(ordinal) if month in (None, p.month))
+        if not months:
+            raise NoReturnToCancel
+        if ordinal in self.reported_returns:
+            raise ReturnReportedByTreasury
+        self._record_return_cancelled(ordinal, months, reason, by, at)
+
+    def confirm_return(self, ordinal: int, report: BankReport, by: UUID, at: datetime) -> None:
+        """Let a recorded return stand. Raises ReturnNotContradicted if an executor confirms one that nobody doubts."""
+        if not (report.order or ordinal in self.contradicted_returns):
+            raise ReturnNotContradicted
+        self._record_return_confirmed(ordinal, report, by, at)
 
     def stop_benefit(
         self, ground: str, arose: date, by: UUID, at: datetime, zone: tzinfo, *, claims_paid_sum: bool = False
@@ -287,23 +378,30 @@ class Entitlement(EntitlementBalance, Aggregate):
 
         Raises OverpaymentAlreadyRepaid if the recipient has already repaid money that was owed only because of this stop.
         """
-        if self.repaid_amount > self._calculate_sum_paid_for_stopped_months(
-            [other for other in self.stops if other != stop]
-        ):
+        others = [other for other in self.stops if other != stop]
+        if self.repaid_amount > self._calculate_overpayment(self.unreturned_payments, others, self.earlier_sums):
             raise OverpaymentAlreadyRepaid
         self._record_benefit_resumed(stop, reason, by, at, quashed)
 
-    def record_repayment(self, amount: Decimal, by: UUID, at: datetime) -> None:
-        """Record that the recipient repaid overpaid money. Raises RepaymentExceedsDebt if it is more than is owed."""
+    def record_repayment(
+        self, amount: Decimal, by: UUID, at: datetime, on: date | None = None, reference: Personal | None = None
+    ) -> None:
+        """Record that the recipient repaid overpaid money. Raises RepaymentAlreadyRecorded or RepaymentExceedsDebt."""
+        recorded = {(repayment.sum, repayment.on, repayment.reference) for repayment in self.recorded_repayments}
+        if reference and (amount, on, reference.text) in recorded:
+            raise RepaymentAlreadyRecorded
         if amount > self.overpaid_amount:
             raise RepaymentExceedsDebt(owed=f"{self.overpaid_amount:.2f}")
-        self._record_overpayment_repaid(f"{amount:.2f}", by, at)
+        self._record_overpayment_repaid(f"{amount:.2f}", by, at, on, reference)
 
-    def undo_repayment(self, reason: Personal, by: UUID, at: datetime) -> None:
-        """Cancel the most recent repayment. Raises NoRepaymentToCancel if there is none."""
-        if not self.repayments:
+    def undo_repayment(self, reason: Personal, by: UUID, at: datetime, ordinal: int | None = None) -> None:
+        """Cancel the repayment with this number, or else the latest. Raises NoRepaymentToCancel."""
+        if (repayment := self.find_repayment(ordinal)) is None:
             raise NoRepaymentToCancel
-        self._record_repayment_cancelled(reason, by, at)
+        self._record_repayment_cancelled(reason, by, at, repayment.ordinal)
+
+    def find_repayment(self, ordinal: int | None) -> Repayment | None:
+        return next((found for found in reversed(self.recorded_repayments) if ordinal in (None, found.ordinal)), None)
 
     # -- state
 
@@ -344,6 +442,7 @@ class Entitlement(EntitlementBalance, Aggregate):
         self.payment_details, self.months_paid_before_change = change.payment, self.paid_months
         self.has_returned_payment = self.is_recipient_told_of_hold = False
         self.details_changes.append(change)
+        self.returns_blocking_account.clear()
         self.returned_accounts = [old for old in self.returned_accounts if old.to not in (None, change.payment)]
 
     @event(HeldForReturnedAccount)
@@ -351,23 +450,48 @@ class Entitlement(EntitlementBalance, Aggregate):
         self.has_returned_payment = True
         self.returned_accounts.append(ReturnedAccount(self.payment_details, at))
 
+    @event(HoldLifted)
+    def lift_hold(self, at: datetime) -> None:
+        self.has_returned_payment = self.is_recipient_told_of_hold = False
+        self.returned_accounts = [old for old in self.returned_accounts if old.to != self.payment_details]
+
     @event(RecipientToldOfHold)
     def _record_recipient_told_of_hold(self, at: datetime) -> None:
         self.is_recipient_told_of_hold = True
 
     @event(BenefitPaid)
-    def _record_benefit_paid(self, months: tuple[date, ...], by: UUID, at: datetime, to: PaymentDetails | None) -> None:
+    def _record_benefit_paid(
+        self,
+        months: tuple[date, ...],
+        by: UUID,
+        at: datetime,
+        to: PaymentDetails | None,
+        order: str | None,
+        reference: Personal | None,
+    ) -> None:
         ordinal = self.sent_payments[-1].ordinal + 1 if self.sent_payments else 1
         unpaid, to = self.unpaid_sum_by_month, to or self.payment_details
         payments = [SentPayment(month, at, to, unpaid.get(month, Decimal(0)), ordinal) for month in months]
         self.sent_payments += payments
         self.unreturned_payments += payments
         self.has_returned_payment = self.is_recipient_told_of_hold = False
+        self.returns_blocking_account.clear()
         self.paid_at = at
+        if order:
+            self.payment_orders[ordinal] = order
+        if reference and reference.text:
+            self.payment_references[ordinal] = reference.text
 
     @event(PaymentReturnedByBank)
     def _record_payment_returned_by_bank(
-        self, month: date, reason: Personal, by: UUID, at: datetime, details_changed: bool, ordinal: int | None
+        self,
+        month: date,
+        reason: Personal,
+        by: UUID,
+        at: datetime,
+        details_changed: bool,
+        ordinal: int | None,
+        report: BankReport | None,
     ) -> None:
         self.has_returned_payment |= not details_changed
         sent = self.find_payment_not_returned_by_bank(month, ordinal)  # None after an erasure
@@ -376,6 +500,39 @@ class Entitlement(EntitlementBalance, Aggregate):
             self.returned_accounts.append(ReturnedAccount(sent_to, at))
         self.months_paid_before_change = tuple(paid for paid in self.months_paid_before_change if paid != month)
         self.unreturned_payments = [payment for payment in self.unreturned_payments if payment is not sent]
+        if sent:
+            self.return_times[sent] = at
+            if not details_changed:
+                self.returns_blocking_account.add(sent)
+            self._note_return_by_treasury(sent.ordinal, report)
+
+    @event(ReturnContradicted)
+    def contradict_return(self, ordinal: int, report: BankReport, by: UUID, at: datetime) -> None:
+        self.contradicted_returns[ordinal] = report
+        self.reported_returns.discard(ordinal)
+
+    @event(ReturnConfirmed)
+    def _record_return_confirmed(self, ordinal: int, report: BankReport, by: UUID, at: datetime) -> None:
+        self.contradicted_returns.pop(ordinal, None)
+        self._note_return_by_treasury(ordinal, report)
+
+    def _note_return_by_treasury(self, ordinal: int, report: BankReport | None) -> None:
+        if report and report.order:
+            self.reported_returns.add(ordinal)
+
+    @event(ReturnCancelled)
+    def _record_return_cancelled(
+        self, ordinal: int, months: tuple[date, ...], reason: Personal, by: UUID, at: datetime
+    ) -> None:
+        restored = [part for part in self.list_returned_parts_of_payment(ordinal) if part.month in months]
+        for part in restored:
+            if (account := ReturnedAccount(part.to, self.return_times.pop(part))) in self.returned_accounts:
+                self.returned_accounts.remove(account)
+            if self.details_changes and part.at <= self.details_changes[-1].happened_at:
+                self.months_paid_before_change += (part.month,)
+        self.returns_blocking_account.difference_update(restored)
+        self.unreturned_payments = [p for p in self.sent_payments if p in restored or p in self.unreturned_payments]
+        self.last_settled_contradiction = self.contradicted_returns.pop(ordinal, None)
 
     @event(BenefitStopped)
     def _record_benefit_stopped(self, stop: PaymentStop, by: UUID, at: datetime, spared: tuple[int, ...]) -> None:
@@ -392,9 +549,15 @@ class Entitlement(EntitlementBalance, Aggregate):
             self.quashed_stops.add((stop.ground, stop.arose))
 
     @event(OverpaymentRepaid)
-    def _record_overpayment_repaid(self, sum: str, by: UUID, at: datetime) -> None:
-        self.repayments.append(Decimal(sum))
+    def _record_overpayment_repaid(
+        self, sum: str, by: UUID, at: datetime, on: date | None, reference: Personal | None
+    ) -> None:
+        self.repayment_count += 1
+        text = reference.text if reference else None
+        self.last_repayment = Repayment(self.repayment_count, Decimal(sum), on, text, at)
+        self.recorded_repayments.append(self.last_repayment)
 
     @event(RepaymentCancelled)
-    def _record_repayment_cancelled(self, reason: Personal, by: UUID, at: datetime) -> None:
-        self.repayments.pop()
+    def _record_repayment_cancelled(self, reason: Personal, by: UUID, at: datetime, ordinal: int | None) -> None:
+        self.last_repayment = self.find_repayment(ordinal)
+        self.recorded_repayments = [other for other in self.recorded_repayments if other != self.last_repayment]

@@ -11,13 +11,19 @@ from services.commission.benefits.confirmation.domain import ConfirmationKind, C
 from services.commission.benefits.confirmation.handlers import (
     close_duplicate_confirmation_requests,
     is_confirmation_required,
+    list_duplicate_confirmation_requests,
     queue_for_confirmation,
     run_command_without_commit,
 )
 from services.commission.benefits.entitlement import commands
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import get_payee
-from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
+from services.commission.benefits.entitlement.payment_handlers import (
+    load_entitlement_for_executor,
+    resolve_day_money_came,
+)
+from services.commission.benefits.entitlement.refusals import RepaymentNeedsReference
+from services.commission.benefits.entitlement.returns import identify_returned_payment
 from shared.case.case import Case
 from shared.case.successors import get_original_application_id
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -29,12 +35,20 @@ CONFIRMATION_KIND_BY_COMMAND_TYPE: dict[type[Any], ConfirmationKind] = {
     commands.SetBankAccount: "account",
     commands.ChooseCashPayment: "cash",
     commands.RecordPaymentReturnedByBank: "sent-back",
+    commands.CancelPaymentReturn: "sent-back-undone",
+    commands.ConfirmPaymentReturn: "sent-back-confirmed",
     commands.RecordPayment: "payment",
     commands.RecordOverpaymentRepayment: "repayment",
     commands.CancelLastRepayment: "repayment-undone",
     commands.ResumePayments: "resumption",
 }
-COMMAND_KINDS_TIED_TO_BENEFIT_STATE = ("payment", "repayment-undone", "resumption")
+COMMAND_KINDS_TIED_TO_BENEFIT_STATE = (
+    "payment",
+    "sent-back-undone",
+    "sent-back-confirmed",
+    "repayment-undone",
+    "resumption",
+)
 """The kinds of queued command that cannot be confirmed if the entitlement has changed since they were queued.
 
 Their effect, such as the sum paid, depends on the entitlement's state and not on the request body.
@@ -44,8 +58,12 @@ Their effect, such as the sum paid, depends on the entitlement's state and not o
 async def run_or_queue_for_confirmation(
     work: UnitOfWork, acting: ActorContext, handler: EntitlementHandler[CommandT], key: UUID, command: CommandT
 ) -> str:
-    case, entitlement = await load_entitlement_with_case(work, key)
+    case, entitlement = await load_entitlement_for_executor(work, acting, key)
+    command = await pin_command(work, case, entitlement, command)
     request = build_entitlement_confirmation_request(work, acting.account, case, entitlement, command)
+    is_bare_repayment = isinstance(command, commands.RecordOverpaymentRepayment) and not command.reference
+    if is_bare_repayment and await list_duplicate_confirmation_requests(work, request):
+        raise RepaymentNeedsReference
     if not await is_confirmation_required(work, case.registered.provider):
         result = await handler(work, acting, key, command)
         await close_duplicate_confirmation_requests(work, request)
@@ -56,6 +74,16 @@ async def run_or_queue_for_confirmation(
     if has_effect:
         await queue_for_confirmation(work, request)
     return result
+
+
+async def pin_command(work: UnitOfWork, case: Case, entitlement: Entitlement, command: CommandT) -> CommandT:
+    """Fill in the day and the payment that a command means now, so that it means the same when it is confirmed."""
+    fields: dict[str, object] = {}
+    if isinstance(command, commands.RecordPaymentReturnedByBank | commands.RecordOverpaymentRepayment):
+        fields["on"] = resolve_day_money_came(work, case, command.on)
+    if isinstance(command, commands.RecordPaymentReturnedByBank):
+        fields["payment"] = (await identify_returned_payment(work, case, entitlement, command)).ordinal
+    return command.model_copy(update=fields)
 
 
 def build_entitlement_confirmation_request(
@@ -80,9 +108,10 @@ def build_queued_command_deduplication_key(key: UUID, command: Command) -> str:
     """Return the key that identifies duplicates among the commands that wait for a second official.
 
     The key names the entitlement and the kind of change. Setting a bank account and choosing cash share one key for the
-    whole chain. Returned payments get a separate key for each month.
+    whole chain. Commands about a return get a separate key for each payment and month.
     """
     if isinstance(command, commands.SetBankAccount | commands.ChooseCashPayment):
         return f"details:{key}"
-    month = f":{command.month:%Y-%m}" if isinstance(command, commands.RecordPaymentReturnedByBank) else ""
-    return f"{CONFIRMATION_KIND_BY_COMMAND_TYPE[type(command)]}:{key}{month}"
+    month, payment = getattr(command, "month", None), getattr(command, "payment", None)
+    parts = (CONFIRMATION_KIND_BY_COMMAND_TYPE[type(command)], key, month and f"{month:%Y-%m}", payment)
+    return ":".join(str(part) for part in parts if part is not None)

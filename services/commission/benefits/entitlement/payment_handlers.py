@@ -1,6 +1,6 @@
-"""Command handlers for one entitlement: payments, the bank account, payments sent back by the bank, and repayments."""
+"""Command handlers for one entitlement: payments, the bank account and repayments."""
 
-from collections.abc import AsyncIterator, Iterable
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from datetime import date
 from uuid import UUID
@@ -12,25 +12,18 @@ from services.commission.benefits.entitlement.commands import (
     ChooseCashPayment,
     RecordOverpaymentRepayment,
     RecordPayment,
-    RecordPaymentReturnedByBank,
     SetBankAccount,
 )
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import get_payee
 from services.commission.benefits.entitlement.refusals import (
     ApplicantNotNotifiedYet,
+    BankDateInFuture,
     BenefitReplaced,
-    ReturnAlreadyRecorded,
-)
-from services.commission.benefits.entitlement.succession import (
-    hold_payments_if_failed_account_is_reused,
-    require_payment_not_sent_in_earlier_case,
 )
 from services.commission.benefits.entitlement.updates import (
     change_payment_details,
-    notify_recipient_if_payment_is_on_hold,
     prepare_for_payment,
-    reapply_reasons_to_stop_benefit,
     save_entitlement_and_budget_on_exit,
 )
 from services.commission.benefits.entitlement.values import PaymentDetailsChange
@@ -41,6 +34,7 @@ from shared.case.money.payment_status import is_granted_in_kind
 from shared.case.refusals import InvalidBankAccountNumber
 from shared.case.successors import find_grant_replaced_event
 from shared.contracts.payment_details import PaymentDetails
+from shared.contracts.personal import Personal
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
@@ -48,7 +42,7 @@ from shared.tables.iban import parse_iban
 from shared.web.commands import ActorContext
 
 
-async def record_payment(work: UnitOfWork, acting: ActorContext, key: UUID, _: RecordPayment) -> str:
+async def record_payment(work: UnitOfWork, acting: ActorContext, key: UUID, command: RecordPayment) -> str:
     """Record that a benefit was paid for all months that are due.
 
     Raises NoPaymentDue, PaymentCameBackFromAccount, or ApplicantNotNotifiedYet if the applicant has not been notified.
@@ -61,7 +55,9 @@ async def record_payment(work: UnitOfWork, acting: ActorContext, key: UUID, _: R
         if entitlement.get_months_due_for_payment(today) and not (case.progress.ended or entitlement.share):
             raise ApplicantNotNotifiedYet
         to = None if is_granted_in_kind(case) else get_payee(case, entitlement).details or PaymentDetails()
-        entitlement.pay_due_months(today, acting.account, work.now, to)
+        entitlement.pay_due_months(
+            today, acting.account, work.now, to, reference=wrap_reference(case, entitlement, command.reference)
+        )
     return str(key)
 
 
@@ -92,71 +88,40 @@ async def set_payment_details(
     return str(key)
 
 
-async def record_payment_returned_by_bank(
-    work: UnitOfWork, acting: ActorContext, key: UUID, command: RecordPaymentReturnedByBank
-) -> str:
-    """Record that the bank returned one month's benefit payment, so that the month is due again.
-
-    Raises PaymentSentInEarlierCase, ReturnAlreadyRecorded, or an error of `make_returned_monthly_payments_due_again`.
-    """
-    case, entitlement = await load_entitlement_for_executor(work, acting, key)
-    if command.sent_on:
-        await require_payment_not_sent_in_earlier_case(work, case, command.sent_on)
-    month, zone = command.month.replace(day=1), case.calendar.zone
-    sent = entitlement.find_payment_sent_on(month, command.sent_on, zone) if command.sent_on else None
-    if sent and sent not in entitlement.unreturned_payments:
-        raise ReturnAlreadyRecorded(sent=case.calendar.to_local_date(sent.at))
-    ordinal = sent.ordinal if sent else None
-    await make_returned_monthly_payments_due_again(
-        work, case, entitlement, [month], command.reason, acting.account, ordinal
-    )
-    return str(key)
-
-
-async def make_returned_monthly_payments_due_again(
-    work: UnitOfWork,
-    case: Case,
-    entitlement: Entitlement,
-    months: Iterable[date],
-    reason: str,
-    by: UUID,
-    ordinal: int | None = None,
-) -> None:
-    """Record that the bank returned the payments for these months, so that the months are due again.
-
-    `ordinal` selects the payment; the default is each month's latest. If a later case's benefit has replaced this one,
-    the money becomes due under that benefit. Raises NoPaymentMadeForMonth or RepaymentExceedsDebt.
-    """
-    personal_reason = get_payee(case, entitlement).as_personal_data(reason)
-    for month in months:
-        async with save_entitlement_and_budget_on_exit(work, entitlement):
-            entitlement.record_payment_returned_by_bank(month, personal_reason, by, work.now, ordinal)
-    await reapply_reasons_to_stop_benefit(work, case, entitlement)
-    newest_case, newest = (await load_chain(work, case, entitlement)).grants[-1]
-    if newest is not entitlement and entitlement.has_returned_payment:
-        async with save_entitlement_and_budget_on_exit(work, newest):
-            hold_payments_if_failed_account_is_reused(work, newest_case, newest, case, entitlement)
-    await notify_recipient_if_payment_is_on_hold(work, newest_case, newest)
-
-
 async def record_repayment(
     work: UnitOfWork, acting: ActorContext, key: UUID, command: RecordOverpaymentRepayment
 ) -> str:
-    async with open_entitlement_for_update(work, acting, key) as (_, entitlement):
-        entitlement.record_repayment(command.sum, acting.account, work.now)
+    async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
+        on, reference = (
+            resolve_day_money_came(work, case, command.on),
+            wrap_reference(case, entitlement, command.reference),
+        )
+        entitlement.record_repayment(command.sum, acting.account, work.now, on, reference)
     return str(key)
 
 
 async def undo_repayment(work: UnitOfWork, acting: ActorContext, key: UUID, command: CancelLastRepayment) -> str:
-    """Cancel the latest record that the recipient repaid an overpayment.
+    """Cancel a record that the recipient repaid an overpayment.
 
     Raises InsufficientBudget if the repaid money has since been granted to other people.
     """
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
         entitlement.undo_repayment(
-            get_payee(case, entitlement).as_personal_data(command.reason), acting.account, work.now
+            get_payee(case, entitlement).as_personal_data(command.reason), acting.account, work.now, command.repayment
         )
     return str(key)
+
+
+def resolve_day_money_came(work: UnitOfWork, case: Case, on: date | None) -> date:
+    """Return the day that a command states, or else today. Raises BankDateInFuture."""
+    today = case.calendar.to_local_date(work.now)
+    if on and on > today:
+        raise BankDateInFuture
+    return on or today
+
+
+def wrap_reference(case: Case, entitlement: Entitlement, reference: str | None) -> Personal | None:
+    return get_payee(case, entitlement).as_personal_data(reference) if reference else None
 
 
 def authorize_caller_as_executor(work: UnitOfWork, acting: ActorContext, provider: str) -> None:

@@ -3,16 +3,29 @@ displays.
 """
 
 from collections.abc import Iterable
+from datetime import datetime
 
 from services.commission.benefits.entitlement.domain import Entitlement
-from services.commission.benefits.entitlement.payee import find_reason_payment_cannot_be_sent
+from services.commission.benefits.entitlement.payee import (
+    find_reason_payment_cannot_be_sent,
+    get_personal_text_or_empty,
+)
+from services.commission.benefits.entitlement.values import BankReport, SentPayment
 from shared.case.case import Case
 from shared.case.loading import get_loaded_case
-from shared.case.money.payment_status import is_granted_in_kind
+from shared.case.money.payment_status import find_money_movement, is_granted_in_kind
 from shared.contracts.commission import GrantStopped, MoneyReturned, PaymentMade, PaymentSentBack
 from shared.contracts.common import PublicFact
-from shared.contracts.money import GrantResumed, ShareChanged
-from shared.contracts.payment_details import PaymentDetailsChanged, PaymentHeld
+from shared.contracts.money import (
+    BenefitEvent,
+    GrantResumed,
+    PaymentReturnCancelled,
+    RepaymentCancelled,
+    ShareChanged,
+    StandingChanged,
+)
+from shared.contracts.payment_details import PaymentDetailsChanged, PaymentHeld, PaymentHoldLifted
+from shared.contracts.payment_orders import PaymentConfirmed, ShareConfirmed
 from shared.contracts.people import part_of
 from shared.contracts.successors import EarlierPaymentsCounted, GrantReinstated, GrantReplaced
 from shared.kernel.commands.aggregate import DomainEvent
@@ -23,23 +36,46 @@ from shared.procedure.general_law import find_complaint_time_limits
 def entitlement_event_to_integration_events(
     event: DomainEvent, entitlement: Entitlement, work: UnitOfWork
 ) -> Iterable[tuple[str, PublicFact]]:
-    """Yield the integration event for a change to a granted benefit.
+    """Yield the integration events for a change to a granted benefit.
 
-    For a person on a list of recipients, the event is about that person's part (batch) of the list. It is not published
+    For a person on a list of recipients, they are about that person's part (batch) of the list. They are not published
     on the case, because the case belongs to the organisation that filed the list.
     """
-    if (integration_event := _to_integration_event(event, entitlement)) is None:
+    if (translated := _to_integration_event(event, entitlement, work.now)) is None:
         return
-    if entitlement.share is None:
-        if isinstance(integration_event, GrantStopped):
-            integration_event = _mark_if_stop_notice_explains_complaint(
-                integration_event, get_loaded_case(work, entitlement.application)
-            )
-        yield str(entitlement.application), integration_event
-        return
-    case = get_loaded_case(work, entitlement.application)
-    changed = ShareChanged(
-        happened_at=integration_event.happened_at,
+    case, share = get_loaded_case(work, entitlement.application), entitlement.share
+    if share:
+        yield part_of(case.application, share.part), _describe_share(case, entitlement, event, translated)
+    elif isinstance(translated, GrantStopped):
+        yield case.subject, _mark_if_stop_notice_explains_complaint(translated, case)
+    else:
+        yield case.subject, translated
+    if (
+        isinstance(event, Entitlement.ReturnCancelled)
+        and (report := entitlement.last_settled_contradiction)
+        and not entitlement.list_returned_parts_of_payment(event.ordinal)
+    ):
+        yield build_payment_confirmed_event(entitlement, event.ordinal, report, event.at)
+
+
+def build_payment_confirmed_event(
+    entitlement: Entitlement, ordinal: int, report: BankReport, at: datetime
+) -> tuple[str, PublicFact]:
+    """Return the subject and the event which say that the treasury has paid one of a benefit's payments."""
+    parts, application = entitlement.list_unreturned_monthly_parts_of_payment(ordinal), entitlement.application
+    fields = report.model_dump(include={"order", "line", "on"}) | {"happened_at": at, "sum": _format_total(parts)}
+    if share := entitlement.share:
+        confirmed = ShareConfirmed(application=application, part=share.part, person=share.of.person, **fields)
+        return part_of(application, share.part), confirmed
+    months, reference = tuple(part.month for part in parts), get_personal_text_or_empty(report.reference)
+    return str(application), PaymentConfirmed(months=months, reference=reference, payment=ordinal, **fields)
+
+
+def _describe_share(case: Case, entitlement: Entitlement, event: DomainEvent, translated: PublicFact) -> ShareChanged:
+    assert entitlement.share
+    paid = entitlement.unreturned_payments[-1] if entitlement.unreturned_payments else None
+    return ShareChanged(
+        happened_at=translated.happened_at,
         application=entitlement.application,
         part=entitlement.share.part,
         number=case.registered.number,
@@ -48,16 +84,16 @@ def entitlement_event_to_integration_events(
         entitlement=entitlement.key,
         sum=entitlement.gives.sum,
         goods=is_granted_in_kind(case),
-        paid_at=entitlement.paid_at if entitlement.paid_months else None,
-        sent_back=entitlement.paid_at is not None and not entitlement.paid_months,
+        paid_at=paid.at if paid else None,
+        sent_back=entitlement.paid_at is not None and not paid,
         standing=entitlement.payment_status,
         payment=entitlement.payment_details,
         payment_changed_at=entitlement.details_changes[-1].happened_at if entitlement.details_changes else None,
-        paid_to=entitlement.sent_payments[-1].to if entitlement.paid_months else None,
+        paid_to=paid.to if paid else None,
         held=find_reason_payment_cannot_be_sent(case, entitlement) is not None,
         reports_return=isinstance(event, Entitlement.PaymentReturnedByBank),
+        movement=find_money_movement(translated),
     )
-    yield part_of(entitlement.application, entitlement.share.part), changed
 
 
 def _mark_if_stop_notice_explains_complaint(stopped: GrantStopped, case: Case) -> GrantStopped:
@@ -69,35 +105,55 @@ def _mark_if_stop_notice_explains_complaint(stopped: GrantStopped, case: Case) -
     return stopped.model_copy(update={"explains_complaint": rule is not None})
 
 
-def _to_integration_event(event: DomainEvent, entitlement: Entitlement) -> PublicFact | None:
-    status = entitlement.payment_status
+def _to_integration_event(event: DomainEvent, entitlement: Entitlement, now: datetime) -> PublicFact | None:
     match event:
-        case Entitlement.BenefitPaid(months=months, at=at, to=to):
-            total = sum(payment.sum for payment in entitlement.sent_payments[-len(months) :])
-            return PaymentMade(happened_at=at, months=months, sum=f"{total:.2f}", to=to)
         case Entitlement.PaymentDetailsSet(change=change):
             return PaymentDetailsChanged(**dict(change))
         case Entitlement.RecipientToldOfHold(at=at):
             return PaymentHeld(happened_at=at)
-        case Entitlement.PaymentReturnedByBank(month=month, at=at):
-            return PaymentSentBack(
-                happened_at=at, month=month, sum=f"{entitlement.last_returned_sum:.2f}", owed=status.owed
+        case Entitlement.HoldLifted(at=at):
+            return PaymentHoldLifted(happened_at=at)
+    standing = entitlement.payment_status
+    translated = _translate_movement(event, entitlement, standing.owed) or _translate_change(event, entitlement, now)
+    return translated and translated.model_copy(update={"standing": standing})
+
+
+def _translate_movement(event: DomainEvent, entitlement: Entitlement, owed: str) -> BenefitEvent | None:
+    repayment = entitlement.last_repayment
+    match event:
+        case Entitlement.BenefitPaid(months=months, at=at, to=to, order=order):
+            parts = entitlement.sent_payments[-len(months) :]
+            return PaymentMade(
+                happened_at=at, months=months, sum=_format_total(parts), to=to, payment=parts[0].ordinal, order=order
             )
-        case (
-            Entitlement.BenefitStopped(at=at)
-            | Entitlement.BenefitResumed(at=at)
-            | Entitlement.RepaymentCancelled(at=at)
-        ) if status.ground and status.since:
-            return GrantStopped(happened_at=at, ground=status.ground, since=status.since, owed=status.owed)
+        case Entitlement.PaymentReturnedByBank(month=month, at=at, ordinal=ordinal):
+            total = f"{entitlement.last_returned_sum:.2f}"
+            return PaymentSentBack(happened_at=at, month=month, sum=total, owed=owed, payment=ordinal)
+        case Entitlement.ReturnCancelled(ordinal=payment, months=months, at=at):
+            restored = (p for p in entitlement.list_unreturned_monthly_parts_of_payment(payment) if p.month in months)
+            return PaymentReturnCancelled(happened_at=at, payment=payment, months=months, sum=_format_total(restored))
+        case Entitlement.OverpaymentRepaid(sum=amount, at=at, on=on) if repayment:
+            return MoneyReturned(happened_at=at, sum=amount, owed=owed, repayment=repayment.ordinal, on=on)
+        case Entitlement.RepaymentCancelled(at=at) if repayment:
+            return RepaymentCancelled(happened_at=at, repayment=repayment.ordinal, sum=f"{repayment.sum:.2f}")
+    return None
+
+
+def _translate_change(event: DomainEvent, entitlement: Entitlement, now: datetime) -> BenefitEvent | None:
+    """Translate an event that moves no money. A stop that stays in force is not published again."""
+    standing = entitlement.payment_status
+    ground, since = standing.ground, standing.since
+    match event:
+        case Entitlement.BenefitStopped(at=at, stop=added) if entitlement.is_stop_redundant(added):
+            return StandingChanged(happened_at=at)
+        case Entitlement.BenefitResumed(at=at, stop=undone) if ground and since and (since, ground) <= undone[:2]:
+            return StandingChanged(happened_at=at)
+        case Entitlement.BenefitStopped(at=at) | Entitlement.BenefitResumed(at=at) if ground and since:
+            return GrantStopped(happened_at=at, ground=ground, since=since, owed=standing.owed)
         case Entitlement.BenefitResumed(at=at):
             return GrantResumed(happened_at=at)
-        case Entitlement.OverpaymentRepaid(sum=amount, at=at):
-            return MoneyReturned(happened_at=at, sum=amount, owed=status.owed)
-    return _translate_benefit_replacement_event(event)
-
-
-def _translate_benefit_replacement_event(event: DomainEvent) -> PublicFact | None:
-    match event:
+        case Entitlement.BenefitGrantedAgain():
+            return StandingChanged(happened_at=now)
         case Entitlement.BenefitHandedOver(successor=successor, number=number, at=at):
             return GrantReplaced(happened_at=at, successor=successor, number=number)
         case Entitlement.BenefitReinstated(at=at):
@@ -105,3 +161,7 @@ def _translate_benefit_replacement_event(event: DomainEvent) -> PublicFact | Non
         case Entitlement.EarlierPaymentsCounted(sums=sums, at=at):
             return EarlierPaymentsCounted(happened_at=at, sums={month: f"{paid:.2f}" for month, paid in sums.items()})
     return None
+
+
+def _format_total(payments: Iterable[SentPayment]) -> str:
+    return f"{sum(payment.sum for payment in payments):.2f}"

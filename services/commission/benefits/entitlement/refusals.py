@@ -105,6 +105,59 @@ class ReturnAlreadyRecorded(Refused):
     param_names = ("sent",)
 
 
+class ReturnedPaymentUnclear(Refused):
+    """The return could mean several payments. Add `sent_on`, or `payment` if two were sent on that day."""
+
+    status = 422
+    field = "/sent_on"
+
+
+class NoReturnToCancel(Refused):
+    """No return is recorded for this payment and month."""
+
+    status = 422
+    field = "/payment"
+
+
+class ReturnReportedByTreasury(Refused):
+    """The return cannot be cancelled while the treasury itself reports the payment as returned."""
+
+
+class ReturnNotContradicted(Refused):
+    """The return needs no confirmation, because the treasury does not report this payment as paid."""
+
+    status = 422
+    field = "/payment"
+
+
+class PaymentAwaitsCheckOfReturn(Refused):
+    """The benefit cannot be paid until the return in the case `number`, which the treasury contradicts, is settled."""
+
+    param_names = ("number",)
+    is_temporary = True
+
+
+class RepaymentAlreadyRecorded(Refused):
+    """A repayment with the same sum, day and reference is already recorded."""
+
+    status = 422
+    field = "/reference"
+
+
+class RepaymentNeedsReference(Refused):
+    """A repayment with the same sum and day waits for confirmation. Add `reference` if this is another one."""
+
+    status = 422
+    field = "/reference"
+
+
+class BankDateInFuture(Refused):
+    """The day on which the money came cannot be in the future."""
+
+    status = 422
+    field = "/on"
+
+
 class PaymentSentInEarlierCase(Refused):
     """The returned payment was sent under the earlier case with this `number`, so its return must be recorded in that
     case.

@@ -53,7 +53,7 @@ async def replace_earlier_entitlement(
     The new entitlement must not have reserved any money yet. It takes over the earlier reservation, so only the
     difference is reserved in the budget. Raises InsufficientBudget.
     """
-    reserved = earlier.reservations
+    reserved = earlier.transferable_reservations
     entitlement.take_over(reserved, earlier.net_received_sum_by_month, at)
     earlier.hand_over(case.application, case.registered.number, at)
     (await load_chain(work, case, entitlement)).bring_up_to_date(case, entitlement, work)
@@ -87,6 +87,6 @@ async def annul_entitlement_and_restore_earlier_one(
     (await load_chain(work, case, entitlement)).bring_up_to_date(earlier_case, earlier, work)
     entitlement.annul_grant()
     earlier.reinstate(work.now)
-    await adjust_money_reserved_in_budgets(work, entitlement.application, reserved, earlier.reservations)
+    await adjust_money_reserved_in_budgets(work, entitlement.application, reserved, earlier.transferable_reservations)
     work.save_aggregate(entitlement)
     work.save_aggregate(earlier)

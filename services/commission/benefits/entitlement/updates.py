@@ -11,6 +11,7 @@ from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.erasures import hide_benefit_stop_reasons_of_erased_people
 from services.commission.benefits.entitlement.payee import find_reason_payment_cannot_be_sent
 from services.commission.benefits.entitlement.recipient import BenefitRecipient, ReasonToStopBenefits
+from services.commission.benefits.entitlement.refusals import PaymentAwaitsCheckOfReturn
 from services.commission.benefits.entitlement.values import PaymentDetailsChange
 from shared.case.case import Case
 from shared.case.loading import load_case
@@ -108,8 +109,13 @@ async def change_payment_details(work: UnitOfWork, chain: BenefitChain, change: 
 
 
 async def prepare_for_payment(work: UnitOfWork, case: Case, entitlement: Entitlement) -> None:
-    """Apply any stop or account that an earlier release recorded in only a part of the entitlement's chain."""
+    """Apply any stop or account that an earlier release recorded in only a part of the entitlement's chain.
+
+    Raises PaymentAwaitsCheckOfReturn if the money may have arrived already.
+    """
     chain = await load_chain(work, case, entitlement)
+    if doubted := chain.find_case_with_contradicted_return():
+        raise PaymentAwaitsCheckOfReturn(number=doubted.registered.number)
     if chain.lags_behind(case, entitlement):
         async with save_entitlement_and_budget_on_exit(work, entitlement):
             chain.bring_up_to_date(case, entitlement, work)

@@ -10,6 +10,7 @@ from pydantic import BaseModel, ConfigDict
 from shared.contracts.commission import Giving
 from shared.contracts.payment_details import PaymentDetails
 from shared.contracts.people import ListedPerson
+from shared.contracts.personal import Personal
 
 
 class RecipientListPersonEntry(BaseModel):
@@ -59,6 +60,30 @@ class SentPayment(NamedTuple):
     to: PaymentDetails | None
     sum: Decimal
     ordinal: int = 0
+
+
+class BankReport(BaseModel):
+    """The day and the reference of what a bank says about one payment.
+
+    `order` and `line` are set if the treasury reported it. Otherwise an executor copied it from a paper.
+    """
+
+    model_config = ConfigDict(frozen=True)
+
+    on: date
+    reference: Personal | None = None
+    order: str | None = None
+    line: int | None = None
+
+
+class Repayment(NamedTuple):
+    """Overpaid money that the recipient gave back. `ordinal` counts from 1, and earlier releases recorded no `on`."""
+
+    ordinal: int
+    sum: Decimal
+    on: date | None
+    reference: str | None
+    at: datetime
 
 
 class ReturnedAccount(NamedTuple):

@@ -17,12 +17,12 @@ from services.commission.benefits.confirmation.handlers import (
     run_command_without_commit,
 )
 from services.commission.benefits.entitlement.commands import RecordPaymentReturnedByBank
-from services.commission.benefits.entitlement.four_eyes import build_entitlement_confirmation_request
+from services.commission.benefits.entitlement.four_eyes import build_entitlement_confirmation_request, pin_command
 from services.commission.benefits.entitlement.payee import get_payee
 from services.commission.benefits.entitlement.payment_handlers import (
     authorize_caller_as_executor,
-    record_payment_returned_by_bank,
 )
+from services.commission.benefits.entitlement.returns import record_payment_returned_by_bank
 from services.commission.benefits.entitlement.updates import (
     load_benefit_recipients,
     notify_recipient_if_payment_is_on_hold,
@@ -191,6 +191,7 @@ async def record_list_payment_returned_by_bank(
         raise PersonNotPaidThroughRecipientList
     work.save_aggregate(share)
     returned = RecordPaymentReturnedByBank(month=share.paid_months[0], reason=command.reason, sent_on=command.sent_on)
+    returned = await pin_command(work, case, share, returned)
     request = build_entitlement_confirmation_request(work, acting.account, case, share, returned)
     if await is_confirmation_required(work, provider):
         await queue_for_confirmation(work, request)

@@ -21,7 +21,7 @@ from services.commission.payments.order.lines import (
     PaymentOrder,
     PaymentOrderLine,
     PaymentOrderLoader,
-    find_lines_with_returned_payment,
+    find_lines_not_to_pay,
     load_reported_payment_outcomes,
 )
 from services.commission.payments.order.pay_lists import load_payment_order_for_pay_list
@@ -111,9 +111,9 @@ async def _build_payment_order_page(
     work = await begin_unit_of_work_for_reading(request, caller)
     order = await load_order(work, handlers.get_calling_payer_agency(caller).procedures)
     lines, next_cursor = await _load_page_of_payment_order_lines(order, cursor, limit)
-    outcomes, sent_back = (
+    outcomes, not_to_pay = (
         await load_reported_payment_outcomes(work, lines),
-        await find_lines_with_returned_payment(order, lines),
+        await find_lines_not_to_pay(order, lines),
     )
     payees = [
         DisclosedPerson(application=line.case.application, person=line.payee.person)
@@ -126,7 +126,7 @@ async def _build_payment_order_page(
         )
         await get_service_node(request).execute_command(record, SYSTEM_ACTOR)
     items = [
-        schemas.build_payment_order_line_response(order.path, line, outcomes[line.line], sent_back) for line in lines
+        schemas.build_payment_order_line_response(order.path, line, outcomes[line.line], not_to_pay) for line in lines
     ]
     return Page(items=items, next=next_cursor)
 
@@ -138,9 +138,9 @@ async def _build_page_of_payment_outcomes(
     order = await load_order(work, None)
     require_may_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(order.provider))
     lines, next_cursor = await _load_page_of_payment_order_lines(order, cursor, limit)
-    outcomes, sent_back = (
+    outcomes, not_to_pay = (
         await load_reported_payment_outcomes(work, lines),
-        await find_lines_with_returned_payment(order, lines),
+        await find_lines_not_to_pay(order, lines),
     )
     counts = {
         row["outcome"]: row["count"]
@@ -149,7 +149,7 @@ async def _build_page_of_payment_outcomes(
     await log_data_access(request, caller, {line.case.application for line in lines})
     return schemas.OrderOutcomesResponse(
         items=[
-            schemas.build_payment_line_with_outcomes_response(order.path, line, outcomes[line.line], sent_back)
+            schemas.build_payment_line_with_outcomes_response(order.path, line, outcomes[line.line], not_to_pay)
             for line in lines
         ],
         next=next_cursor,

@@ -9,10 +9,13 @@ from uuid import uuid4
 from services.commission.benefits.confirmation.handlers import close_duplicate_confirmation_requests
 from services.commission.benefits.entitlement.commands import RecordPaymentReturnedByBank
 from services.commission.benefits.entitlement.four_eyes import build_entitlement_confirmation_request
-from services.commission.benefits.entitlement.payment_handlers import make_returned_monthly_payments_due_again
+from services.commission.benefits.entitlement.payment_handlers import wrap_reference
+from services.commission.benefits.entitlement.publish import build_payment_confirmed_event
 from services.commission.benefits.entitlement.recipient import BenefitRecipient
 from services.commission.benefits.entitlement.refusals import RepaymentExceedsDebt
-from services.commission.benefits.entitlement.updates import get_payee_pseudonym
+from services.commission.benefits.entitlement.returns import make_returned_payments_due_again
+from services.commission.benefits.entitlement.updates import get_payee_pseudonym, save_entitlement_and_budget_on_exit
+from services.commission.benefits.entitlement.values import BankReport
 from services.commission.payments.order import refusals
 from services.commission.payments.order.commands import LineOutcome, ReportOutcomes
 from services.commission.payments.order.domain import PaymentOutcomes
@@ -24,8 +27,7 @@ from services.commission.payments.order.lines import (
     load_reported_payment_outcomes,
 )
 from shared.contracts.disclosures import DisclosedPerson, PaymentOrderRead
-from shared.contracts.payment_orders import ContractPaymentReturned, PaymentConfirmed, ShareConfirmed
-from shared.contracts.people import part_of
+from shared.contracts.payment_orders import ContractPaymentReturned, PaymentConfirmed
 from shared.identity.agencies import AgencyIdentity
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
@@ -99,7 +101,7 @@ async def report_outcomes(
             await _record_payment_as_paid_or_returned(work, acting, order, reported)
         except (refusals.OutcomeDateInFuture, refusals.OutcomeDateTooEarly) as refusal:
             refused.append(refusal.attach_to_field(f"/lines/{place}/on"))
-        except (refusals.PaymentAlreadyReturned, refusals.ReturnedPaymentWasRepaid) as refusal:
+        except refusals.ReturnedPaymentWasRepaid as refusal:
             refused.append(refusal.attach_to_field(f"/lines/{place}/outcome"))
     raise_combined_request_errors(refused[:MAX_LINE_ERRORS_IN_RESPONSE])
     return order.path
@@ -147,16 +149,14 @@ async def _record_payment_as_paid_or_returned(
         report = report.model_copy(update={"reference": None, "reason": None})
     if outcomes.is_payment_outcome_already_recorded(order.path, report):
         return
-    if benefit and report.outcome == "paid" and benefit.was_returned_by_bank(line):
-        raise refusals.PaymentAlreadyReturned(line=line.line)
     outcomes.record_outcome(order.path, report, get_calling_payer_agency(acting.caller).title, work.now)
     work.save_aggregate(outcomes)
     if is_erased:
         return
-    if report.outcome == "paid":
+    if benefit:
+        await _apply_outcome_to_benefit(work, acting, order, line, benefit, report)
+    elif report.outcome == "paid":
         _emit_payment_confirmed_event(work, order, reported)
-    elif benefit:
-        await _record_returned_benefit_payment(work, acting, line, benefit, report.reason or "")
     else:
         texts = {"reference": report.reference or "", "reason": report.reason or ""}
         returned = ContractPaymentReturned(happened_at=work.now, order=order.path, on=report.on, sum=line.sum, **texts)
@@ -179,37 +179,55 @@ def _require_plausible_payment_outcome_date(
 
 
 def _emit_payment_confirmed_event(work: UnitOfWork, order: PaymentOrder, reported: PaymentOutcomeToRecord) -> None:
-    report, line, _, benefit = reported
+    report, line, *_ = reported
     fields = {"happened_at": work.now, "order": order.path, "line": line.line, "on": report.on, "sum": line.sum}
-    if benefit and (share := benefit.entitlement.share):
-        application = line.case.application
-        confirmed = ShareConfirmed(application=application, part=share.part, person=line.payee.person, **fields)
-        work.record_integration_event(part_of(application, share.part), confirmed)
-    else:
-        months, reference = benefit.months if benefit else (), report.reference or ""
-        work.record_integration_event(line.case.subject, PaymentConfirmed(months=months, reference=reference, **fields))
+    work.record_integration_event(line.case.subject, PaymentConfirmed(reference=report.reference or "", **fields))
+
+
+async def _apply_outcome_to_benefit(
+    work: UnitOfWork,
+    acting: ActorContext,
+    order: PaymentOrder,
+    line: PaymentOrderLine,
+    benefit: BenefitPaymentReference,
+    outcome: LineOutcome,
+) -> None:
+    """Confirm or return a benefit's payment. If it is reported as paid after a return, leave that to an executor."""
+    entitlement, ordinal = benefit
+    reference = wrap_reference(line.case, entitlement, outcome.reference)
+    report = BankReport(on=outcome.on, reference=reference, order=order.path, line=line.line)
+    if benefit.was_returned_by_bank(line):
+        async with save_entitlement_and_budget_on_exit(work, entitlement):
+            answer = entitlement.contradict_return if outcome.outcome == "paid" else entitlement.confirm_return
+            answer(ordinal, report, acting.account, work.now)
+    elif outcome.outcome == "paid":
+        work.record_integration_event(*build_payment_confirmed_event(entitlement, ordinal, report, work.now))
+    if outcome.outcome == "returned":
+        await _record_returned_benefit_payment(work, acting, line, benefit, outcome.reason or "", report)
 
 
 async def _record_returned_benefit_payment(
-    work: UnitOfWork, acting: ActorContext, line: PaymentOrderLine, benefit: BenefitPaymentReference, reason: str
+    work: UnitOfWork,
+    acting: ActorContext,
+    line: PaymentOrderLine,
+    benefit: BenefitPaymentReference,
+    reason: str,
+    report: BankReport,
 ) -> None:
     """Make a benefit's months due again after the treasury reports their payment as returned.
 
     Months whose return is already recorded are skipped. No second official confirms this, because the report comes from
-    the payer itself. An executor's queued command to record the same return is closed: if confirmed later, it would
-    mark the month's next payment as returned.
+    the payer itself. An executor's queued command to record the same return is closed.
     """
-    entitlement, months = benefit.entitlement, benefit.months
-    if not months:
+    entitlement, ordinal = benefit
+    if not (parts := entitlement.list_unreturned_monthly_parts_of_payment(ordinal)):
         return
     try:
-        await make_returned_monthly_payments_due_again(
-            work, line.case, entitlement, months, reason, acting.account, benefit.ordinal
-        )
+        await make_returned_payments_due_again(work, line.case, entitlement, parts, reason, acting.account, report)
     except RepaymentExceedsDebt:
         raise refusals.ReturnedPaymentWasRepaid(line=line.line) from None
-    for month in months:
-        same = RecordPaymentReturnedByBank(month=month, reason=reason or "-")
+    for part in parts:
+        same = RecordPaymentReturnedByBank(month=part.month, payment=ordinal, reason=reason or "-")
         await close_duplicate_confirmation_requests(
             work, build_entitlement_confirmation_request(work, acting.account, line.case, entitlement, same)
         )

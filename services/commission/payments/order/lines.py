@@ -6,7 +6,7 @@ orders too.
 
 from collections.abc import Awaitable, Callable, Collection, Sequence
 from dataclasses import dataclass
-from datetime import date, datetime
+from datetime import datetime
 from decimal import Decimal
 from typing import NamedTuple, Protocol
 from uuid import UUID
@@ -33,13 +33,6 @@ class BenefitPaymentReference(NamedTuple):
 
     entitlement: Entitlement
     ordinal: int
-
-    @property
-    def months(self) -> tuple[date, ...]:
-        """The months that this payment covered, without those that the bank returned."""
-        return tuple(
-            payment.month for payment in self.entitlement.list_unreturned_monthly_parts_of_payment(self.ordinal)
-        )
 
     def was_returned_by_bank(self, line: PaymentOrderLine) -> bool:
         """Return whether the bank has returned all or part of the line's payment. It is False if the payee's data was
@@ -92,9 +85,16 @@ async def load_reported_payment_outcomes(
     }
 
 
-async def find_lines_with_returned_payment(order: PaymentOrder, lines: Sequence[PaymentOrderLine]) -> set[int]:
-    """Return the numbers of the lines whose payment was returned wholly or in part, as recorded by a treasury or an
-    executor.
-    """
+class LinesNotToPay(NamedTuple):
+    """The numbers of the lines whose payment, in whole or in part, has come back or is claimed back."""
+
+    sent_back: set[int]
+    stopped: set[int]
+
+
+async def find_lines_not_to_pay(order: PaymentOrder, lines: Sequence[PaymentOrderLine]) -> LinesNotToPay:
     benefits = await order.source.load_benefits(lines)
-    return {line.line for line in lines if line.line in benefits and benefits[line.line].was_returned_by_bank(line)}
+    return LinesNotToPay(
+        {line.line for line in lines if line.line in benefits and benefits[line.line].was_returned_by_bank(line)},
+        {number for number, (entitlement, ordinal) in benefits.items() if entitlement.is_payment_claimed_back(ordinal)},
+    )

@@ -25,7 +25,7 @@ PAYMENT_ORDINALS_ON_PAY_LIST_SQL = """select stream, count(*) filter (where type
     min((data::json #>> '{share,part}')::int) filter (where version = 1) as part
   from events where stream = any($1::text[])
     and (tx, position) < (select tx, position from events where stream = $2 and version = 1) group by 1"""
-"""The query that finds which payment (first, second and so on) of each entitlement a pay list contains.
+"""The query that finds which payment (first, second and so on) of each entitlement an earlier release's pay list contains.
 
 That is the entitlement's last payment that was stored before the list.
 """
@@ -42,18 +42,26 @@ class PayListOrderLineSource:
         return [await self._build_payment_order_line(number, line) for number, line in stored.items()]
 
     async def load_benefits(self, lines: Sequence[PaymentOrderLine]) -> dict[int, BenefitPaymentReference]:
-        streams = [Entitlement.create_id(line.key) for line in lines]
-        found = await self.work.store.pool.fetch(PAYMENT_ORDINALS_ON_PAY_LIST_SQL, streams, self.pay_list.id)
-        ordinals, parts = ({row["stream"]: row[name] for row in found} for name in ("ordinal", "part"))
+        places = await self._locate_payments(lines)
         # A listed person's batch is read before their entitlement, so that any change in between is a conflict.
-        for line, stream in zip(lines, streams, strict=True):
-            if part := parts[stream]:
+        for line, (_, part) in zip(lines, places, strict=True):
+            if part:
                 await self.work.load_stream_version_before_append(part_of(line.case.application, part))
         loaded = await load_entitlements_with_cases(self.work, [line.key for line in lines])
         return {
-            line.line: BenefitPaymentReference(entitlement, ordinals[entitlement.id])
-            for line, (_, entitlement) in zip(lines, loaded, strict=True)
+            line.line: BenefitPaymentReference(entitlement, ordinal)
+            for line, (_, entitlement), (ordinal, _) in zip(lines, loaded, places, strict=True)
         }
+
+    async def _locate_payments(self, lines: Sequence[PaymentOrderLine]) -> list[tuple[int, int | None]]:
+        """Return the ordinal of each line's payment, and the payee's batch if they are on a list of recipients."""
+        stored = [self.pay_list.lines[line.line - 1] for line in lines]
+        if places := [(line.payment, line.part) for line in stored if line.payment]:
+            return places
+        streams = [Entitlement.create_id(line.key) for line in lines]
+        rows = await self.work.store.pool.fetch(PAYMENT_ORDINALS_ON_PAY_LIST_SQL, streams, self.pay_list.id)
+        found = {row["stream"]: (row["ordinal"], row["part"]) for row in rows}
+        return [found[stream] for stream in streams]
 
     async def _build_payment_order_line(self, number: int, line: PayListLine) -> PaymentOrderLine:
         await asyncio.sleep(0)  # yield to other tasks: loading a thousand cases takes seconds

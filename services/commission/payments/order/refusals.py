@@ -35,15 +35,6 @@ class OutcomeDateTooEarly(Refused):
     param_names = ("line", "earliest")
 
 
-class PaymentAlreadyReturned(Refused):
-    """A treasury cannot report this payment as paid, because it is already recorded as returned by the bank.
-
-    A later payment order will send the money again.
-    """
-
-    param_names = ("line",)
-
-
 class ReturnedPaymentWasRepaid(Refused):
     """A treasury cannot report this payment as returned by the bank, because the recipient has already repaid it.
 

@@ -1,6 +1,6 @@
 """Response schemas of a payment order: its lines for the treasury, and their outcomes for officials."""
 
-from collections.abc import Container, Sequence
+from collections.abc import Sequence
 from datetime import date
 from typing import Any
 from uuid import UUID
@@ -9,7 +9,7 @@ from pydantic import AwareDatetime, BaseModel, Field
 
 from services.commission.payments.order.commands import PaymentOutcome
 from services.commission.payments.order.domain import PaymentOutcomes, RecordedPaymentOutcome
-from services.commission.payments.order.lines import PaymentOrderLine
+from services.commission.payments.order.lines import LinesNotToPay, PaymentOrderLine
 from shared.pagination import Page
 
 
@@ -26,6 +26,7 @@ class OrderLineResponse(BaseModel):
     address: str | None = Field(None, description="Present if a list of recipients gives an address but no account")
     outcome: PaymentOutcome | None = Field(None, description="Present once an outcome was reported: the latest one")
     sent_back: bool = Field(False, description="Present if its return is recorded, in whole or in part: do not pay it")
+    stopped: bool = Field(False, description="Present if the payee must not get it, in whole or in part: do not pay it")
 
 
 class ReportedOutcomeResponse(BaseModel):
@@ -53,6 +54,7 @@ class LineOutcomesResponse(BaseModel):
     sum: str | None
     outcomes: list[ReportedOutcomeResponse]
     sent_back: bool = Field(description="The treasury or an executor has recorded its return, in whole or in part")
+    stopped: bool = Field(description="The benefit was stopped or paid otherwise, so the payee must not keep all of it")
 
 
 class OrderOutcomesResponse(Page[LineOutcomesResponse]):
@@ -70,21 +72,22 @@ class OrderOutcomesResponse(Page[LineOutcomesResponse]):
 
 
 def build_payment_order_line_response(
-    order: str, line: PaymentOrderLine, outcomes: PaymentOutcomes, sent_back: Container[int]
+    order: str, line: PaymentOrderLine, outcomes: PaymentOutcomes, not_to_pay: LinesNotToPay
 ) -> OrderLineResponse:
     payee, reported = line.payee, outcomes.list_outcomes(order)
     fields: dict[str, Any] = {"line": line.line, "application": line.case.application}
     fields |= {"outcome": reported[-1].outcome} if reported else {}
     if payee.is_personal_data_erased:
         return OrderLineResponse(number=None, name=None, iban=None, sum=None, **fields)
-    fields |= {"sent_back": True} if line.line in sent_back else {}
+    fields |= {"sent_back": True} if line.line in not_to_pay.sent_back else {}
+    fields |= {"stopped": True} if line.line in not_to_pay.stopped else {}
     fields |= {"cash": True} if payee.cash else {}
     fields |= {"address": payee.address} if payee.address and not payee.account else {}
     return OrderLineResponse(number=payee.number, name=payee.name, iban=payee.account or None, sum=line.sum, **fields)
 
 
 def build_payment_line_with_outcomes_response(
-    order: str, line: PaymentOrderLine, outcomes: PaymentOutcomes, sent_back: Container[int]
+    order: str, line: PaymentOrderLine, outcomes: PaymentOutcomes, not_to_pay: LinesNotToPay
 ) -> LineOutcomesResponse:
     is_erased = line.payee.is_personal_data_erased
     return LineOutcomesResponse(
@@ -94,7 +97,8 @@ def build_payment_line_with_outcomes_response(
         name=None if is_erased else line.payee.name,
         sum=None if is_erased else line.sum,
         outcomes=build_payment_outcome_responses(outcomes.list_outcomes(order)),
-        sent_back=line.line in sent_back,
+        sent_back=line.line in not_to_pay.sent_back,
+        stopped=line.line in not_to_pay.stopped,
     )
 
 

@@ -1,8 +1,10 @@
 """Describes a queued command, so that the second official sees exactly what would take effect."""
 
 from decimal import Decimal
+from typing import Any
 
 from services.commission.benefits.confirmation.domain import ConfirmationRequest
+from services.commission.benefits.entitlement.commands import RecordPaymentReturnedByBank
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import get_payee, get_personal_text_or_empty
 from services.commission.benefits.entitlement.payer import load_payer
@@ -95,10 +97,14 @@ async def _describe_fields_of_queued_command(
     fields, values = dict(parse_queued_command(request)), QueuedCommandDetails()
     if request.proposal.kind in ("account", "cash"):
         values["new_account"] = parse_iban(fields["iban"]) if fields else get_paid_in_cash_label(language)
-    if "month" in fields:
+    if fields.get("month"):
         values["month"] = f"{fields['month']:%m.%Y}"
     if fields.get("sent_on"):
         values["sent_on"] = fields["sent_on"]
+    if fields.get("on"):
+        values["came_on"] = fields["on"]
+    if fields.get("reference"):
+        values["bank_paper"] = fields["reference"]
     if "sum" in fields:
         values["total"] = f"{fields['sum']:.2f}"
     if "ground" in fields:
@@ -121,20 +127,31 @@ async def _describe_affected_sum_and_account(
         months = entitlement.get_months_due_for_payment(case.calendar.to_local_date(request.requested_at))
         total: QueuedCommandDetails = {"total": f"{entitlement.calculate_unpaid_sum_for_months(months):.2f}"}
         return total if is_granted_in_kind(case) else total | account
-    if entitlement and kind == "sent-back":
-        command = parse_queued_command(request)
-        month, day = command.month.replace(day=1), command.sent_on
-        sent_to = [payment.to for payment in entitlement.sent_payments if payment.month == month]
-        zone = case.calendar.zone
-        sent = (
-            entitlement.find_payment_sent_on(month, day, zone)
-            if day
-            else entitlement.find_payment_not_returned_by_bank(month)
-        )
-        return {
-            "total": f"{sent.sum:.2f}" if sent else entitlement.gives.sum,
-            "sent_to": tuple(format_payment_details(to, language) for to in sent_to),
-        }
-    if entitlement and kind == "repayment-undone" and entitlement.repayments:
-        return {"total": f"{entitlement.repayments[-1]:.2f}"}
+    if entitlement and kind.startswith("sent-back"):
+        return _describe_returned_payment(case, entitlement, parse_queued_command(request), language)
+    if entitlement and kind == "repayment-undone":
+        repayment = entitlement.find_repayment(parse_queued_command(request).repayment)
+        return {"total": f"{repayment.sum:.2f}"} if repayment else {}
     return account if kind in ("account", "cash") else {}
+
+
+def _describe_returned_payment(
+    case: Case, entitlement: Entitlement, command: Any, language: Language
+) -> QueuedCommandDetails:
+    """Return the sum of the payment that a command about a return means, and where its months were sent."""
+    month = command.month.replace(day=1) if getattr(command, "month", None) else None
+    if month and isinstance(command, RecordPaymentReturnedByBank):
+        sent = entitlement.find_payment_not_returned_by_bank(month, command.payment)
+        if command.payment is None and command.sent_on:  # queued by an earlier release
+            sent = entitlement.find_payment_sent_on(month, command.sent_on, case.calendar.zone)
+        parts = [sent] if sent else []
+    else:
+        parts = [p for p in entitlement.list_returned_parts_of_payment(command.payment) if month in (None, p.month)]
+    if not parts:
+        return {}
+    sent_to = [payment.to for payment in entitlement.sent_payments if payment.month == parts[0].month]
+    return {
+        "total": f"{sum(part.sum for part in parts):.2f}",
+        "sent_on": case.calendar.to_local_date(parts[0].at),
+        "sent_to": tuple(format_payment_details(to, language) for to in sent_to),
+    }

@@ -14,7 +14,7 @@ from services.commission.benefits.confirmation.handlers import (
     load_confirmation_request,
 )
 from services.commission.benefits.confirmation.refusals import BankReferenceMissing, ConfirmationOutdated
-from services.commission.benefits.entitlement import payment_handlers
+from services.commission.benefits.entitlement import payment_handlers, returns
 from services.commission.benefits.entitlement.corrections import apply_corrected_payment_details
 from services.commission.benefits.entitlement.four_eyes import CONFIRMATION_KIND_BY_COMMAND_TYPE, EntitlementHandler
 from services.commission.benefits.entitlement.values import PaymentDetailsChange
@@ -44,7 +44,9 @@ COMMAND_TYPE_BY_CONFIRMATION_KIND: dict[ConfirmationKind, type[Any]] = {
 HANDLER_BY_CONFIRMATION_KIND: dict[ConfirmationKind, EntitlementHandler[Any]] = {
     "account": payment_handlers.set_payment_details,
     "cash": payment_handlers.set_payment_details,
-    "sent-back": payment_handlers.record_payment_returned_by_bank,
+    "sent-back": returns.record_payment_returned_by_bank,
+    "sent-back-undone": returns.cancel_payment_return,
+    "sent-back-confirmed": returns.confirm_payment_return,
     "payment": payment_handlers.record_payment,
     "repayment": payment_handlers.record_repayment,
     "repayment-undone": payment_handlers.undo_repayment,

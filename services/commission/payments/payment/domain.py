@@ -18,6 +18,11 @@ from shared.kernel.commands.aggregate import Aggregate, ApplicantLookup, DomainE
 
 
 class PayListLine(SensitiveModel):
+    """One payee's line. `payment` is its ordinal in the entitlement, and `part` is a listed person's batch.
+
+    Earlier releases stored neither.
+    """
+
     model_config = ConfigDict(frozen=True)
 
     application: UUID
@@ -27,6 +32,8 @@ class PayListLine(SensitiveModel):
     address: Personal
     sum: SensitiveText
     cash: bool = False
+    payment: int | None = None
+    part: int | None = None
 
     def get_data_owner(self) -> DataOwner:
         return DataOwner(self.number.person)

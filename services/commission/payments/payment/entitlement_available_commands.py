@@ -1,17 +1,23 @@
 """The commands that are available on an entitlement after its case has ended."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from datetime import date
+from decimal import Decimal
 
 from services.commission.benefits.entitlement import api
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import get_payee
 from services.commission.benefits.entitlement.refusals import BenefitAlreadyStopped, ReturnAlreadyRecorded
+from services.commission.benefits.entitlement.values import SentPayment
 from services.commission.benefits.stop import api as circumstances
 from shared.case.case import Case
 from shared.case.money.payment_status import get_titles_of_reasons_to_stop_benefit, is_granted_in_kind
+from shared.texts.amounts import format_money
 from shared.texts.languages import Language
 from shared.web.available_commands.offer import CandidateCommand
+
+NUMBER_CHOICE_SCHEMA = {"type": "string"}
+"""A form's options are texts, even if they are numbers."""
 
 
 def offer_entitlement_commands(
@@ -28,8 +34,10 @@ def offer_entitlement_commands(
         yield CandidateCommand("name-account", api.set_bank_account, path_params, example={"iban": "KZ"})
         yield CandidateCommand("record-payment", api.record_benefit_payment, path_params, summary_values=due)
         yield CandidateCommand("choose-cash", api.choose_cash_payment, path_params)
-    if entitlement.paid_months and not is_granted_in_kind(case):
-        yield _offer_to_record_returned_payment(case, entitlement, today)
+    returnable = list(filter(entitlement.can_be_returned, entitlement.unreturned_payments))
+    if returnable and not is_granted_in_kind(case):
+        yield _offer_to_record_returned_payment(case, entitlement, returnable, today)
+    yield from _offer_to_settle_returns(case, entitlement)
     if grounds:
         yield CandidateCommand(
             "stop-payments" if entitlement.months else "stop-right",
@@ -48,39 +56,102 @@ def offer_entitlement_commands(
             choices=stop_choices,
             explain_any_refusal=True,
         )
-    yield from _offer_repayment_commands(entitlement)
+    yield from _offer_repayment_commands(case, entitlement)
 
 
-def _offer_to_record_returned_payment(case: Case, entitlement: Entitlement, today: date) -> CandidateCommand:
+def _offer_to_record_returned_payment(
+    case: Case, entitlement: Entitlement, returnable: list[SentPayment], today: date
+) -> CandidateCommand:
     """Return the command that records a payment as returned by the bank.
 
     The form asks for the date of sending if the month alone may not identify the payment. That happens if a month was
-    paid more than once, or if payments were made under a cancelled decision.
+    paid more than once, or if payments were made under a cancelled decision. If even the date does not, it lists the
+    payments.
     """
     months = [payment.month for payment in entitlement.sent_payments]
-    is_ambiguous = bool(case.registered.held) or any(months.count(month) > 1 for month in entitlement.paid_months)
+    needs_number = any(entitlement.was_sent_twice_in_one_day(payment, case.calendar.zone) for payment in returnable)
+    is_repeated = bool(case.registered.held) or any(months.count(payment.month) > 1 for payment in returnable)
+    needs_day = is_repeated and not needs_number
+    schema = {"sent_on": {"type": "string", "format": "date"}} if needs_day else {}
+    numbers = {"payment": _list_payment_choices(case, returnable)} if needs_number else {}
     return CandidateCommand(
         "record-sent-back",
         api.record_payment_returned_by_bank,
         {"entitlement": entitlement.key},
-        preset_fields={} if is_ambiguous else {"sent_on": None},
-        choices={"month": {month.isoformat(): f"{month:%m.%Y}" for month in sorted(entitlement.paid_months)}},
-        schema={"sent_on": {"type": "string", "format": "date"}} if is_ambiguous else {},
-        example={"sent_on": today.isoformat()} if is_ambiguous else {},
+        preset_fields={} if needs_day else {"sent_on": None},
+        omitted_fields=() if needs_number else ("payment",),
+        choices={"month": _list_month_choices(returnable), **numbers},
+        schema={"payment": NUMBER_CHOICE_SCHEMA} if needs_number else schema,
+        example={"sent_on": today.isoformat()} if needs_day else {},
         example_refusals=(ReturnAlreadyRecorded,),
     )
 
 
-def _offer_repayment_commands(entitlement: Entitlement) -> Iterator[CandidateCommand]:
-    """Yield the commands to record the repayment of an overpaid amount, and to cancel the last repayment."""
-    path_params = {"entitlement": entitlement.key}
+def _offer_to_settle_returns(case: Case, entitlement: Entitlement) -> Iterator[CandidateCommand]:
+    """Yield the commands that cancel a mistaken return, and that confirm one which the treasury contradicts."""
+    path_params, returned = {"entitlement": entitlement.key}, entitlement.cancellable_returns
+    if returned:
+        has_parts = len(returned) > len({payment.ordinal for payment in returned})
+        months = {"month": _list_month_choices(returned)} if has_parts else {}
+        yield CandidateCommand(
+            "undo-sent-back",
+            api.cancel_payment_return,
+            path_params,
+            omitted_fields=() if has_parts else ("month",),
+            choices={"payment": _list_payment_choices(case, returned), **months},
+            schema={"payment": NUMBER_CHOICE_SCHEMA},
+        )
+    if doubted := [payment for payment in returned if payment.ordinal in entitlement.contradicted_returns]:
+        yield CandidateCommand(
+            "confirm-sent-back",
+            api.confirm_payment_return,
+            path_params,
+            choices={"payment": _list_payment_choices(case, doubted)},
+            schema={"payment": NUMBER_CHOICE_SCHEMA},
+        )
+
+
+def _offer_repayment_commands(case: Case, entitlement: Entitlement) -> Iterator[CandidateCommand]:
+    """Yield the commands to record the repayment of an overpaid amount, and to cancel a repayment."""
+    path_params, repayments = {"entitlement": entitlement.key}, entitlement.recorded_repayments
     if entitlement.overpaid_amount:
-        yield CandidateCommand("record-return", api.record_repayment, path_params, example={"sum": "0.01"})
-    if entitlement.repayments:
+        reference = {"reference": {"type": "string", "minLength": 1, "maxLength": 200}}
+        yield CandidateCommand(
+            "record-return", api.record_repayment, path_params, example={"sum": "0.01"}, schema=reference
+        )
+    if repayments:
+        choices = {
+            str(one.ordinal): _label(one.ordinal, one.on or case.calendar.to_local_date(one.at), one.sum)
+            for one in reversed(repayments)
+        }
+        is_only = len(repayments) == 1
         yield CandidateCommand(
             "take-return-back",
             api.cancel_last_repayment,
             path_params,
-            summary_values={"total": f"{entitlement.repayments[-1]:.2f}"},
+            preset_fields={"repayment": repayments[0].ordinal} if is_only else {},
+            choices={} if is_only else {"repayment": choices},
+            schema={} if is_only else {"repayment": NUMBER_CHOICE_SCHEMA},
+            summary_values={"total": f"{repayments[0].sum:.2f}"} if is_only else {},
             explain_any_refusal=True,
         )
+
+
+def _list_month_choices(payments: Iterable[SentPayment]) -> dict[str, str]:
+    return {month.isoformat(): f"{month:%m.%Y}" for month in sorted({payment.month for payment in payments})}
+
+
+def _list_payment_choices(case: Case, parts: list[SentPayment]) -> dict[str, str]:
+    """Label each payment with its number, its day of sending and the sum of these parts of it."""
+    return {
+        str(part.ordinal): _label(
+            part.ordinal,
+            case.calendar.to_local_date(part.at),
+            sum((other.sum for other in parts if other.ordinal == part.ordinal), Decimal(0)),
+        )
+        for part in parts
+    }
+
+
+def _label(number: int, day: date, amount: Decimal) -> str:
+    return f"№ {number} · {day:%d.%m.%Y} · {format_money(str(amount))}"

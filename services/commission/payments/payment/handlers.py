@@ -22,7 +22,7 @@ from services.commission.benefits.entitlement.payment_handlers import (
     authorize_caller_as_executor,
     load_entitlement_with_case,
 )
-from services.commission.benefits.entitlement.refusals import NobodyCanBePaid, NoPaymentDue
+from services.commission.benefits.entitlement.refusals import NobodyCanBePaid, NoPaymentDue, PaymentAwaitsCheckOfReturn
 from services.commission.benefits.entitlement.returned_accounts import (
     has_bank_account_bounced_payment,
     query_entitlements_with_returned_payment,
@@ -82,9 +82,11 @@ async def load_queued_pay_list_payments(
     for case, entitlement in await load_entitlements_with_cases(work, keys):
         is_unchanged = entitlement.version == request.proposal.pinned_versions[entitlement.key]
         months = entitlement.get_months_due_for_payment(case.calendar.to_local_date(request.requested_at))
+        chain = await load_chain(work, case, entitlement)
         is_payable = is_unchanged and not (
             get_payee(case, entitlement).is_personal_data_erased
-            or (await load_chain(work, case, entitlement)).lags_behind(case, entitlement)
+            or chain.lags_behind(case, entitlement)
+            or chain.find_case_with_contradicted_return()
         )
         payments.append(DuePayment(case, entitlement, months if is_payable else ()))
     return payments
@@ -109,14 +111,20 @@ async def record_payments_on_new_pay_list(
     register, lines = await load_pay_list_register(work, provider), []
     await work.load_person_keys([register.key_id])
     await _emit_pay_list_drawn_event(work, provider, len(register.lists) + 1, payments)
+    order = build_pay_list_order_path(provider, len(register.lists) + 1)
     for case, entitlement, months in payments:
         payee, total = get_payee(case, entitlement), f"{entitlement.calculate_unpaid_sum_for_months(months):.2f}"
         async with save_entitlement_and_budget_on_exit(work, entitlement):
-            entitlement.pay_due_months(max(months), acting.account, work.now, payee.details)
+            entitlement.pay_due_months(max(months), acting.account, work.now, payee.details, order=order)
         payee_fields = {
             name: payee.as_personal_data(getattr(payee, name)) for name in ("number", "name", "account", "address")
         }
-        lines.append(PayListLine(application=case.application, sum=total, cash=payee.cash, **payee_fields))
+        payment, part = entitlement.sent_payments[-1].ordinal, entitlement.share.part if entitlement.share else None
+        lines.append(
+            PayListLine(
+                application=case.application, sum=total, cash=payee.cash, payment=payment, part=part, **payee_fields
+            )
+        )
     await notify_recipients_who_cannot_be_paid(work, acting, provider)
     register.add_pay_list_to_register(
         len(lines), f"{sum(Decimal(line.sum) for line in lines):.2f}", acting.account, work.now
@@ -154,10 +162,10 @@ async def _load_due_payments(
 ) -> list[DuePayment]:
     """Return up to `limit` payments that are due and that the calling official may make. The rest wait for another official.
 
-    Raises OfficialIsPartyToCase or DeciderMayNotPay if the caller is barred from paying every due entitlement.
+    Raises OfficialIsPartyToCase, DeciderMayNotPay or PaymentAwaitsCheckOfReturn if that keeps every due payment back.
     """
     payments: list[DuePayment] = []
-    bars: list[OfficialBarredFromCase] = []
+    bars: list[OfficialBarredFromCase | PaymentAwaitsCheckOfReturn] = []
     seen = 0
     while (wanted := limit - len(payments)) > 0:
         keys = await projections.query_entitlement_keys_in_category(
@@ -168,7 +176,7 @@ async def _load_due_payments(
             try:
                 if months := await _list_months_to_pay(work, acting, case, entitlement, today):
                     payments.append(DuePayment(case, entitlement, months))
-            except OfficialBarredFromCase as bar:
+            except (OfficialBarredFromCase, PaymentAwaitsCheckOfReturn) as bar:
                 bars.append(bar)
         if len(keys) < wanted:
             break

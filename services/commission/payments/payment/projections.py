@@ -1,4 +1,4 @@
-"""The read model of entitlements that are still to be paid or were stopped.
+"""The read model of entitlements that are still to be paid, were stopped or have a debt.
 
 It is only an index. The amount to pay always comes from the entitlement itself.
 """
@@ -13,8 +13,8 @@ from services.commission.benefits.entitlement.returned_accounts import JOIN_REGI
 from shared.case.disputes.complaints import is_overpayment_debt_disputed
 from shared.case.money.payment_details import get_payment_details
 from shared.case.money.payment_status import (
+    ZERO_TENGE,
     calculate_payment_status,
-    calculate_unpaid_sums_by_month,
     get_granted_benefit,
     get_latest_payment_change_per_recipient,
     is_granted_in_kind,
@@ -44,7 +44,8 @@ HAS_RETURNED_PAYMENT_SQL = (
     "select stream from events where type in ('entitlement.sent-back', 'entitlement.account-held'))"
     " and coalesce((select type in ('entitlement.sent-back', 'entitlement.account-held')"
     " from events where stream = 'entitlement:' || entitlement"
-    " and (type in ('entitlement.account-named', 'entitlement.details-set', 'entitlement.paid', 'entitlement.account-held')"
+    " and (type in ('entitlement.account-named', 'entitlement.details-set', 'entitlement.paid', 'entitlement.account-held',"
+    " 'entitlement.hold-lifted')"
     " or type = 'entitlement.sent-back' and data::jsonb ->> 'details_changed' is distinct from 'true')"
     " order by version desc limit 1), false))"
 )
@@ -81,7 +82,8 @@ BENEFITS_ON_HOLD_WITHOUT_NOTICE_SQL = (
     # `case` makes PostgreSQL look up the events only for the few benefits that are on hold.
     f"select entitlement {FROM_PROVIDER_ENTITLEMENTS_SQL} and case when transfer_state in ('unbanked', 'returned')"
     " then (select type from events where stream = 'entitlement:' || entitlement"
-    " and type in ('entitlement.held', 'entitlement.details-set', 'entitlement.paid') order by version desc limit 1)"
+    " and type in ('entitlement.held', 'entitlement.details-set', 'entitlement.paid', 'entitlement.hold-lifted')"
+    " order by version desc limit 1)"
     " is distinct from 'entitlement.held' end limit $3"
 )
 PAYABLE_ENTITLEMENTS_OF_PEOPLE_SQL = (
@@ -90,6 +92,16 @@ PAYABLE_ENTITLEMENTS_OF_PEOPLE_SQL = (
     " join events granted on granted.stream = 'entitlement:' || entitlement and granted.version = 1"
     f" {JOIN_REGISTRATION_EVENT_SQL} where {PAYEE_PSEUDONYM_SQL} = any($3::text[])"
 )
+CONTRADICTED_RETURNS_SQL = f"""select distinct split_part(latest.stream, ':', 2)::uuid as entitlement,
+    registered.data::jsonb ->> 'number' as number
+  from (
+    select distinct on (stream, data::jsonb -> 'ordinal') stream, type from events
+    where stream in (select stream from events where type in ('entitlement.sent-back', 'entitlement.account-held'))
+      and type in ('entitlement.sent-back-contradicted', 'entitlement.sent-back-confirmed', 'entitlement.sent-back-undone')
+    order by stream, data::jsonb -> 'ordinal', version desc
+  ) latest
+  join events granted on granted.stream = latest.stream and granted.version = 1 {JOIN_REGISTRATION_EVENT_SQL}
+  where latest.type = 'entitlement.sent-back-contradicted' and registered.data::jsonb ->> 'provider' = $1 order by 2, 1"""
 COUNT_ENTITLEMENTS_BY_CATEGORY_SQL = ", ".join(
     f"count(*) filter (where {where}) as {part}" for part, where in SQL_FILTER_BY_ENTITLEMENT_CATEGORY.items()
 )
@@ -108,7 +120,7 @@ def is_entitlement_projection_event(row: EventRow) -> bool:
 def project_entitlements(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
     entries = [
         {"entitlement": s.entitlement, "provider": s.provider, "number": s.number, "goods": s.goods}
-        | {"person": s.person, "is_disputed": False, "sums": [Decimal(s.sum)] * len(s.standing.due)}
+        | {"person": s.person, "is_disputed": False}
         | _build_payment_status_columns(s.standing, s.happened_at, s.payment)
         for s in get_latest_payment_change_per_recipient(rows, context.keys).values()
         if context.keys.has_key(s.person)
@@ -123,15 +135,15 @@ def project_entitlements(subject: str, rows: list[EventRow], context: Projection
                 "person": case.person,
                 "is_disputed": is_overpayment_debt_disputed(case),
             }
-            status, unpaid = calculate_payment_status(case, gives), calculate_unpaid_sums_by_month(case, gives)
+            status = calculate_payment_status(case, gives)
             status_columns = _build_payment_status_columns(
                 status,
                 max(event.at for event in case.events.values()),
                 get_payment_details(case),
             )
-            sums = [unpaid[month] for month in status.due]
-            entries.append({**identity, "sums": sums, "goods": is_granted_in_kind(case), **status_columns})
-    return [{"subject": subject, **entry} for entry in entries if entry["due"] or entry["stopped"]]
+            entries.append({**identity, "goods": is_granted_in_kind(case), **status_columns})
+    unsettled = (entry for entry in entries if entry["due"] or entry["stopped"] or entry["owed"] != ZERO_TENGE)
+    return [{"subject": subject, **entry} for entry in unsettled]
 
 
 def _build_payment_status_columns(
@@ -140,6 +152,7 @@ def _build_payment_status_columns(
     return {
         "has_details": details is not None,
         "due": status.due,
+        "sums": [Decimal(amount) for amount in status.sums],
         "owed": status.owed,
         "stopped": status.ground is not None,
         "changed": changed,
@@ -197,3 +210,8 @@ async def query_payable_entitlements_of_people(
     """Return the keys of these people's payable entitlements, each with its recipient's pseudonym."""
     rows = await store.pool.fetch(PAYABLE_ENTITLEMENTS_OF_PEOPLE_SQL, provider, today, list(marks)) if marks else []
     return {row["entitlement"]: row["mark"] for row in rows}
+
+
+async def query_contradicted_returns(store: EventStore, provider: str) -> list[UUID]:
+    """Return the keys of the entitlements with a recorded return that the treasury contradicts."""
+    return [row["entitlement"] for row in await store.pool.fetch(CONTRADICTED_RETURNS_SQL, provider)]

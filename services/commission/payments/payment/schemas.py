@@ -1,6 +1,7 @@
 """Response schemas for a provider's payments, as shown to its officials."""
 
 from datetime import date
+from itertools import groupby
 from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
@@ -11,15 +12,16 @@ from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import find_reason_payment_cannot_be_sent, get_payee
 from services.commission.benefits.entitlement.payer import PayingProvider
 from services.commission.benefits.entitlement.schemas import YearlyBudgetResponse, build_budget_response
+from services.commission.benefits.entitlement.values import Repayment
 from services.commission.payments.payment import projections
-from services.commission.payments.payment.handlers import load_pay_list_register
+from services.commission.payments.payment.handlers import load_entitlements_with_cases, load_pay_list_register
 from shared.case.case import Case
 from shared.case.disputes.complaints import is_overpayment_debt_disputed
 from shared.case.money.benefit_texts import describe_benefit
 from shared.case.money.carry_out import PaymentDueResponse, build_payment_deadline_response_fields
 from shared.case.money.payment_details import PaymentHoldReason
 from shared.case.money.payment_status import (
-    calculate_overpayment_debt,
+    describe_debt,
     get_titles_of_reasons_to_stop_benefit,
     is_granted_in_kind,
 )
@@ -58,6 +60,13 @@ class BankPayListResponse(BaseModel):
     at: AwareDatetime
 
 
+class ContradictedReturnResponse(BaseModel):
+    """A benefit with a payment that is recorded as returned, although the treasury reports it as paid."""
+
+    entitlement: UUID
+    number: str = Field(description="Of the case")
+
+
 @published_as("PaymentsShown")
 class PaymentsOverviewResponse(PayerTotalsResponse):
     """A provider's payment totals, its `budgets` for this year and the next (if set), and its `pay_lists`, newest
@@ -67,6 +76,31 @@ class PaymentsOverviewResponse(PayerTotalsResponse):
     budgets: dict[int, YearlyBudgetResponse]
     pay_lists: list[BankPayListResponse]
     accounts_withheld: bool = Field(description="The caller may not see bank accounts or download the pay lists")
+    contradicted: list[ContradictedReturnResponse] = Field(
+        description="Returns that an executor must cancel or confirm"
+    )
+
+
+class BenefitPaymentResponse(BaseModel):
+    """One payment of a benefit. `number` counts from 1, and is 0 for the payment of a whole list of recipients."""
+
+    number: int
+    sent_on: date
+    sum: str
+    months: list[date]
+    order: str | None = Field(description="The path of its pay list, if that is known")
+    reference: str | None = Field(description="The bank's document of a payment outside the pay lists")
+    returned: list[date] = Field(description="The months that came back")
+    contradicted: bool = Field(description="The treasury reports it as paid, although its return is recorded")
+
+
+class RepaymentResponse(BaseModel):
+    """Overpaid money that the recipient gave back."""
+
+    number: int
+    on: date
+    sum: str
+    reference: str | None
 
 
 @published_as("EntitlementShown")
@@ -113,6 +147,8 @@ class EntitlementResponse(BaseModel):
     returned: str
     owed: str
     disputed: bool = Field(False, description="A complaint suspends the stop, so `owed` is not collected")
+    payments: list[BenefitPaymentResponse]
+    repayments: list[RepaymentResponse]
 
 
 async def build_payment_totals_response(
@@ -138,9 +174,17 @@ async def build_payments_overview_response(
         await work.find_aggregate(YearlyBudget, YearlyBudget.create_id(payer.code, year)) for year in payer.budget_years
     ]
     pay_lists = reversed((await load_pay_list_register(work, payer.code)).lists)
+    doubted = await load_entitlements_with_cases(
+        work, await projections.query_contradicted_returns(work.store, payer.code)
+    )
     return PaymentsOverviewResponse(
         **dict(await build_payment_totals_response(work, payer, language)),
         budgets={budget.year: build_budget_response(budget) for budget in budgets if budget},
+        contradicted=[
+            ContradictedReturnResponse(entitlement=entitlement.key, number=case.registered.number)
+            for case, entitlement in doubted
+            if entitlement.contradicted_returns  # not after an erasure
+        ],
         accounts_withheld=not can_read_case_part(reader, CasePart.BANK_ACCOUNTS, CaseAccessScope(payer.code)),
         pay_lists=[
             BankPayListResponse(number=b.number, people=b.people, sum=b.sum, at=b.at.astimezone(payer.zone))
@@ -184,5 +228,29 @@ def build_entitlement_response(
         since=status.since,
         next=min(status.due, default=None),
         disputed=is_overpayment_debt_disputed(case),
-        **calculate_overpayment_debt(status, entitlement.paid_sum_by_month),
+        **describe_debt(status),
+        payments=_list_payments(case, entitlement),
+        repayments=[_describe_repayment(case, repayment) for repayment in entitlement.recorded_repayments],
     )
+
+
+def _list_payments(case: Case, entitlement: Entitlement) -> list[BenefitPaymentResponse]:
+    parts_by_number = {number: list(parts) for number, parts in groupby(entitlement.sent_payments, lambda p: p.ordinal)}
+    return [
+        BenefitPaymentResponse(
+            number=number,
+            sent_on=case.calendar.to_local_date(parts[0].at),
+            sum=f"{sum(part.sum for part in parts):.2f}",
+            months=[part.month for part in parts],
+            order=entitlement.payment_orders.get(number),
+            reference=entitlement.payment_references.get(number),
+            returned=[part.month for part in entitlement.list_returned_parts_of_payment(number)],
+            contradicted=number in entitlement.contradicted_returns,
+        )
+        for number, parts in parts_by_number.items()
+    ]
+
+
+def _describe_repayment(case: Case, repayment: Repayment) -> RepaymentResponse:
+    on = repayment.on or case.calendar.to_local_date(repayment.at)
+    return RepaymentResponse(number=repayment.ordinal, on=on, sum=f"{repayment.sum:.2f}", reference=repayment.reference)

@@ -15,12 +15,13 @@ from shared.case.case import Case
 from shared.case.deadlines.completed_steps import CompletedAction, list_completed_actions
 from shared.case.events import CaseEvent, get_event_time_sort_key
 from shared.case.money.payment_orders import find_payment_order_of_case
+from shared.case.money.payment_status import find_money_movement
 from shared.case.questions import build_url_path_for_agency_answer
 from shared.contracts import agency_events as feed
-from shared.contracts.commission import ContractSigned, GrantStopped, PaymentSentBack
+from shared.contracts.commission import ContractSigned, GrantStopped, MoneyReturned, PaymentMade, PaymentSentBack
 from shared.contracts.common import PublicFact
 from shared.contracts.intake import AnyRegistered
-from shared.contracts.money import GrantResumed, ShareChanged
+from shared.contracts.money import GrantResumed, PaymentReturnCancelled, RepaymentCancelled, ShareChanged
 from shared.contracts.notification import ActionEscalated, EscalationWithdrawn
 from shared.contracts.payment_orders import ContractPaymentReturned, PaymentConfirmed, ShareConfirmed
 from shared.contracts.people import ListPaid
@@ -31,6 +32,10 @@ PAYMENT_EVENT_CLASSES = (
     ShareConfirmed,
     PaymentSentBack,
     ContractPaymentReturned,
+    PaymentMade,
+    PaymentReturnCancelled,
+    MoneyReturned,
+    RepaymentCancelled,
     ShareChanged,
     GrantStopped,
     GrantResumed,
@@ -39,6 +44,12 @@ PAYMENT_EVENT_CLASSES = (
 
 They list no causal dependencies, so they could otherwise appear before the decision that granted the money.
 """
+DATA_CLASS_BY_MOVEMENT = {
+    "payment-recorded": feed.PaymentRecordedData,
+    "return-cancelled": feed.PaymentReturnCancelledData,
+    "repayment-recorded": feed.RepaymentRecordedData,
+    "repayment-cancelled": feed.RepaymentCancelledData,
+}
 
 EventIdAndBody = tuple[UUID, PublicFact]
 
@@ -179,8 +190,13 @@ class CaseFeedEntryBuilder:
                 return self._build_feed_entry(cause, at, feed.PaymentConfirmedData, sum=body.sum)
             case PaymentSentBack() | ContractPaymentReturned():
                 return self._build_feed_entry(cause, at, feed.PaymentReturnedData, sum=body.sum)
-            case ShareChanged(sent_back=True) if body.reports_return or not self._was_payment_already_returned(
-                cause, body
+            case _ if movement := find_money_movement(body):
+                return self._build_feed_entry(cause, at, DATA_CLASS_BY_MOVEMENT[movement.kind], sum=movement.sum)
+            case ShareChanged(movement=moved) if moved:
+                entry = self._build_feed_entry(cause, at, DATA_CLASS_BY_MOVEMENT[moved.kind], sum=moved.sum)
+                return replace(entry, derived_with_key=body.person)
+            case ShareChanged() if body.reports_return or (
+                body.sent_back and not self._was_payment_already_returned(cause, body)
             ):
                 return self._build_feed_entry(cause, at, feed.PaymentReturnedData, sum=body.sum)
             case ShareChanged():

@@ -12,9 +12,9 @@ import pytest
 from pydantic_core import from_json
 
 from shared.case.projections import ProjectionContext
-from shared.contracts.commission import ApplicationDetermined, GrantStopped, PaymentSentBack
+from shared.contracts.commission import ApplicationDetermined, GrantStopped, MoneyReturned, PaymentMade, PaymentSentBack
 from shared.contracts.intake import RegistrationCorrected
-from shared.contracts.money import GrantResumed, ShareChanged
+from shared.contracts.money import GrantResumed, MoneyMovement, PaymentReturnCancelled, RepaymentCancelled, ShareChanged
 from shared.contracts.notification import EscalationWithdrawn
 from shared.contracts.payment_orders import PaymentConfirmed, ShareConfirmed
 from shared.contracts.personal import Personal
@@ -123,6 +123,29 @@ def test_payments_wait_for_the_end_of_the_case(recorded: RecordedStore) -> None:
     assert "death" not in str(events)
 
 
+def test_money_outside_the_orders_is_reported_unless_an_earlier_release_recorded_it(recorded: RecordedStore) -> None:
+    """An agency may have read past the place of an earlier release's event, so that event gets no row."""
+    rows = recorded.cases[HARDSHIP]
+    known = len(list_events(recorded, rows))
+    for event in (
+        PaymentMade(happened_at=LATER, months=(), sum="1.00"),
+        MoneyReturned(happened_at=LATER, sum="2.00", owed="0.00"),
+        PaymentMade(happened_at=LATER, months=(), sum="3.00", payment=2, order="/order"),
+        PaymentMade(happened_at=LATER, months=(), sum="4.00", payment=3),
+        PaymentReturnCancelled(happened_at=LATER, months=(), sum="5.00", payment=3),
+        MoneyReturned(happened_at=LATER, sum="6.00", owed="0.00", repayment=2),
+        RepaymentCancelled(happened_at=LATER, sum="6.00", repayment=2),
+    ):
+        recorded.append(rows, "commission", event)
+    events = list_events(recorded, rows)[known:]
+    assert list(zip(list_names(events), (event["sum"] for event in events), strict=True)) == [
+        ("payment.recorded", "4.00"),
+        ("payment.return-cancelled", "5.00"),
+        ("repayment.recorded", "6.00"),
+        ("repayment.cancelled", "6.00"),
+    ]
+
+
 def test_decision_that_is_made_again_reopens_the_case(recorded: RecordedStore) -> None:
     rows = recorded.cases[HARDSHIP]
     stored = next(row for row in rows if row.type == "ApplicationDetermined")
@@ -167,10 +190,11 @@ def test_payments_to_people_on_a_list_are_events_of_its_case(recorded: RecordedS
     returned = share.model_copy(
         update={"sent_back": True}
     )  # as earlier releases wrote it, and once more for another change
-    for event in (returned, returned, paid):
+    repaid = share.model_copy(update={"movement": MoneyMovement(kind="repayment-recorded", sum=share.sum)})
+    for event in (returned, returned, paid, repaid):
         recorded.append(rows, "commission", event, batch)
     entries = recorded.list_entries(recorded.fold(rows))[known:]
-    assert list_names(entries) == ["payment.returned", "payment.confirmed"]
+    assert list_names(entries) == ["payment.returned", "payment.confirmed", "repayment.recorded"]
     assert {(e["about"], e["data"]["number"], e["sum"]) for e in entries} == {(application, LIST, share.sum)}
 
     waiting = recorded.fold([row for row in rows if row.type != "ListPaid"])
