@@ -225,7 +225,7 @@ problems:
       en: If the bank has returned the later payment too, record that on the recipient's page with its date. If both were sent on one day, choose the payment by its number.
   returned-payment-unclear:
     title: {kk: "Қай төлемнің қайтқаны белгісіз", ru: "Неясно, какая выплата вернулась", en: "It is unclear which payment came back"}
-    fix: {kk: "Қайтқан төлем жіберілген күнді (sent_on) көрсетіңіз. Ол күні екі төлем жіберілсе, алушының бетінде төлемді (payment) таңдаңыз.", ru: "Укажите день отправки вернувшейся выплаты (sent_on). Если в тот день отправили две, выберите выплату (payment) на странице получателя.", en: "Add the day on which it was sent (sent_on). If two were sent on that day, choose the payment (payment) on the recipient's page."}
+    fix: {kk: "Қайтқан төлем жіберілген күнді көрсетіңіз. Ол күні екі төлем жіберілсе, алушының бетінде төлемді таңдаңыз.", ru: "Укажите день отправки вернувшейся выплаты. Если в тот день отправили две, выберите выплату на странице получателя.", en: "Add the day on which it was sent. If two were sent on that day, choose the payment on the recipient's page."}
   no-return-to-cancel:
     title: {kk: "Бұл төлем қайтты деп жазылмаған", ru: "Возврат этой выплаты не записан", en: "No return is recorded for this payment"}
     fix: {kk: "Төлемді және айды тексеріңіз.", ru: "Проверьте выплату и месяц.", en: "Check the payment and the month."}
@@ -244,7 +244,7 @@ problems:
     fix: {kk: "Бұл басқа төлем болса, оның өз күні мен құжатын көрсетіңіз.", ru: "Если это другой платёж, укажите его день и документ.", en: "If this is another one, enter its own day and reference."}
   repayment-needs-reference:
     title: {kk: "Сомасы мен күні осындай қайтару растауды күтіп тұр", ru: "Возврат с той же суммой и днём уже ждёт подтверждения", en: "A repayment with the same sum and day awaits confirmation"}
-    fix: {kk: "Бұл басқа төлем болса, банк құжатының нөмірін (reference) көрсетіңіз.", ru: "Если это другой платёж, укажите номер документа банка (reference).", en: "If this is another one, add the number of the bank's paper (reference)."}
+    fix: {kk: "Бұл басқа төлем болса, банк құжатының нөмірін көрсетіңіз.", ru: "Если это другой платёж, укажите номер документа банка.", en: "If this is another one, add the number of the bank's paper."}
   bank-date-in-future:
     title: {kk: "Бұл күн әлі келген жоқ", ru: "Этот день ещё не наступил", en: "This day is in the future"}
     fix: {kk: "Күнін банк құжатымен салыстырыңыз.", ru: "Сверьте дату с документом банка.", en: "Compare the date with the bank's paper."}

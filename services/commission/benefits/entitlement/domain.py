@@ -245,6 +245,13 @@ class Entitlement(EntitlementBalance, Aggregate):
             if self.paid_at
         ]
         self.unreturned_payments = list(self.sent_payments)
+        self.earlier_sums: dict[date, Decimal] = {}
+        self.earlier_reservations: dict[str, Decimal] = {}
+        self.replaced_by: UUID | None = None
+        self.annulled = False
+        self._start_empty_records()
+
+    def _start_empty_records(self) -> None:
         self.payment_orders: dict[int, str] = {}
         self.payment_references: dict[int, str] = {}
         self.last_returned_sum = Decimal(0)
@@ -253,9 +260,6 @@ class Entitlement(EntitlementBalance, Aggregate):
         self.reported_returns: set[int] = set()
         self.contradicted_returns: dict[int, BankReport] = {}
         self.last_settled_contradiction: BankReport | None = None
-        self.earlier_sums: dict[date, Decimal] = {}
-        self.earlier_reservations: dict[str, Decimal] = {}
-        self.replaced_by: UUID | None = None
         self.stops: list[PaymentStop] = []
         self.spared_payments: dict[PaymentStop, tuple[int, ...]] = {}
         self.stop_authors: dict[PaymentStop, UUID] = {}
@@ -264,7 +268,6 @@ class Entitlement(EntitlementBalance, Aggregate):
         self.recorded_repayments: list[Repayment] = []
         self.last_repayment: Repayment | None = None  # the one that was last recorded or cancelled
         self.repayment_count = 0
-        self.annulled = False
 
     # -- personal data
 

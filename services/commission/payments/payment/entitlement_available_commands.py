@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Iterator
 from datetime import date
 from decimal import Decimal
+from typing import Any
 
 from services.commission.benefits.entitlement import api
 from services.commission.benefits.entitlement.domain import Entitlement
@@ -38,25 +39,29 @@ def offer_entitlement_commands(
     if returnable and not is_granted_in_kind(case):
         yield _offer_to_record_returned_payment(case, entitlement, returnable, today)
     yield from _offer_to_settle_returns(case, entitlement)
-    if grounds:
-        yield CandidateCommand(
-            "stop-payments" if entitlement.months else "stop-right",
-            circumstances.stop_benefit_payments,
-            path_params,
-            choices={"ground": grounds},
-            example={"since": min(entitlement.gives.first, today).isoformat()},
-            example_refusals=(BenefitAlreadyStopped,),
-        )
+    yield from _offer_stop_commands(entitlement, grounds, today)
+    yield from _offer_repayment_commands(case, entitlement)
+
+
+def _offer_stop_commands(entitlement: Entitlement, grounds: dict[str, str], today: date) -> Iterator[CandidateCommand]:
+    path_params = {"entitlement": entitlement.key}
+    form: dict[str, Any] = {
+        "choices": {"ground": grounds},
+        "example": {"since": min(entitlement.gives.first, today).isoformat()},
+        "example_refusals": (BenefitAlreadyStopped,),
+    }
+    if grounds and entitlement.months:
+        yield CandidateCommand("stop-payments", circumstances.stop_benefit_payments, path_params, **form)
+    elif grounds:
+        yield CandidateCommand("stop-right", circumstances.stop_benefit_payments, path_params, **form)
     if entitlement.stops:
-        stop_choices = {"ground": {stop.ground: grounds[stop.ground] for stop in entitlement.stops}}
         yield CandidateCommand(
             "take-stop-back",
             circumstances.resume_benefit_payments,
             path_params,
-            choices=stop_choices,
+            choices={"ground": {stop.ground: grounds[stop.ground] for stop in entitlement.stops}},
             explain_any_refusal=True,
         )
-    yield from _offer_repayment_commands(case, entitlement)
 
 
 def _offer_to_record_returned_payment(

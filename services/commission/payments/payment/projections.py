@@ -92,8 +92,7 @@ PAYABLE_ENTITLEMENTS_OF_PEOPLE_SQL = (
     " join events granted on granted.stream = 'entitlement:' || entitlement and granted.version = 1"
     f" {JOIN_REGISTRATION_EVENT_SQL} where {PAYEE_PSEUDONYM_SQL} = any($3::text[])"
 )
-CONTRADICTED_RETURNS_SQL = f"""select distinct split_part(latest.stream, ':', 2)::uuid as entitlement,
-    registered.data::jsonb ->> 'number' as number
+CONTRADICTED_RETURNS_SQL = f"""select distinct split_part(latest.stream, ':', 2)::uuid as entitlement
   from (
     select distinct on (stream, data::jsonb -> 'ordinal') stream, type from events
     where stream in (select stream from events where type in ('entitlement.sent-back', 'entitlement.account-held'))
@@ -101,7 +100,7 @@ CONTRADICTED_RETURNS_SQL = f"""select distinct split_part(latest.stream, ':', 2)
     order by stream, data::jsonb -> 'ordinal', version desc
   ) latest
   join events granted on granted.stream = latest.stream and granted.version = 1 {JOIN_REGISTRATION_EVENT_SQL}
-  where latest.type = 'entitlement.sent-back-contradicted' and registered.data::jsonb ->> 'provider' = $1 order by 2, 1"""
+  where latest.type = 'entitlement.sent-back-contradicted' and registered.data::jsonb ->> 'provider' = $1 order by 1"""
 COUNT_ENTITLEMENTS_BY_CATEGORY_SQL = ", ".join(
     f"count(*) filter (where {where}) as {part}" for part, where in SQL_FILTER_BY_ENTITLEMENT_CATEGORY.items()
 )
