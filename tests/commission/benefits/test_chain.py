@@ -142,8 +142,8 @@ class TestStops:
         await stop(district, grant, "moved-away", "2016-05-15")
         await stop(district, grant, "institution", "2016-06-15")
         await district.office.post_ok(EXECUTOR, f"/entitlements/{grant}/resumption", ground="institution", reason="-")
-        events = (await load_current_case(district, grant)).events.values()
-        assert [event.name for event in events][-3:] == ["GrantStopped", "StandingChanged", "StandingChanged"]
+        names = [event.name for event in (await load_current_case(district, grant)).events.values()]
+        assert (names.count("GrantStopped"), names.count("StandingChanged")) == (1, 2)
 
     async def test_right_cannot_be_stopped_after_its_last_day(self, district: District) -> None:
         right = await district.create_grant(0, "short-right")
