@@ -12,22 +12,25 @@ from eventsourcing.domain import event
 
 from services.commission.benefits.entitlement.balance import EntitlementBalance, spread_received_sums_over_months
 from services.commission.benefits.entitlement.refusals import (
-    BenefitAlreadyStopped,
-    BenefitEndsBeforeStopDate,
-    BenefitStopReasonNotRecorded,
     NoPaymentDue,
     NoPaymentMadeForMonth,
     NoRepaymentToCancel,
+    NoReturnToCancel,
     OverpaymentAlreadyRepaid,
     PaymentCameBackFromAccount,
+    RepaymentAlreadyRecorded,
     RepaymentExceedsDebt,
+    ReturnNotContradicted,
+    ReturnReportedByTreasury,
 )
 from services.commission.benefits.entitlement.values import (
     BLANK_BENEFIT,
     BLANK_PAYMENT_STOP,
+    BankReport,
     PaymentDetailsChange,
     PaymentStop,
     RecipientListPersonEntry,
+    Repayment,
     ReturnedAccount,
     SentPayment,
     make_entitlement_key,
@@ -43,7 +46,7 @@ from shared.kernel.commands.aggregate import Aggregate, ApplicantLookup, DomainE
 class Entitlement(EntitlementBalance, Aggregate):
     """A benefit granted to an applicant or to a person on a list of recipients. It continues after the case has ended.
 
-    Each payment is identified by its month. If the benefit replaces that of a cancelled decision, only the difference
+    Payments and repayments are numbered. If the benefit replaces that of a cancelled decision, only the difference
     is paid for each month. If the bank then returns a payment made under the cancelled decision, that sum becomes due
     here as well.
     """
@@ -117,10 +120,14 @@ class Entitlement(EntitlementBalance, Aggregate):
         at: datetime
 
     class BenefitPaid(Aggregate.Event, SensitiveModel):
+        """A payment was sent: on the pay list with the path `order`, or outside the pay lists under `reference`."""
+
         months: Annotated[tuple[date, ...], Sensitive(())]
         by: UUID
         at: datetime
         to: PaymentDetails | None = None
+        order: str | None = None
+        reference: Personal | None = None
 
     class PaymentReturnedByBank(Aggregate.Event):
         """The bank sent a payment back, so that month is due again.
@@ -136,6 +143,37 @@ class Entitlement(EntitlementBalance, Aggregate):
         at: datetime
         details_changed: bool = False
         ordinal: int | None = None
+        report: BankReport | None = None
+
+    class ReturnContradicted(Aggregate.Event):
+        """The treasury reported as paid a payment whose return is recorded. The chain is not paid until that is settled."""
+
+        ordinal: int
+        report: BankReport
+        by: UUID
+        at: datetime
+
+    class ReturnConfirmed(Aggregate.Event):
+        """A recorded return was confirmed: by the treasury, or by an executor after the treasury had contradicted it."""
+
+        ordinal: int
+        report: BankReport
+        by: UUID
+        at: datetime
+
+    class ReturnCancelled(Aggregate.Event, SensitiveModel):
+        """The return of these months of a payment was recorded by mistake, so they count as paid again."""
+
+        ordinal: int
+        months: Annotated[tuple[date, ...], Sensitive(())]
+        reason: Personal
+        by: UUID
+        at: datetime
+
+    class HoldLifted(Aggregate.Event):
+        """The account can be used again, because the return that had blocked it was cancelled."""
+
+        at: datetime
 
     class HeldForReturnedAccount(Aggregate.Event):
         """Payments were put on hold, because the bank returned another benefit's payment from the same account."""
@@ -155,26 +193,30 @@ class Entitlement(EntitlementBalance, Aggregate):
         spared: tuple[int, ...] = ()
 
     class BenefitResumed(Aggregate.Event, SensitiveModel):
-        """The benefit was resumed because it had been stopped by mistake."""
+        """The benefit was resumed because it had been stopped by mistake. `quashed` is true after a complaint."""
 
         stop: Annotated[PaymentStop, Sensitive(BLANK_PAYMENT_STOP)]
         reason: Personal
         by: UUID
         at: datetime
+        quashed: bool = False
 
     class OverpaymentRepaid(Aggregate.Event, SensitiveModel):
-        """The recipient repaid some or all of an overpayment."""
+        """The recipient repaid some or all of an overpayment on the day `on`."""
 
         sum: Annotated[str, Sensitive("0.00")]
         by: UUID
         at: datetime
+        on: date | None = None
+        reference: Personal | None = None
 
     class RepaymentCancelled(Aggregate.Event):
-        """The most recent repayment was cancelled because it was entered by mistake."""
+        """A repayment was entered by mistake. Events of earlier releases have no `ordinal`, and mean the latest one."""
 
         reason: Personal
         by: UUID
         at: datetime
+        ordinal: int | None = None
 
     @staticmethod
     def create_id(application: UUID, share: RecipientListPersonEntry | None = None) -> str:
@@ -203,14 +245,29 @@ class Entitlement(EntitlementBalance, Aggregate):
             if self.paid_at
         ]
         self.unreturned_payments = list(self.sent_payments)
-        self.last_returned_sum = Decimal(0)
         self.earlier_sums: dict[date, Decimal] = {}
         self.earlier_reservations: dict[str, Decimal] = {}
         self.replaced_by: UUID | None = None
+        self.annulled = False
+        self._start_empty_records()
+
+    def _start_empty_records(self) -> None:
+        self.payment_orders: dict[int, str] = {}
+        self.payment_references: dict[int, str] = {}
+        self.last_returned_sum = Decimal(0)
+        self.return_times: dict[SentPayment, datetime] = {}
+        self.returns_blocking_account: set[SentPayment] = set()
+        self.reported_returns: set[int] = set()
+        self.contradicted_returns: dict[int, BankReport] = {}
+        self.last_settled_contradiction: BankReport | None = None
         self.stops: list[PaymentStop] = []
         self.spared_payments: dict[PaymentStop, tuple[int, ...]] = {}
-        self.repayments: list[Decimal] = []
-        self.annulled = False
+        self.stop_authors: dict[PaymentStop, UUID] = {}
+        self.undone_stops: set[tuple[str, date]] = set()
+        self.quashed_stops: set[tuple[str, date]] = set()
+        self.recorded_repayments: list[Repayment] = []
+        self.last_repayment: Repayment | None = None  # the one that was last recorded or cancelled
+        self.repayment_count = 0
 
     # -- personal data
 
@@ -223,18 +280,28 @@ class Entitlement(EntitlementBalance, Aggregate):
 
         Earlier releases stored these values unencrypted, so deleting the recipient's key does not remove them.
         """
-        self.gives, self.months, self.stops, self.repayments = BLANK_BENEFIT, [], [], []
+        self.gives, self.months, self.stops, self.recorded_repayments = BLANK_BENEFIT, [], [], []
         self.sent_payments, self.unreturned_payments, self.earlier_sums = [], [], {}
+        self.contradicted_returns = {}
 
     # -- rules
 
-    def pay_due_months(self, until: date, by: UUID, at: datetime, to: PaymentDetails | None = None) -> None:
+    def pay_due_months(
+        self,
+        until: date,
+        by: UUID,
+        at: datetime,
+        to: PaymentDetails | None = None,
+        *,
+        order: str | None = None,
+        reference: Personal | None = None,
+    ) -> None:
         """Record payment of all months due up to `until`. Raises NoPaymentDue or PaymentCameBackFromAccount."""
         if not (months := self.get_months_due_for_payment(until)):
             raise NoPaymentDue
         if self.has_returned_payment:
             raise PaymentCameBackFromAccount
-        self._record_benefit_paid(months, by, at, to)
+        self._record_benefit_paid(months, by, at, to, order, reference)
 
     def tell_recipient_of_hold(self, at: datetime) -> None:
         """Tell the recipient, once, that money cannot be sent without usable payment details."""
@@ -249,14 +316,24 @@ class Entitlement(EntitlementBalance, Aggregate):
         )
 
     def recount_earlier_payments(self, received: Mapping[date, Decimal], at: datetime) -> None:
-        """Update the sums already received under a cancelled decision, after one of those payments was returned or repaid."""
-        if (
-            sums := spread_received_sums_over_months(received, self.months, Decimal(self.gives.sum))
-        ) != self.earlier_sums:
+        """Update the sums already received under a cancelled decision, after one of those payments was returned or repaid.
+
+        Raises RepaymentExceedsDebt if the recipient has repaid money here that would then not have been overpaid.
+        """
+        sums = spread_received_sums_over_months(received, self.months, Decimal(self.gives.sum))
+        if self.repaid_amount > self._calculate_overpayment(self.unreturned_payments, self.stops, sums):
+            raise RepaymentExceedsDebt(owed=f"{self.overpaid_amount:.2f}")
+        if sums != self.earlier_sums:
             self._record_earlier_payments_counted(sums, at)
 
     def record_payment_returned_by_bank(
-        self, month: date, reason: Personal, by: UUID, at: datetime, ordinal: int | None = None
+        self,
+        month: date,
+        reason: Personal,
+        by: UUID,
+        at: datetime,
+        ordinal: int | None = None,
+        report: BankReport | None = None,
     ) -> None:
         """Record that the bank sent back a month's payment: the one with this sequence number, or else the latest.
 
@@ -264,50 +341,70 @@ class Entitlement(EntitlementBalance, Aggregate):
         """
         if (sent := self.find_payment_not_returned_by_bank(month, ordinal)) is None:
             raise NoPaymentMadeForMonth
-        if self._is_overpayment(sent, self.stops) and sent.sum > self.overpaid_amount:
+        if not self.can_be_returned(sent):
             raise RepaymentExceedsDebt(owed=f"{self.overpaid_amount:.2f}")
         details_changed = month in self.months_paid_before_change and sent.to != self.payment_details
-        self._record_payment_returned_by_bank(month, reason, by, at, details_changed, sent.ordinal)
+        self._record_payment_returned_by_bank(month, reason, by, at, details_changed, sent.ordinal, report)
 
-    def stop_benefit(self, ground: str, since: date, by: UUID, at: datetime, zone: tzinfo) -> None:
-        """Stop the benefit for a legal reason, such as death.
+    def cancel_return(self, ordinal: int, month: date | None, reason: Personal, by: UUID, at: datetime) -> None:
+        """Cancel the mistaken return of a payment, or of one of its months.
 
-        Raises BenefitAlreadyStopped for the same reason and day, or BenefitEndsBeforeStopDate.
+        Raises NoReturnToCancel, or ReturnReportedByTreasury until the treasury reports the payment as paid.
         """
-        first = self.calculate_benefit_stop_date(since, zone)
-        if same := self.find_payment_stop(ground, since):
-            raise BenefitAlreadyStopped(since=same.since)
-        if first > self.last_benefit_date:
-            raise BenefitEndsBeforeStopDate
-        self._record_benefit_stopped(
-            PaymentStop(first, ground, since), by, at, self._list_payment_ordinals_recipient_may_keep(since, zone)
-        )
+        months = tuple(p.month for p in self.list_returned_parts_of_payment(ordinal) if month in (None, p.month))
+        if not months:
+            raise NoReturnToCancel
+        if ordinal in self.reported_returns:
+            raise ReturnReportedByTreasury
+        self._record_return_cancelled(ordinal, months, reason, by, at)
 
-    def resume_benefit(self, stop: PaymentStop | None, reason: Personal, by: UUID, at: datetime) -> None:
+    def confirm_return(self, ordinal: int, report: BankReport, by: UUID, at: datetime) -> None:
+        """Let a recorded return stand. Raises ReturnNotContradicted if an executor confirms one that nobody doubts."""
+        if not (report.order or ordinal in self.contradicted_returns):
+            raise ReturnNotContradicted
+        self._record_return_confirmed(ordinal, report, by, at)
+
+    def stop_benefit(
+        self, ground: str, arose: date, by: UUID, at: datetime, zone: tzinfo, *, claims_paid_sum: bool = False
+    ) -> None:
+        """Record a stop of this benefit's chain, unless it is already recorded. The chain decides whether it applies.
+
+        The recipient keeps the parts of a one-time sum that were sent by the day `arose`, unless `claims_paid_sum`.
+        """
+        if not self.find_payment_stop(ground, arose):
+            spared = () if claims_paid_sum else self._list_payment_ordinals_recipient_may_keep(arose, zone)
+            stop = PaymentStop(self.calculate_benefit_stop_date(arose), ground, arose)
+            self._record_benefit_stopped(stop, by, at, spared)
+
+    def resume_benefit(self, stop: PaymentStop, reason: Personal, by: UUID, at: datetime, *, quashed: bool) -> None:
         """Resume a benefit that was stopped by mistake.
 
-        Raises BenefitStopReasonNotRecorded. Raises OverpaymentAlreadyRepaid if the recipient has already repaid money
-        that was owed only because of this stop.
+        Raises OverpaymentAlreadyRepaid if the recipient has already repaid money that was owed only because of this stop.
         """
-        if stop is None:
-            raise BenefitStopReasonNotRecorded
-        if self.repaid_amount > self._calculate_sum_paid_for_stopped_months(
-            [other for other in self.stops if other != stop]
-        ):
+        others = [other for other in self.stops if other != stop]
+        if self.repaid_amount > self._calculate_overpayment(self.unreturned_payments, others, self.earlier_sums):
             raise OverpaymentAlreadyRepaid
-        self._record_benefit_resumed(stop, reason, by, at)
+        self._record_benefit_resumed(stop, reason, by, at, quashed)
 
-    def record_repayment(self, amount: Decimal, by: UUID, at: datetime) -> None:
-        """Record that the recipient repaid overpaid money. Raises RepaymentExceedsDebt if it is more than is owed."""
+    def record_repayment(
+        self, amount: Decimal, by: UUID, at: datetime, on: date | None = None, reference: Personal | None = None
+    ) -> None:
+        """Record that the recipient repaid overpaid money. Raises RepaymentAlreadyRecorded or RepaymentExceedsDebt."""
+        recorded = {(repayment.sum, repayment.on, repayment.reference) for repayment in self.recorded_repayments}
+        if reference and (amount, on, reference.text) in recorded:
+            raise RepaymentAlreadyRecorded
         if amount > self.overpaid_amount:
             raise RepaymentExceedsDebt(owed=f"{self.overpaid_amount:.2f}")
-        self._record_overpayment_repaid(f"{amount:.2f}", by, at)
+        self._record_overpayment_repaid(f"{amount:.2f}", by, at, on, reference)
 
-    def undo_repayment(self, reason: Personal, by: UUID, at: datetime) -> None:
-        """Cancel the most recent repayment. Raises NoRepaymentToCancel if there is none."""
-        if not self.repayments:
+    def undo_repayment(self, reason: Personal, by: UUID, at: datetime, ordinal: int | None = None) -> None:
+        """Cancel the repayment with this number, or else the latest. Raises NoRepaymentToCancel."""
+        if (repayment := self.find_repayment(ordinal)) is None:
             raise NoRepaymentToCancel
-        self._record_repayment_cancelled(reason, by, at)
+        self._record_repayment_cancelled(reason, by, at, repayment.ordinal)
+
+    def find_repayment(self, ordinal: int | None) -> Repayment | None:
+        return next((found for found in reversed(self.recorded_repayments) if ordinal in (None, found.ordinal)), None)
 
     # -- state
 
@@ -348,6 +445,7 @@ class Entitlement(EntitlementBalance, Aggregate):
         self.payment_details, self.months_paid_before_change = change.payment, self.paid_months
         self.has_returned_payment = self.is_recipient_told_of_hold = False
         self.details_changes.append(change)
+        self.returns_blocking_account.clear()
         self.returned_accounts = [old for old in self.returned_accounts if old.to not in (None, change.payment)]
 
     @event(HeldForReturnedAccount)
@@ -355,23 +453,48 @@ class Entitlement(EntitlementBalance, Aggregate):
         self.has_returned_payment = True
         self.returned_accounts.append(ReturnedAccount(self.payment_details, at))
 
+    @event(HoldLifted)
+    def lift_hold(self, at: datetime) -> None:
+        self.has_returned_payment = self.is_recipient_told_of_hold = False
+        self.returned_accounts = [old for old in self.returned_accounts if old.to != self.payment_details]
+
     @event(RecipientToldOfHold)
     def _record_recipient_told_of_hold(self, at: datetime) -> None:
         self.is_recipient_told_of_hold = True
 
     @event(BenefitPaid)
-    def _record_benefit_paid(self, months: tuple[date, ...], by: UUID, at: datetime, to: PaymentDetails | None) -> None:
+    def _record_benefit_paid(
+        self,
+        months: tuple[date, ...],
+        by: UUID,
+        at: datetime,
+        to: PaymentDetails | None,
+        order: str | None,
+        reference: Personal | None,
+    ) -> None:
         ordinal = self.sent_payments[-1].ordinal + 1 if self.sent_payments else 1
         unpaid, to = self.unpaid_sum_by_month, to or self.payment_details
         payments = [SentPayment(month, at, to, unpaid.get(month, Decimal(0)), ordinal) for month in months]
         self.sent_payments += payments
         self.unreturned_payments += payments
         self.has_returned_payment = self.is_recipient_told_of_hold = False
+        self.returns_blocking_account.clear()
         self.paid_at = at
+        if order:
+            self.payment_orders[ordinal] = order
+        if reference and reference.text:
+            self.payment_references[ordinal] = reference.text
 
     @event(PaymentReturnedByBank)
     def _record_payment_returned_by_bank(
-        self, month: date, reason: Personal, by: UUID, at: datetime, details_changed: bool, ordinal: int | None
+        self,
+        month: date,
+        reason: Personal,
+        by: UUID,
+        at: datetime,
+        details_changed: bool,
+        ordinal: int | None,
+        report: BankReport | None,
     ) -> None:
         self.has_returned_payment |= not details_changed
         sent = self.find_payment_not_returned_by_bank(month, ordinal)  # None after an erasure
@@ -380,20 +503,64 @@ class Entitlement(EntitlementBalance, Aggregate):
             self.returned_accounts.append(ReturnedAccount(sent_to, at))
         self.months_paid_before_change = tuple(paid for paid in self.months_paid_before_change if paid != month)
         self.unreturned_payments = [payment for payment in self.unreturned_payments if payment is not sent]
+        if sent:
+            self.return_times[sent] = at
+            if not details_changed:
+                self.returns_blocking_account.add(sent)
+            self._note_return_by_treasury(sent.ordinal, report)
+
+    @event(ReturnContradicted)
+    def contradict_return(self, ordinal: int, report: BankReport, by: UUID, at: datetime) -> None:
+        self.contradicted_returns[ordinal] = report
+        self.reported_returns.discard(ordinal)
+
+    @event(ReturnConfirmed)
+    def _record_return_confirmed(self, ordinal: int, report: BankReport, by: UUID, at: datetime) -> None:
+        self.contradicted_returns.pop(ordinal, None)
+        self._note_return_by_treasury(ordinal, report)
+
+    def _note_return_by_treasury(self, ordinal: int, report: BankReport | None) -> None:
+        if report and report.order:
+            self.reported_returns.add(ordinal)
+
+    @event(ReturnCancelled)
+    def _record_return_cancelled(
+        self, ordinal: int, months: tuple[date, ...], reason: Personal, by: UUID, at: datetime
+    ) -> None:
+        restored = [part for part in self.list_returned_parts_of_payment(ordinal) if part.month in months]
+        for part in restored:
+            if (account := ReturnedAccount(part.to, self.return_times.pop(part))) in self.returned_accounts:
+                self.returned_accounts.remove(account)
+            if self.details_changes and part.at <= self.details_changes[-1].happened_at:
+                self.months_paid_before_change += (part.month,)
+        self.returns_blocking_account.difference_update(restored)
+        self.unreturned_payments = [p for p in self.sent_payments if p in restored or p in self.unreturned_payments]
+        self.last_settled_contradiction = self.contradicted_returns.pop(ordinal, None)
 
     @event(BenefitStopped)
     def _record_benefit_stopped(self, stop: PaymentStop, by: UUID, at: datetime, spared: tuple[int, ...]) -> None:
         self.stops.append(stop)
-        self.spared_payments[stop] = spared
+        self.spared_payments[stop], self.stop_authors[stop] = spared, by
 
     @event(BenefitResumed)
-    def _record_benefit_resumed(self, stop: PaymentStop, reason: Personal, by: UUID, at: datetime) -> None:
+    def _record_benefit_resumed(
+        self, stop: PaymentStop, reason: Personal, by: UUID, at: datetime, quashed: bool
+    ) -> None:
         self.stops = [other for other in self.stops if other != stop]
+        self.undone_stops.add((stop.ground, stop.arose))
+        if quashed:
+            self.quashed_stops.add((stop.ground, stop.arose))
 
     @event(OverpaymentRepaid)
-    def _record_overpayment_repaid(self, sum: str, by: UUID, at: datetime) -> None:
-        self.repayments.append(Decimal(sum))
+    def _record_overpayment_repaid(
+        self, sum: str, by: UUID, at: datetime, on: date | None, reference: Personal | None
+    ) -> None:
+        self.repayment_count += 1
+        text = reference.text if reference else None
+        self.last_repayment = Repayment(self.repayment_count, Decimal(sum), on, text, at)
+        self.recorded_repayments.append(self.last_repayment)
 
     @event(RepaymentCancelled)
-    def _record_repayment_cancelled(self, reason: Personal, by: UUID, at: datetime) -> None:
-        self.repayments.pop()
+    def _record_repayment_cancelled(self, reason: Personal, by: UUID, at: datetime, ordinal: int | None) -> None:
+        self.last_repayment = self.find_repayment(ordinal)
+        self.recorded_repayments = [other for other in self.recorded_repayments if other != self.last_repayment]

@@ -14,6 +14,7 @@ from uuid import UUID, uuid4
 
 from services.commission.benefits.confirmation.domain import ConfirmationRequest, Proposal
 from services.commission.benefits.confirmation.handlers import is_confirmation_required, queue_for_confirmation
+from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import find_reason_payment_cannot_be_sent, get_payee
 from services.commission.benefits.entitlement.payer import load_payer
@@ -21,13 +22,14 @@ from services.commission.benefits.entitlement.payment_handlers import (
     authorize_caller_as_executor,
     load_entitlement_with_case,
 )
-from services.commission.benefits.entitlement.refusals import NobodyCanBePaid, NoPaymentDue
+from services.commission.benefits.entitlement.refusals import NobodyCanBePaid, NoPaymentDue, PaymentAwaitsCheckOfReturn
 from services.commission.benefits.entitlement.returned_accounts import (
     has_bank_account_bounced_payment,
     query_entitlements_with_returned_payment,
 )
 from services.commission.benefits.entitlement.updates import (
     notify_recipient_if_payment_is_on_hold,
+    prepare_for_payment,
     save_entitlement_and_budget_on_exit,
 )
 from services.commission.duties import require_not_barred_from_paying_case
@@ -80,7 +82,12 @@ async def load_queued_pay_list_payments(
     for case, entitlement in await load_entitlements_with_cases(work, keys):
         is_unchanged = entitlement.version == request.proposal.pinned_versions[entitlement.key]
         months = entitlement.get_months_due_for_payment(case.calendar.to_local_date(request.requested_at))
-        is_payable = is_unchanged and not get_payee(case, entitlement).is_personal_data_erased
+        chain = await load_chain(work, case, entitlement)
+        is_payable = is_unchanged and not (
+            get_payee(case, entitlement).is_personal_data_erased
+            or chain.lags_behind(case, entitlement)
+            or chain.find_case_with_contradicted_return()
+        )
         payments.append(DuePayment(case, entitlement, months if is_payable else ()))
     return payments
 
@@ -89,15 +96,7 @@ async def select_payments_for_next_pay_list(
     work: UnitOfWork, acting: ActorContext, provider: str, today: date, limit: int
 ) -> list[DuePayment]:
     """Return the payments for the next pay list. Raises NoPaymentDue or NobodyCanBePaid."""
-    payments = [
-        DuePayment(case, entitlement, months)
-        for case, entitlement in await _load_entitlements_to_pay(work, acting, provider, today, limit)
-        if (months := entitlement.get_months_due_for_payment(today))
-        and not (
-            get_payee(case, entitlement).is_personal_data_erased
-            or find_reason_payment_cannot_be_sent(case, entitlement)
-        )
-    ]
+    payments = await _load_due_payments(work, acting, provider, today, limit)
     if not payments:
         totals = await projections.query_payment_totals(work.store, provider, today)
         held = totals["unbanked"] + totals["returned"]
@@ -112,14 +111,20 @@ async def record_payments_on_new_pay_list(
     register, lines = await load_pay_list_register(work, provider), []
     await work.load_person_keys([register.key_id])
     await _emit_pay_list_drawn_event(work, provider, len(register.lists) + 1, payments)
+    order = build_pay_list_order_path(provider, len(register.lists) + 1)
     for case, entitlement, months in payments:
         payee, total = get_payee(case, entitlement), f"{entitlement.calculate_unpaid_sum_for_months(months):.2f}"
         async with save_entitlement_and_budget_on_exit(work, entitlement):
-            entitlement.pay_due_months(max(months), acting.account, work.now, payee.details)
+            entitlement.pay_due_months(max(months), acting.account, work.now, payee.details, order=order)
         payee_fields = {
             name: payee.as_personal_data(getattr(payee, name)) for name in ("number", "name", "account", "address")
         }
-        lines.append(PayListLine(application=case.application, sum=total, cash=payee.cash, **payee_fields))
+        payment, part = entitlement.sent_payments[-1].ordinal, entitlement.share.part if entitlement.share else None
+        lines.append(
+            PayListLine(
+                application=case.application, sum=total, cash=payee.cash, payment=payment, part=part, **payee_fields
+            )
+        )
     await notify_recipients_who_cannot_be_paid(work, acting, provider)
     register.add_pay_list_to_register(
         len(lines), f"{sum(Decimal(line.sum) for line in lines):.2f}", acting.account, work.now
@@ -152,32 +157,44 @@ async def _emit_pay_list_drawn_event(
     work.record_integration_event(subject, drawn)
 
 
-async def _load_entitlements_to_pay(
+async def _load_due_payments(
     work: UnitOfWork, acting: ActorContext, provider: str, today: date, limit: int
-) -> list[tuple[Case, Entitlement]]:
-    """Return up to `limit` benefits that are due and that the calling official may pay. The rest wait for another official.
+) -> list[DuePayment]:
+    """Return up to `limit` payments that are due and that the calling official may make. The rest wait for another official.
 
-    Raises OfficialIsPartyToCase or DeciderMayNotPay if the caller is barred from paying every due entitlement.
+    Raises OfficialIsPartyToCase, DeciderMayNotPay or PaymentAwaitsCheckOfReturn if that keeps every due payment back.
     """
-    payable: list[tuple[Case, Entitlement]] = []
-    bars: list[OfficialBarredFromCase] = []
-    while len(payable) < limit:
-        wanted, seen = limit - len(payable), len(payable) + len(bars)
+    payments: list[DuePayment] = []
+    bars: list[OfficialBarredFromCase | PaymentAwaitsCheckOfReturn] = []
+    seen = 0
+    while (wanted := limit - len(payments)) > 0:
         keys = await projections.query_entitlement_keys_in_category(
             work.store, provider, today, "payable", wanted, seen
         )
+        seen += len(keys)
         for case, entitlement in await load_entitlements_with_cases(work, keys):
             try:
-                await require_caller_not_party_to_case(work, acting.identity, case)
-                await require_not_barred_from_paying_case(work, case, acting.account)
-                payable.append((case, entitlement))
-            except OfficialBarredFromCase as bar:
+                if months := await _list_months_to_pay(work, acting, case, entitlement, today):
+                    payments.append(DuePayment(case, entitlement, months))
+            except (OfficialBarredFromCase, PaymentAwaitsCheckOfReturn) as bar:
                 bars.append(bar)
         if len(keys) < wanted:
             break
-    if bars and not payable:
+    if bars and not payments:
         raise bars[0]
-    return payable
+    return payments
+
+
+async def _list_months_to_pay(
+    work: UnitOfWork, acting: ActorContext, case: Case, entitlement: Entitlement, today: date
+) -> tuple[date, ...]:
+    await require_caller_not_party_to_case(work, acting.identity, case)
+    await require_not_barred_from_paying_case(work, case, acting.account)
+    if get_payee(case, entitlement).is_personal_data_erased:
+        return ()
+    await prepare_for_payment(work, case, entitlement)
+    is_held = find_reason_payment_cannot_be_sent(case, entitlement)
+    return () if is_held else entitlement.get_months_due_for_payment(today)
 
 
 async def notify_recipients_who_cannot_be_paid(work: UnitOfWork, acting: ActorContext, provider: str) -> str:
