@@ -7,61 +7,68 @@ from decimal import Decimal
 from services.intake.agencies.feed.projections import FEED_NAME
 from shared.case.annulment import is_annulled
 from shared.case.case import Case
+from shared.case.disputes.complaints import is_benefit_resumption_awaited, list_complaints
+from shared.case.money.payment_status import get_granted_benefit
 from shared.contracts.commission import GrantStopped
 from shared.contracts.complaints import ComplaintDecided
 from shared.contracts.money import GrantResumed
 from shared.contracts.topics import SERVICES
 from tests.simulation.office import COMMISSION, INTAKE, Json
 from tests.simulation.player import Player
-from tests.simulation.violations import Violation
-from tests.simulation.world import KnownCase, World
+from tests.simulation.violations import require
+from tests.simulation.world import PAYMENTS, KnownCase, World
+
+WORKERS = ("official", "colleague", "chair", "deputy", "member", "institute", "expert", "second-expert")
 
 
 @dataclass
 class AuditedCase:
-    """`benefit` is what the API shows of the case's entitlement, if it has one."""
+    """`state` is what the cabinet shows, and `benefit` what the officials see of the entitlement, if there is one."""
 
     known: KnownCase
     case: Case
+    state: Json
     benefit: Json | None
 
 
-def require(holds: object, invariant: str, detail: str) -> None:
-    if not holds:
-        raise Violation(invariant, detail)
+Chain = list[AuditedCase]
 
 
-async def audit(player: Player) -> None:
-    """Deliver all events, and check every invariant."""
+async def audit(player: Player) -> list[Chain]:
+    """Deliver all events and check the invariants. Return the chains as they were read."""
     await player.settle()
     world = player.world
     await _check_no_dead_letters(world)
     chains = [[await _load(world, known) for known in chain] for chain in world.chains.values()]
+    cases = [audited for chain in chains for audited in chain]
     await _check_register(world, chains)
+    await _check_work_is_queued(world, cases)
+    await _check_due_benefits_are_listed(world, cases)
+    for audited in cases:
+        await _check_sitting_agrees(world, audited)
+        _check_cabinet_agrees(audited)
     for chain in chains:
         _check_chain_stops_as_a_whole(chain)
         _check_no_quashed_ground_applies(player, chain)
-        for audited in chain:
-            await _check_sitting_agrees(world, audited)
+        _check_bank_agrees(player, chain)
+    return chains
 
 
 async def _load(world: World, known: KnownCase) -> AuditedCase:
     case = await world.load(known)
     has_benefit = known.is_granted and known.kind != "list" and not is_annulled(case)
     benefit = await world.office.find("official", f"{COMMISSION}/entitlements/{known.id}") if has_benefit else None
-    return AuditedCase(known, case, benefit)
+    return AuditedCase(known, case, await world.fetch_state(known), benefit)
 
 
 async def _check_no_dead_letters(world: World) -> None:
     for service in SERVICES:
         for held in await world.office.system.nodes[service].store.pool.fetch("select * from held"):
-            may_wait = (
-                held["reader"] == FEED_NAME and not held["error"]
-            )  # It publishes a case's events in causal order.
+            may_wait = held["reader"] == FEED_NAME and not held["error"]  # It keeps a case's events in causal order.
             require(may_wait, "dead-letter", f"{held['reader']} holds an event: {held['error'] or held['awaits']}")
 
 
-async def _check_register(world: World, chains: list[list[AuditedCase]]) -> None:
+async def _check_register(world: World, chains: list[Chain]) -> None:
     rows = (await world.office.find("official", f"{INTAKE}/register"))["items"]
     counts = Counter(world.find_case(row["id"]).chain for row in rows)
     for first, *_ in chains:
@@ -69,37 +76,90 @@ async def _check_register(world: World, chains: list[list[AuditedCase]]) -> None
         require(count == expected, "register", f"the application {first.known.chain} has {count} rows")
 
 
+async def _check_work_is_queued(world: World, cases: list[AuditedCase]) -> None:
+    missing = {audited.known.id: audited.known.name for audited in cases if _awaits_an_official(audited.case)}
+    for worker in WORKERS:
+        if not missing:
+            return
+        for task in (await world.office.find(worker, "/api/notification/v1/work"))["items"]:
+            missing.pop(task["application"], None)
+    require(not missing, "nobodys-work", f"no queue has {', '.join(missing.values())}")
+
+
+def _awaits_an_official(case: Case) -> bool:
+    if any(complaint.is_open or is_benefit_resumption_awaited(case, complaint) for complaint in list_complaints(case)):
+        return True
+    return any(list(opened.missing_parts) != ["applicant"] for opened in case.progress.open_steps)
+
+
+async def _check_due_benefits_are_listed(world: World, cases: list[AuditedCase]) -> None:
+    due = [a.known for a in cases if a.benefit and a.benefit["months"] and a.case.progress.ended]
+    listed = set()
+    for part in ("due", "goods") if due else ():
+        listed |= {
+            row["id"] for row in (await world.office.find("official", f"{PAYMENTS}/entitlements", part=part))["items"]
+        }
+    for known in due:
+        require(known.id in listed, "nobodys-payment", f"{known.name} is due, but not on the payments page")
+
+
 async def _check_sitting_agrees(world: World, audited: AuditedCase) -> None:
-    known, progress = audited.known, audited.case.progress
-    if known.sitting and not progress.ended:
-        sitting = await world.office.find("official", f"{COMMISSION}/sittings/{known.sitting}")
-        is_decided = any(
-            i["application"] == known.id and i["state"] in ("granted", "refused") for i in sitting["items"]
-        )
-        awaits_decision = any(opened.step.kind == "decide" for opened in progress.open_steps)
-        require(not (is_decided and awaits_decision), "sitting-disagrees", f"only the sitting has decided {known.name}")
+    known = audited.known
+    if known.sitting and any(opened.step.kind == "decide" for opened in audited.case.progress.open_steps):
+        items = (await world.office.find("official", f"{COMMISSION}/sittings/{known.sitting}"))["items"]
+        is_decided = any(item["application"] == known.id and item["state"] in ("granted", "refused") for item in items)
+        require(not is_decided, "sitting-disagrees", f"only the sitting has decided {known.name}")
 
 
-def _check_chain_stops_as_a_whole(chain: list[AuditedCase]) -> None:
-    benefits = {audited.known.name: audited.benefit for audited in chain if audited.benefit}
+def _check_cabinet_agrees(audited: AuditedCase) -> None:
+    name, given, benefit = audited.known.name, audited.state["given"], audited.benefit
+    open_steps = sorted(opened.step.code for opened in audited.case.progress.open_steps)
+    shown = sorted(step["step"] for step in audited.state["open"])
+    require(shown == open_steps, "cabinet-disagrees", f"{name} shows the steps {shown} instead of {open_steps}")
+    if given and benefit:
+        seen = (given["owed"], given["returned"], bool(given["stopped"]))
+        true = (benefit["owed"], benefit["returned"], bool(benefit["stopped"]))
+        require(seen == true, "cabinet-disagrees", f"{name} shows owed, repaid and stopped as {seen} instead of {true}")
+
+
+def _check_chain_stops_as_a_whole(chain: Chain) -> None:
+    benefits = {a.known.name: a.benefit for a in chain if a.benefit and get_granted_benefit(a.case)}
     for name, stopped in benefits.items():
         for other_name, other in benefits.items():
             is_due = stopped["stopped"] and not other["stopped"] and other["next"] and other["next"] >= stopped["since"]
-            owes = Decimal(stopped["owed"])
-            require(
-                not is_due, "chain-half-stopped", f"{name} is stopped and owes {owes}, but {other_name} is still due"
-            )
+            require(not is_due, "chain-half-stopped", f"{name} is stopped, but {other_name} is still due")
 
 
-def _check_no_quashed_ground_applies(player: Player, chain: list[AuditedCase]) -> None:
+def _check_no_quashed_ground_applies(player: Player, chain: Chain) -> None:
     """A ground is quashed if a benefit resumed after a won complaint. Only a new report can stop it on that ground."""
     events = sorted((e for audited in chain for e in audited.case.events.values()), key=lambda e: (e.at, e.version))
     stops = [event for event in events if isinstance(event.body, GrantStopped)]
     for won in (e for e in events if isinstance(e.body, ComplaintDecided) and e.body.about == "stop"):
-        resumed = next((e for e in events if isinstance(e.body, GrantResumed) and e.at == won.at), None)
-        if won.body.outcome == "cancelled" and resumed:
+        if won.body.outcome == "cancelled" and any(isinstance(e.body, GrantResumed) and e.at == won.at for e in events):
             ground = [stop for stop in stops if stop.at < won.at][-1].body.ground
             reports = [sent.at for sent in player.sent if sent.body.get("ground") == ground and sent.at > won.at]
             again = [stop for stop in stops if stop.body.ground == ground and won.at < stop.at]
             is_back = again and not any(reported <= again[0].at for reported in reports)
             require(not is_back, "quashed-stop-is-back", f"{chain[0].known.chain} is stopped again for {ground}")
+
+
+def _check_bank_agrees(player: Player, chain: Chain) -> None:
+    """By the bank's record, a chain has received at most its grant, apart from what it is known to owe."""
+    name = chain[0].known.chain
+    received = player.bank.received[name]
+    require(received >= 0, "more-returned-than-sent", f"{name} has received {received}")
+    if (granted := find_granted_sum(chain)) is not None:
+        owed = sum(Decimal(audited.benefit["owed"]) for audited in chain if audited.benefit)
+        require(received - owed <= granted, "overpaid", f"{name} got {received} of {granted}, and owes only {owed}")
+
+
+def find_granted_sum(chain: Chain) -> Decimal | None:
+    """Return the sum of the chain's latest benefit or signed contract. A list's depends on other lists, so it is None."""
+    if chain[0].known.kind == "list":
+        return None
+    for audited in reversed(chain):
+        if benefit := get_granted_benefit(audited.case):
+            return Decimal(benefit.total)
+        if audited.case.progress.ended and audited.case.progress.ended.outcome == "contract":
+            return Decimal(audited.case.awarded)
+    return Decimal(0)

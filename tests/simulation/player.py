@@ -17,7 +17,7 @@ from tests.simulation.bank import Bank
 from tests.simulation.forms import PEOPLE, Variations, fill_plainly
 from tests.simulation.moves import Move
 from tests.simulation.office import INTAKE, Json
-from tests.simulation.violations import Violation
+from tests.simulation.violations import Violation, require
 from tests.simulation.world import World
 
 INPUTS_TRIED_FOR_A_REFUSED_COMMAND = 200
@@ -58,24 +58,24 @@ class Player:
             self.world.days.append(self.world.today)
         if move.at and not (offer := offer or await self.find_offer(move)):
             return False
-        system.failpoint = move.crash or None
+        system.failpoint, was_settled = move.crash or None, system.is_settled
         has_happened = await (self._send_command(move, offer) if offer else self._make_other_move(move))
         await (system.lag(Random(move.lag)) if move.lag else system.settle())
         system.failpoint = None
-        await self._catch_up(move.name)
+        await self._catch_up(move.name, was_settled)
         return has_happened
 
     async def settle(self) -> None:
         await self.world.office.system.settle()
-        await self._catch_up("")
+        await self._catch_up("", was_settled=False)
 
-    async def _catch_up(self, new_case_name: str) -> None:
+    async def _catch_up(self, new_case_name: str, was_settled: bool) -> None:
         system = self.world.office.system
         self.world.learn_from_events(new_case_name)
         if system.logged_errors:
             raise Violation("logged-error", system.logged_errors[0])
         if system.is_settled:
-            await self.bank.pay_new_orders()
+            await self.bank.pay_new_orders(was_settled)
 
     async def find_offer(self, move: Move) -> Json | None:
         offers = self.list_alike(await self.world.fetch_offers(move.by, move.at), move.do, move.item)[move.nth :]
@@ -164,6 +164,22 @@ class Player:
             text = text.replace("uploaded-scan", response.json().get("id", ""))
         return json.loads(text)
 
+    async def _repeat_request(self, command: str, nth: int) -> bool:
+        """Send an earlier request again as a new one, as from a page that was left open. A return must not count twice."""
+        if not (earlier := [sent for sent in self.sent if sent.move.do == command][nth:]):
+            return False
+        move, offer, body, _ = earlier[0]
+        await self.settle()
+        received = dict(self.bank.received)
+        if not (await self._send(move, offer, body)).is_success:
+            return False
+        self.sent.append(SentCommand(move, offer, body, self.world.office.system.clock.at))
+        await self.settle()
+        was_undone = needs_confirmation(offer) or any(sent.move.do == "undo-sent-back" for sent in self.sent)
+        if command.startswith("record-") and command.endswith("sent-back") and not was_undone:
+            require(received == self.bank.received, "return-repeated", f"the repeated {command} counted again")
+        return True
+
     async def _make_other_move(self, move: Move) -> bool:
         office = self.world.office
         match move.do:
@@ -180,6 +196,8 @@ class Player:
                 await publish_editions(
                     office.system.nodes["intake"], [build_amended_edition(move.enter["of"], self.editions)]
                 )
+            case "repeat":
+                return await self._repeat_request(move.enter["command"], move.nth)
             case "bank":
                 return await self.bank.report(move.nth, move.enter["outcome"])
         return True

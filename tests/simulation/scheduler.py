@@ -14,6 +14,7 @@ from tests.simulation.office import Json
 from tests.simulation.player import Player, needs_confirmation
 from tests.simulation.progress import ACTORS_BY_STEP_KIND, FORWARD_COMMANDS, OFFICIALS, Progress
 from tests.simulation.system import FAILPOINTS
+from tests.simulation.undoing import UNDOING_COMMANDS
 from tests.simulation.world import KnownCase
 
 KIND_WEIGHTS = {"direct": 10, "benefit": 1, "list": 2, "competition": 2, "grant": 1}
@@ -23,6 +24,7 @@ MOVE_WEIGHTS = {
     "payment": 7,
     "bank": 5,
     "wait": 6,
+    "repeat": 4,
     "register": 2,
     "policy": 1,
     "edition": 0.5,
@@ -35,6 +37,7 @@ PLACES = ("intake", "expertise", "commission", "notification", "sitting", "benef
 MAX_OPENING_STEPS = 40
 MAX_MOVES_PER_COMMAND = 10
 SWITCHED_OFF_SHARE = 0.3
+UNDO_CHANCE = 0.15
 WEIGHT_BY_COMMAND = {
     **dict.fromkeys(("write-to-office", "write-to-applicant", "add-note", "request-document", "give-code"), 0.01),
     **dict.fromkeys(("replace-documents", "name-executor", "register-again", "remove-scan", "correct-note"), 0.03),
@@ -99,7 +102,8 @@ class Scheduler:
         lag = self.random.randrange(1, 1000) if self.random.random() < self.lag_chance else 0
         may_crash = move.do not in ("wait", "edition")  # No client retries these.
         crash = self.random.choice(FAILPOINTS) if may_crash and self.random.random() < self.crash_chance else ""
-        return replace(move, lag=lag, crash=crash)
+        undo = move.do in UNDOING_COMMANDS and self.random.random() < UNDO_CHANCE
+        return replace(move, lag=lag, crash=crash, undo=undo)
 
     async def _choose_move(self) -> Choice | None:
         [what] = self.random.choices(list(MOVE_WEIGHTS), self.move_weights)
@@ -115,7 +119,10 @@ class Scheduler:
                 return await self._go_forward(self._choose_case())
             case "payment":
                 return await self.progress.find_payment()
-            case "bank" if count := sum(transfer.outcome != "returned" for transfer in self.player.bank.transfers):
+            case "repeat" if names := [s.move.do for s in self.player.sent if not s.move.name]:
+                name = choose(names)
+                return Move("repeat", nth=self.random.randrange(names.count(name)), enter={"command": name}), None
+            case "bank" if count := len(self.player.bank.returnable):
                 return Move(
                     "bank", nth=self.random.randrange(count), enter={"outcome": choose(("paid", "returned"))}
                 ), None

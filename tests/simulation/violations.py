@@ -7,3 +7,8 @@ class Violation(Exception):
     def __init__(self, invariant: str, detail: str) -> None:
         super().__init__(f"{invariant}: {detail}")
         self.invariant = invariant
+
+
+def require(holds: object, invariant: str, detail: str) -> None:
+    if not holds:
+        raise Violation(invariant, detail)

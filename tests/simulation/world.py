@@ -104,6 +104,15 @@ class World:
             return f"{COMMISSION}/entitlements/{keys[0]}" if keys else None
         return f"/api/{kind}/v1/applications/{case.id}"
 
+    def name_benefit_place(self, entitlement: str) -> str:
+        for case in self.cases.values():
+            if entitlement in case.shares:
+                return f"benefit {case.name} {case.shares.index(entitlement) + 1}"
+        return f"benefit {self.find_case(entitlement).name}"
+
+    async def fetch_state(self, case: KnownCase) -> Json:
+        return await self.office.find("official", f"/api/notification/v1/applications/{case.id}")
+
     async def list_waiting_requests(self) -> list[Json]:
         return (await self.office.find("official", f"{PAYMENTS}/confirmations"))["waiting"]
 

@@ -1,0 +1,124 @@
+"""Ends a history: offered commands must finish every case and pay everybody, and then the sums must agree."""
+
+from collections.abc import AsyncIterator
+from dataclasses import dataclass, replace
+from datetime import date
+from decimal import Decimal
+
+from tests.simulation.acts import PROVIDER
+from tests.simulation.invariants import Chain, audit, find_granted_sum
+from tests.simulation.moves import Move
+from tests.simulation.office import BUDGET_YEARS, COMMISSION
+from tests.simulation.player import Player
+from tests.simulation.progress import FORWARD_COMMANDS, OFFICIALS, REFUSING_COMMANDS, Progress, Step
+from tests.simulation.violations import Violation, require
+from tests.simulation.world import PAYMENTS, KnownCase
+
+AMPLE_BUDGET = {"amount": "900000000"}
+LAST_PAYDAY = date(2027, 12, 20)
+MAX_STEPS_PER_CASE = 70
+MAX_WAITS_PER_CASE = 7
+MAX_PAYMENT_COMMANDS = 40
+UNBLOCKING_COMMANDS = ("confirm-sent-back", "hand-over", "name-account")
+
+
+@dataclass
+class Ending:
+    player: Player
+
+    def __post_init__(self) -> None:
+        self.world, self.progress = self.player.world, Progress(self.player)
+
+    async def finish(self) -> None:
+        await self.player.settle()
+        for year in BUDGET_YEARS:
+            await self.world.office.command("official", f"{COMMISSION}/budgets/{PROVIDER}/{year}", AMPLE_BUDGET, "PUT")
+        while unfinished := [case async for case in self._iter_unfinished_cases()]:
+            await self._finish_case(unfinished[0])
+        await self.player.play(Move("wait", enter={"days": max((LAST_PAYDAY - self.world.today).days, 0)}))
+        await self._pay_everybody()
+        await self._check_sums(await audit(self.player))
+
+    async def _iter_unfinished_cases(self) -> AsyncIterator[KnownCase]:
+        for case in self.world.cases.values():
+            if not (await self.world.load(case)).progress.ended:
+                yield case
+
+    async def _finish_case(self, case: KnownCase) -> None:
+        waits = 0
+        for _ in range(MAX_STEPS_PER_CASE):
+            if (progress := (await self.world.load(case)).progress).ended:
+                return
+            if await self._settle_request() or await self._do_next_step(case):
+                continue
+            if (waits := waits + 1) > MAX_WAITS_PER_CASE:
+                break
+            await self.player.play(Move("wait", enter={"days": 10}))
+        steps = ", ".join(opened.step.code for opened in progress.open_steps)
+        raise Violation(f"stuck {steps}", f"no offered command takes {case.name} further")
+
+    async def _do_next_step(self, case: KnownCase) -> bool:
+        """A sitting waits for all its applications, so the steps of the other unfinished cases count too."""
+        others = [other async for other in self._iter_unfinished_cases() if other is not case]
+        for names in (FORWARD_COMMANDS, REFUSING_COMMANDS):
+            if await self._do(await self.progress.find_next_step(case, names)):
+                return True
+        for other in others:
+            if await self._do(await self.progress.find_next_step(other, ("admit", "send-materials"))):
+                return True
+        return False
+
+    async def _do(self, step: Step | None) -> bool:
+        """Run the command with plain inputs, or else with any that it accepts."""
+        if step is None or await self.player.play(*step):
+            return step is not None
+        enter = await self.player.find_accepted_input(*step)
+        return enter is not None and await self.player.play(replace(step[0], enter=enter), step[1])
+
+    async def _settle_request(self) -> bool:
+        """Confirm the oldest waiting request, or reject it if it can no longer be confirmed."""
+        if not await self.world.list_waiting_requests():
+            return False
+        if await self._do(await self.progress.find_confirmation()):
+            return True
+        is_rejected = await self._do(await self.progress.find_command("official", "request 1", ("reject-request",)))
+        require(is_rejected, "stuck request", "a waiting request can be neither confirmed nor rejected")
+        return True
+
+    async def _pay_everybody(self) -> None:
+        for _ in range(MAX_PAYMENT_COMMANDS):
+            if not (await self._settle_request() or await self._make_next_payment()):
+                return
+        raise Violation("stuck payment", "paying never ends")
+
+    async def _make_next_payment(self) -> bool:
+        overview = await self.world.office.find("official", PAYMENTS)
+        blocked = [row["entitlement"] for row in overview["contradicted"]]
+        for part in ("goods", "returned", "unbanked"):
+            if overview["counts"][part]:
+                rows = await self.world.office.find("official", f"{PAYMENTS}/entitlements", part=part)
+                blocked += [row["id"] for row in rows["items"]]
+        if not (blocked or overview["counts"]["due"]):
+            return False
+        place = self.world.name_benefit_place(blocked[0]) if blocked else "payments"
+        self.progress.entered.clear()
+        for official in OFFICIALS:
+            if await self._do(
+                await self.progress.find_command(official, place, (*UNBLOCKING_COMMANDS, "draw-pay-list"))
+            ):
+                return True
+        raise Violation("stuck payment", f"no offered command at {place} pays what is due")
+
+    async def _check_sums(self, chains: list[Chain]) -> None:
+        received = self.player.bank.received
+        for chain in chains:
+            name, granted = chain[0].known.chain, find_granted_sum(chain)
+            if granted is not None and not any(audited.benefit and audited.benefit["stopped"] for audited in chain):
+                kept = received[name] - sum(Decimal(audited.benefit["owed"]) for audited in chain if audited.benefit)
+                require(kept == granted, "not-paid-in-full", f"{name} got {kept} of {granted}")
+        budgets = [
+            await self.world.office.find("official", f"{COMMISSION}/budgets/{PROVIDER}/{y}") for y in BUDGET_YEARS
+        ]
+        taken = sum(Decimal(budget["reserved"]) + Decimal(budget["earmarked"]) for budget in budgets)
+        total = sum(received.values())
+        require(taken == total, "budget-disagrees", f"the budgets hold {taken}, and the bank has paid {total}")
