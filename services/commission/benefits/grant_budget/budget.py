@@ -18,8 +18,10 @@ from services.commission.benefits.grant_budget.calls import record_granted_sums_
 from services.commission.benefits.grant_budget.shares import load_sums_taken_from_budget_by_case
 from shared.case.award import is_money_grant_in_force
 from shared.case.case import Case
+from shared.case.loading import load_case
 from shared.case.money.held_grant import require_vote_grants_no_less_than_cancelled_decision
 from shared.case.money.sum_ceiling import require_sum_within_ceiling
+from shared.case.successors import get_contract_sum, is_closed_after_successful_complaint
 from shared.case.withdrawal import PROTOCOL_STEP_KINDS
 from shared.contracts.commission import ApplicationDecided
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -59,13 +61,35 @@ async def _record_granted_sums_in_budgets(work: UnitOfWork, shares: Mapping[Case
 async def _record_granted_sum_in_yearly_budget(work: UnitOfWork, case: Case, share: GrantShare) -> None:
     """Record the sum granted to a case in the budget for the year in which the commission last voted on it.
 
-    If the commission also voted on the case in another year, remove the sum from that year's budget.
+    A sum that was kept for a successor stays in the year that kept it. If the commission also voted on the case in
+    another year, remove the sum from that year's budget.
     """
-    if not case.procedure.awards_sum:
+    if not (case.procedure.awards_sum and (years := _list_years_of_votes(case))):
         return
-    events = sorted(case.events.values(), key=lambda event: event.version)
-    years = [case.calendar.to_local_date(e.at).year for e in events if isinstance(e.body, ApplicationDecided)]
-    for year in set(years):
-        if budget := await work.find_aggregate(YearlyBudget, YearlyBudget.create_id(case.registered.provider, year)):
-            budget.set_grant_share(case.application, share if year == years[-1] else ZERO_GRANT_SHARE)
+    kept, rest = await _load_kept_sums_by_year(work, case), share.sum
+    for year in [*sorted({*kept, *years} - {years[-1]}), years[-1]]:
+        budget = await work.find_aggregate(YearlyBudget, YearlyBudget.create_id(case.registered.provider, year))
+        part = rest if year == years[-1] else min(rest, kept.get(year, Decimal(0)))
+        if budget:
+            if year != years[-1]:  # an earlier release may have given the kept sum back, and somebody else has it
+                part = min(part, budget.available_amount + budget.grants.get(case.application, ZERO_GRANT_SHARE).sum)
+            budget.set_grant_share(case.application, share._replace(sum=part) if part else ZERO_GRANT_SHARE)
             await save_budget(work, budget)
+        rest -= part
+
+
+async def _load_kept_sums_by_year(work: UnitOfWork, case: Case) -> dict[int, Decimal]:
+    """Return what each year's budget kept for this case when a complaint closed its predecessor's unsigned contract."""
+    if not (case.registered.held and case.registered.anew_of):
+        return {}
+    earlier = await load_case(work, case.registered.anew_of)
+    if not (is_closed_after_successful_complaint(earlier) and (years := _list_years_of_votes(earlier))):
+        return {}
+    kept = await _load_kept_sums_by_year(work, earlier)
+    increase = max(Decimal(get_contract_sum(earlier) or 0) - sum(kept.values()), Decimal(0))
+    return kept | {years[-1]: kept.get(years[-1], Decimal(0)) + increase}
+
+
+def _list_years_of_votes(case: Case) -> list[int]:
+    events = sorted(case.events.values(), key=lambda event: event.version)
+    return [case.calendar.to_local_date(e.at).year for e in events if isinstance(e.body, ApplicationDecided)]
