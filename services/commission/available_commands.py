@@ -16,6 +16,7 @@ from services.commission.contract.available_commands import (
 from services.commission.contract.domain import GrantContract, contract_stream_id
 from services.commission.decisions.determination.available_commands import offer_grant_or_refuse_commands
 from services.commission.decisions.result.available_commands import offer_result_document_commands
+from services.commission.payments.contract.available_commands import offer_contract_money_commands
 from services.commission.payments.payment.confirmation_commands import add_confirmation_commands
 from services.commission.payments.payment.entitlement_available_commands import offer_entitlement_commands
 from services.commission.payments.payment.list_available_commands import offer_recipient_list_commands
@@ -39,6 +40,7 @@ from services.commission.sitting.model.state import AgendaItem
 from services.commission.sitting.sum_available_commands import offer_commands_to_propose_grant_sum
 from services.commission.sitting.tenge import convert_to_tenge, load_monthly_calculation_index_by_act
 from shared.case.case import Case
+from shared.case.money.payment_details import pays_by_contract
 from shared.case.people.representation import can_act_for_applicant
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -59,11 +61,12 @@ async def offer_application_commands(
     if contract and is_contract_visible(case, contract, to_applicant=can_act_for_applicant(case, caller, work.now)):
         offers += await offer_to_enter_missing_contract_details(work, case, contract, caller, language)
         offers += offer_contract_commands(case, contract, caller)
+        offers += await offer_contract_money_commands(work, case, contract, language)
     offers += [offer async for offer in offer_result_document_commands(work, case, language, is_specimen=is_specimen)]
     offers += await offer_recipient_list_commands(work, case)
     offers += await _offer_decision_and_benefit_commands(work, case, language)
     offers += list_suspend_resume_extend_commands(case, language)
-    if case.procedure.gives is None:
+    if case.procedure.gives is None and not pays_by_contract(case.procedure):
         return offers
     return await add_confirmation_commands(
         work, caller, case.registered.provider, offers, lambda queued: queued.application == case.application, language

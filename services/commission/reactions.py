@@ -10,6 +10,14 @@ from services.commission.benefits.recipient_list.granting import (
 from services.commission.benefits.recipient_list.unbanked import when_list_is_paid_then_hold_next_batch
 from services.commission.benefits.stop.cancelled_stops import when_stop_is_cancelled_then_resume_benefit
 from services.commission.contract.handlers import close_contract_if_decision_was_cancelled
+from services.commission.payments.contract.account import (
+    when_account_changes_then_update_contract_money,
+    when_payment_details_are_corrected_then_change_contract_account,
+)
+from services.commission.revocations import (
+    when_grant_is_revoked_then_stop_paying,
+    when_revocation_is_quashed_then_restore_grant,
+)
 from services.commission.sitting.withdrawal import take_case_off_agenda
 from shared.case.annulment import is_annulment_pending_or_done
 from shared.case.case import Case
@@ -19,8 +27,9 @@ from shared.case.withdrawal import answer_withdrawal_requests, get_events_that_t
 from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.complaints import ComplaintDecided
 from shared.contracts.intake import ApplicantErased
-from shared.contracts.payment_details import ApplicantDetailsGiven
+from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetailsChanged
 from shared.contracts.people import ListPaid, PeopleGranted, PeopleHeld
+from shared.contracts.revocations import GrantRevoked
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
 from shared.kernel.subscriptions.reactions import Reaction
@@ -41,7 +50,13 @@ async def when_case_changes_then_answer_withdrawal_request(work: UnitOfWork, row
 
 async def when_complaint_is_decided_then_carry_it_out(work: UnitOfWork, row: EventRow) -> None:
     await when_stop_is_cancelled_then_resume_benefit(work, row)
+    await when_revocation_is_quashed_then_restore_grant(work, row)
     await close_contract_if_decision_was_cancelled(work, await load_case(work, row.subject or ""))
+
+
+async def when_details_are_given_then_apply_correction(work: UnitOfWork, row: EventRow) -> None:
+    await when_payment_details_are_corrected_then_change_them(work, row)
+    await when_payment_details_are_corrected_then_change_contract_account(work, row)
 
 
 async def _undo_work_on_withdrawn_case(work: UnitOfWork, case: Case) -> None:
@@ -59,7 +74,9 @@ REACTIONS_BY_EVENT_NAME: dict[str, Reaction] = {
     ApplicationDetermined.name(): when_recipient_list_is_approved_then_grant_first_batch,
     PeopleGranted.name(): when_recipient_batch_is_granted_then_grant_next,
     **dict.fromkeys((ListPaid.name(), PeopleHeld.name()), when_list_is_paid_then_hold_next_batch),
-    ApplicantDetailsGiven.name(): when_payment_details_are_corrected_then_change_them,
+    ApplicantDetailsGiven.name(): when_details_are_given_then_apply_correction,
+    PaymentDetailsChanged.name(): when_account_changes_then_update_contract_money,
+    GrantRevoked.name(): when_grant_is_revoked_then_stop_paying,
     ComplaintDecided.name(): when_complaint_is_decided_then_carry_it_out,
     ApplicantErased.name(): when_a_person_is_erased_then_remove_their_documents,
 }

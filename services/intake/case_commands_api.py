@@ -15,6 +15,7 @@ from services.intake.disputes.hearing.available_commands import (
     build_announce_refusal_commands,
     list_hearing_reply_commands,
 )
+from services.intake.disputes.revocation.available_commands import list_revocation_commands
 from services.intake.disputes.successor.available_commands import list_commands_to_cancel_refusal
 from services.intake.identity.account.counter_api import list_commands_to_decide_clerk_requests
 from shared.case.loading import load_case
@@ -26,8 +27,8 @@ from shared.web.command_request import log_data_access
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
 
-COMMAND_NAMES_WITH_APPLICANT_DATA = ("correct-registration", "register-again")
-"""The commands whose forms are prefilled with the applicant's name and contact details.
+COMMAND_NAMES_WITH_APPLICANT_DATA = ("correct-registration", "register-again", "revoke-grant")
+"""The commands whose forms are prefilled with the applicant's name, contact details or objections.
 
 A response that includes such a form reveals personal data, so it is recorded in the access log.
 """
@@ -54,6 +55,7 @@ async def list_application_commands(
         *await list_commands_to_ask_agencies(work, case, caller, language),
         *await list_commands_that_undo_mistakes(work, case, caller, language),
         *list_commands_to_cancel_refusal(case, caller),
+        *list_revocation_commands(case, caller, language),
     ]
     offers = await add_maximum_sum_hint_to_forms(work, case.edition, case.applied_at, offers, language)
     offers = await adapt_commands_to_hearing(

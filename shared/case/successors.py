@@ -32,11 +32,31 @@ def find_pending_decision_cancellation(case: Case) -> ComplaintDecided | None:
 
     A ruling is carried out by opening a new case, in which the application is decided again.
 
-    The new case has to wait until the responsible service has ended this one.
+    The new case has to wait until the responsible service has ended this one. A quashed revocation needs a new case too,
+    if it closed an unsigned contract.
     """
-    decisions = (e.body for e in case.events.values() if isinstance(e.body, ComplaintDecided))
-    decided = next((d for d in decisions if (d.about, d.outcome) == ("decision", "cancelled")), None)
-    return None if decided is None or find_decision_cancelled_event(case) else decided
+    satisfied = [
+        (e.version, e.body)
+        for e in case.events.values()
+        if isinstance(e.body, ComplaintDecided) and e.body.outcome == "cancelled"
+    ]
+    if not satisfied or find_decision_cancelled_event(case):
+        return None
+    revocation = find_revocation_that_closed_contract(case)
+    return next(
+        (
+            decided
+            for version, decided in satisfied
+            if decided.about == "decision"
+            or (decided.about == "revocation" and revocation and version > revocation.version)
+        ),
+        None,
+    )
+
+
+def find_revocation_that_closed_contract(case: Case) -> CaseEvent | None:
+    closed = case.get_latest_event(CaseClosed)
+    return case.events.get(closed.revocation) if closed and closed.revocation else None
 
 
 def is_closed_after_successful_complaint(case: Case) -> bool:

@@ -131,7 +131,7 @@ class ComplaintRegisteredData(ComplaintEventData):
 
     name = "complaint.registered"
 
-    about: str = Field(description="`decision`, `stop` or `silence`")
+    about: str = Field(description="`decision`, `stop`, `revocation` or `silence`")
     late: bool = Field(description="The complaint came after the time to complain")
     due: Instant
 

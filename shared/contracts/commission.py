@@ -304,8 +304,9 @@ class CaseClosed(Decision):
     """The head of the service provider closed the case because its contract was still unsigned at the deadline.
 
     If `complaint` is set, the contract was closed instead because that complaint has cancelled the decision. The sum
-    then stays reserved for the successor.
+    then stays reserved for the successor. If `revocation` is set, it was closed because of that `GrantRevoked` event.
     """
 
     reason: Personal
     complaint: UUID | None = None
+    revocation: UUID | None = None

@@ -24,18 +24,20 @@ class ApplicantDetailsGiven(CaseFact):
     """The applicant gave their address or their way of payment, with the application or in a correction of it.
 
     `corrected_by` is the clerk who entered a correction. A field that is null stays as it was. A corrected address counts
-    at once, and a corrected `payment` only once `PaymentDetailsChanged` follows.
+    at once, and a corrected `payment` only once `PaymentDetailsChanged` follows. `covers_contract` is false in the corrections
+    of earlier releases, which did not change the account of a contract.
     """
 
     payment: PaymentDetails | None = None
     corrected_by: UUID | None = None
     address: Personal | None = None
+    covers_contract: bool = False
 
 
 class PaymentDetailsChanged(CaseFact):
     """The applicant's bank account or choice of cash was changed. Later payments use the details in `payment`.
 
-    - `by`: the official who entered the details.
+    - `by`: the official who entered the details, or the applicant who entered them for a contract.
     - `confirmed_by`: the second official, if the provider requires one.
     - `correction`: the id of the `ApplicantDetailsGiven` event, if the change is a correction of the registration.
     """

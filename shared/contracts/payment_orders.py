@@ -3,7 +3,8 @@
 The agencies' feed follows from these events and from some older ones:
 
 - `payment.ordered`: `PayListDrawn`, or the `ContractSigned` or `ListPaid` of a case for which
-  `shared.case.money.payment_orders.find_payment_order_of_case` returns an order.
+  `shared.case.money.payment_orders.find_payment_order_of_case` returns an order, or a
+  `ContractBalanceChanged` whose `cause` is `ordered`.
 - `payment.confirmed`: `PaymentConfirmed`, or `ShareConfirmed` for a person on a list of recipients.
 - `payment.returned`: `ContractPaymentReturned`, `PaymentSentBack` (one for each month), or a `ShareChanged` whose
   `reports_return` is true. `PaymentSentBack` and `ShareChanged` do not say whether
@@ -14,7 +15,7 @@ list of recipients. The events about it are stored under that person's batch of 
 """
 
 from datetime import date
-from typing import Annotated
+from typing import Annotated, Literal
 from uuid import UUID
 
 from shared.contracts.common import CaseFact, PublicFact
@@ -23,9 +24,19 @@ from shared.contracts.sensitive import DataOwner, FreeText, Sensitive, Sensitive
 
 ORDERS_PATH = "/api/commission/v1/orders"
 
+ContractTask = Literal["conflict", "withheld", "due", "owed"]
+"""What officials must do about a contract's money.
 
-def build_contract_order_path(application: UUID) -> str:
-    return f"{ORDERS_PATH}/contracts/{application}"
+- `conflict`: a treasury's report contradicts an official's record.
+- `withheld`: an order must no longer be paid, and nobody has said whether it was.
+- `due`: money is due, and is ordered once the account is entered again.
+- `owed`: the payee must repay money.
+"""
+ContractBalanceCause = Literal["ordered", "paid", "returned", "repaid", "reversed", "account", "revoked", "restored"]
+
+
+def build_contract_order_path(application: UUID, number: int = 1) -> str:
+    return f"{ORDERS_PATH}/contracts/{application}" + (f"/repeats/{number}" if number > 1 else "")
 
 
 def build_recipient_list_order_path(application: UUID) -> str:
@@ -59,7 +70,8 @@ class PaymentConfirmed(CaseFact, SensitiveModel):
     """The treasury reported that it paid `sum` to the applicant on the day `on`, as line `line` of the order `order`.
 
     For a benefit, this confirms the latest `PaymentMade` with the same `months`. A grant by contract has no months.
-    `reference` is the treasury's own number of the transfer, if it gave one.
+    `reference` is the treasury's own number of the transfer, if it gave one. If `is_recorded_by_official` is true, an
+    official recorded a contract's payment from the bank's document instead.
     """
 
     order: str
@@ -68,14 +80,44 @@ class PaymentConfirmed(CaseFact, SensitiveModel):
     sum: SensitiveText
     months: Annotated[tuple[date, ...], Sensitive(())] = ()
     reference: FreeText = ""
+    is_recorded_by_official: bool = False
 
 
 class ContractPaymentReturned(CaseFact, SensitiveModel):
-    """The treasury reported that a contract's payment was returned on the day `on`. The payment order stays open."""
+    """A treasury or an official said that a contract's payment was returned on the day `on`.
+
+    `is_due` is false if the money will not be sent again, as after the grant's revocation.
+    """
 
     order: str
     on: date
     sum: SensitiveText
+    reference: FreeText = ""
+    reason: FreeText = ""
+    is_due: bool = True
+
+
+class ContractBalanceChanged(CaseFact, SensitiveModel):
+    """The money of a contract in force has changed. The event states the whole new balance, in tenge.
+
+    - `sum`: the sum of this change, if `cause` is `ordered` or `repaid`.
+    - `order`: the path of the latest payment order.
+    - `committed`: what the contract takes from the budgets.
+    - `outcome`, `on`, `reference` and `reason` describe the paid order or, if none is paid, the latest one.
+    """
+
+    cause: ContractBalanceCause
+    order: str
+    sum: SensitiveText = ""
+    paid: SensitiveText
+    repaid: SensitiveText
+    due: SensitiveText
+    owed: SensitiveText
+    committed: SensitiveText
+    is_revoked: bool
+    task: ContractTask | None
+    outcome: Literal["paid", "returned"] | None = None
+    on: date | None = None
     reference: FreeText = ""
     reason: FreeText = ""
 

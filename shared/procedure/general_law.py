@@ -73,6 +73,15 @@ class CarryOutRule(GeneralRule):
     term: Term
 
 
+class RevocationRule(GeneralRule):
+    """The rule that a grant obtained with knowingly false documents can be cancelled.
+
+    `ground` is the code of the general ground of refusal, and of the procedure's ground for stopping a benefit.
+    """
+
+    ground: str
+
+
 class GeneralGroundForRefusal(LegalGroundForRefusal):
     """A legal reason for refusing an application that applies to every public service."""
 
@@ -85,9 +94,10 @@ class GeneralLaw(RegulationModel):
     hearing: dict[date, HearingRule]
     complaint: dict[date, ComplaintRule]
     carry_out: dict[date, CarryOutRule]
+    revocation: dict[date, RevocationRule]
     grounds: dict[date, tuple[GeneralGroundForRefusal, ...]]
 
-    @field_validator("hearing", "complaint", "carry_out", mode="before")
+    @field_validator("hearing", "complaint", "carry_out", "revocation", mode="before")
     @classmethod
     def inherit_values_from_earlier_version(cls, changes: Mapping[date, dict[str, Any]]) -> dict[date, dict[str, Any]]:
         rules, rule = {}, dict[str, Any]()
@@ -116,6 +126,10 @@ def find_complaint_time_limits(day: date) -> ComplaintRule | None:
 
 def find_time_limit_to_carry_out_decision(day: date) -> CarryOutRule | None:
     return _find_rule_in_force(_load_general_law().carry_out, day)
+
+
+def find_revocation_rule(day: date) -> RevocationRule | None:
+    return _find_rule_in_force(_load_general_law().revocation, day)
 
 
 def list_general_refusal_grounds(day: date) -> tuple[GeneralGroundForRefusal, ...]:

@@ -14,6 +14,8 @@ complaint:
   2025-12-29: {within_if_untold: {months: 6}, assumed: true}    # the same amendment
 carry_out:
   2021-07-01: {term: {working_days: 5}, paragraph: "Code 86(3)", assumed: true}
+revocation:    # the head cancels a grant that was obtained with knowingly false documents, after a hearing; what was paid is owed
+  2021-07-01: {ground: unreliable-data, paragraph: "Code 84(6), 84(7)", assumed: true}    # the article's text was not at hand
 grounds:    # a later entry replaces the ground with the same code; the titles summarise the Law and do not quote it
   2021-07-01:
     - code: unreliable-data

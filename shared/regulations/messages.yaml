@@ -158,6 +158,32 @@ refusal-intended:
     kk: "Біз № {number} өтінім бойынша бас тартуды жоспарлап отырмыз. Бұл түпкілікті шешім емес. Қарсылық білдірудің соңғы мерзімі: {until:instant}. Ол үшін жеке кабинетте «Қарсылық білдіру» түймесін басыңыз немесе құжат тапсырған жерге келіп, жазбаша не ауызша айтыңыз. Негізі: {ground}. Себептері: {reasons}"
     ru: "Мы намерены отказать по заявке № {number}. Это не окончательное решение. Последний срок для возражения: {until:instant}. Нажмите «Возразить» в личном кабинете или придите туда, где подавали документы, и возразите письменно или устно. Основание: {ground}. Причины: {reasons}"
     en: "We intend to refuse application {number}. This is not the final decision. You may object until {until:instant}. Press “Object” in your cabinet, or come to the counter and object in writing or in person. Ground: {ground}. Reasons: {reasons}"
+revocation-intended:
+  values: [number, "until:instant", reasons]
+  title: {kk: "Сізге берілгеннің күші жойылуы мүмкін. Қарсылық білдіре аласыз", ru: "Назначенное Вам могут отменить. Вы можете возразить", en: "We intend to cancel your grant. You may object"}
+  text:
+    kk: "Біз № {number} өтінім бойынша құжаттарды көрінеу жалған деп санаймыз және берілгеннің күшін жоюды жоспарлап отырмыз. Онда төленгенді қайтару қажет болады. Бұл түпкілікті шешім емес. Қарсылықты жеке кабинеттен немесе құжат тапсырған жерде білдірудің соңғы мерзімі: {until:instant}. Себептері: {reasons}"
+    ru: "Мы считаем документы по заявке № {number} заведомо ложными и намерены отменить назначенное. Тогда выплаченное придётся вернуть. Это не окончательное решение. Последний срок для возражения в личном кабинете или при личном обращении: {until:instant}. Причины: {reasons}"
+    en: "We believe that the documents of application {number} were knowingly false, and intend to cancel the grant. You would then have to repay what was paid. This is not the final decision. You may object until {until:instant}, in your cabinet or at the counter. Reasons: {reasons}"
+revocation-dropped:
+  title: {kk: "Сізге берілгені күшінде қалады", ru: "Назначенное Вам остаётся в силе", en: "Your grant stays in force"}
+  text:
+    kk: "Біз оның күшін жоймау туралы шешім қабылдадық."
+    ru: "Мы решили его не отменять."
+    en: "We have decided not to cancel it."
+grant-revoked:
+  values: [number, law, reasons]
+  title: {kk: "Сізге берілгеннің күші жойылды", ru: "Назначенное Вам отменено", en: "Your grant is cancelled"}
+  text:
+    kk: "Құжаттар көрінеу жалған болғандықтан, № {number} өтінім бойынша берілгеннің күші жойылды. Бұдан былай ештеңе төленбейді, төленгені қайтарылуға тиіс. Негізі: {law}. Себептері: {reasons}"
+    ru: "Назначенное по заявке № {number} отменено, так как документы были заведомо ложными. Выплат больше не будет, а выплаченное подлежит возврату. Основание: {law}. Причины: {reasons}"
+    en: "The grant on application {number} is cancelled, because its documents were knowingly false. Nothing more is paid, and what was paid must be repaid. Legal basis: {law}. Reasons: {reasons}"
+contract-closed-for-revocation:
+  title: {kk: "Шарт жабылды", ru: "Договор закрыт", en: "The contract is closed"}
+  text:
+    kk: "Гранттың күші жойылғандықтан, оған енді қол қоюға болмайды."
+    ru: "Подписать его больше нельзя, так как грант отменён."
+    en: "It can no longer be signed, because the grant is cancelled."
 announcement-delivered:
   values: ["told_at:day", "until:instant"]
   title: {kk: Қарсылық білдіру мерзімі нақтыланды, ru: Уточнён срок для возражения, en: Your time to object was confirmed}
@@ -246,6 +272,40 @@ grant-payment-returned:
     kk: "{sum} теңге Сізге жетпеді. Грант сақталады. Шотыңызды нақтылау үшін бөлімге хабарласыңыз."
     ru: "До Вас не дошло {sum} тенге. Грант за Вами сохраняется. Обратитесь в отдел, чтобы уточнить счёт."
     en: "{sum} tenge didn't reach you. The grant stays due. Contact the department to check your account."
+grant-paid:
+  values: [sum, "day:day"]
+  title: {kk: "Грант төленді", ru: "Грант выплачен", en: "The grant was paid"}
+  text:
+    kk: "Бөлім Сізге {sum} теңге төленгенін жазды (төлем күні: {day:day}). Ақшаны алмасаңыз, бөлім басшысына хабарлаңыз."
+    ru: "Отдел записал, что {day:day} Вам выплачено {sum} тенге. Если Вы не получили деньги, сообщите руководителю отдела."
+    en: "The department recorded that {sum} tenge was paid to you on {day:day}. If you did not receive it, tell the head of the department."
+grant-ordered-again:
+  values: [sum]
+  title: {kk: "Грантқа жаңа төлем тапсырмасы берілді", ru: "На грант выдано новое платёжное поручение", en: "The grant was ordered again"}
+  text:
+    kk: "Сізге {sum} теңге төлеуге тапсырма берілді."
+    ru: "Выдано поручение выплатить Вам {sum} тенге."
+    en: "A payment of {sum} tenge to you was ordered."
+grant-record-reversed:
+  values: [sum, owed]
+  title: {kk: "Грант туралы жазба түзетілді", ru: "Запись о гранте исправлена", en: "A record about your grant was corrected"}
+  text:
+    kk: "Бөлім қате жазбаның күшін жойды. Төленді деп есептелетіні: {sum} теңге. Қайтарылуға тиіс сома: {owed} теңге."
+    ru: "Отдел отменил ошибочную запись. Выплаченным считается {sum} тенге. Подлежит возврату {owed} тенге."
+    en: "The department reversed a mistaken record. {sum} tenge now counts as paid. {owed} tenge remains to be repaid."
+grant-owed:
+  values: [sum]
+  title: {kk: "Шарт бойынша берешек бар", ru: "По договору возник долг", en: "You owe money under the contract"}
+  text:
+    kk: "Берешек: {sum} теңге. Оны қалай қайтару керегін бөлімнен сұраңыз. Күшін жою туралы шағым қаралып жатқанда, ол талап етілмейді."
+    ru: "Долг: {sum} тенге. Как его вернуть, узнайте в отделе. Пока рассматривается жалоба на отмену, его не требуют."
+    en: "The debt is {sum} tenge. Ask the department how to repay it. It is not collected while a complaint about a cancellation is open."
+grant-restored:
+  title: {kk: "Грант қалпына келтірілді", ru: "Грант восстановлен", en: "Your grant is restored"}
+  text:
+    kk: "Шарт қайтадан күшінде. Грантты қайтарудың қажеті жоқ."
+    ru: "Договор снова действует. Возвращать грант не нужно."
+    en: "The contract is in force again. You do not have to repay the grant."
 payment-held:
   title: {kk: Төлем үшін банк шотыңыз қажет, ru: Для выплаты нужен Ваш счёт, en: Your bank account is needed for the payment}
   text:

@@ -245,6 +245,9 @@ intake:
   GET /applications/{application}/notes: officials auditor
   POST /applications/{application}/documents/{digest}/removal: provider-officials clerk@settlement
   POST /applications/{application}/cancellation: head
+  POST /applications/{application}/revocation/announcement: head
+  POST /applications/{application}/revocation/dropping: head
+  POST /applications/{application}/revocation: head
   POST /applications/{application}/annulment: provider-officials clerk@settlement
   POST /applications/{application}/corrections: clerk clerk@settlement
   POST /applications/{application}/password-code: clerk clerk@settlement
@@ -372,6 +375,13 @@ commission:
   POST /contracts/{application}/decline: applicant clerk
   POST /contracts/{application}/closure: head
   PUT /contracts/{application}/requisites: applicant clerk head
+  GET /contracts/{application}/money: payment-readers
+  PUT /contracts/{application}/account: executor
+  POST /contracts/{application}/payments: executor
+  POST /contracts/{application}/returns: executor
+  POST /contracts/{application}/repayments: executor
+  POST /contracts/{application}/reversals: executor
+  POST /contracts/{application}/restoration: executor
   GET /applications/{application}/verdict: provider-officials auditor
 
   GET /budgets/{provider}/{year}: payment-readers
@@ -385,6 +395,7 @@ commission:
   GET /payments/{provider}/pay-lists/{number}: account-readers
   POST /payments/{provider}/pay-lists: executor
   GET /payments/{provider}/confirmations: account-readers
+  GET /payments/{provider}/contracts: payment-readers
   GET /payments/{provider}/review: head auditor
   GET /payments/{provider}/circumstances/template.xlsx: payment-readers
   POST /payments/{provider}/circumstances: executor
@@ -394,6 +405,9 @@ commission:
   GET /orders/contracts/{application}: outside-agency
   POST /orders/contracts/{application}/outcomes: outside-agency
   GET /orders/contracts/{application}/outcomes: payment-readers
+  GET /orders/contracts/{application}/repeats/{number}: outside-agency
+  POST /orders/contracts/{application}/repeats/{number}/outcomes: outside-agency
+  GET /orders/contracts/{application}/repeats/{number}/outcomes: payment-readers
   GET /orders/pay-lists/{provider}/{number}: outside-agency
   POST /orders/pay-lists/{provider}/{number}/outcomes: outside-agency
   GET /orders/pay-lists/{provider}/{number}/outcomes: payment-readers

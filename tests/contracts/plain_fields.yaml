@@ -13,6 +13,7 @@ The benefit of a list of recipients, which belongs to many people: >
 The path of a payment order, its provider and the codes of its procedures: >
   ContractPaymentReturned.order PayListDrawn.lines PayListDrawn.order PayListDrawn.provider PaymentConfirmed.order
   PaymentOutcomes.OutcomeReported.order ShareConfirmed.order
+  ContractBalanceChanged.order ContractSum.provider
 
 The treasury that read an order or reported a payment, and the route that it used: >
   PaymentOrderRead.agency PaymentOrderRead.ground PaymentOrderRead.route PaymentOrderRead.title

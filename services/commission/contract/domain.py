@@ -7,7 +7,9 @@ It is drafted with the last decision on the application and comes into force whe
 
 import json
 from collections.abc import Mapping
-from datetime import datetime
+from dataclasses import replace
+from datetime import date, datetime
+from decimal import Decimal
 from typing import Literal
 from uuid import UUID
 
@@ -24,11 +26,13 @@ from services.commission.contract.refusals import (
     NotAContractParty,
     SigningDeadlineNotPassed,
 )
+from services.commission.contract.values import ContractOrder, EntryKind, MoneyEntry
 from shared.contracts.canonical import canonical, digest_of
 from shared.contracts.common import Digest
-from shared.contracts.personal import Personal
+from shared.contracts.payment_details import PaymentDetails
+from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.contracts.schema_names import published_as
-from shared.contracts.sensitive import SensitiveModel, SensitiveText
+from shared.contracts.sensitive import DataOwner, SensitiveModel, SensitiveText
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT_PARTY
 
@@ -81,10 +85,21 @@ class ContractSignature(BaseModel):
         return (self.scan, *self.more_scans) if self.scan else ()
 
 
+class ContractSum(SensitiveModel):
+    """A sum in an event. The provider's key encrypts it, so that totals survive the payee's erasure."""
+
+    provider: str
+    sum: SensitiveText
+
+    def get_data_owner(self) -> DataOwner:
+        return DataOwner(derive_provider_encryption_key_id(self.provider))
+
+
 class GrantContract(Aggregate):
     """A grant contract. The parties sign the same text in any order.
 
-    The applicant may decline it, and the head of the office may close it if it stays unsigned.
+    The applicant may decline it, and the head of the office may close it if it stays unsigned. Once it is in force,
+    its stream also holds its payment orders and what officials record about its money.
     """
 
     class ContractDrafted(Aggregate.Created, SensitiveModel):
@@ -125,11 +140,44 @@ class GrantContract(Aggregate):
         at: datetime
 
     class UnsignedContractClosed(Aggregate.Event):
-        """`complaint` is set if the contract was closed because that complaint cancelled the decision."""
+        """`complaint` or `revocation` is set if the contract was closed because it cancelled the grant."""
 
         reason: Personal
         at: datetime
         complaint: UUID | None = None
+        revocation: UUID | None = None
+
+    class PaymentOrdered(Aggregate.Event, ContractSum):
+        """Earlier releases did not write this event. Their only order follows from `ContractCameIntoForce`."""
+
+        number: int
+        to: PaymentDetails | None
+        by: UUID | None
+        at: datetime
+
+    class EntryRecorded(Aggregate.Event, ContractSum):
+        kind: EntryKind
+        order: int | None
+        on: date
+        reference: Personal
+        reason: Personal | None
+        reports_seen: int
+        by: UUID
+        at: datetime
+
+    class EntryReversed(Aggregate.Event):
+        entry: int
+        reason: Personal
+        by: UUID
+        at: datetime
+
+    class ContractRevoked(Aggregate.Event):
+        by: UUID | None
+        at: datetime
+
+    class ContractRestored(Aggregate.Event):
+        by: UUID
+        at: datetime
 
     @staticmethod
     def create_id(terms: GrantContractTerms) -> str:
@@ -155,6 +203,9 @@ class GrantContract(Aggregate):
         self.signed_at: dict[str, datetime] = {}
         self.in_force = False
         self.end_state: Literal["declined", "closed"] | None = None
+        self.orders: dict[int, ContractOrder] = {}
+        self.entries: dict[int, MoneyEntry] = {}
+        self.is_revoked = False
 
     @property
     def entered_requisites(self) -> Mapping[str, Mapping[str, str]]:
@@ -229,6 +280,47 @@ class GrantContract(Aggregate):
         if not (self.in_force or self.end_state):
             self._record_contract_closed(reason, at, complaint)
 
+    def close_for_revocation(self, revocation: UUID, reason: Personal, at: datetime) -> None:
+        if not (self.in_force or self.end_state):
+            self._record_contract_closed(reason, at, None, revocation)
+
+    # -- money, whose rules also need the treasury's reports and so are in `payments/contract`
+
+    @event(PaymentOrdered)
+    def order_payment(
+        self, number: int, provider: str, sum: str, to: PaymentDetails | None, by: UUID | None, at: datetime
+    ) -> None:
+        self.orders[number] = ContractOrder(number, Decimal(sum), at, to)
+
+    @event(EntryRecorded)
+    def record_entry(
+        self,
+        kind: EntryKind,
+        order: int | None,
+        provider: str,
+        sum: str,
+        on: date,
+        reference: Personal,
+        reason: Personal | None,
+        reports_seen: int,
+        by: UUID,
+        at: datetime,
+    ) -> None:
+        number, texts = len(self.entries) + 1, (reference.text or "", (reason.text if reason else None) or "")
+        self.entries[number] = MoneyEntry(number, kind, order, Decimal(sum), on, *texts, reports_seen)
+
+    @event(EntryReversed)
+    def reverse_entry(self, entry: int, reason: Personal, by: UUID, at: datetime) -> None:
+        self.entries[entry] = replace(self.entries[entry], reversal=reason.text or "")
+
+    @event(ContractRevoked)
+    def revoke(self, by: UUID | None, at: datetime) -> None:
+        self.is_revoked = True
+
+    @event(ContractRestored)
+    def restore(self, by: UUID, at: datetime) -> None:
+        self.is_revoked = False
+
     # -- helpers
 
     def _decline_contract(self, reason: Personal | None, at: datetime) -> None:
@@ -278,13 +370,17 @@ class GrantContract(Aggregate):
     @event(ContractCameIntoForce)
     def _record_contract_came_into_force(self, at: datetime) -> None:
         self.in_force = True
+        if amount := Decimal(self.terms.amount or 0):
+            self.orders[1] = ContractOrder(1, amount, max(self.signed_at.values()))
 
     @event(DeclinedByApplicant)
     def _record_contract_declined(self, reason: Personal | None, at: datetime) -> None:
         self.end_state = "declined"
 
     @event(UnsignedContractClosed)
-    def _record_contract_closed(self, reason: Personal, at: datetime, complaint: UUID | None) -> None:
+    def _record_contract_closed(
+        self, reason: Personal, at: datetime, complaint: UUID | None, revocation: UUID | None = None
+    ) -> None:
         self.end_state = "closed"
 
 
@@ -300,4 +396,9 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "contract.came-into-force": GrantContract.ContractCameIntoForce,
     "contract.declined": GrantContract.DeclinedByApplicant,
     "contract.closed": GrantContract.UnsignedContractClosed,
+    "contract.payment-ordered": GrantContract.PaymentOrdered,
+    "contract.entry-recorded": GrantContract.EntryRecorded,
+    "contract.entry-reversed": GrantContract.EntryReversed,
+    "contract.revoked": GrantContract.ContractRevoked,
+    "contract.restored": GrantContract.ContractRestored,
 }

@@ -3,11 +3,25 @@
 from collections.abc import Iterable
 from dataclasses import replace
 from datetime import datetime
-from uuid import UUID
+from uuid import UUID, uuid4
 
 from services.commission.access import COMMISSION_API_PREFIX
+from services.commission.benefits.confirmation.handlers import (
+    close_duplicate_confirmation_requests,
+    is_confirmation_required,
+    queue_for_confirmation,
+)
+from services.commission.benefits.entitlement.values import PaymentDetailsChange
 from services.commission.benefits.grant_budget.budget import release_money_if_no_longer_granted
 from services.commission.contract.access import SIGN_CONTRACT_STEP, is_contract_visible, should_case_get_contract
+from services.commission.contract.account import (
+    build_request_to_confirm_account,
+    find_account_in_requisites,
+    load_latest_account,
+    load_replaced_account,
+    put_account_into_requisites,
+    record_account_change,
+)
 from services.commission.contract.commands import (
     CloseCase,
     CompleteContract,
@@ -19,6 +33,7 @@ from services.commission.contract.documents import build_contract_document
 from services.commission.contract.domain import GrantContract, GrantContractTerms, contract_stream_id
 from services.commission.contract.refusals import CannotSignForAnotherParty, ContractContested, NotAContractParty
 from services.commission.contract.requisites import (
+    ContractDetailsByParty,
     ContractPartyDetails,
     merge_party_details,
     require_complete_party_details,
@@ -36,7 +51,8 @@ from shared.case.people.representation import (
 )
 from shared.case.successors import find_pending_decision_cancellation, get_contract_sum
 from shared.contracts.canonical import canonical, digest_of
-from shared.contracts.personal import Personal
+from shared.contracts.payment_details import PaymentDetails
+from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.documents.issuing import DocumentIssuer, DocumentToStore, StoredDocument, build_document_location
 from shared.documents.published import load_act_document_settings
 from shared.documents.scans import check_and_hash_scans
@@ -66,7 +82,7 @@ async def draft_contracts_if_granted(
             case,
             await load_act_document_settings(work, case.edition.act.code),
             case.get_current_step(SIGN_CONTRACT_STEP).parts,
-            {},
+            put_account_into_requisites({}, await load_replaced_account(work, case)),
             issuer.specimens,
         )
         for case in granted
@@ -107,14 +123,51 @@ def _create_contract(
 async def complete_contract(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: CompleteContract, issuer: DocumentIssuer
 ) -> str:
-    """Add or correct the parties' details (such as a bank account) in an unsigned contract, and draft the contract again."""
+    """Add or correct the parties' details (such as a bank account) in an unsigned contract, and draft the contract again.
+
+    Under the policy `four-eyes`, the applicant's account waits for a second official unless the applicant entered it.
+    """
     contract, case = await _load_contract_and_case(work, acting, application)
     _authorize_entering_party_details(work, acting, case, contract, set(command.requisites))
     case.require_case_not_ended()
     contract.require_unsigned()
     await require_may_enter_applicant_bank_account(work, case, acting.account, command.requisites)
+    typed = merge_party_details({}, command.requisites, contract.terms.parties)
+    if account := find_account_in_requisites(case, typed):
+        await _change_account_or_queue_for_confirmation(work, acting, case, account, issuer)
+    entered = merge_party_details(contract.entered_requisites, command.requisites, contract.terms.parties)
+    await _redraft_contract(work, case, contract, entered, issuer)
+    return str(application)
+
+
+async def _change_account_or_queue_for_confirmation(
+    work: UnitOfWork, acting: ActorContext, case: Case, account: PaymentDetails, issuer: DocumentIssuer
+) -> None:
+    if account == await load_latest_account(work, case):
+        return
+    change = PaymentDetailsChange(payment=account, by=acting.account, happened_at=work.now)
+    request = build_request_to_confirm_account(work, case, change, uuid4())
+    if work.actor.role != Role.APPLICANT and await is_confirmation_required(work, case.registered.provider):
+        await queue_for_confirmation(work, request)
+        return
+    await close_duplicate_confirmation_requests(work, request)
+    for other in await record_account_change(work, case, change):
+        if other is not case:
+            await print_latest_account_if_unsigned(work, other, issuer)
+
+
+async def print_latest_account_if_unsigned(work: UnitOfWork, case: Case, issuer: DocumentIssuer) -> None:
+    contract = await work.find_aggregate(GrantContract, contract_stream_id(case.application))
+    if contract and not (contract.signatures or contract.end_state or case.progress.ended):
+        await _redraft_contract(work, case, contract, contract.entered_requisites, issuer)
+
+
+async def _redraft_contract(
+    work: UnitOfWork, case: Case, contract: GrantContract, entered: ContractDetailsByParty, issuer: DocumentIssuer
+) -> None:
+    """Draft the contract again if its details change. The applicant's account is the latest that has taken effect."""
     terms, settings = contract.terms, await load_act_document_settings(work, case.edition.act.code)
-    entered = merge_party_details(contract.entered_requisites, command.requisites, terms.parties)
+    entered = put_account_into_requisites(entered, await load_replaced_account(work, case))
     requisites = ContractPartyDetails(case, settings, terms.parties, entered, issuer.specimens)
     incomplete, version = requisites.list_parties_with_missing_details(), len(contract.drafted_at) + 1
     if (entered, incomplete) != (contract.entered_requisites, contract.incomplete):
@@ -125,7 +178,6 @@ async def complete_contract(
         typed = Personal(person=case.person, text=canonical(entered))
         contract.redraft_contract(stored.digest, stored.code, typed, incomplete, work.now)
         work.save_aggregate(contract)
-    return str(application)
 
 
 def _authorize_entering_party_details(
@@ -188,6 +240,7 @@ async def sign_contract(
     await require_no_open_hearing_on_decision(work, case, case.get_current_step(SIGN_CONTRACT_STEP).code)
     contract.sign_contract_as_party(command.party, acting.account, command.digest, at, represents=represents)
     is_new = bool(contract.pending_events)
+    await _order_payment_if_just_signed(work, case, contract)
     _save_contract(work, contract, case, at)
     if is_new:
         await issuer.verify_and_record_signature(work, case, command.signature, contract.text)
@@ -207,8 +260,17 @@ async def record_paper_signature(
     contract.record_paper_signature(acting.account, first, command.digest, at, tuple(more))
     for file in files_by_digest.values() if contract.pending_events else ():
         work.add_document(case.person, file)
+    await _order_payment_if_just_signed(work, case, contract)
     _save_contract(work, contract, case, at)
     return str(application)
+
+
+async def _order_payment_if_just_signed(work: UnitOfWork, case: Case, contract: GrantContract) -> None:
+    """Fix the account of the first payment order, so that no later correction changes what a treasury has read."""
+    if contract.pending_events and (order := contract.orders.get(1)):
+        provider, to = case.registered.provider, await load_latest_account(work, case)
+        await work.load_person_keys([derive_provider_encryption_key_id(provider)])
+        contract.order_payment(1, provider, f"{order.sum:.2f}", to, work.actor.account, order.at)
 
 
 @router.command(

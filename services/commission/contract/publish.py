@@ -43,9 +43,16 @@ def _to_integration_events(event: DomainEvent, contract: GrantContract, work: Un
                 rests_on=_get_ids_of_case_handover_events(contract, work),
                 reason=reason,
             )
-        case GrantContract.UnsignedContractClosed(reason=reason, at=at, complaint=complaint):
+        case GrantContract.UnsignedContractClosed(reason=reason, at=at, complaint=complaint, revocation=revocation):
             rests_on = _get_ids_of_case_handover_events(contract, work)
-            yield CaseClosed(happened_at=at, ends="closed", rests_on=rests_on, reason=reason, complaint=complaint)
+            yield CaseClosed(
+                happened_at=at,
+                ends="closed",
+                rests_on=rests_on,
+                reason=reason,
+                complaint=complaint,
+                revocation=revocation,
+            )
 
 
 def _get_ids_of_case_handover_events(contract: GrantContract, work: UnitOfWork) -> tuple[UUID, ...]:

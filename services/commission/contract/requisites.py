@@ -45,11 +45,9 @@ class ContractPartyDetails:
         provide.
         """
         if party == APPLICANT_PARTY_CODE:
-            return (
-                []
-                if get_applicant_bank_account(self.case, {}) or not self.case.procedure.asks_for_amount
-                else ["account"]
-            )
+            is_typed = "account" in self.entered.get(party, {})  # it stays in the form, so that a typo can be corrected
+            is_given = get_applicant_bank_account(self.case, {}) and not is_typed
+            return [] if is_given or not self.case.procedure.asks_for_amount else ["account"]
         details = find_party_official_details(self.case.edition, party, self.settings.requisites)
         names = ("bin", "address", "account") if party == "provider" else ("name", "bin", "address", "account")
         return [name for name in names if getattr(details, name) is None]

@@ -1,8 +1,11 @@
 """Pay lists, payment orders and their oversight."""
 
+from services.commission.payments.contract import api as contract_api
+from services.commission.payments.contract.projections import CONTRACT_TASKS_PROJECTION
 from services.commission.payments.order import api as order_api
-from services.commission.payments.order import domain as order_domain
+from services.commission.payments.outcome import domain as order_domain
 from services.commission.payments.oversight import api as oversight_api
+from services.commission.payments.oversight.projections import PAYMENT_REVIEW_PROJECTION
 from services.commission.payments.payment import api as payment_api
 from services.commission.payments.payment import available_commands_api as payment_available_commands_api
 from services.commission.payments.payment import confirmation_api, confirming
@@ -17,8 +20,9 @@ AREA = Area(
         confirmation_api.router,
         confirming.router,
         *order_api.ROUTERS,
+        contract_api.router,
         oversight_api.router,
     ),
     event_classes=(payment_domain.EVENT_CLASSES_BY_STORED_NAME, order_domain.EVENT_CLASSES_BY_STORED_NAME),
-    projections=(ENTITLEMENTS_PROJECTION,),
+    projections=(ENTITLEMENTS_PROJECTION, CONTRACT_TASKS_PROJECTION, PAYMENT_REVIEW_PROJECTION),
 )

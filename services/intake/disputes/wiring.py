@@ -1,4 +1,4 @@
-"""Hearings, complaints and the cases that follow a cancelled refusal."""
+"""Hearings, complaints, revocations and the cases that follow a cancelled refusal."""
 
 from services.intake.disputes.complaint import api as complaint_api
 from services.intake.disputes.complaint import documents as complaint_documents
@@ -6,11 +6,18 @@ from services.intake.disputes.complaint import domain as complaint_domain
 from services.intake.disputes.complaint import handlers as complaint_handlers
 from services.intake.disputes.complaint.publish import complaint_event_to_integration_events
 from services.intake.disputes.hearing import handlers as hearing_handlers
+from services.intake.disputes.revocation import handlers as revocation_handlers
 from services.intake.disputes.successor import handlers as successor_handlers
 from shared.web.area import Area
 
 AREA = Area(
-    routers=(hearing_handlers.router, complaint_api.router, complaint_handlers.router, successor_handlers.router),
+    routers=(
+        hearing_handlers.router,
+        complaint_api.router,
+        complaint_handlers.router,
+        successor_handlers.router,
+        revocation_handlers.router,
+    ),
     event_classes=(complaint_domain.EVENT_CLASSES_BY_STORED_NAME,),
     publishers={complaint_domain.Complaint: complaint_event_to_integration_events},
     document_finders=complaint_documents.VERIFIABLE_DOCUMENT_LOADERS,

@@ -11,8 +11,14 @@ from services.notification.cabinet.titles import get_refusal_ground_title
 from shared.case.case import Case
 from shared.case.corrections import list_digests_of_removed_files
 from shared.case.disputes.hearing import HearingState, Objection, find_latest_hearing
+from shared.case.disputes.remedies import describe_how_to_complain_in_document
+from shared.case.disputes.revocation import RevocationHearing, find_revocation_hearing, find_standing_revocation
 from shared.contracts.common import CaseFact
 from shared.contracts.hearing import AnnouncementDelivered, ApplicantObjected, HearingWaived, RefusalIntended
+from shared.contracts.revocations import GrantRevoked, RevocationDropped, RevocationIntended
+from shared.procedure.general_law import find_revocation_rule
+from shared.texts.languages import LANGUAGES
+from shared.texts.paragraphs import format_paragraph_reference
 
 
 class ObjectionResponse(BaseModel):
@@ -30,8 +36,13 @@ class ObjectionResponse(BaseModel):
 
 
 class HearingResponse(BaseModel):
-    """A hearing: the latest announcement that the office intends to refuse, with the applicant's objections or waiver."""
+    """A hearing: the latest announcement that the office intends to refuse, with the applicant's objections or waiver.
 
+    If `about` is `revocation`, the head intends to cancel a grant, and the state `refused` means that it was cancelled.
+    """
+
+    about: Literal["refusal", "revocation"] = "refusal"
+    is_quashed: bool = Field(False, description="A satisfied complaint has undone the revocation")
     announcement: UUID
     state: HearingState = Field(description="`lapsed` means that the case went on or ended without this decision")
     announced_at: AwareDatetime
@@ -47,7 +58,7 @@ class HearingResponse(BaseModel):
 
 def describe_hearing(case: Case) -> dict[str, Any] | None:
     """Return the case's hearing as JSON data for the read model, or None if no refusal was announced."""
-    if (hearing := find_latest_hearing(case)) is None:
+    if (hearing := find_revocation_hearing(case) or find_latest_hearing(case)) is None:
         return None
     intent, waiver, removed = hearing.intent, hearing.waiver, list_digests_of_removed_files(case)
     return {
@@ -62,7 +73,14 @@ def describe_hearing(case: Case) -> dict[str, Any] | None:
         "waived_at": case.format_local_time(waiver.happened_at) if waiver else None,
         "waiver_scans": [digest for digest in (waiver.scans if waiver else ()) if digest not in removed],
         "objections": [_describe_objection(case, o, hearing.state, removed) for o in hearing.objections],
+        **(_describe_revocation(case, hearing) if isinstance(hearing, RevocationHearing) else {}),
     }
+
+
+def _describe_revocation(case: Case, hearing: RevocationHearing) -> dict[str, Any]:
+    revoked = case.get_latest_event(GrantRevoked) if hearing.state == "refused" else None
+    outcome = {"reasons": revoked.reasons.text, "is_quashed": not find_standing_revocation(case)} if revoked else {}
+    return {"about": "revocation", **outcome}
 
 
 def find_pending_objection_deadline(hearing: Mapping[str, Any] | None) -> str | None:
@@ -100,6 +118,17 @@ def select_hearing_message(case: Case, body: CaseFact) -> tuple[str, Mapping[str
                 "ground": get_refusal_ground_title(case.procedure, body.ground) if body.ground else None,
                 "reasons": body.reasons.text,
             }
+        case RevocationIntended():
+            until = case.format_local_time(body.object_until)
+            return "revocation-intended", {
+                "number": case.registered.number,
+                "until": until,
+                "reasons": body.reasons.text,
+            }
+        case RevocationDropped():
+            return "revocation-dropped", {}
+        case GrantRevoked():
+            return "grant-revoked", _build_revocation_params(case, body)
         case AnnouncementDelivered():
             told_at, until = case.format_local_time(body.told_at), case.format_local_time(body.object_until)
             return "announcement-delivered", {"told_at": told_at, "until": until}
@@ -108,3 +137,15 @@ def select_hearing_message(case: Case, body: CaseFact) -> tuple[str, Mapping[str
         case HearingWaived():
             return "hearing-waived", {}
     return None
+
+
+def _build_revocation_params(case: Case, body: GrantRevoked) -> dict[str, Any]:
+    rule = find_revocation_rule(case.calendar.to_local_date(body.happened_at))
+    assert rule, "a grant is revoked only under a known law"
+    texts = describe_how_to_complain_in_document(case, body.happened_at, body.happened_at).values()
+    return {
+        "number": case.registered.number,
+        "reasons": body.reasons.text,
+        "law": {language: format_paragraph_reference(rule.paragraph, language) for language in LANGUAGES},
+        "complaint_note": {language: " ".join(text[language] for text in texts) for language in LANGUAGES},
+    }

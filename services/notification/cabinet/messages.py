@@ -344,8 +344,8 @@ def _build_message_about_commission_event(
             return "contract-signed", {}
         case ContractDeclined():
             return "contract-declined", {}
-        case CaseClosed(complaint=complaint) if complaint:
-            return "contract-closed-for-successor", {}
+        case CaseClosed() if body.complaint or body.revocation:
+            return "contract-closed-for-successor" if body.complaint else "contract-closed-for-revocation", {}
         case CaseClosed():
             return "case-closed", {"reason": body.reason.text}
         case GrantStopped():

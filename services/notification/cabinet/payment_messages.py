@@ -1,16 +1,18 @@
 """Selects the messages that tell the applicant about a payment, a returned payment or changed payment details."""
 
 from collections.abc import Mapping
+from decimal import Decimal
 from typing import Any
 
 from shared.case.case import Case
+from shared.case.disputes.complaints import is_overpayment_debt_disputed
 from shared.case.events import CaseEvent
 from shared.case.money.payment_details import get_payment_details_filed_with_application
 from shared.case.money.payment_status import get_granted_benefit, is_granted_in_kind
 from shared.contracts.commission import PaymentMade, PaymentSentBack
 from shared.contracts.common import CaseFact
 from shared.contracts.payment_details import PaymentDetailsChanged, PaymentHeld
-from shared.contracts.payment_orders import ContractPaymentReturned, PaymentConfirmed
+from shared.contracts.payment_orders import ContractBalanceChanged, ContractPaymentReturned, PaymentConfirmed
 from shared.texts.amounts import format_money
 
 
@@ -27,13 +29,35 @@ def select_payment_message(case: Case, body: CaseFact) -> tuple[str, Mapping[str
         case PaymentSentBack():
             return "payment-sent-back", {"sum": format_money_for_message(body.sum)}
         case PaymentConfirmed():
-            return "payment-confirmed", {"sum": format_money_for_message(body.sum), "day": body.on.isoformat()}
-        case ContractPaymentReturned():
+            return "grant-paid" if body.is_recorded_by_official else "payment-confirmed", {
+                "sum": format_money_for_message(body.sum),
+                "day": body.on.isoformat(),
+            }
+        case ContractPaymentReturned(is_due=True):
             return "grant-payment-returned", {"sum": format_money_for_message(body.sum)}
+        case ContractBalanceChanged():
+            return _select_contract_balance_message(case, body)
         case PaymentDetailsChanged(payment=details):
             return ("cash-chosen", {}) if details.cash else ("account-changed", {"account": details.account_ending})
         case PaymentHeld():
             return "payment-held", {}
+    return None
+
+
+def _select_contract_balance_message(case: Case, body: ContractBalanceChanged) -> tuple[str, Mapping[str, Any]] | None:
+    is_collected = body.owed and Decimal(body.owed) and not is_overpayment_debt_disputed(case)
+    owed = {"owed": format_money(body.owed)} if is_collected else {}
+    match body.cause:
+        case "ordered":
+            return "grant-ordered-again", {"sum": format_money_for_message(body.sum)}
+        case "repaid":
+            return "money-returned", {"sum": format_money_for_message(body.sum), **owed}
+        case "reversed":
+            return "grant-record-reversed", {"sum": format_money_for_message(body.paid), **owed}
+        case "restored":
+            return "grant-restored", {}
+        case "revoked" | "paid" if body.owed and Decimal(body.owed):
+            return "grant-owed", {"sum": format_money(body.owed)}
     return None
 
 

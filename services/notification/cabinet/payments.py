@@ -5,24 +5,30 @@ paid.
 """
 
 from datetime import date
+from decimal import Decimal
 from typing import Any, Literal
 
 from pydantic import BaseModel, Field
 
 from services.notification.cabinet.payment_details import describe_payment_destination
 from shared.case.case import Case
+from shared.case.disputes.complaints import is_overpayment_debt_disputed
+from shared.case.money.payment_orders import find_latest_news_of_contract_money
+from shared.case.successors import get_contract_sum
 from shared.contracts.commission import PaymentMade, PaymentSentBack
 from shared.contracts.payment_orders import ContractPaymentReturned, PaymentConfirmed
 
 
 class GrantPaymentResponse(BaseModel):
-    """The treasury's latest report on the payment of a contract's grant. If the money was returned, the grant is still owed."""
+    """The latest outcome of the payment of a contract's grant, as a treasury reported it or an official recorded it."""
 
     outcome: Literal["paid", "returned"]
     on: date
     sum: str = Field(examples=["2500000.00"])
     reference: str | None = Field(description="The treasury's number of the transfer", examples=["TR-1"])
     reason: str | None = Field(description="Why the money came back, in the treasury's words", examples=["AC04"])
+    owed: str = Field("0.00", description="What the applicant must repay")
+    disputed: bool = Field(False, description="A complaint suspends the debt, so `owed` is not collected")
 
 
 def list_benefit_payments(case: Case) -> list[dict[str, Any]]:
@@ -55,24 +61,19 @@ def find_confirmed_date_of_last_payment(case: Case) -> str | None:
 
 
 def describe_grant_payment(case: Case) -> dict[str, Any] | None:
-    """Return the treasury's latest report on the payment of a contract's grant.
+    """Return the latest outcome of the payment of a contract's grant.
 
-    Return None if there is no report, if the case pays a benefit instead, or if the applicant's data was erased.
+    Return None if there is none, if the case pays a benefit instead, or if the applicant's data was erased.
     """
-    reports = [
-        (event.version, body)
-        for event in case.events.values()
-        if isinstance(body := event.body, ContractPaymentReturned)
-        or (isinstance(body, PaymentConfirmed) and not body.months)
-    ]
-    if not reports or case.is_erased:
+    if case.is_erased or (news := find_latest_news_of_contract_money(case)) is None:
         return None
-    _, report = max(reports, key=lambda entry: entry[0])
-    reason = report.reason if isinstance(report, ContractPaymentReturned) else None
-    return {
-        "outcome": "paid" if reason is None else "returned",
-        "on": str(report.on),
-        "sum": report.sum,
-        "reference": report.reference or None,
-        "reason": reason or None,
-    }
+    fields = {"on": str(news.on), "reference": news.reference or None}
+    if isinstance(news, PaymentConfirmed):
+        return {"outcome": "paid", "sum": news.sum, "reason": None, **fields}
+    if isinstance(news, ContractPaymentReturned):
+        return {"outcome": "returned", "sum": news.sum, "reason": news.reason or None, **fields}
+    if news.outcome is None:
+        return None
+    amount = news.paid if news.outcome == "paid" else get_contract_sum(case)
+    debt = {"owed": news.owed, "disputed": is_overpayment_debt_disputed(case)} if Decimal(news.owed) else {}
+    return {"outcome": news.outcome, "sum": amount, "reason": news.reason or None, **fields, **debt}

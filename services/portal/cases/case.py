@@ -17,6 +17,7 @@ from services.portal.cases.conversation import (
 from services.portal.cases.person import fetch_applicant_and_office
 from services.portal.disputes.complaint import COMPLAINT_COMMANDS, fetch_complaints
 from services.portal.disputes.hearing import HEARING_COMMANDS
+from services.portal.payments.contracts import fetch_contract_money
 from services.portal.regulations.diagrams.progress import render_case_progress_diagram
 from services.portal.visit import PortalRequestContext
 
@@ -36,12 +37,10 @@ async def case_page(visit: PortalRequestContext) -> Response:
         fetch_applicant_and_office(visit, application, after),
         fetch_conversation(visit, application),
     )
-    barred = [c for c in commands if c["blocked"] and c["blocked"].get("barred")]
-    hearing_commands = [c for c in commands if c["name"] in HEARING_COMMANDS and c not in barred]
-    commands = [c for c in commands if c not in barred and c not in hearing_commands]
-    step_commands, other_commands = [c for c in commands if c["step"]], [c for c in commands if not c["step"]]
+    barred, hearing_commands, step_commands, other_commands = _group_commands(commands)
     complaints = await fetch_complaints(visit, person["application"], other_commands)
-    other_commands = [c for c in other_commands if c["name"] not in COMPLAINT_COMMANDS]
+    money = await fetch_contract_money(visit, state, other_commands)
+    other_commands = [c for c in other_commands if c["name"] not in COMPLAINT_COMMANDS and c not in money["commands"]]
     return visit.render_page(
         "cases/case.html",
         state=state,
@@ -57,12 +56,21 @@ async def case_page(visit: PortalRequestContext) -> Response:
         opinions=opinions,
         contract=await _fetch_signed_contract(visit, state),
         granting=await _fetch_list_granting_progress(visit, application, state),
+        money=money,
         verdict=verdict,
         papers=papers,
         channels=channels,
         person=person,
         figure=await render_case_progress_diagram(visit, state),
     )
+
+
+def _group_commands(commands: list[dict[str, Any]]) -> tuple[list[dict[str, Any]], ...]:
+    """Return the commands from which the user is barred, those of the hearing, those of a step, and the others."""
+    barred = [c for c in commands if c["blocked"] and c["blocked"].get("barred")]
+    of_hearing = [c for c in commands if c["name"] in HEARING_COMMANDS and c not in barred]
+    rest = [c for c in commands if c not in barred and c not in of_hearing]
+    return barred, of_hearing, [c for c in rest if c["step"]], [c for c in rest if not c["step"]]
 
 
 async def _fetch_notice_channels(visit: PortalRequestContext, application: str) -> Any:

@@ -3,13 +3,13 @@ hearing: {kk: "Бас тарту алдындағы тыңдау", ru: "Засл
 hearing-not-final: {kk: "Шешім әлі түпкілікті емес", ru: "Решение ещё не окончательное", en: "Not decided yet"}
 hearing-we-intend: {kk: "Сізге бас тартуды жоспарлап отырмыз", ru: "Мы намерены Вам отказать", en: "We intend to refuse"}
 hearing-listed:
-  kk: "Сізге бас тартылуы мүмкін. Қарсылық білдіру мерзімі: {}"
-  ru: "Вам могут отказать. Возразить можно не позднее: {}"
-  en: "We intend to refuse. You may object until {}"
+  kk: "Шешім Сіздің пайдаңызға болмауы мүмкін. Қарсылық білдіру мерзімі: {}"
+  ru: "Решение может быть не в Вашу пользу. Возразить можно не позднее: {}"
+  en: "We intend to decide against you. You may object until {}"
 hearing-listed-late:
-  kk: Сізге бас тартылуы мүмкін. Шешім шыққанша қарсылық білдіре аласыз.
-  ru: Вам могут отказать. Пока решение не принято, можно возразить.
-  en: We intend to refuse. You may object until the decision is made.
+  kk: Шешім Сіздің пайдаңызға болмауы мүмкін. Ол шыққанша қарсылық білдіре аласыз.
+  ru: Решение может быть не в Вашу пользу. Пока оно не принято, можно возразить.
+  en: We intend to decide against you. You may object until the decision is made.
 hearing-objection-received: {kk: "Қарсылығыңызды қарап жатырмыз", ru: "Мы рассматриваем Ваше возражение", en: "We are considering your objection"}
 hearing-you-waived: {kk: "Сіз қарсылығыңыз жоқ екенін хабарладыңыз", ru: "Вы сообщили, что не возражаете", en: "You said that you have no objections"}
 hearing-decision-any-time:
@@ -44,6 +44,14 @@ hearing-state-granted:
   ru: Заслушивание закончилось в пользу заявителя.
   en: The hearing ended in the applicant's favour.
 hearing-state-lapsed: {kk: "Алдын ала шешім күшін жойды.", ru: "Предварительное решение больше не действует.", en: "The announcement no longer holds."}
+revocation-hearing: {kk: "Күшін жою алдындағы тыңдау", ru: "Заслушивание перед отменой", en: "The hearing before a cancellation"}
+revocation-we-intend: {kk: "Берілгеннің күшін жоюды жоспарлап отырмыз", ru: "Мы намерены отменить назначенное", en: "We intend to cancel your grant"}
+revocation-state-open: {kk: "Берілгеннің күшін жою туралы хабарланды.", ru: "Объявлено об отмене назначенного.", en: "A cancellation of the grant is announced."}
+revocation-state-refused: {kk: "Тыңдаудан кейін берілгеннің күші жойылды.", ru: "После заслушивания назначенное отменено.", en: "The grant was cancelled after the hearing."}
+revocation-from: {kk: "Күшін жоюға болатын уақыт", ru: "Отмена возможна с", en: "Cancellation possible from"}
+revocation-tell-in-person: {kk: "Өтініш берушіде кабинет те, электрондық пошта да жоқ. Себептері мен мерзімін оған жазбаша тапсырыңыз.", ru: "У заявителя нет ни кабинета, ни электронной почты. Вручите ему причины и срок в письменном виде.", en: "The applicant has neither a cabinet nor an e-mail address. Give them the reasons and the deadline in writing."}
+revocation-made: {kk: "Жалған құжаттарға байланысты берілгеннің күші жойылды", ru: "Назначенное отменено из-за ложных документов", en: "The grant is cancelled for false documents"}
+revocation-quashed: {kk: "Шағым қанағаттандырылып, күшін жою туралы шешім алынып тасталды.", ru: "Жалоба удовлетворена, решение об отмене снято.", en: "A satisfied complaint has undone the cancellation."}
 hearing-announced: {kk: "Алдын ала шешім", ru: "Предварительное решение", en: "Announced"}
 hearing-delivered: {kk: "Табыс етілді", ru: "Вручено", en: "Delivered"}
 hearing-objections-until: {kk: "Қарсылық мерзімі", ru: "Срок возражений", en: "Objections until"}

@@ -35,8 +35,12 @@ async def payments_page(visit: PortalRequestContext) -> Response:
         none_if_forbidden_or_not_found(visit.api.get(f"{path}/confirmations")),
     )
     is_outdated = "Reglament-Behind" in details.headers
+    query_of_contracts = {"cursor": query.get("contracts"), "limit": ROWS_PER_PAGE}
     page = visit.render_page(
         "payments/payments.html",
+        contracts=await visit.api.get(f"{path}/contracts", **query_of_contracts)
+        if details.json()["contracts"]
+        else None,
         found=details.json(),
         is_outdated=is_outdated,
         part=part,

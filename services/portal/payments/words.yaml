@@ -97,7 +97,18 @@ treasury-reference: {kk: "аударым нөмірі:", ru: "номер пер�
 treasury-reason: {kk: "себебі:", ru: "причина:", en: "reason:"}
 treasury-reports: {kk: "Қазынашылық хабарламалары", ru: "Сообщения казначейства", en: "The treasury's reports"}
 grant-payment: {kk: "Грантты төлеу", ru: "Выплата гранта", en: "Payment of the grant"}
-grant-stays-due: {kk: "Грант әлі төленуге тиіс. Шотты алушыдан нақтылап, қазынашылыққа хабарлаңыз.", ru: "Грант остаётся к выплате. Уточните счёт у получателя и сообщите его казначейству.", en: "The grant stays due. Check the account with the recipient, and tell the treasury."}
+contract-tasks: {kk: "Реттеуді күтіп тұрған шарттар: {0}", ru: "Договоры, требующие решения: {0}", en: "Contracts to settle: {0}"}
+contract-task-due: {kk: "Грант әлі төленуге тиіс. Шотты алушыдан нақтылап, қайта енгізіңіз.", ru: "Грант остаётся к выплате. Уточните счёт у получателя и внесите его заново.", en: "The grant stays due. Check the account with the recipient, and enter it again."}
+contract-task-withheld: {kk: "Тапсырма тоқтатылды. Оның төленген-төленбегенін анықтап, төлемді немесе қайтаруды жазыңыз.", ru: "Поручение приостановлено. Выясните, оплачено ли оно, и запишите выплату или возврат.", en: "An order is withheld. Find out whether it was paid, and record its payment or return."}
+contract-task-conflict: {kk: "Қазынашылық хабарламасы жазбаға қайшы. Жазбаның күшін жойыңыз немесе дұрысын қайта жазыңыз.", ru: "Сообщение казначейства противоречит записи. Отмените запись или запишите верный результат заново.", en: "The treasury's report contradicts an entry. Reverse the entry, or record the true outcome again."}
+contract-task-owed: {kk: "Алушының берешегі бар.", ru: "За получателем числится долг.", en: "The payee owes money."}
+contract-order: {kk: "№ {0} тапсырма", ru: "Поручение № {0}", en: "Order {0}"}
+contract-ordered: {kk: "Төлеуге тапсырма берілді: {0}", ru: "Поручено выплатить: {0}", en: "Ordered: {0}"}
+contract-withheld: {kk: "Тоқтатылды: {0}", ru: "Приостановлено: {0}", en: "Withheld: {0}"}
+contract-entry-paid: {kk: "Төлем жазылды: {0}", ru: "Записана выплата: {0}", en: "Recorded as paid: {0}"}
+contract-entry-returned: {kk: "Банктің қайтаруы жазылды: {0}", ru: "Записан возврат банком: {0}", en: "Recorded as returned: {0}"}
+contract-entry-repaid: {kk: "Алушы қайтарды: {0}", ru: "Получатель вернул: {0}", en: "Repaid by the payee: {0}"}
+contract-entry-reversed: {kk: "Күші жойылды", ru: "Отменена", en: "Reversed"}
 order-of-list: {kk: "Тізім бойынша төлемдер", ru: "Выплаты по списку", en: "Payments to the list"}
 order-state: {kk: "Төлемдердің жағдайы", ru: "Состояние выплат", en: "State of the payments"}
 order-payee: {kk: "Алушы", ru: "Получатель", en: "Payee"}

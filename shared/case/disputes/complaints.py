@@ -21,6 +21,8 @@ from shared.contracts.complaints import (
     ComplaintSubject,
 )
 from shared.contracts.money import GrantResumed
+from shared.contracts.payment_orders import ContractBalanceChanged
+from shared.contracts.revocations import GrantRevoked, RevocationIntended
 from shared.procedure.general_law import ComplaintRule, find_complaint_time_limits
 from shared.texts.languages import LANGUAGES
 from shared.texts.texts import load_display_names
@@ -183,8 +185,10 @@ def find_contested_decision_to_stop_benefit(case: Case, complaint: CaseComplaint
 def is_benefit_resumption_awaited(case: Case, complaint: CaseComplaint) -> bool:
     """Return whether a complaint against stopping a benefit was upheld, but the benefit has not been resumed yet.
 
-    Return False if a different stop has replaced the contested one.
+    Return False if a different stop has replaced the contested one. A complaint against a revocation counts too.
     """
+    if complaint.about == "revocation":
+        return complaint.outcome == "cancelled" and _is_still_revoked(case, complaint)
     stop = find_contested_decision_to_stop_benefit(case, complaint) if complaint.outcome == "cancelled" else None
     if stop is None or complaint.registered.contested is None:
         return False
@@ -196,12 +200,23 @@ def is_benefit_resumption_awaited(case: Case, complaint: CaseComplaint) -> bool:
     )
 
 
+def _is_still_revoked(case: Case, complaint: CaseComplaint) -> bool:
+    """Return whether the contested revocation is the case's latest, and still stops its contract or benefit."""
+    contested = case.events.get(complaint.registered.contested) if complaint.registered.contested else None
+    if contested is None or contested.body is not case.get_latest_event(GrantRevoked):
+        return False
+    if balance := case.get_latest_event(ContractBalanceChanged):
+        return balance.is_revoked
+    stop, intent = find_active_decision_to_stop_benefit(case), case.get_latest_event(RevocationIntended)
+    return bool(stop and intent and isinstance(stop.body, GrantStopped) and stop.body.ground == intent.ground)
+
+
 def is_overpayment_debt_disputed(case: Case) -> bool:
     """Return whether the applicant's debt for an overpaid benefit is disputed, so that the office may not collect it.
 
-    A complaint against the decision to stop the benefit makes the debt disputed. That lasts while the complaint is open
+    A complaint against the stop or the revocation of a grant makes the debt disputed. That lasts while the complaint is open
     and, if it succeeds, until the benefit has been resumed (Administrative Procedural and Process-Related Code, article
     96).
     """
-    stop_complaints = (complaint for complaint in list_complaints(case) if complaint.about == "stop")
+    stop_complaints = (complaint for complaint in list_complaints(case) if complaint.about in ("stop", "revocation"))
     return any(complaint.is_open or is_benefit_resumption_awaited(case, complaint) for complaint in stop_complaints)

@@ -7,12 +7,14 @@ from uuid import UUID
 from shared.case.annulment import is_annulment_pending_or_done
 from shared.case.case import Case
 from shared.case.disputes.complaint_period import (
+    ContestableDecision,
     calculate_complaint_deadline,
     find_contestable_decision,
     find_contestable_decision_to_stop_benefit,
     find_decision_event,
 )
 from shared.case.disputes.complaints import find_active_decision_to_stop_benefit
+from shared.case.disputes.revocation import find_standing_revocation
 from shared.case.successors import find_decision_cancelled_event, find_grant_replaced_event
 from shared.contracts.complaints import ComplaintSubject
 
@@ -31,10 +33,13 @@ class Grievance(NamedTuple):
 def list_contestable_decisions(case: Case) -> list[Grievance]:
     """Return the decisions that the applicant can complain against now: stopping the benefit, and deciding the application.
 
-    Each is included only if it is in force and the applicant has been told of it.
+    Each is included only if it is in force and the applicant has been told of it. A revocation stands in for both.
     """
     if case.is_erased or is_annulment_pending_or_done(case):
         return []
+    if revoked := find_standing_revocation(case):
+        revocation = ContestableDecision(revoked.at, revoked.at, explains_complaint=True)
+        return [Grievance("revocation", revoked.id, calculate_complaint_deadline(case, revocation))]
     acts = []
     if (
         (stopped := find_active_decision_to_stop_benefit(case))

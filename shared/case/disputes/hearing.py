@@ -53,10 +53,10 @@ class Objection:
 
 
 @dataclass(frozen=True, slots=True)
-class Hearing:
-    """The applicant's chance to object before a refusal: the latest notice of the intended refusal, and the responses to it.
+class AnyHearing:
+    """The applicant's chance to object before a refusal or a revocation: its latest notice, and the responses to it.
 
-    - `announcement`: the event that announced the refusal. `intent` is its payload.
+    - `announcement`: the event that announced the refusal.
     - `told_at`: when the applicant was told. If the notice was delivered on paper later, this and both deadlines move.
     - `object_until`: the deadline for objections.
     - `refuse_from`: the earliest time for the refusal.
@@ -66,7 +66,6 @@ class Hearing:
     """
 
     announcement: CaseEvent
-    intent: RefusalIntended
     told_at: datetime
     is_delivery_stated: bool
     object_until: datetime
@@ -83,6 +82,13 @@ class Hearing:
     def earliest_refusal_time(self) -> datetime:
         """The first instant at which the office may refuse: `refuse_from`, or earlier if the applicant waived the hearing."""
         return min(self.refuse_from, self.waiver.happened_at) if self.waiver else self.refuse_from
+
+
+@dataclass(frozen=True, slots=True)
+class Hearing(AnyHearing):
+    """The hearing before a refusal. `intent` is the payload of its announcement."""
+
+    intent: RefusalIntended
 
 
 def list_refusal_announcements(case: Case) -> list[tuple[CaseEvent, RefusalIntended]]:

@@ -1,12 +1,12 @@
 """Enforces the applicant's right to be heard: a refusal must be announced first, and must answer every objection."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
 from uuid import UUID
 
 from shared.case.case import Case
 from shared.case.disputes import hearing_refusals as refusals
-from shared.case.disputes.hearing import Hearing, find_latest_hearing
+from shared.case.disputes.hearing import Hearing, Objection, find_latest_hearing
 from shared.case.disputes.hearing_periods import calculate_hearing_periods, find_applicable_hearing_rule
 from shared.case.policies import Policy, PolicySettings, load_policies
 from shared.contracts.hearing import AnnouncementDelivered, ObjectionAnswer, RefusalIntended
@@ -60,7 +60,7 @@ def build_intended_refusal_event(
     The event is always dated now, because an earlier date would shorten the time to object. The caller adds the code of
     the announcement's document. After a vote, the caller must record the ApplicationDecided event first.
     """
-    told_at = _resolve_announcement_delivery_time(case, now, told_at or now)
+    told_at = resolve_announcement_delivery_time(case, now, told_at or now)
     periods = calculate_hearing_periods(_get_hearing_rule_at_announcement(case, now), case.calendar, told_at)
     return RefusalIntended(
         happened_at=now,
@@ -82,7 +82,7 @@ def build_refusal_announcement_delivered_event(case: Case, told_at: datetime, no
     """
     hearing = require_open_hearing(case)
     announced_at = hearing.intent.happened_at
-    told_at = _resolve_announcement_delivery_time(case, announced_at, told_at)
+    told_at = resolve_announcement_delivery_time(case, announced_at, told_at)
     if case.calendar.to_local_date(told_at) < case.calendar.to_local_date(hearing.told_at):
         raise refusals.DeliveryTooEarly(earliest=case.format_local_time(hearing.told_at))
     periods = calculate_hearing_periods(_get_hearing_rule_at_announcement(case, announced_at), case.calendar, told_at)
@@ -102,7 +102,7 @@ def _get_hearing_rule_at_announcement(case: Case, announced_at: datetime) -> Hea
     return rule
 
 
-def _resolve_announcement_delivery_time(case: Case, announced_at: datetime, told_at: datetime) -> datetime:
+def resolve_announcement_delivery_time(case: Case, announced_at: datetime, told_at: datetime) -> datetime:
     """Validate and return the time at which, according to an official, the applicant received notice of an intended refusal.
 
     A time on the day of the announcement but before it is accepted, and is replaced by the time of the announcement.
@@ -163,11 +163,17 @@ def require_applicant_heard(
     nor the answers are enforced, but the result still lists every known objection.
     """
     hearing = find_hearing_of_refusal(case, step)
-    objections = hearing.objections if hearing else ()
     if is_required:
         _require_hearing_held_on_refusal_reason(case, hearing, ground, at)
-        if unanswered := [objection for objection in objections if not answers.get(objection.id)]:
-            raise refusals.ObjectionNotAnswered(received=case.format_local_time(unanswered[0].body.happened_at))
+    return collect_answers(case, hearing.objections if hearing else (), answers, is_required=is_required)
+
+
+def collect_answers(
+    case: Case, objections: Sequence[Objection], answers: Mapping[UUID, str], *, is_required: bool
+) -> tuple[ObjectionAnswer, ...]:
+    """Return an answer to each objection. Raises ObjectionNotAnswered or UnknownObjection."""
+    if is_required and (unanswered := [objection for objection in objections if not answers.get(objection.id)]):
+        raise refusals.ObjectionNotAnswered(received=case.format_local_time(unanswered[0].body.happened_at))
     if answers.keys() - {objection.id for objection in objections}:
         raise refusals.UnknownObjection
     return tuple(

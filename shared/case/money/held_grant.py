@@ -10,7 +10,11 @@ from decimal import Decimal
 from shared.case.case import Case
 from shared.case.competition import find_call_for_applications
 from shared.case.money.payment_status import get_granted_benefit
-from shared.case.successors import find_last_decision, is_closed_after_successful_complaint
+from shared.case.successors import (
+    find_last_decision,
+    find_revocation_that_closed_contract,
+    is_closed_after_successful_complaint,
+)
 from shared.contracts.commission import Giving
 from shared.contracts.successors import HeldGrant
 from shared.refusal import Refused
@@ -59,7 +63,7 @@ def find_grant_already_awarded_to_applicant(case: Case) -> HeldGrant | None:
     if (
         (is_unsigned or not is_granted)
         and _do_applicants_compete_for_money(case)
-        and not is_closed_after_successful_complaint(case)
+        and not (is_closed_after_successful_complaint(case) or find_revocation_that_closed_contract(case))
     ):
         return earlier.model_copy(update={"sum": earlier.contracted}) if earlier and earlier.is_in_force else None
     if not is_granted or case.procedure.people:

@@ -17,6 +17,11 @@ def pays_money_to_applicant(procedure: Procedure) -> bool:
     return bool(gives and not procedure.people and any(what.mci or what.tenge for what in gives.what))
 
 
+def pays_by_contract(procedure: Procedure) -> bool:
+    has_contract = any(step.kind == "sign-contract" for _, step in procedure.steps.values())
+    return has_contract and procedure.asks_for_amount and procedure.gives is None
+
+
 def get_payment_details_filed_with_application(case: Case) -> PaymentDetails | None:
     """Return the payment details that came with the application, without later changes."""
     bodies = (event.body for event in case.events.values())

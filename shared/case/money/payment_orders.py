@@ -6,7 +6,14 @@ from shared.case.case import Case
 from shared.case.money.payment_status import ZERO_TENGE, is_granted_in_kind
 from shared.case.successors import get_contract_sum
 from shared.contracts.commission import ContractSigned
-from shared.contracts.payment_orders import build_contract_order_path, build_recipient_list_order_path
+from shared.contracts.payment_orders import (
+    ContractBalanceChanged,
+    ContractPaymentReturned,
+    ContractTask,
+    PaymentConfirmed,
+    build_contract_order_path,
+    build_recipient_list_order_path,
+)
 from shared.contracts.people import ListPaid
 
 
@@ -36,3 +43,26 @@ def find_payment_order_of_case(case: Case) -> CasePaymentOrder | None:
     if paid is None or not paid.people or is_granted_in_kind(case):
         return None
     return CasePaymentOrder(build_recipient_list_order_path(case.application), paid.people, paid.sum)
+
+
+def find_latest_news_of_contract_money(
+    case: Case,
+) -> ContractBalanceChanged | ContractPaymentReturned | PaymentConfirmed | None:
+    """Return the latest event about a contract's money. Earlier releases published only a treasury's reports."""
+    news = [
+        (event.version, body)
+        for event in case.events.values()
+        if isinstance(body := event.body, ContractBalanceChanged | ContractPaymentReturned)
+        or (isinstance(body, PaymentConfirmed) and not body.months)
+    ]
+    return max(news, key=lambda entry: entry[0])[1] if news else None
+
+
+def find_contract_task(case: Case) -> ContractTask | None:
+    """Return what officials must do about the money of the case's contract, or None if it is settled or on its way."""
+    match find_latest_news_of_contract_money(case):
+        case ContractBalanceChanged(task=task):
+            return task
+        case ContractPaymentReturned():
+            return "due"
+    return None

@@ -6,6 +6,7 @@ Deleting a key makes that person's data unreadable forever (crypto-shredding).
 import asyncio
 import base64
 import binascii
+import hmac
 import os
 import re
 from collections.abc import Iterable, Sequence, Set
@@ -107,6 +108,13 @@ class KeyRing:
         if person not in self._keys:
             return None
         return AESGCM(self._keys[person]).decrypt(ciphertext[:NONCE_BYTES], ciphertext[NONCE_BYTES:], person.bytes)
+
+    def compute_digest(self, key_id: UUID, text: str) -> UUID:
+        """Return a digest by which equal texts can be found. It reveals nothing without the key. Raises NoKeys."""
+        if key_id not in self._keys:
+            raise NoKeys(f"there is no key {key_id}")
+        digest_key = hmac.digest(self._keys[key_id], b"digest", "sha256")
+        return UUID(bytes=hmac.digest(digest_key, text.encode(), "sha256")[:16])
 
     def has_key(self, person: UUID) -> bool:
         return person in self._keys

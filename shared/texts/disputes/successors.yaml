@@ -37,8 +37,8 @@ problems:
     fix: {kk: Жаңа істі ашыңыз., ru: Откройте новое дело., en: Open the new case.}
   grant-cancelled-only-on-complaint:
     title: {kk: Бұл шешім бас тарту емес, ru: Это решение — не отказ, en: This decision is not a refusal}
-    detail: {kk: Оның күші тек өтініш берушінің өз шағымы бойынша жойылады., ru: Отменить его можно только по жалобе самого заявителя., en: Only the applicant's own complaint can cancel it.}
-    fix: {kk: "Өтініш беруші келіспесе, шағымын тіркеңіз.", ru: "Если заявитель не согласен, зарегистрируйте его жалобу.", en: "If the applicant disagrees, register their complaint."}
+    detail: {kk: Ол тек өтініш берушінің өз шағымы бойынша қайта қаралады., ru: Рассмотреть его заново можно только по жалобе самого заявителя., en: It is decided again only on the applicant's own complaint.}
+    fix: {kk: "Өтініш беруші келіспесе, шағымын тіркеңіз. Құжаттар көрінеу жалған болса, күшін жою туралы хабарлаңыз.", ru: "Если заявитель не согласен, зарегистрируйте его жалобу. Если документы заведомо ложны, объявите об отмене.", en: "If the applicant disagrees, register their complaint. If the documents were knowingly false, announce a cancellation."}
   refusal-after-own-complaint:
     title: {kk: Бұл істе бас тартуға болмайды, ru: В этом деле отказать нельзя, en: This case cannot be refused}
     detail:

@@ -2,6 +2,7 @@
 # Documents print them, and their word for an application depends on the service. So those texts speak of the case.
 about-decision: {kk: Іс бойынша шешім, ru: Решение по делу, en: The decision in the case}
 about-stop: {kk: Көмектің тоқтатылуы, ru: Прекращение помощи, en: The stop of the benefit}
+about-revocation: {kk: "Берілгеннің күшін жою", ru: "Отмена назначенного", en: "The cancellation of the grant"}
 about-silence: {kk: Жауаптың мерзімінде берілмеуі, ru: Отсутствие ответа в срок, en: No answer within the time limit}
 cancelled: {kk: Шағым қанағаттандырылды, ru: Жалоба удовлетворена, en: The complaint was satisfied}
 dismissed: {kk: Шағым қанағаттандырылмады, ru: Жалоба не удовлетворена, en: The complaint was dismissed}
@@ -20,6 +21,10 @@ after-cancelled-stop:
   kk: Тоқтатудың күші жойылды. Көмек қайта жалғасады, осы тоқтату бойынша ештеңе қайтарудың қажеті жоқ.
   ru: Прекращение отменено. Помощь возобновляется, возвращать из-за этого прекращения ничего не нужно.
   en: The stop is cancelled. The benefit is resumed, and you do not have to repay anything because of this stop.
+after-cancelled-revocation:
+  kk: "Берілгені қалпына келтіріледі, ештеңе қайтарудың қажеті жоқ. Қол қойылмаған шарт жабылған болса, өтінім жаңа істе қаралады және сома азаймайды."
+  ru: "Назначенное восстанавливается, возвращать ничего не нужно. Если неподписанный договор был закрыт, заявку рассмотрят в новом деле, и сумма не уменьшится."
+  en: "The grant is restored, and you do not have to repay it. If an unsigned contract was closed, a new case grants at least the same sum."
 after-cancelled-silence:
   kk: Жауаптың кешіккені танылды. Шешім әлі шықпаса, мекеме оны шығаруға міндетті. Қайта жүгінудің қажеті жоқ.
   ru: Задержка ответа признана. Если решения ещё нет, учреждение обязано его принять. Обращаться заново не нужно.
@@ -49,6 +54,10 @@ effect-on-stop:
   kk: Көмек қайта жалғасады, осы тоқтатудан туған берешек жойылады.
   ru: Помощь возобновится, а долг, возникший из-за этого прекращения, будет снят.
   en: The benefit is resumed, and the debt that came from this stop goes.
+effect-on-revocation:
+  kk: "Берілгені қалпына келтіріледі, берешек жойылады. Шарт жабылған болса, жаңа іс тіркеледі."
+  ru: "Назначенное восстановится, а долг будет снят. Если договор был закрыт, будет зарегистрировано новое дело."
+  en: "The grant is restored, and the debt goes. If its contract was closed, a new case is registered."
 effect-on-silence:
   kk: Мекеме кешіккенін мойындайды. Іс жалғаса береді, ол бойынша шешім бөлек шығарылады.
   ru: Учреждение признаёт задержку. Дело продолжается, решение по нему принимается отдельно.

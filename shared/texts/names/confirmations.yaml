@@ -9,3 +9,10 @@ resumption: {kk: Тоқтатылған төлемді қайта бастау, 
 lifting: {kk: Тоқтату негізін алып тастау, ru: Снятие основания прекращения, en: The lifting of a ground for stopping payments}
 pay-list: {kk: Төлем тізімі, ru: Платёжный список, en: A pay list}
 list-payment: {kk: Адамдар тізімі бойынша төлеу, ru: Выплата по списку людей, en: The payment of a list of people}
+contract-account: {kk: "Грант төленетін шот", ru: "Счёт для выплаты гранта", en: "The account for a grant"}
+contract-cash: {kk: "Грантты қолма-қол төлеуге ауысу", ru: "Переход на выплату гранта наличными", en: "A change to paying a grant in cash"}
+contract-payment: {kk: "Шарт бойынша төлем", ru: "Выплата по договору", en: "A payment under a contract"}
+contract-return: {kk: "Шарт бойынша төлемнің қайтарылуы", ru: "Возврат выплаты по договору", en: "The return of a payment under a contract"}
+contract-repayment: {kk: "Алушының грантты қайтаруы", ru: "Возврат гранта получателем", en: "A repayment of a grant"}
+contract-reversal: {kk: "Шарт бойынша жазбаның күшін жою", ru: "Отмена записи по договору", en: "The reversal of an entry under a contract"}
+contract-restoration: {kk: "Күші жойылған грантты қалпына келтіру", ru: "Восстановление отменённого гранта", en: "The restoration of a cancelled grant"}

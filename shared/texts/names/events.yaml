@@ -46,6 +46,9 @@ SittingHeld: {kk: Өтінім отырыста талқыланды, ru: Зая
 ApplicationDecided: {kk: Дауыс беру аяқталды, ru: Голосование завершено, en: The vote was closed}
 VoteReopened: {kk: Қайта дауыс беру тағайындалды, ru: Назначено повторное голосование, en: The vote was reopened}
 ApplicationSentBack: {kk: Қайта қарауға қайтарылды, ru: Возвращено на повторное рассмотрение, en: The application was sent back to be heard again}
+RevocationIntended: {kk: "Берілгеннің күшін жою ниеті хабарланды", ru: "Объявлено о намерении отменить назначенное", en: "A cancellation of the grant was announced"}
+RevocationDropped: {kk: "Берілгені күшінде қалдырылды", ru: "Назначенное оставлено в силе", en: "The grant was left in force"}
+GrantRevoked: {kk: "Берілгеннің күші жойылды", ru: "Назначенное отменено", en: "The grant was cancelled"}
 DecisionCancelled: {kk: Шешімнің күші жойылды, ru: Решение отменено, en: The decision was cancelled}
 GrantReplaced: {kk: Көмек жаңа шешіммен ауыстырылды, ru: Помощь заменена новым решением, en: A new decision replaced the benefit}
 GrantReinstated: {kk: Бұрынғы көмек қалпына келтірілді, ru: Прежняя помощь восстановлена, en: The earlier benefit goes on}
@@ -61,6 +64,7 @@ PaymentSentBack: {kk: Банк төлемді қайтарды, ru: Банк в�
 PayListDrawn: {kk: Төлем тізімі жасалды, ru: Составлен платёжный список, en: A pay list was drawn up}
 PaymentConfirmed: {kk: Қазынашылық төлемді растады, ru: Казначейство подтвердило выплату, en: The treasury confirmed the payment}
 ContractPaymentReturned: {kk: Шарт бойынша төлем қайтарылды, ru: Платёж по договору возвращён, en: The payment under the contract came back}
+ContractBalanceChanged: {kk: "Шарт бойынша есеп өзгерді", ru: "Расчёты по договору изменились", en: "The balance of the contract changed"}
 ShareConfirmed: {kk: Қазынашылық тізімдегі адамға төлемді растады, ru: Казначейство подтвердило выплату человеку из списка, en: The treasury confirmed the payment to somebody on the list}
 PaymentOrderRead: {kk: Сыртқы ұйым төлем тапсырмасын оқыды, ru: Внешняя организация прочитала платёжное поручение, en: An agency read a payment order}
 GrantStopped: {kk: Төлем тоқтатылды, ru: Выплаты прекращены, en: The payments were stopped}

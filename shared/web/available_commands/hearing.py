@@ -8,7 +8,7 @@ from dataclasses import replace
 from typing import Any, NamedTuple
 
 from shared.case.case import Case
-from shared.case.disputes.hearing import Hearing, Objection, find_latest_hearing
+from shared.case.disputes.hearing import AnyHearing, Objection, find_latest_hearing
 from shared.case.disputes.hearing_guard import find_hearing_of_refusal, load_policies_and_check_if_hearing_required
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -102,7 +102,7 @@ async def _adapt_refusal_command_to_hearing(
 
 
 def build_schema_for_answering_objections(
-    case: Case, hearing: Hearing, language: Language, *, is_required: bool
+    case: Case, hearing: AnyHearing, language: Language, *, is_required: bool
 ) -> dict[str, Any]:
     if not hearing.objections:
         return {}

@@ -25,6 +25,13 @@ ConfirmationKind = Literal[
     "lifting",
     "pay-list",
     "list-payment",
+    "contract-account",
+    "contract-cash",
+    "contract-payment",
+    "contract-return",
+    "contract-repayment",
+    "contract-reversal",
+    "contract-restoration",
 ]
 ConfirmationState = Literal["waiting", "confirmed", "rejected", "replaced"]
 COMMAND_KINDS_DEDUPLICATED_BY_PAYLOAD = ("repayment", "lifting")

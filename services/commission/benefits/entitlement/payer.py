@@ -1,10 +1,11 @@
-"""Providers that pay money benefits, derived from their published procedures."""
+"""Providers that pay money benefits or contracts, derived from their published procedures."""
 
 from dataclasses import dataclass, field
 from datetime import date
 from zoneinfo import ZoneInfo
 
 from shared.case.loading import load_regulation_editions
+from shared.case.money.payment_details import pays_by_contract
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.basics import TrilingualName
 from shared.refusal import NotFound
@@ -14,7 +15,7 @@ REGULATION_EDITION_DIGESTS_SQL = "select subject from events where type = 'Editi
 
 @dataclass
 class PayingProvider:
-    """A service provider (government office) that pays benefits.
+    """A service provider (government office) that pays benefits or contracts.
 
     `stop_grounds` are the legal reasons for which any of its procedures stops payments. `has_budget` is true if any
     procedure is limited by a budget.
@@ -27,6 +28,7 @@ class PayingProvider:
     stop_grounds: dict[str, TrilingualName] = field(default_factory=dict)
     permanent_grounds: set[str] = field(default_factory=set)
     has_budget: bool = False
+    pays_benefits: bool = False
 
     @property
     def budget_years(self) -> tuple[int, ...]:
@@ -38,7 +40,7 @@ class PayingProvider:
 
 
 async def load_payers(work: UnitOfWork) -> dict[str, PayingProvider]:
-    """Return all service providers that pay benefits, by code, with titles from the newest editions of the regulations.
+    """Return all service providers that pay money, by code, with titles from the newest editions of the regulations.
 
     Expired editions count too, because benefits granted under them continue.
     """
@@ -49,9 +51,12 @@ async def load_payers(work: UnitOfWork) -> dict[str, PayingProvider]:
     )
     for edition in (editions_by_digest[digest].edition for digest in digests):
         gives, provider, zone = edition.procedure.gives, edition.procedure.provider, ZoneInfo(edition.act.zone)
+        new = PayingProvider(provider.code, provider.title, zone, work.now.astimezone(zone).date())
+        if pays_by_contract(edition.procedure):
+            payers_by_code.setdefault(provider.code, new)
         if gives and any(what.mci or what.tenge for what in gives.what):
-            new = PayingProvider(provider.code, provider.title, zone, work.now.astimezone(zone).date())
             payer = payers_by_code.setdefault(provider.code, new)
+            payer.pays_benefits = True
             payer.stop_grounds = {stop.code: stop.title for stop in gives.stops} | payer.stop_grounds
             payer.permanent_grounds |= {stop.code for stop in gives.stops if stop.for_good}
             payer.has_budget |= gives.budget is not None

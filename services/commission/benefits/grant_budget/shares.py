@@ -12,6 +12,7 @@ from shared.case.award import is_money_grant_in_force, is_sitting_protocol_final
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.successors import get_contract_sum, is_closed_after_successful_complaint
+from shared.contracts.payment_orders import ContractBalanceChanged
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
@@ -57,6 +58,8 @@ def find_applications_with_reserved_sums(shares: Mapping[Case, GrantShare]) -> s
 
 
 def _get_sum_that_case_takes_from_budget(case: Case) -> GrantShare:
+    if (balance := case.get_latest_event(ContractBalanceChanged)) and balance.committed:
+        return GrantShare(Decimal(balance.committed), is_final=True)
     return (
         GrantShare(Decimal(get_contract_sum(case)), is_sitting_protocol_final(case))
         if case.awarded

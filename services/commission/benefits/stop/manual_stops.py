@@ -25,7 +25,9 @@ from services.commission.benefits.entitlement.updates import (
     save_recipient_with_changed_stop_reasons,
 )
 from services.commission.benefits.stop.handlers import resume_all_entitlements, stop_all_entitlements
+from services.commission.benefits.stop.refusals import GrantIsRevoked
 from shared.case.case import Case
+from shared.case.disputes.revocation import is_revoked_in_chain
 from shared.case.refusals import UnknownRefusalGround
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
@@ -60,7 +62,10 @@ async def resume_payments(work: UnitOfWork, acting: ActorContext, key: UUID, com
     Raises InsufficientBudget if the freed money was granted to other people, and MonthsAlreadyCoveredByLaterGrant if
     the freed months were granted to the same person again.
     """
-    await resume_stopped_benefit(work, *await load_entitlement_for_executor(work, acting, key), command, acting.account)
+    case, entitlement = await load_entitlement_for_executor(work, acting, key)
+    if await is_revoked_in_chain(work, case):
+        raise GrantIsRevoked
+    await resume_stopped_benefit(work, case, entitlement, command, acting.account)
     return str(key)
 
 

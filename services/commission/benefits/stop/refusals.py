@@ -44,3 +44,7 @@ class OwnBenefit(Refused):
     """The executor may not record or cancel a reason to stop their own benefits, or those of a case they are a party to."""
 
     status = 422
+
+
+class GrantIsRevoked(Refused):
+    """The benefit cannot be resumed, because the head cancelled the grant. Only a satisfied complaint restores it."""

@@ -14,9 +14,7 @@ from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.entitlement.api import EntitlementId, OfficialOrAuditorCaller
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.payments.order import handlers, schemas
-from services.commission.payments.order.commands import ReportOutcomes
 from services.commission.payments.order.contracts import load_payment_order_for_contract
-from services.commission.payments.order.domain import PaymentOutcomes
 from services.commission.payments.order.lines import (
     PaymentOrder,
     PaymentOrderLine,
@@ -26,6 +24,9 @@ from services.commission.payments.order.lines import (
 )
 from services.commission.payments.order.pay_lists import load_payment_order_for_pay_list
 from services.commission.payments.order.recipient_lists import load_payment_order_for_recipient_list
+from services.commission.payments.outcome.commands import ReportOutcomes
+from services.commission.payments.outcome.domain import PaymentOutcomes
+from services.commission.payments.outcome.schemas import ReportedOutcomeResponse, build_payment_outcome_responses
 from shared.case.people.read_access import CaseAccessScope, CasePart, require_may_read_case_part
 from shared.contracts.disclosures import DisclosedPerson
 from shared.contracts.payment_orders import ORDERS_PATH
@@ -51,7 +52,11 @@ PayerCaller = Annotated[Caller, Depends(allow_roles(Role.PAYER))]
 
 
 async def get_contract_payment_order_loader(application: UUID) -> PaymentOrderLoader:
-    return partial(load_payment_order_for_contract, application)
+    return partial(load_payment_order_for_contract, application, 1)
+
+
+async def get_repeated_contract_order_loader(application: UUID, number: int) -> PaymentOrderLoader:
+    return partial(load_payment_order_for_contract, application, number)
 
 
 async def get_pay_list_payment_order_loader(
@@ -177,19 +182,22 @@ entitlement_router = APIRouter(prefix=COMMISSION_API_PREFIX + "/entitlements/{en
 @entitlement_router.get("/outcomes", summary="What the treasury reported about an entitlement's payments, oldest first")
 async def list_entitlement_outcomes(
     entitlement: EntitlementId, request: Request, caller: OfficialOrAuditorCaller
-) -> list[schemas.ReportedOutcomeResponse]:
+) -> list[ReportedOutcomeResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     case, _ = await load_entitlement_with_case(work, entitlement)
     require_may_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(case.registered.provider))
     if (reported := await work.find_aggregate(PaymentOutcomes, PaymentOutcomes.create_id(entitlement))) is None:
         return []
     await log_data_access(request, caller, [case.application])
-    return schemas.build_payment_outcome_responses(reported.outcomes)
+    return build_payment_outcome_responses(reported.outcomes)
 
 
 ROUTERS = (
     entitlement_router,
     build_payment_order_router("/contracts/{application}", "a contract in force", get_contract_payment_order_loader),
+    build_payment_order_router(
+        "/contracts/{application}/repeats/{number}", "a contract that is paid again", get_repeated_contract_order_loader
+    ),
     build_payment_order_router("/pay-lists/{provider}/{number}", "a pay list", get_pay_list_payment_order_loader),
     build_payment_order_router(
         "/lists/{application}", "a paid list of people", get_recipient_list_payment_order_loader

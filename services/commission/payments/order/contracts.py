@@ -1,18 +1,24 @@
-"""Builds the payment order for a grant contract that is in force. The order has a single line."""
+"""Builds the payment orders of a grant contract that is in force, and records a treasury's reports on them.
+
+Each order has a single line. Money that came back is sent by a new order, so a line never changes its account or sum.
+"""
 
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from uuid import UUID
 
 from services.commission.benefits.entitlement.payee import Payee, get_applicant_name, get_personal_text_or_empty
 from services.commission.contract.domain import GrantContract, contract_stream_id
-from services.commission.contract.requisites import get_applicant_bank_account
+from services.commission.contract.values import MoneyEntry
+from services.commission.payments.contract.balance import OrderState
+from services.commission.payments.contract.money import find_contract_money, save_contract_money
 from services.commission.payments.order.lines import BenefitPaymentReference, PaymentOrder, PaymentOrderLine
+from services.commission.payments.outcome.commands import LineOutcome
+from services.commission.payments.outcome.domain import PaymentOutcomes
+from services.commission.payments.outcome.refusals import ReturnedPaymentWasRepaid
+from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.money.payment_status import ZERO_TENGE
-from shared.contracts.payment_details import PaymentDetails
 from shared.contracts.payment_orders import build_contract_order_path
-from shared.contracts.personal import Personal
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
 
@@ -29,20 +35,57 @@ class ContractOrderLineSource:
 
 
 async def load_payment_order_for_contract(
-    application: UUID, work: UnitOfWork, procedures: Collection[str] | None
+    application: UUID, number: int, work: UnitOfWork, procedures: Collection[str] | None
 ) -> PaymentOrder:
-    """Return the payment order for the sum in an application's signed contract. Raises NotFound."""
-    contract = await work.load_aggregate(GrantContract, contract_stream_id(application))
-    case = await load_case(work, application)
-    has_order = contract.in_force and case.procedure.asks_for_amount and contract.terms.amount != ZERO_TENGE
-    if not has_order or (procedures is not None and case.registered.procedure not in procedures):
+    """Return one of the payment orders of an application's signed contract. Raises NotFound."""
+    if not await work.store.find_existing_stream({contract_stream_id(application)}):
         raise NotFound
-    account = get_applicant_bank_account(case, contract.entered_requisites)
-    details = PaymentDetails(iban=Personal(person=case.person, text=account)) if account else None
-    number = get_personal_text_or_empty(case.registered.applicant.number)
-    payee = Payee(case.person, number, get_applicant_name(case), details, "")
-    line = PaymentOrderLine(1, case, application, payee, contract.terms.amount)
-    signed_at = max(contract.signed_at.values())
-    return PaymentOrder(
-        build_contract_order_path(application), case.registered.provider, signed_at, [1], ContractOrderLineSource(line)
+    case = await load_case(work, application)
+    if procedures is not None and case.registered.procedure not in procedures:
+        raise NotFound
+    payee = Payee(
+        case.person, get_personal_text_or_empty(case.registered.applicant.number), get_applicant_name(case), None, ""
     )
+    if (money := await find_contract_money(work, case)) is None:
+        return await _load_order_whose_sum_was_erased(work, case, number, payee)
+    if (state := money.balance.orders.get(number)) is None:
+        raise NotFound
+    payee = payee._replace(details=money.get_account_of_order(state.order))
+    source = ContractOrderLineSource(PaymentOrderLine(1, case, application, payee, f"{state.order.sum:.2f}"))
+    is_closed = state.outcome == "returned" or isinstance(state.statement, MoneyEntry) or money.is_withheld(state)
+    closed_lines = frozenset({1} if is_closed else ())
+    return PaymentOrder(state.path, case.registered.provider, state.order.at, [1], source, closed_lines)
+
+
+async def _load_order_whose_sum_was_erased(work: UnitOfWork, case: Case, number: int, payee: Payee) -> PaymentOrder:
+    """Return the blank order of an erased citizen's contract from an earlier release. Raises NotFound for any other."""
+    contract = await work.load_aggregate(GrantContract, contract_stream_id(case.application))
+    if not (number == 1 and contract.in_force and case.procedure.asks_for_amount and not contract.terms.amount):
+        raise NotFound
+    source = ContractOrderLineSource(PaymentOrderLine(1, case, case.application, payee, ""))
+    path, signed_at = build_contract_order_path(case.application), max(contract.signed_at.values())
+    return PaymentOrder(path, case.registered.provider, signed_at, [1], source)
+
+
+async def record_report_on_contract(
+    work: UnitOfWork, case: Case, path: str, outcomes: PaymentOutcomes, report: LineOutcome, agency: str
+) -> None:
+    """Record a treasury's report, even one that contradicts an official. Raises ReturnedPaymentWasRepaid."""
+    found = None if case.is_erased else await find_contract_money(work, case)
+    money = replace(found, outcomes=outcomes) if found else None
+    before = money.balance if money else None
+    state = next(state for state in before.orders.values() if state.path == path) if before else None
+    if outcomes.is_payment_outcome_already_recorded(path, report) and not (state and _is_new_objection(state, report)):
+        return
+    outcomes.record_outcome(path, report, agency, work.now)
+    work.save_aggregate(outcomes)
+    if money and before:
+        if money.balance.repaid > money.balance.paid:
+            raise ReturnedPaymentWasRepaid(line=report.line)
+        await save_contract_money(work, money, before, report.outcome)
+
+
+def _is_new_objection(state: OrderState, report: LineOutcome) -> bool:
+    """Return whether the treasury maintains, with a new day or reference, an outcome that an official has overruled."""
+    known = {(earlier.outcome, earlier.on, earlier.reference) for earlier in state.reports}
+    return state.outcome != report.outcome and (report.outcome, report.on, report.reference or None) not in known

@@ -13,9 +13,7 @@ from services.commission.benefits.entitlement.payment_handlers import make_retur
 from services.commission.benefits.entitlement.recipient import BenefitRecipient
 from services.commission.benefits.entitlement.refusals import RepaymentExceedsDebt
 from services.commission.benefits.entitlement.updates import get_payee_pseudonym
-from services.commission.payments.order import refusals
-from services.commission.payments.order.commands import LineOutcome, ReportOutcomes
-from services.commission.payments.order.domain import PaymentOutcomes
+from services.commission.payments.order.contracts import record_report_on_contract
 from services.commission.payments.order.lines import (
     BenefitPaymentReference,
     PaymentOrder,
@@ -23,8 +21,11 @@ from services.commission.payments.order.lines import (
     PaymentOrderLoader,
     load_reported_payment_outcomes,
 )
+from services.commission.payments.outcome import refusals
+from services.commission.payments.outcome.commands import LineOutcome, ReportOutcomes
+from services.commission.payments.outcome.domain import PaymentOutcomes
 from shared.contracts.disclosures import DisclosedPerson, PaymentOrderRead
-from shared.contracts.payment_orders import ContractPaymentReturned, PaymentConfirmed, ShareConfirmed
+from shared.contracts.payment_orders import PaymentConfirmed, ShareConfirmed
 from shared.contracts.people import part_of
 from shared.identity.agencies import AgencyIdentity
 from shared.identity.roles import Role
@@ -145,9 +146,13 @@ async def _record_payment_as_paid_or_returned(
     is_erased = line.payee.is_personal_data_erased
     if is_erased:
         report = report.model_copy(update={"reference": None, "reason": None})
+    if benefit is None:
+        agency = get_calling_payer_agency(acting.caller).title
+        await record_report_on_contract(work, line.case, order.path, outcomes, report, agency)
+        return
     if outcomes.is_payment_outcome_already_recorded(order.path, report):
         return
-    if benefit and report.outcome == "paid" and benefit.was_returned_by_bank(line):
+    if report.outcome == "paid" and benefit.was_returned_by_bank(line):
         raise refusals.PaymentAlreadyReturned(line=line.line)
     outcomes.record_outcome(order.path, report, get_calling_payer_agency(acting.caller).title, work.now)
     work.save_aggregate(outcomes)
@@ -155,12 +160,8 @@ async def _record_payment_as_paid_or_returned(
         return
     if report.outcome == "paid":
         _emit_payment_confirmed_event(work, order, reported)
-    elif benefit:
-        await _record_returned_benefit_payment(work, acting, line, benefit, report.reason or "")
     else:
-        texts = {"reference": report.reference or "", "reason": report.reason or ""}
-        returned = ContractPaymentReturned(happened_at=work.now, order=order.path, on=report.on, sum=line.sum, **texts)
-        work.record_integration_event(line.case.subject, returned)
+        await _record_returned_benefit_payment(work, acting, line, benefit, report.reason or "")
 
 
 def _require_plausible_payment_outcome_date(

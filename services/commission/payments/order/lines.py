@@ -13,7 +13,7 @@ from uuid import UUID
 
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import Payee
-from services.commission.payments.order.domain import PaymentOutcomes
+from services.commission.payments.outcome.domain import PaymentOutcomes
 from shared.case.case import Case
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
@@ -64,13 +64,17 @@ class PaymentOrderLineSource(Protocol):
 
 @dataclass(frozen=True, slots=True)
 class PaymentOrder:
-    """A payment order, limited to the lines that one reader may see. `line_numbers` lists those lines in ascending order."""
+    """A payment order, limited to the lines that one reader may see. `line_numbers` lists those lines in ascending order.
+
+    `closed_lines` are the lines of a contract that a treasury must not pay.
+    """
 
     path: str
     provider: str
     issued_at: datetime
     line_numbers: Sequence[int]
     source: PaymentOrderLineSource
+    closed_lines: frozenset[int] = frozenset()
 
 
 PaymentOrderLoader = Callable[[UnitOfWork, Collection[str] | None], Awaitable[PaymentOrder]]
@@ -97,4 +101,5 @@ async def find_lines_with_returned_payment(order: PaymentOrder, lines: Sequence[
     executor.
     """
     benefits = await order.source.load_benefits(lines)
-    return {line.line for line in lines if line.line in benefits and benefits[line.line].was_returned_by_bank(line)}
+    returned = {line.line for line in lines if line.line in benefits and benefits[line.line].was_returned_by_bank(line)}
+    return returned | order.closed_lines

@@ -1,15 +1,15 @@
 """Response schemas of a payment order: its lines for the treasury, and their outcomes for officials."""
 
-from collections.abc import Container, Sequence
-from datetime import date
+from collections.abc import Container
 from typing import Any
 from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from services.commission.payments.order.commands import PaymentOutcome
-from services.commission.payments.order.domain import PaymentOutcomes, RecordedPaymentOutcome
 from services.commission.payments.order.lines import PaymentOrderLine
+from services.commission.payments.outcome.commands import PaymentOutcome
+from services.commission.payments.outcome.domain import PaymentOutcomes
+from services.commission.payments.outcome.schemas import ReportedOutcomeResponse, build_payment_outcome_responses
 from shared.pagination import Page
 
 
@@ -25,19 +25,7 @@ class OrderLineResponse(BaseModel):
     cash: bool = Field(False, description="Present if the payee is to be paid in cash")
     address: str | None = Field(None, description="Present if a list of recipients gives an address but no account")
     outcome: PaymentOutcome | None = Field(None, description="Present once an outcome was reported: the latest one")
-    sent_back: bool = Field(False, description="Present if its return is recorded, in whole or in part: do not pay it")
-
-
-class ReportedOutcomeResponse(BaseModel):
-    """A treasury's report that one payment was paid or returned. `order` is the URL path of its payment order."""
-
-    order: str
-    line: int
-    outcome: PaymentOutcome
-    on: date
-    reference: str | None = Field(examples=["TR-1"])
-    reason: str | None = Field(examples=["AC04"])
-    agency: str = Field(description="The agency's title at that time", examples=["Treasury of the region"])
+    sent_back: bool = Field(False, description="Do not pay it: a return is recorded, or a contract's order is closed")
 
 
 class LineOutcomesResponse(BaseModel):
@@ -96,7 +84,3 @@ def build_payment_line_with_outcomes_response(
         outcomes=build_payment_outcome_responses(outcomes.list_outcomes(order)),
         sent_back=line.line in sent_back,
     )
-
-
-def build_payment_outcome_responses(outcomes: Sequence[RecordedPaymentOutcome]) -> list[ReportedOutcomeResponse]:
-    return [ReportedOutcomeResponse(**recorded._asdict()) for recorded in outcomes]

@@ -2,10 +2,11 @@
 
 from typing import Annotated
 
-from fastapi import APIRouter, Depends, Query, Request
+from fastapi import APIRouter, Depends, Query, Request, Response
 
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.entitlement.payer import load_payer
+from services.commission.payments.oversight.projections import wait_until_review_is_current
 from services.commission.payments.oversight.schemas import PaymentReviewResponse, build_review_of_suspicious_payments
 from shared.case.people.read_access import (
     READER_ROLES_BY_CASE_PART,
@@ -18,6 +19,7 @@ from shared.web.access import allow_roles
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
 from shared.web.language import RequestLanguage
 from shared.web.load_shedding import ConcurrencyLimit
+from shared.web.read_your_writes import STALE_READ_HEADER
 
 PAYMENT_REVIEW_CONCURRENCY_LIMIT = ConcurrencyLimit(2, retry_after_seconds=10)
 
@@ -33,6 +35,7 @@ HeadOrAuditorCaller = Annotated[Caller, Depends(allow_roles(*READER_ROLES_BY_CAS
 async def review_payments(
     provider: str,
     request: Request,
+    response: Response,
     caller: HeadOrAuditorCaller,
     language: RequestLanguage,
     page: Annotated[int, Query(ge=1, le=100_000)] = 1,
@@ -40,6 +43,8 @@ async def review_payments(
     require_may_read_case_part(caller, CasePart.PAYMENT_REVIEW, CaseAccessScope(provider))
     work = await begin_unit_of_work_for_reading(request, caller)
     payer = await load_payer(work, provider)
-    review = await build_review_of_suspicious_payments(work, request.app.state.secret, payer.code, page, language)
+    if not await wait_until_review_is_current(work):
+        response.headers[STALE_READ_HEADER] = "true"
+    review = await build_review_of_suspicious_payments(work, payer.code, page, language)
     await log_data_access(request, caller, review.list_applications())
     return review

@@ -8,11 +8,12 @@ from pydantic import AwareDatetime, BaseModel, Field
 
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import get_applicant_name, get_payee, list_payment_details_changes
-from services.commission.payments.oversight import queries
+from services.commission.payments.contract.money import ContractMoney, find_contract_money
+from services.commission.payments.oversight import projections
 from services.commission.payments.payment.confirmation_values import format_payment_details
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.money.payment_details import get_payment_details_filed_with_application
+from shared.case.money.payment_details import get_payment_details_filed_with_application, pays_by_contract
 from shared.case.people.officials import load_official_name
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
@@ -54,7 +55,7 @@ class SentPaymentResponse(BaseModel):
 
 
 class RepeatedPaymentFinding(ReviewedRecipient):
-    """A recipient who was paid more than once for the same month. `payments` lists every payment for such months."""
+    """A recipient who was paid more than once for the same month or contract. `payments` lists all those payments."""
 
     payments: list[SentPaymentResponse]
 
@@ -82,21 +83,21 @@ class PaymentReviewResponse(BaseModel):
 
 
 async def build_review_of_suspicious_payments(
-    work: UnitOfWork, secret: bytes, provider: str, page: int, language: Language
+    work: UnitOfWork, provider: str, page: int, language: Language
 ) -> PaymentReviewResponse:
     skip, size = (page - 1) * SUSPICIOUS_PAYMENTS_PER_PAGE, SUSPICIOUS_PAYMENTS_PER_PAGE
-    changed = await queries.query_recipients_with_suspicious_payments(
-        work, queries.CHANGED_PAYMENT_DETAILS_SQL, provider, size + 1, skip
+    changed = await projections.query_recipients_with_suspicious_payments(
+        work, projections.CHANGED_PAYMENT_DETAILS_SQL, provider, size + 1, skip
     )
-    repeated = await queries.query_recipients_with_suspicious_payments(
-        work, queries.REPEATED_PAYMENTS_SQL, provider, size + 1, skip
+    repeated = await projections.query_recipients_with_suspicious_payments(
+        work, projections.REPEATED_PAYMENTS_SQL, provider, size + 1, skip
     )
-    shared = (await queries.find_bank_accounts_shared_by_people(work, secret, provider))[skip:]
+    shared = await projections.query_shared_accounts(work, provider, size + 1, skip)
     repeats = [await _build_repeated_payment_finding(work, *found, language) for found in repeated[:size]]
     return PaymentReviewResponse(
         changed_accounts=[await _build_changed_account_finding(work, *found, language) for found in changed[:size]],
         repeated_payments=[finding for finding in repeats if finding.payments],
-        shared_accounts=[await _build_shared_account_finding(work, holders) for holders in shared[:size]],
+        shared_accounts=[await _build_shared_account_finding(work, *found) for found in shared[:size]],
         page=page,
         more=any(len(findings) > size for findings in (changed, repeated, shared)),
     )
@@ -140,6 +141,8 @@ async def _build_repeated_payment_finding(
     work: UnitOfWork, application: UUID, key: UUID, language: Language
 ) -> RepeatedPaymentFinding:
     case = await load_case(work, application)
+    if pays_by_contract(case.procedure) and (money := await find_contract_money(work, case)):
+        return _build_repeated_contract_finding(money, language)
     entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(key))
     times_sent = Counter(payment.month for payment in entitlement.sent_payments)
     payments = [
@@ -155,14 +158,26 @@ async def _build_repeated_payment_finding(
     return RepeatedPaymentFinding(**dict(_describe_recipient(case, entitlement)), payments=payments)
 
 
-async def _build_shared_account_finding(
-    work: UnitOfWork, holders: list[queries.BankAccountHolder]
-) -> SharedAccountFinding:
-    named, recipients = holders[:MAX_PEOPLE_NAMED_PER_SHARED_ACCOUNT], []
+def _build_repeated_contract_finding(money: ContractMoney, language: Language) -> RepeatedPaymentFinding:
+    calendar, orders = money.case.calendar, money.contract.orders
+    payments = [
+        SentPaymentResponse(
+            month=calendar.to_local_date(orders[1].at).replace(day=1),
+            at=order.at.astimezone(calendar.zone),
+            sum=f"{order.sum:.2f}",
+            account=format_payment_details(money.get_account_of_order(order), language),
+        )
+        for order in orders.values()
+    ]
+    return RepeatedPaymentFinding(**dict(_describe_recipient(money.case, None)), payments=payments)
+
+
+async def _build_shared_account_finding(work: UnitOfWork, digest: UUID, people: int) -> SharedAccountFinding:
+    named, recipients = await projections.query_account_holders(work, digest, MAX_PEOPLE_NAMED_PER_SHARED_ACCOUNT), []
     keys = await work.vault.load_keys(holder.person for holder in named)
     for holder in named:
         recipient = _describe_recipient(await load_case(work, holder.application), None)
         listed_name = {"name": keys.open(holder.person, holder.name) or ""} if holder.name else {}
         recipients.append(recipient.model_copy(update=listed_name))
-    account = keys.open(named[0].person, named[0].account) or ""
-    return SharedAccountFinding(account=account, people=len(holders), recipients=recipients)
+    account = next(filter(None, (keys.open(holder.person, holder.account) for holder in named)), "")
+    return SharedAccountFinding(account=account, people=people, recipients=recipients)

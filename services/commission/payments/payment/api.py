@@ -46,7 +46,7 @@ AWAIT_ENTITLEMENTS_PROJECTION = [Depends(ReadYourWrites("entitlements"))]
 CursorOffset = Annotated[int, Field(ge=0, lt=2**31)]
 
 
-@router.get("/payments", name="mine", summary="My providers that pay benefits, with the amounts due")
+@router.get("/payments", name="mine", summary="My providers that pay benefits or have contracts to settle")
 async def list_my_paying_providers(
     request: Request,
     caller: OfficialOrAuditorCaller,
@@ -63,7 +63,8 @@ async def list_my_paying_providers(
         if payer.code in my_offices
         or (readable and can_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(payer.code)))
     ]
-    return [await build_payment_totals_response(work, payer, language) for payer in my_payers]
+    totals = [(payer, await build_payment_totals_response(work, payer, language)) for payer in my_payers]
+    return [total for payer, total in totals if payer.pays_benefits or readable or total.contracts or total.unconfirmed]
 
 
 @router.get(

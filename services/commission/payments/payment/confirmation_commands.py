@@ -13,6 +13,7 @@ from services.commission.benefits.confirmation.handlers import (
     load_confirmation_request,
 )
 from services.commission.benefits.recipient_list.handlers import PAYMENT_STEP_KIND
+from services.commission.payments.contract.available_commands import CONTRACT_MONEY_COMMANDS
 from services.commission.payments.payment import confirming
 from services.commission.payments.payment.confirmation_values import describe_queued_command
 from services.commission.payments.payment.confirming import ROLES_THAT_CONFIRM_QUEUED_COMMANDS
@@ -28,6 +29,7 @@ COMMANDS_THAT_MAY_NEED_CONFIRMATION = frozenset(
     {
         *("name-account", "choose-cash", "record-sent-back", "record-share-sent-back", "record-payment", "hand-over"),
         *("record-return", "take-return-back", "take-stop-back", "lift-circumstance", "draw-pay-list", "pay-list"),
+        *CONTRACT_MONEY_COMMANDS,
     }
 )
 MAX_REQUESTS_OFFERED_FOR_CONFIRMATION = 10

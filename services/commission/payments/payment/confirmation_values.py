@@ -8,6 +8,8 @@ from services.commission.benefits.entitlement.payee import get_payee, get_person
 from services.commission.benefits.entitlement.payer import load_payer
 from services.commission.benefits.recipient_list.bank_table import get_paid_in_cash_label
 from services.commission.benefits.recipient_list.handlers import calculate_recipient_list_payment
+from services.commission.payments.contract.confirmation_values import describe_contract_command
+from services.commission.payments.contract.four_eyes import CONTRACT_COMMAND_TYPE_BY_KIND
 from services.commission.payments.payment.confirming import parse_queued_command
 from services.commission.payments.payment.handlers import (
     find_cases_whose_account_bounced_payment,
@@ -55,6 +57,9 @@ async def describe_queued_command(
         values["recipient"] = request.recipient.text or UNKNOWN_NAME_PLACEHOLDER
     if parse_queued_command(request) is None:
         return values
+    if proposal.kind in CONTRACT_COMMAND_TYPE_BY_KIND:
+        command = parse_queued_command(request)
+        return values | await describe_contract_command(work, case, command, format_payment_details, language)
     if proposal.kind == "list-payment":
         return values | await _describe_payment_of_recipient_list(work, request, case, language)
     values |= await _describe_fields_of_queued_command(work, request, language)

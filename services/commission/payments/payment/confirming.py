@@ -23,12 +23,17 @@ from services.commission.benefits.recipient_list.handlers import pay_approved_re
 from services.commission.benefits.stop.commands import CancelReasonToStopBenefits
 from services.commission.benefits.stop.handlers import cancel_reason_to_stop_benefits
 from services.commission.benefits.stop.manual_stops import resume_payments
+from services.commission.payments.contract.four_eyes import (
+    CONTRACT_COMMAND_TYPE_BY_KIND,
+    run_confirmed_contract_command,
+)
 from services.commission.payments.payment.commands import ConfirmRequest, RejectRequest
 from services.commission.payments.payment.handlers import load_queued_pay_list_payments, record_payments_on_new_pay_list
 from shared.case.loading import load_case
 from shared.case.people.parties import require_caller_not_party_to_case
 from shared.contracts.payment_details import PaymentDetails
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
+from shared.documents.issuing import DocumentIssuer
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.command_execution import build_event_actor
@@ -40,6 +45,7 @@ COMMAND_TYPE_BY_CONFIRMATION_KIND: dict[ConfirmationKind, type[Any]] = {
     **{kind: command_type for command_type, kind in CONFIRMATION_KIND_BY_COMMAND_TYPE.items()},
     "lifting": CancelReasonToStopBenefits,
     "list-payment": PayListedRecipients,
+    **CONTRACT_COMMAND_TYPE_BY_KIND,
 }
 HANDLER_BY_CONFIRMATION_KIND: dict[ConfirmationKind, EntitlementHandler[Any]] = {
     "account": payment_handlers.set_payment_details,
@@ -73,7 +79,7 @@ def parse_queued_command(request: ConfirmationRequest) -> Any:
     "confirmation.",
 )
 async def confirm_request(
-    work: UnitOfWork, acting: ActorContext, confirmation_id: UUID, command: ConfirmRequest
+    work: UnitOfWork, acting: ActorContext, confirmation_id: UUID, command: ConfirmRequest, issuer: DocumentIssuer
 ) -> str:
     """Confirm, as the second official, a command that waits for confirmation. Run it and return its result.
 
@@ -83,7 +89,10 @@ async def confirm_request(
     request = await _load_queued_command_for_official(work, acting, confirmation_id)
     request.require_may_confirm(acting.account)
     confirming = ConfirmingOfficialContext(acting.caller, None, acting.secret, author=request.requested_by)
-    result = await _run_queued_command(work, confirming, request)
+    if request.proposal.kind in CONTRACT_COMMAND_TYPE_BY_KIND:
+        result = await run_confirmed_contract_command(work, confirming, request, parse_queued_command(request), issuer)
+    else:
+        result = await _run_queued_command(work, confirming, request)
     if request.proposal.kind == "sent-back" and not command.reference:
         raise BankReferenceMissing
     await close_confirmation_request(

@@ -11,6 +11,7 @@ from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import find_reason_payment_cannot_be_sent, get_payee
 from services.commission.benefits.entitlement.payer import PayingProvider
 from services.commission.benefits.entitlement.schemas import YearlyBudgetResponse, build_budget_response
+from services.commission.payments.contract.projections import count_contract_tasks
 from services.commission.payments.payment import projections
 from services.commission.payments.payment.handlers import load_pay_list_register
 from shared.case.case import Case
@@ -48,6 +49,7 @@ class PayerTotalsResponse(BaseModel):
     disputed: str = Field("0.00", description="The part of `owed` that is not collected because of complaints")
     counts: dict[projections.EntitlementCategory, int]
     unconfirmed: int = Field(description="The number of commands that wait for a second official")
+    contracts: int = Field(0, description="The number of contracts whose money waits for an official")
 
 
 @published_as("PayListShown")
@@ -127,6 +129,7 @@ async def build_payment_totals_response(
         owed=f"{totals['owed']:.2f}",
         disputed=f"{totals['disputed']:.2f}",
         unconfirmed=len((await load_confirmation_queue(work, payer.code)).waiting),
+        contracts=await count_contract_tasks(work.store, payer.code),
         counts={part: totals[part] for part in projections.SQL_FILTER_BY_ENTITLEMENT_CATEGORY},
     )
 

@@ -22,7 +22,12 @@ from shared.contracts.common import PublicFact
 from shared.contracts.intake import AnyRegistered
 from shared.contracts.money import GrantResumed, ShareChanged
 from shared.contracts.notification import ActionEscalated, EscalationWithdrawn
-from shared.contracts.payment_orders import ContractPaymentReturned, PaymentConfirmed, ShareConfirmed
+from shared.contracts.payment_orders import (
+    ContractBalanceChanged,
+    ContractPaymentReturned,
+    PaymentConfirmed,
+    ShareConfirmed,
+)
 from shared.contracts.people import ListPaid
 from shared.contracts.questions import QuestionAsked
 
@@ -31,6 +36,7 @@ PAYMENT_EVENT_CLASSES = (
     ShareConfirmed,
     PaymentSentBack,
     ContractPaymentReturned,
+    ContractBalanceChanged,
     ShareChanged,
     GrantStopped,
     GrantResumed,
@@ -179,6 +185,8 @@ class CaseFeedEntryBuilder:
                 return self._build_feed_entry(cause, at, feed.PaymentConfirmedData, sum=body.sum)
             case PaymentSentBack() | ContractPaymentReturned():
                 return self._build_feed_entry(cause, at, feed.PaymentReturnedData, sum=body.sum)
+            case ContractBalanceChanged():
+                return self._build_entry_for_contract_balance(cause, body)
             case ShareChanged(sent_back=True) if body.reports_return or not self._was_payment_already_returned(
                 cause, body
             ):
@@ -190,6 +198,14 @@ class CaseFeedEntryBuilder:
             case GrantResumed() if stop := self._find_benefit_stop_before_resumption(cause):
                 return self._build_feed_entry(cause, at, feed.GrantResumedData, since=stop.since)
         return None
+
+    def _build_entry_for_contract_balance(self, cause: UUID, body: ContractBalanceChanged) -> FeedEntry | None:
+        at, since = body.happened_at, self.case.calendar.to_local_date(self.case.applied_at)
+        if body.cause == "ordered":
+            fields: dict[str, Any] = {"order": body.order, "lines": 1, "sum": None if self.case.is_erased else body.sum}
+            return self._build_feed_entry(cause, at, feed.PaymentOrderedData, **fields)
+        data_class = {"revoked": feed.GrantStoppedData, "restored": feed.GrantResumedData}.get(body.cause)
+        return self._build_feed_entry(cause, at, data_class, since=since) if data_class else None
 
     def _build_entry_for_stopped_or_resumed_benefit(self, cause: UUID, share: ShareChanged) -> FeedEntry | None:
         """Return the feed entry that reports a stopped or resumed benefit of one person on a list of recipients.

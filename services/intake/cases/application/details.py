@@ -55,5 +55,6 @@ def emit_address_and_payment_details_event(
         payment=PaymentDetails(iban=iban, cash=payment.cash) if payment else None,
         address=Personal(person=case.person, text=address) if address else None,
         corrected_by=corrected_by,
+        covers_contract=corrected_by is not None,
     )
     work.record_integration_event(case.subject, details)

@@ -46,7 +46,7 @@ async def load_complaint_receipt(work: UnitOfWork, case: Case, complaint_id: UUI
         "text": registered.text and registered.text.text,
         "files": len(registered.scans),
         "late": registered.late,
-        "halts_debt": complaint.about == "stop",
+        "halts_debt": complaint.about in ("stop", "revocation"),
         "pass_on_by": format_datetime_in_case_time_zone(case, registered.pass_on_by),
         "answer_by": format_datetime_in_case_time_zone(case, registered.answer_by),
         "signers": [] if is_online else [await _load_event_author_as_signer(work, case, registered, Role.CHANCELLERY)],

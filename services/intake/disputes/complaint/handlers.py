@@ -15,7 +15,7 @@ from services.intake.disputes.complaint.domain import (
     calculate_complaint_deadlines,
 )
 from services.intake.disputes.complaint.subjects import choose_complaint_subject, require_retractable_decision
-from services.intake.disputes.successor.handlers import cancel_decision
+from services.intake.disputes.successor.handlers import cancel_decision, cancel_decision_if_complaint_succeeded
 from shared.case.annulment import require_no_annulment_request
 from shared.case.case import Case
 from shared.case.disputes.complaints import list_complaints
@@ -110,7 +110,7 @@ async def extend_complaint(
     "Satisfy the complaint in full",
     roles=[Role.HEAD],
     description="Uphold the complaint. The effect depends on what the complaint is about.\n\nA decision is cancelled, "
-    "and a new case is registered to decide the application again. A stopped benefit is resumed. For an "
+    "and a new case is registered to decide the application again. A stopped or revoked grant is restored. For an "
     "overdue answer, the delay is only acknowledged.",
 )
 async def satisfy_complaint(
@@ -215,6 +215,8 @@ async def _record_decision_and_store_notice(
     if decision.outcome == "cancelled" and complaint.about == "decision" and not find_decision_cancelled_event(case):
         reason = decision.reasons.text if decision.reasons else None
         await cancel_decision(work, case, reason=reason, complaint=complaint.complaint, at=at)
+    elif decision.outcome == "cancelled" and complaint.about == "revocation":
+        await cancel_decision_if_complaint_succeeded(work, case)
     notice = await documents.load_decision_notice(
         work, case, complaint.complaint, complaint.recorded_decisions, issuer.specimens
     )

@@ -1,6 +1,7 @@
 """Command handlers for the hearing, in which the applicant can object before being refused.
 
 They announce a refusal that is planned at the document check, and record replies to a refusal planned at any step.
+The replies to an announced revocation are recorded here too.
 """
 
 from datetime import datetime
@@ -13,13 +14,14 @@ from services.intake.disputes.hearing import refusals
 from services.intake.disputes.hearing.commands import HearingReply, ObjectToRefusal, WaiveHearing
 from shared.case.annulment import require_no_annulment_request
 from shared.case.case import Case
-from shared.case.disputes.hearing import MAX_OBJECTIONS_TO_REFUSAL, Hearing
+from shared.case.disputes.hearing import MAX_OBJECTIONS_TO_REFUSAL, AnyHearing
 from shared.case.disputes.hearing_guard import (
     build_intended_refusal_event,
     find_hearing_of_refusal,
     require_open_hearing,
 )
 from shared.case.disputes.hearing_refusals import AnnouncementReplaced
+from shared.case.disputes.revocation import find_open_revocation_hearing
 from shared.case.refusals import StepTimeBeforePrerequisite
 from shared.contracts.hearing import ApplicantObjected, HearingChannel, HearingWaived
 from shared.contracts.personal import Personal
@@ -112,15 +114,15 @@ async def waive_hearing(work: UnitOfWork, acting: ActorContext, application: UUI
 
 def _authorize_reply_to_announced_refusal(
     work: UnitOfWork, acting: ActorContext, case: Case, command: HearingReply
-) -> tuple[Hearing, HearingChannel, datetime]:
+) -> tuple[AnyHearing, HearingChannel, datetime]:
     """Check that the hearing is open and that the caller is the applicant, a representative or a clerk.
 
     Return the hearing, the channel through which the reply came, and the time of the reply.
     """
     is_online = authorize_message_sender(work, acting.caller, case, [Role.CHANCELLERY]) == "applicant"
     require_no_annulment_request(case)
-    hearing = require_open_hearing(case)
-    announced_at = hearing.intent.happened_at
+    hearing = find_open_revocation_hearing(case) or require_open_hearing(case)
+    announced_at = hearing.announcement.body.happened_at
     if is_online or command.at is None:  # the announcing service's clock may be a little ahead
         return hearing, "cabinet" if is_online else "chancellery", max(work.now, announced_at)
     if (at := command.resolve_action_time(work)) < announced_at:

@@ -18,4 +18,4 @@ class DecisionAlreadyCancelled(Refused):
 
 
 class GrantCancelledOnlyOnComplaint(Refused):
-    """The decision is in the applicant's favour, so only their own complaint can cancel it."""
+    """The decision is in the applicant's favour, so it is decided again only on their own complaint."""

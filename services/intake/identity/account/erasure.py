@@ -21,6 +21,7 @@ from services.intake.identity.account.refusals import (
 from shared.case.case import Case
 from shared.case.disputes.complaints import list_complaints
 from shared.case.loading import load_case
+from shared.case.money.payment_orders import find_contract_task
 from shared.case.money.payment_status import (
     ZERO_TENGE,
     calculate_payment_status,
@@ -50,8 +51,8 @@ async def close_account(work: UnitOfWork, account: UUID) -> str:
     """Close the account permanently, as the first step of erasing the person's data.
 
     Raise ErasureBlockedByOpenCases if a case is still open, ErasureBlockedByOpenComplaints if a complaint is,
-    ErasureBlockedByActiveBenefit if a benefit is still active, RetentionPeriodNotEnded during the retention period,
-    or ErasureBlockedByOfficialRole if the person is an official.
+    ErasureBlockedByActiveBenefit if a grant is active or unsettled, RetentionPeriodNotEnded during the retention
+    period, or ErasureBlockedByOfficialRole if the person is an official.
     """
     aggregate = await accounts.load_account_by_current_or_former_id(work, account)
     if aggregate.erased or aggregate.account != account:
@@ -65,7 +66,7 @@ async def close_account(work: UnitOfWork, account: UUID) -> str:
     complaints = [complaint for case in cases for complaint in list_complaints(case)]
     if numbers := [complaint.number for complaint in complaints if complaint.is_open]:
         raise ErasureBlockedByOpenComplaints(numbers=numbers)
-    if numbers := [c.registered.number for c in cases if await _has_active_benefit(work, c, aggregate)]:
+    if numbers := [c.registered.number for c in cases if await _has_active_grant(work, c, aggregate)]:
         raise ErasureBlockedByActiveBenefit(numbers=numbers)
     ends = [*(c.progress.ended.at for c in cases if c.progress.ended), *(c.ended_at for c in complaints if c.ended_at)]
     until = max(map(_add_retention_period, ends), default=work.now)
@@ -76,13 +77,13 @@ async def close_account(work: UnitOfWork, account: UUID) -> str:
     return str(account)
 
 
-async def _has_active_benefit(work: UnitOfWork, case: Case, account: Account) -> bool:
+async def _has_active_grant(work: UnitOfWork, case: Case, account: Account) -> bool:
     if part := account.list_part_by_application.get(case.application):
         rows = await work.load_events(part_of(case.application, part))
         share = get_latest_payment_change_per_recipient(rows, work.key_ring).get(account.account)
         return share is not None and _has_unsettled_payments(share.standing)
     if (gives := get_granted_benefit(case)) is None:
-        return False
+        return find_contract_task(case) is not None
     benefit_state, today = calculate_payment_status(case, gives), case.calendar.to_local_date(work.now)
     return _has_unsettled_payments(benefit_state) or bool(
         gives.last and today <= gives.last and today < (benefit_state.since or date.max)

@@ -8,8 +8,8 @@ from uuid import UUID
 
 from eventsourcing.domain import event
 
-from services.commission.payments.order.commands import LineOutcome, PaymentOutcome
-from services.commission.payments.order.refusals import OutcomeDateTooEarly
+from services.commission.payments.outcome.commands import LineOutcome, PaymentOutcome
+from services.commission.payments.outcome.refusals import OutcomeDateTooEarly
 from shared.contracts.personal import Personal
 from shared.contracts.sensitive import DataOwner
 from shared.kernel.commands.aggregate import Aggregate, ApplicantLookup, DomainEvent

@@ -1,0 +1,45 @@
+"""Request bodies of the commands on a contract's money."""
+
+from typing import Annotated
+
+from pydantic import Field
+
+from services.commission.benefits.entitlement.commands import TengeAmount
+from shared.web.commands import Command, NonEmptyInputText, PlausibleDate, ShortInputLine
+
+OrderNumber = Annotated[int, Field(ge=1, le=10_000, description="The number of the contract's payment order")]
+
+
+class BankDocument(Command):
+    on: PlausibleDate = Field(description="The day on which the money moved")
+    reference: ShortInputLine = Field(min_length=1, description="The number of the bank's document", examples=["PP-17"])
+
+
+class RecordContractPayment(BankDocument):
+    """Records that one of the contract's payment orders was paid."""
+
+    order: OrderNumber
+
+
+class RecordContractReturn(BankDocument):
+    """Records that the money of one payment order came back, or was never sent."""
+
+    order: OrderNumber
+    reason: NonEmptyInputText
+
+
+class RecordContractRepayment(BankDocument):
+    """Records that the payee repaid all or part of what they owe."""
+
+    sum: Annotated[TengeAmount, Field(gt=0)]
+
+
+class ReverseContractEntry(Command):
+    """Reverses a payment, a return or a repayment that an official recorded by mistake."""
+
+    entry: int = Field(ge=1, le=10_000, description="The entry's number")
+    reason: NonEmptyInputText
+
+
+class RestoreContract(Command):
+    """Restores a revoked grant after a satisfied complaint, if that could not be done automatically."""

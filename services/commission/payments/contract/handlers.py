@@ -1,0 +1,145 @@
+"""Command handlers that record a contract's payment, return or repayment, reverse such a record, or restore the grant."""
+
+from datetime import date
+from decimal import Decimal
+from uuid import UUID
+
+from services.commission.benefits.entitlement.payment_handlers import authorize_caller_as_executor
+from services.commission.contract.values import EntryKind
+from services.commission.duties import require_not_barred_from_paying_case
+from services.commission.payments.contract import commands, refusals
+from services.commission.payments.contract.balance import OrderState
+from services.commission.payments.contract.money import ContractMoney, load_contract_money, save_contract_money
+from shared.case.disputes.revocation import is_revoked_in_chain
+from shared.case.loading import load_case
+from shared.contracts.personal import Personal
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.commands import ActorContext
+
+
+async def record_payment(
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: commands.RecordContractPayment
+) -> str:
+    money = await _load_money_for_executor(work, acting, application)
+    await require_not_barred_from_paying_case(work, money.case, acting.account)
+    state = _get_order_to_record(money, "paid", command.order, command)
+    if state.outcome == "returned" and money.balance.due < state.order.sum:
+        raise refusals.ContractOrderReplaced
+    return await _record_entry(work, acting, money, "paid", state, state.order.sum, command)
+
+
+async def record_return(
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: commands.RecordContractReturn
+) -> str:
+    money = await _load_money_for_executor(work, acting, application)
+    state = _get_order_to_record(money, "returned", command.order, command)
+    return await _record_entry(work, acting, money, "returned", state, state.order.sum, command)
+
+
+async def record_repayment(
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: commands.RecordContractRepayment
+) -> str:
+    money = await _load_money_for_executor(work, acting, application)
+    _require_new_entry(money, "repaid", None, command)
+    if command.sum > (owed := money.balance.owed):
+        raise refusals.ContractRepaymentExceedsDebt(owed=f"{owed:.2f}")
+    return await _record_entry(work, acting, money, "repaid", None, command.sum, command)
+
+
+async def reverse_entry(
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: commands.ReverseContractEntry
+) -> str:
+    money = await _load_money_for_executor(work, acting, application)
+    if (entry := money.contract.entries.get(command.entry)) is None or entry.reversal is not None:
+        raise refusals.UnknownContractEntry
+    before, reason = money.balance, Personal(person=money.case.person, text=command.reason)
+    money.contract.reverse_entry(entry.number, reason, acting.account, work.now)
+    _require_repayments_covered_by_payments(money)
+    await save_contract_money(work, money, before, "reversed")
+    return str(application)
+
+
+async def restore_grant(work: UnitOfWork, acting: ActorContext, application: UUID, _: commands.RestoreContract) -> str:
+    authorize_caller_as_executor(work, acting, (await load_case(work, application)).registered.provider)
+    return await restore_contract(work, application, acting.account)
+
+
+async def restore_contract(work: UnitOfWork, application: UUID, by: UUID) -> str:
+    """Undo the contract's revocation. Raises ContractNotAwaitingRestoration, InsufficientBudget or CallMoneyExceeded."""
+    money = await load_contract_money(work, application)
+    if not money.contract.is_revoked or await is_revoked_in_chain(work, money.case):
+        raise refusals.ContractNotAwaitingRestoration
+    before = money.balance
+    money.contract.restore(by, work.now)
+    await save_contract_money(work, money, before, "restored")
+    return str(application)
+
+
+async def _load_money_for_executor(work: UnitOfWork, acting: ActorContext, application: UUID) -> ContractMoney:
+    authorize_caller_as_executor(work, acting, (await load_case(work, application)).registered.provider)
+    money = await load_contract_money(work, application)
+    acting.require_current_version(money.contract)
+    return money
+
+
+def _get_order_to_record(
+    money: ContractMoney, kind: EntryKind, number: int, document: commands.BankDocument
+) -> OrderState:
+    """Return the order that the entry is about. In a conflict, an official may repeat an entry to insist on it."""
+    if (state := money.balance.orders.get(number)) is None:
+        raise refusals.UnknownContractOrder
+    if not state.is_in_conflict:
+        if state.outcome == kind:
+            raise refusals.ContractEntryRepeated
+        _require_new_entry(money, kind, number, document)
+    return state
+
+
+def _require_new_entry(
+    money: ContractMoney, kind: EntryKind, order: int | None, document: commands.BankDocument
+) -> None:
+    standing = (entry for entry in money.contract.entries.values() if entry.reversal is None)
+    if (kind, order, document.on, document.reference) in {(e.kind, e.order, e.on, e.reference) for e in standing}:
+        raise refusals.ContractEntryRepeated
+
+
+async def _record_entry(
+    work: UnitOfWork,
+    acting: ActorContext,
+    money: ContractMoney,
+    kind: EntryKind,
+    state: OrderState | None,
+    amount: Decimal,
+    document: commands.BankDocument,
+) -> str:
+    case, before = money.case, money.balance
+    earliest = _get_earliest_day_of_entry(money, state)
+    if not earliest <= document.on <= case.calendar.to_local_date(work.now):
+        raise refusals.ContractEntryDateImpossible(earliest=earliest)
+    reason = document.reason if isinstance(document, commands.RecordContractReturn) else None
+    money.contract.record_entry(
+        kind=kind,
+        order=state.order.number if state else None,
+        provider=case.registered.provider,
+        sum=f"{amount:.2f}",
+        on=document.on,
+        reference=Personal(person=case.person, text=document.reference),
+        reason=Personal(person=case.person, text=reason) if reason else None,
+        reports_seen=len(state.reports) if state else 0,
+        by=acting.account,
+        at=work.now,
+    )
+    _require_repayments_covered_by_payments(money)
+    await save_contract_money(work, money, before, kind)
+    return case.subject
+
+
+def _get_earliest_day_of_entry(money: ContractMoney, state: OrderState | None) -> date:
+    order = state.order if state else money.contract.orders[1]
+    ordered_on = money.case.calendar.to_local_date(order.at)
+    return state.on if state and state.on and not state.is_in_conflict else ordered_on
+
+
+def _require_repayments_covered_by_payments(money: ContractMoney) -> None:
+    if (balance := money.balance).repaid > balance.paid:
+        raise refusals.ContractPaymentWasRepaid

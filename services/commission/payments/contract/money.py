@@ -1,0 +1,158 @@
+"""Loads a contract's money, and saves a change of it together with everything that follows."""
+
+from contextlib import suppress
+from dataclasses import dataclass
+from decimal import Decimal
+from typing import Any
+from uuid import UUID
+
+from services.commission.benefits.entitlement.refusals import InsufficientBudget
+from services.commission.benefits.grant_budget.budget import record_grants_in_budgets
+from services.commission.benefits.grant_budget.refusals import CallMoneyExceeded
+from services.commission.contract.account import find_account_in_requisites
+from services.commission.contract.domain import GrantContract, contract_stream_id
+from services.commission.contract.values import ContractOrder, MoneyEntry
+from services.commission.payments.contract.balance import ContractBalance, OrderState
+from services.commission.payments.outcome.domain import PaymentOutcomes
+from shared.case.case import Case
+from shared.case.loading import load_case
+from shared.case.money.payment_details import get_payment_details_filed_with_application
+from shared.contracts.payment_details import PaymentDetails, PaymentDetailsChanged
+from shared.contracts.payment_orders import (
+    ContractBalanceCause,
+    ContractBalanceChanged,
+    ContractPaymentReturned,
+    ContractTask,
+    PaymentConfirmed,
+)
+from shared.contracts.personal import derive_provider_encryption_key_id
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.refusal import NotFound
+
+BUDGET_ERRORS = (InsufficientBudget, CallMoneyExceeded)
+
+
+@dataclass(frozen=True, slots=True)
+class ContractMoney:
+    """A contract in force that pays money, with its case and the treasury's reports."""
+
+    case: Case
+    contract: GrantContract
+    outcomes: PaymentOutcomes | None
+
+    @property
+    def balance(self) -> ContractBalance:
+        return ContractBalance(self.contract, self.outcomes)
+
+    @property
+    def account(self) -> PaymentDetails | None:
+        change = self.case.get_latest_event(PaymentDetailsChanged)
+        return change.payment if change else self.get_account_of_order(self.balance.latest.order)
+
+    @property
+    def task(self) -> ContractTask | None:
+        balance = self.balance
+        if any(state.is_in_conflict for state in balance.orders.values()):
+            return "conflict"
+        if any(map(self.is_withheld, balance.orders.values())):
+            return "withheld"
+        return "due" if balance.due else "owed" if balance.owed else None
+
+    def get_account_of_order(self, order: ContractOrder) -> PaymentDetails | None:
+        if order.to or order.number > 1:
+            return order.to
+        entered = find_account_in_requisites(self.case, self.contract.entered_requisites)
+        return entered or get_payment_details_filed_with_application(self.case)
+
+    def is_withheld(self, state: OrderState) -> bool:
+        """Return whether an order without an outcome must not be paid, because it has an old account or pays too much."""
+        balance = self.balance
+        is_wrong = balance.outstanding > balance.entitled or self.get_account_of_order(state.order) != self.account
+        return state.outcome is None and is_wrong
+
+
+async def find_contract_money(work: UnitOfWork, case: Case) -> ContractMoney | None:
+    """Return the money of the case's contract, or None if no contract in force pays any.
+
+    Every change is published in the case, which was read first. So two concurrent changes always conflict.
+    """
+    streams = contract_stream_id(case.application), PaymentOutcomes.create_id(case.application)
+    await work.prefetch_events((), streams)
+    contract = await work.find_aggregate(GrantContract, streams[0])
+    if not (contract and contract.orders):
+        return None
+    return ContractMoney(case, contract, await work.find_aggregate(PaymentOutcomes, streams[1]))
+
+
+async def load_contract_money(work: UnitOfWork, application: UUID) -> ContractMoney:
+    """Return the money of the application's contract. Raises NotFound, also after the payee's erasure."""
+    case = await load_case(work, application)
+    if case.is_erased or (money := await find_contract_money(work, case)) is None:
+        raise NotFound
+    return money
+
+
+async def save_contract_money(
+    work: UnitOfWork, money: ContractMoney, before: ContractBalance, cause: ContractBalanceCause
+) -> None:
+    """Save a change of the contract's money, publish the new balance, and adjust the budgets.
+
+    Money that is due is ordered again if the account was just entered, or differs from the last order's. A reversal or
+    a restoration raises InsufficientBudget or CallMoneyExceeded if it needs money that has gone to others. Any other
+    change states what a bank or the head has done, so the budgets cannot refuse it.
+    """
+    case, balance = money.case, money.balance
+    await work.load_person_keys([derive_provider_encryption_key_id(case.registered.provider)])
+    if cause in ("paid", "returned"):
+        _publish_changed_outcomes(work, case, before, balance)
+    _publish_balance(work, money, cause, balance.repaid - before.repaid if cause == "repaid" else None)
+    if balance.due and (cause == "account" or money.account != money.get_account_of_order(balance.latest.order)):
+        number, due, to = len(balance.orders) + 1, f"{balance.due:.2f}", money.account
+        money.contract.order_payment(number, case.registered.provider, due, to, work.actor.account, work.now)
+        _publish_balance(work, money, "ordered", balance.due)
+    work.save_aggregate(money.contract)
+    if balance.committed > before.committed and cause in ("reversed", "restored"):
+        await record_grants_in_budgets(work, [case])
+    elif balance.committed != before.committed:
+        with suppress(*BUDGET_ERRORS):
+            await record_grants_in_budgets(work, [case])
+
+
+def _publish_changed_outcomes(work: UnitOfWork, case: Case, before: ContractBalance, after: ContractBalance) -> None:
+    """Publish a payment or a return once, even if both an official and the treasury state it."""
+    for number, state in after.orders.items():
+        if (statement := state.statement) is None or state.outcome == before.orders[number].outcome:
+            continue
+        fields: dict[str, Any] = {"happened_at": work.now, "order": state.path, "on": statement.on}
+        fields |= {"sum": f"{state.order.sum:.2f}", "reference": statement.reference or ""}
+        work.record_integration_event(
+            case.subject,
+            PaymentConfirmed(line=1, is_recorded_by_official=isinstance(statement, MoneyEntry), **fields)
+            if state.outcome == "paid"
+            else ContractPaymentReturned(reason=statement.reason or "", is_due=bool(after.due), **fields),
+        )
+
+
+def _publish_balance(
+    work: UnitOfWork, money: ContractMoney, cause: ContractBalanceCause, change: Decimal | None
+) -> None:
+    balance = money.balance
+    shown = next((state for state in reversed(balance.orders.values()) if state.outcome == "paid"), balance.latest)
+    event = ContractBalanceChanged(
+        happened_at=work.now,
+        cause=cause,
+        order=balance.latest.path,
+        sum=f"{change:.2f}" if change else "",
+        paid=f"{balance.paid:.2f}",
+        repaid=f"{balance.repaid:.2f}",
+        due=f"{balance.due:.2f}",
+        owed=f"{balance.owed:.2f}",
+        committed=f"{balance.committed:.2f}",
+        is_revoked=money.contract.is_revoked,
+        task=money.task,
+        outcome=shown.outcome,
+        on=shown.on,
+        reference=(shown.statement.reference if shown.statement else None) or "",
+        reason=(shown.statement.reason if shown.statement else None) or "",
+    )
+    work.record_integration_event(money.case.subject, event)

@@ -1,0 +1,1 @@
+"""What a treasury reports about the lines of payment orders."""

@@ -1,0 +1,150 @@
+"""Carries out the head's revocation of a grant in all cases of the application, and undoes it after a complaint."""
+
+from collections.abc import Awaitable, Callable
+from contextlib import suppress
+from functools import partial
+from uuid import UUID, uuid5
+
+from pydantic_core import from_json
+
+from services.commission.benefits.confirmation.domain import ConfirmationRequest
+from services.commission.benefits.confirmation.handlers import (
+    is_confirmation_required,
+    queue_for_confirmation,
+    run_command_without_commit,
+)
+from services.commission.benefits.entitlement.commands import ResumePayments
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.four_eyes import build_entitlement_confirmation_request
+from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
+from services.commission.benefits.entitlement.refusals import BenefitAlreadyStopped, BenefitEndsBeforeStopDate
+from services.commission.benefits.entitlement.updates import save_entitlement_and_budget_on_exit
+from services.commission.benefits.grant_budget.budget import release_money_if_no_longer_granted
+from services.commission.benefits.stop.cancelled_stops import ERRORS_PREVENTING_BENEFIT_RESUMPTION
+from services.commission.benefits.stop.manual_stops import resume_stopped_benefit
+from services.commission.contract.account import load_case_with_predecessors
+from services.commission.contract.domain import GrantContract, contract_stream_id
+from services.commission.payments.contract.commands import RestoreContract
+from services.commission.payments.contract.four_eyes import build_request_to_confirm_command
+from services.commission.payments.contract.handlers import restore_contract
+from services.commission.payments.contract.money import BUDGET_ERRORS, find_contract_money, save_contract_money
+from shared.case.case import Case
+from shared.case.disputes.complaints import find_complaint
+from shared.case.disputes.revocation import find_standing_revocation
+from shared.case.loading import load_case
+from shared.contracts.complaints import ComplaintDecided
+from shared.contracts.revocations import GrantRevoked
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.event_store import EventRow
+from shared.kernel.subscriptions.subscription import EventDependencyMissing
+from shared.procedure.general_law import find_revocation_rule
+
+
+async def when_grant_is_revoked_then_stop_paying(work: UnitOfWork, row: EventRow) -> None:
+    case = await load_case(work, row.subject or "")
+    revocation = find_standing_revocation(case)
+    if case.is_erased or revocation is None or not isinstance(revocation.body, GrantRevoked):
+        return
+    if case.procedure.gives:
+        await stop_benefit_from_its_beginning(work, case, _get_ground(case), revocation.author)
+        return
+    contract = await work.find_aggregate(GrantContract, contract_stream_id(case.application))
+    if contract and not case.progress.ended:
+        contract.close_for_revocation(revocation.id, revocation.body.reasons, max(work.now, revocation.at))
+        work.save_aggregate(contract)
+        await release_money_if_no_longer_granted(work, case)
+    for one in await load_case_with_predecessors(work, case):
+        if (money := await find_contract_money(work, one)) and not money.contract.is_revoked:
+            before = money.balance
+            money.contract.revoke(revocation.author, work.now)
+            await save_contract_money(work, money, before, "revoked")
+
+
+async def stop_benefit_from_its_beginning(work: UnitOfWork, case: Case, ground: str, by: UUID | None) -> None:
+    """Stop every benefit of the application from before its first day, so that all that was paid is owed."""
+    assert by, "only the head revokes a grant"
+    benefits = await _load_benefits(work, case)
+    since = min([case.calendar.to_local_date(case.applied_at), *(benefit.gives.first for _, benefit in benefits)])
+    for _, benefit in benefits:
+        with suppress(BenefitAlreadyStopped, BenefitEndsBeforeStopDate):
+            async with save_entitlement_and_budget_on_exit(work, benefit):
+                benefit.stop_benefit(ground, since, by, work.now, case.calendar.zone)
+
+
+async def when_revocation_is_quashed_then_restore_grant(work: UnitOfWork, row: EventRow) -> None:
+    """Restore the grant. That waits among the confirmations under the policy `four-eyes`, or if its money has gone."""
+    decided = ComplaintDecided.model_validate_json(row.data)
+    if (decided.about, decided.outcome) != ("revocation", "cancelled"):
+        return
+    case = await load_case(work, row.subject or "")
+    if (complaint := find_complaint(case, decided.complaint)) is None:  # each event type has its own topic
+        raise EventDependencyMissing(case.subject)
+    if case.is_erased or find_standing_revocation(case) or (author := case.events[row.id].author) is None:
+        return
+    if await _has_reacted(work, await load_case_with_predecessors(work, case), row.id):
+        return
+    if case.procedure.gives:
+        await _restore_benefit(work, case, complaint.number, author, row.id)
+        return
+    for one in await load_case_with_predecessors(work, case):
+        if (money := await find_contract_money(work, one)) and money.contract.is_revoked:
+            request = build_request_to_confirm_command(work, one, RestoreContract(), author)
+            restore = partial(restore_contract, application=one.application, by=author)
+            await _restore_or_queue(work, restore, request, row.id)
+
+
+async def _has_reacted(work: UnitOfWork, chain: list[Case], cause: UUID) -> bool:
+    """Return whether the decision was carried out or queued, even if the request was rejected or a new stop followed."""
+    causes = {from_json(event.meta).get("cause") for one in chain for event in one.events.values()}
+    requests = [ConfirmationRequest.create_id(uuid5(cause, one.subject)) for one in chain]
+    return str(cause) in causes or await work.store.find_existing_stream(requests) is not None
+
+
+async def _restore_benefit(work: UnitOfWork, case: Case, complaint: str, by: UUID, cause: UUID) -> None:
+    if not case.get_latest_event(GrantRevoked):
+        return
+    command = ResumePayments(ground=_get_ground(case), reason=complaint)
+    stopped = [pair for pair in await _load_benefits(work, case) if pair[1].find_payment_stop(command.ground)]
+    if not stopped:
+        return
+    newest_case, newest = stopped[-1]
+
+    async def resume(within: UnitOfWork) -> str:
+        await resume_stopped_benefit(within, *await load_entitlement_with_case(within, newest.key), command, by)
+        return case.subject
+
+    request = build_entitlement_confirmation_request(work, by, newest_case, newest, command)
+    await _restore_or_queue(work, resume, request, cause)
+
+
+async def _restore_or_queue(
+    work: UnitOfWork, restore: Callable[[UnitOfWork], Awaitable[str]], request: ConfirmationRequest, cause: UUID
+) -> None:
+    if not await is_confirmation_required(work, request.proposal.provider):
+        try:
+            await run_command_without_commit(work, restore)  # a refusal comes halfway, and must leave nothing behind
+        except (*BUDGET_ERRORS, *ERRORS_PREVENTING_BENEFIT_RESUMPTION):
+            pass
+        else:
+            await restore(work)
+            return
+    request_id, proposal = uuid5(cause, str(request.proposal.application)), request.proposal
+    await queue_for_confirmation(
+        work,
+        ConfirmationRequest(request_id, proposal, request.command, request.recipient, request.requested_by, work.now),
+    )
+
+
+def _get_ground(case: Case) -> str:
+    revoked = case.get_latest_event(GrantRevoked)
+    rule = find_revocation_rule(case.calendar.to_local_date(revoked.happened_at)) if revoked else None
+    assert rule, "a grant is revoked only under a known law"
+    return rule.ground
+
+
+async def _load_benefits(work: UnitOfWork, case: Case) -> list[tuple[Case, Entitlement]]:
+    found = [
+        (one, await work.find_aggregate(Entitlement, Entitlement.create_id(one.application)))
+        for one in await load_case_with_predecessors(work, case)
+    ]
+    return [(one, benefit) for one, benefit in found if benefit and not benefit.annulled]

@@ -1,0 +1,92 @@
+"""Derives from a case's events whether its grant is revoked, and the state of the hearing that precedes a revocation.
+
+A revocation is made in the application's newest case, and covers the earlier cases too.
+"""
+
+from dataclasses import dataclass
+
+from shared.case.case import Case
+from shared.case.disputes.complaint_period import find_contestable_decision, find_decision_event
+from shared.case.disputes.complaints import list_complaints
+from shared.case.disputes.hearing import AnyHearing, HearingState, Objection
+from shared.case.events import CaseEvent
+from shared.case.loading import load_case
+from shared.case.money.payment_status import get_granted_benefit
+from shared.case.successors import find_decision_cancelled_event
+from shared.contracts.commission import ContractSigned
+from shared.contracts.hearing import ApplicantObjected, HearingWaived
+from shared.contracts.revocations import GrantRevoked, RevocationDropped, RevocationIntended
+from shared.kernel.commands.unit_of_work import UnitOfWork
+
+
+@dataclass(frozen=True, slots=True)
+class RevocationHearing(AnyHearing):
+    """The hearing before a revocation. Its state is `refused` once the grant is revoked, and `granted` if it was kept."""
+
+    intent: RevocationIntended
+
+
+def has_revocable_grant(case: Case) -> bool:
+    """Return whether the applicant knows of a benefit or a contract that this case or an earlier one still grants."""
+    if case.procedure.people or not (case.procedure.gives or case.get_steps_of_kind("sign-contract")):
+        return False
+    if ended := case.progress.ended:
+        held = case.registered.held
+        is_held = bool(held and held.is_in_force and not ended.is_annulment)
+        return is_held or bool(get_granted_benefit(case) or case.get_latest_event(ContractSigned))
+    decided, decision = find_decision_event(case), find_contestable_decision(case)
+    is_told = decided and decided.step and decided.step.outcome == "granted" and decision and decision.told_at
+    return bool(is_told) and any(opened.step.kind == "sign-contract" for opened in case.progress.open_steps)
+
+
+def find_standing_revocation(case: Case) -> CaseEvent | None:
+    """Return the case's latest `GrantRevoked` event, unless a complaint about it was satisfied."""
+    revocations = (event for event in case.events.values() if isinstance(event.body, GrantRevoked))
+    if (latest := max(revocations, key=lambda event: event.version, default=None)) is None:
+        return None
+    is_quashed = any(c.registered.contested == latest.id and c.outcome == "cancelled" for c in list_complaints(case))
+    return None if is_quashed else latest
+
+
+async def is_revoked_in_chain(work: UnitOfWork, case: Case) -> bool:
+    """Return whether a revocation stands in this case or in a later case of the application."""
+    while find_standing_revocation(case) is None:
+        if (cancellation := find_decision_cancelled_event(case)) is None:
+            return False
+        if not await work.store.find_existing_stream({f"intake:{cancellation.successor}"}):
+            return False  # the successor has not arrived, so no revocation in it has taken effect here
+        case = await load_case(work, cancellation.successor)
+    return True
+
+
+def find_revocation_hearing(case: Case) -> RevocationHearing | None:
+    """Return the hearing on the latest intended revocation, or None if none was announced."""
+    intents = [(e, e.body) for e in case.events.values() if isinstance(e.body, RevocationIntended)]
+    if not intents:
+        return None
+    announcement, intent = max(intents, key=lambda pair: pair[0].version)
+    events = sorted(case.events.values(), key=lambda event: event.version)
+    replies = [event for event in events if getattr(event.body, "announcement", None) == announcement.id]
+    revoked = next((event.body for event in replies if isinstance(event.body, GrantRevoked)), None)
+    answers = {answer.objection: answer for answer in revoked.answers} if revoked else {}
+    state: HearingState = "open" if has_revocable_grant(case) and not find_decision_cancelled_event(case) else "lapsed"
+    if any(isinstance(event.body, RevocationDropped) for event in replies):
+        state = "granted"
+    return RevocationHearing(
+        announcement=announcement,
+        intent=intent,
+        told_at=intent.told_at,
+        is_delivery_stated=intent.told_at > intent.happened_at,
+        object_until=intent.object_until,
+        refuse_from=intent.revoke_from,
+        objections=tuple(
+            Objection(e.id, e.body, answers.get(e.id)) for e in replies if isinstance(e.body, ApplicantObjected)
+        ),
+        waiver=next((event.body for event in replies if isinstance(event.body, HearingWaived)), None),
+        state="refused" if revoked else state,
+    )
+
+
+def find_open_revocation_hearing(case: Case) -> RevocationHearing | None:
+    hearing = find_revocation_hearing(case)
+    return hearing if hearing and hearing.is_open else None

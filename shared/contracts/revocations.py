@@ -1,0 +1,44 @@
+"""Integration events about a revocation: the head cancels a grant that was obtained with knowingly false documents.
+
+Intake publishes them whichever service is responsible for the case, and after the case has ended. A revocation covers the
+application's earlier cases too. The applicant replies with `ApplicantObjected` or `HearingWaived`.
+"""
+
+from uuid import UUID
+
+from shared.contracts.common import CaseFact, Instant
+from shared.contracts.hearing import AnswersObjections
+from shared.contracts.personal import Personal
+from shared.contracts.sensitive import SensitiveModel, SensitiveText
+
+
+class RevocationIntended(CaseFact, SensitiveModel):
+    """The head announced that the grant is going to be revoked.
+
+    - `ground`: the code of the legal ground.
+    - `told_at`: when the announcement reached the applicant. The periods are counted from this day.
+    - `object_until`: the end of the applicant's time to object.
+    - `revoke_from`: the first instant at which the revocation is possible without a waiver.
+    """
+
+    ground: SensitiveText
+    reasons: Personal
+    told_at: Instant
+    object_until: Instant
+    revoke_from: Instant
+
+
+class RevocationDropped(CaseFact):
+    """The head ended the hearing and left the grant in force. `announcement` is the id of the RevocationIntended event."""
+
+    announcement: UUID
+
+
+class GrantRevoked(AnswersObjections):
+    """The head revoked the grant. What was paid is owed, and nothing more is sent.
+
+    `announcement` is the id of the RevocationIntended event. A satisfied complaint about `revocation` undoes this event.
+    """
+
+    announcement: UUID
+    reasons: Personal

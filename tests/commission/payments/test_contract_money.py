@@ -1,0 +1,163 @@
+"""A contract's money has the same safeguards as a benefit's."""
+
+from datetime import UTC, datetime
+
+import pytest
+
+from services.notification.cabinet.messages import build_applicant_messages
+from services.notification.cabinet.payments import describe_grant_payment
+from shared.case.money.payment_orders import find_contract_task
+from tests.commission.contracts import OTHER_IBAN, Grant, win_grant
+from tests.commission.office import ASEL, CLERK, EXECUTOR, HEAD, CommissionDriver
+from tests.commission.treasury import IBAN
+
+SUM, ZERO = "600000.00", "0.00"
+
+
+@pytest.fixture
+async def grant(office: CommissionDriver) -> Grant:
+    return await win_grant(office)
+
+
+@pytest.fixture
+async def signed(grant: Grant) -> Grant:
+    await grant.sign()
+    return grant
+
+
+async def list_messages(grant: Grant) -> list[str]:
+    return [m["template"] for m in build_applicant_messages(await grant.office.load_case(grant.application))]
+
+
+class TestAccount:
+    async def test_clerks_account_waits_for_a_second_official(self, office: CommissionDriver) -> None:
+        grant = await win_grant(office, "paper")
+        await grant.switch_on("four-eyes")
+        digest, requisites = await office.get_contract_digest(grant.application), {"applicant": {"account": OTHER_IBAN}}
+        assert (await office.put(CLERK, f"{grant.path}/requisites", requisites=requisites)).is_success
+        assert await office.get_contract_digest(grant.application) == digest
+        assert [one["unconfirmed"] for one in await office.get_json(HEAD, "/payments")] == [1]
+
+        assert (await grant.confirm())[-2:] == [IBAN, OTHER_IBAN]
+        assert await office.get_contract_digest(grant.application) != digest
+        await grant.sign()
+        assert await grant.read_order() == (OTHER_IBAN, True)
+        [finding] = (await office.get_json(HEAD, f"{grant.payments_path}/review"))["changed_accounts"]
+        assert [(c["was"], c["now"], bool(c["confirmed_by"])) for c in finding["changes"]] == [(IBAN, OTHER_IBAN, True)]
+        assert "account-changed" in await list_messages(grant)
+
+    async def test_corrected_account_is_paid(self, grant: Grant) -> None:
+        await grant.give_account(OTHER_IBAN, is_correction=True)
+        await grant.sign()
+        assert await grant.read_order() == (OTHER_IBAN, True)
+
+    async def test_successor_is_paid_to_the_account_that_the_requisites_replaced(self, grant: Grant) -> None:
+        office, competition = grant.office, grant.competition
+        await office.put(
+            grant.application, f"{grant.path}/requisites", requisites={"applicant": {"account": OTHER_IBAN}}
+        )
+        successor = Grant(competition, await competition.satisfy_complaint(grant.application))
+        await successor.give_account(IBAN)
+        await competition.finish(await competition.rank({successor.application: (15, 15, 15)}))
+        await successor.sign()
+        assert await successor.read_order() == (OTHER_IBAN, True)
+
+    async def test_open_order_keeps_its_account_until_it_is_reported_as_not_paid(self, signed: Grant) -> None:
+        await signed.give_account(OTHER_IBAN, is_correction=True)
+        assert (await signed.read_order(), await signed.list_tasks()) == ((IBAN, False), ["withheld"])
+        assert (await signed.treasury.send("GET", signed.name_order(2))).status_code == 404
+        await signed.report("returned")
+        assert (await signed.read_order(2), await signed.list_tasks()) == ((OTHER_IBAN, True), [])
+
+    async def test_returned_grant_is_a_task_until_its_account_is_entered_again(self, signed: Grant) -> None:
+        await signed.report("returned")
+        assert await signed.list_tasks() == ["due"]
+        assert find_contract_task(await signed.office.load_case(signed.application)) == "due"
+        assert "set-contract-account" in await signed.list_commands()
+        await signed.set_account(IBAN)
+        await signed.set_account(IBAN)
+        assert [await signed.read_order(number) for number in (1, 2)] == [(IBAN, False), (IBAN, True)]
+        assert await signed.get_money("sent", "due", "task") == (SUM, ZERO, None)
+        [finding] = (await signed.office.get_json(HEAD, f"{signed.payments_path}/review"))["repeated_payments"]
+        assert [payment["sum"] for payment in finding["payments"]] == [SUM, SUM]
+
+
+class TestEntries:
+    async def test_payment_that_both_an_official_and_the_treasury_state_counts_once(self, signed: Grant) -> None:
+        assert await signed.record("payments", order=1, on="2026-01-01") == "contract-entry-date-impossible"
+        assert await signed.record("payments", order=1) is None
+        assert await signed.read_order() == (IBAN, False)
+        assert await signed.record("payments", order=1, reference="PP-2") == "contract-entry-repeated"
+        await signed.report("paid")
+        assert await signed.get_money("paid", "task") == (SUM, None)
+        assert (await signed.office.get_event_names(signed.application)).count("PaymentConfirmed") == 1
+        assert await signed.list_commands() == {"record-contract-return", "reverse-contract-entry"}
+
+    async def test_reversed_payment_is_open_again(self, signed: Grant) -> None:
+        await signed.record("payments", order=1)
+        assert await signed.record("reversals", entry=1, reason="another case") is None
+        assert await signed.record("reversals", entry=1, reason="another case") == "unknown-contract-entry"
+        assert await signed.read_order() == (IBAN, True)
+        assert describe_grant_payment(await signed.office.load_case(signed.application)) is None
+
+    async def test_old_return_does_not_return_the_new_order(self, signed: Grant) -> None:
+        await signed.record("returns", order=1, reason="closed")
+        await signed.set_account(OTHER_IBAN)
+        await signed.report("paid", 2)
+        assert await signed.record("returns", order=1, reason="closed") == "contract-entry-repeated"
+        assert await signed.record("payments", order=1) == "contract-order-replaced"
+        assert await signed.get_money("paid", "due") == (SUM, ZERO)
+
+    async def test_true_payment_after_a_mistaken_return_withholds_the_new_order(self, signed: Grant) -> None:
+        await signed.record("returns", order=1, reason="another case")
+        await signed.set_account(IBAN)
+        await signed.report("paid")
+        assert (await signed.read_order(2), await signed.list_tasks()) == ((IBAN, False), ["conflict"])
+        await signed.record("reversals", entry=1, reason="another case")
+        await signed.report("paid", 2)
+        assert await signed.get_money("paid", "owed", "task") == ("1200000.00", SUM, "owed")
+        assert await signed.record("repayments", sum="600000.01") == "contract-repayment-exceeds-debt"
+        assert await signed.record("repayments", sum=SUM) is None
+        assert await signed.list_tasks() == []
+
+    async def test_treasurys_return_of_a_payment_by_hand_sends_nothing_until_an_official_agrees(
+        self, signed: Grant
+    ) -> None:
+        await signed.record("payments", order=1)
+        await signed.report("returned")
+        assert await signed.get_money("paid", "due", "task") == (SUM, ZERO, "conflict")
+        await signed.record("returns", order=1, reason="closed")
+        assert await signed.get_money("paid", "due", "task") == (ZERO, SUM, "due")
+
+    async def test_entries_wait_for_a_second_official(self, signed: Grant) -> None:
+        await signed.switch_on("four-eyes")
+        for what, fields, before, after in (
+            ("payments", {"order": 1}, ZERO, SUM),
+            ("returns", {"order": 1, "reason": "closed"}, SUM, ZERO),
+            ("reversals", {"entry": 2, "reason": "mistake"}, ZERO, SUM),
+        ):
+            assert await signed.record(what, **fields) is None
+            assert await signed.get_money("paid") == (before,)
+            assert "PP-1" in await signed.confirm()
+            assert await signed.get_money("paid") == (after,)
+
+    async def test_decider_records_no_payment_under_separate_duties(self, signed: Grant) -> None:
+        office = signed.office
+        await signed.switch_on("separate-duties")
+        office.grants[ASEL] += office.grants[EXECUTOR]
+        body = {"order": 1, "on": "2026-03-16", "reference": "PP-1"}
+        assert await office.post_refused(ASEL, f"{signed.path}/payments", **body) == "decider-may-not-pay"
+        assert (await office.put(ASEL, f"{signed.path}/account", iban=OTHER_IBAN)).json()[
+            "code"
+        ] == "decider-may-not-pay"
+
+
+async def test_sum_kept_for_a_successor_is_paid_by_the_old_year(grant: Grant) -> None:
+    competition = grant.competition
+    successor = await competition.satisfy_complaint(grant.application)
+    grant.office.clock.at = datetime(2027, 1, 12, 5, tzinfo=UTC)
+    await grant.set_budget("1000", 2027)
+    await competition.finish(await competition.rank({successor: (15, 15, 15)}))
+    assert (await grant.get_reserved(2026), await grant.get_reserved(2027)) == (SUM, ZERO)
+    await grant.office.post_ok(successor, f"/contracts/{successor}/decline")
+    assert await grant.get_reserved(2026) == ZERO

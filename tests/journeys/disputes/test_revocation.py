@@ -1,0 +1,106 @@
+"""The head cancels a grant that was obtained with false documents, and a satisfied complaint restores it."""
+
+from decimal import Decimal
+from typing import Any
+
+import pytest
+
+from tests.journeys.competitions import Call, replace_call_money
+from tests.journeys.installation import Installation, Json
+from tests.journeys.successors import COMMISSION, INTAKE, Chain, begin_hardship
+from tests.support.law_today import build_competition, local_time
+
+pytestmark = pytest.mark.usefixtures("paper_sittings")
+REASONS = "Анықтама жалған."
+
+
+async def get_state(chain: Chain) -> Json:
+    await chain.installation.wait_until_consistent(chain.application)
+    return await chain.driver.fetch_case_state("")
+
+
+async def send_as_applicant(chain: Chain, path: str, **body: Any) -> Json:
+    applicant = await chain.driver.get_applicant_client()
+    return await applicant.command(f"{INTAKE}/applications/{chain.application}/{path}", body)
+
+
+async def revoke(chain: Chain) -> Json:
+    """Announce on Monday 6 April, and revoke on the third working day after it."""
+    path = f"{INTAKE}/applications/{chain.application}"
+    await chain.driver.stage.move_demo_clock(local_time("2026-04-06 10:00"))
+    assert await chain.send_refused("head", f"{path}/revocation", reasons=REASONS) == "revocation-not-announced"
+    assert "intend-revocation" in {command["name"] for command in await chain.get("head", f"{path}/commands")}
+    await chain.send("head", f"{path}/revocation/announcement", reasons=REASONS)
+    await send_as_applicant(chain, "hearing/objections", text="Анықтама шынайы.")
+    assert await chain.send_refused("head", f"{path}/revocation", reasons=REASONS) == "revocation-not-heard-yet"
+    await chain.driver.stage.move_demo_clock(local_time("2026-04-09 09:00"))
+    assert await chain.send_refused("head", f"{path}/revocation", reasons=REASONS) == "objection-not-answered"
+    [offer] = [command for command in await chain.get("head", f"{path}/commands") if command["name"] == "revoke-grant"]
+    answers = dict.fromkeys(offer["form"]["properties"]["answers"]["required"], "Оны берген орган растамады.")
+    await chain.send("head", f"{path}/revocation", reasons=REASONS, answers=answers)
+    state = await get_state(chain)
+    assert "grant-revoked" in [message["template"] for message in state["messages"]]
+    return state
+
+
+async def quash(chain: Chain) -> Json:
+    complaint = await send_as_applicant(chain, "complaints", text="Келіспеймін.")
+    path = f"{INTAKE}/applications/{chain.application}/complaints/{complaint['id']}/satisfaction"
+    await chain.send("head", path, reasons="Анықтама расталды.")
+    await get_state(chain)
+    return await get_state(chain)
+
+
+async def win_million(installation: Installation, name: str) -> Chain:
+    call = await Call.open(installation, replace_call_money(build_competition(name), "1200000"))
+    chain = await call.apply(amount="1000000")
+    await chain.set_budget(Decimal(1_200_000))
+    await call.rank("2026-03-19", {chain.application: 20}, chain)
+    return chain
+
+
+async def test_paid_contract_becomes_a_debt_until_a_complaint_restores_it(installation: Installation) -> None:
+    chain = await win_million(installation, "revoked-contract")
+    await chain.play(
+        *({"do": "sign-contract", "at": "2026-03-20 16:00", "party": p} for p in ("applicant", "provider"))
+    )
+    path = f"{COMMISSION}/contracts/{chain.application}"
+    await chain.send("executor", f"{path}/payments", order=1, on="2026-03-20", reference="PP-1")
+    assert (await revoke(chain))["grant_payment"]["owed"] == "1000000.00"
+
+    for reference in ("PP-2", "PP-3"):
+        await chain.send("executor", f"{path}/repayments", sum="200000", on="2026-04-09", reference=reference)
+    assert ((await get_state(chain))["grant_payment"]["owed"], await chain.get_reserved()) == ("600000.00", "600000.00")
+    assert await chain.send_refused("executor", f"{path}/restoration") == "contract-not-awaiting-restoration"
+
+    await chain.set_budget(Decimal(600_000))
+    assert (await quash(chain))["grant_payment"]["disputed"]
+    queue = await chain.get("head", f"{COMMISSION}/payments/{chain.driver.stage.provider_code}/confirmations")
+    approval = f"{COMMISSION}/confirmations/{queue['waiting'][0]['id']}/approval"
+    assert await chain.send_refused("executor", approval) == "budget-spent"
+    await chain.set_budget(Decimal(1_000_000))
+    await chain.send("executor", approval)
+    money = await chain.get("head", f"{path}/money")
+    assert (money["owed"], money["due"], await chain.get_reserved()) == ("0.00", "400000.00", "1000000.00")
+    person = (await installation.load_case("intake", chain.application)).person
+    await installation.send_refused(
+        installation.operator, f"{INTAKE}/persons/{person}/erasure", code="grant-runs", status=409
+    )
+
+
+async def test_closed_contract_is_restored_by_a_successor(installation: Installation) -> None:
+    chain = await win_million(installation, "revoked-draft")
+    assert ((await revoke(chain))["status"]["code"], await chain.get_reserved()) == ("closed", "0.00")
+    await quash(chain)
+    assert (await chain.move_to_successor())["succession"]["least"] == "1000000.00"
+
+
+async def test_only_a_complaint_resumes_a_revoked_benefit(installation: Installation) -> None:
+    chain = await begin_hardship(installation, "revoked-benefit", "hardship", "40")
+    await chain.decide("2026-03-11")
+    assert await chain.pay() == "173000.00"  # 40 × 4,325
+    assert (await revoke(chain))["given"]["owed"] == "173000.00"
+    resumption = f"{COMMISSION}/entitlements/{chain.application}/resumption"
+    assert await chain.send_refused("executor", resumption, ground="unreliable-data", reason="-") == "grant-is-revoked"
+    given = (await quash(chain))["given"]
+    assert (given["owed"], given["stopped"]) == ("0.00", None)
