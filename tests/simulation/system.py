@@ -19,8 +19,8 @@ from reglament.service_apps import build_signature_verifier
 from reglament.storage.home import InstallationHome
 from services.commission.payments.order import recipient_lists
 from services.intake.main import publish_calendars
-from services.notification.queues.sweep import escalate_overdue_actions
 from services.notification.queues.remind import send_due_reminders
+from services.notification.queues.sweep import escalate_overdue_actions
 from shared.contracts.topics import SERVICES
 from shared.kernel.commands.cache import clear_cache
 from shared.kernel.node import ServiceNode

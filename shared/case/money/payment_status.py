@@ -24,6 +24,7 @@ from shared.contracts.money import (
     ShareChanged,
     Standing,
 )
+from shared.contracts.payment_orders import ContractBalanceChanged
 from shared.kernel.store.event_store import EventRow
 from shared.kernel.store.vault import KeyRing
 from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
@@ -82,6 +83,8 @@ def find_money_movement(event: PublicFact) -> MoneyMovement | None:
             return MoneyMovement(kind="return-cancelled", sum=event.sum)
         case MoneyReturned(repayment=int()):
             return MoneyMovement(kind="repayment-recorded", sum=event.sum)
+        case ContractBalanceChanged():
+            return event.movement
         case RepaymentCancelled():
             return MoneyMovement(kind="repayment-cancelled", sum=event.sum)
     return None

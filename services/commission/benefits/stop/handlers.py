@@ -40,6 +40,7 @@ from services.commission.benefits.stop.refusals import GroundIsPermanent
 from services.commission.benefits.stop.registry import BenefitStopTableEntry
 from shared.case.case import Case
 from shared.case.disputes.complaints import list_quashed_stops_awaiting_resumption
+from shared.case.disputes.revocation import is_revoked_in_chain
 from shared.case.refusals import UnknownRefusalGround
 from shared.identity.digests import compute_person_pseudonym
 from shared.identity.names import hash_name_words_for_same_person_check
@@ -178,7 +179,9 @@ async def resume_all_entitlements(
     `mistake.by` is the official who cancels that record.
     """
     async for case, entitlement in iter_entitlements(work, recipient):
-        await resume_chain(work, await load_chain(work, case, entitlement), mistake, reason)
+        could_be_revocation = mistake.since <= case.calendar.to_local_date(case.applied_at)
+        if not (could_be_revocation and await is_revoked_in_chain(work, case)):  # only a complaint undoes that stop
+            await resume_chain(work, await load_chain(work, case, entitlement), mistake, reason)
 
 
 async def resume_chain(work: UnitOfWork, chain: BenefitChain, mistake: ReasonToStopBenefits, reason: str) -> None:

@@ -16,9 +16,7 @@ from services.commission.benefits.entitlement.refusals import RepaymentExceedsDe
 from services.commission.benefits.entitlement.returns import make_returned_payments_due_again
 from services.commission.benefits.entitlement.updates import get_payee_pseudonym, save_entitlement_and_budget_on_exit
 from services.commission.benefits.entitlement.values import BankReport
-from services.commission.payments.order import refusals
-from services.commission.payments.order.commands import LineOutcome, ReportOutcomes
-from services.commission.payments.order.domain import PaymentOutcomes
+from services.commission.payments.order.contracts import record_report_on_contract
 from services.commission.payments.order.lines import (
     BenefitPaymentReference,
     PaymentOrder,
@@ -26,8 +24,10 @@ from services.commission.payments.order.lines import (
     PaymentOrderLoader,
     load_reported_payment_outcomes,
 )
+from services.commission.payments.outcome import refusals
+from services.commission.payments.outcome.commands import LineOutcome, ReportOutcomes
+from services.commission.payments.outcome.domain import PaymentOutcomes
 from shared.contracts.disclosures import DisclosedPerson, PaymentOrderRead
-from shared.contracts.payment_orders import ContractPaymentReturned, PaymentConfirmed
 from shared.identity.agencies import AgencyIdentity
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
@@ -147,20 +147,16 @@ async def _record_payment_as_paid_or_returned(
     is_erased = line.payee.is_personal_data_erased
     if is_erased:
         report = report.model_copy(update={"reference": None, "reason": None})
+    if benefit is None:
+        agency = get_calling_payer_agency(acting.caller).title
+        await record_report_on_contract(work, line.case, order.path, outcomes, report, agency)
+        return
     if outcomes.is_payment_outcome_already_recorded(order.path, report):
         return
     outcomes.record_outcome(order.path, report, get_calling_payer_agency(acting.caller).title, work.now)
     work.save_aggregate(outcomes)
-    if is_erased:
-        return
-    if benefit:
+    if not is_erased:
         await _apply_outcome_to_benefit(work, acting, order, line, benefit, report)
-    elif report.outcome == "paid":
-        _emit_payment_confirmed_event(work, order, reported)
-    else:
-        texts = {"reference": report.reference or "", "reason": report.reason or ""}
-        returned = ContractPaymentReturned(happened_at=work.now, order=order.path, on=report.on, sum=line.sum, **texts)
-        work.record_integration_event(line.case.subject, returned)
 
 
 def _require_plausible_payment_outcome_date(
@@ -176,12 +172,6 @@ def _require_plausible_payment_outcome_date(
         raise refusals.OutcomeDateInFuture(line=line.line, today=today)
     if report.on < (earliest := min(order.issued_at, work.now).astimezone(UTC).date()):
         raise refusals.OutcomeDateTooEarly(line=line.line, earliest=earliest)
-
-
-def _emit_payment_confirmed_event(work: UnitOfWork, order: PaymentOrder, reported: PaymentOutcomeToRecord) -> None:
-    report, line, *_ = reported
-    fields = {"happened_at": work.now, "order": order.path, "line": line.line, "on": report.on, "sum": line.sum}
-    work.record_integration_event(line.case.subject, PaymentConfirmed(reference=report.reference or "", **fields))
 
 
 async def _apply_outcome_to_benefit(

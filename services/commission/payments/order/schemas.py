@@ -1,15 +1,14 @@
 """Response schemas of a payment order: its lines for the treasury, and their outcomes for officials."""
 
-from collections.abc import Sequence
-from datetime import date
 from typing import Any
 from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from services.commission.payments.order.commands import PaymentOutcome
-from services.commission.payments.order.domain import PaymentOutcomes, RecordedPaymentOutcome
 from services.commission.payments.order.lines import LinesNotToPay, PaymentOrderLine
+from services.commission.payments.outcome.commands import PaymentOutcome
+from services.commission.payments.outcome.domain import PaymentOutcomes
+from services.commission.payments.outcome.schemas import ReportedOutcomeResponse, build_payment_outcome_responses
 from shared.pagination import Page
 
 
@@ -25,20 +24,8 @@ class OrderLineResponse(BaseModel):
     cash: bool = Field(False, description="Present if the payee is to be paid in cash")
     address: str | None = Field(None, description="Present if a list of recipients gives an address but no account")
     outcome: PaymentOutcome | None = Field(None, description="Present once an outcome was reported: the latest one")
-    sent_back: bool = Field(False, description="Present if its return is recorded, in whole or in part: do not pay it")
+    sent_back: bool = Field(False, description="Do not pay it: a return is recorded, or a contract's order is closed")
     stopped: bool = Field(False, description="Present if the payee must not get it, in whole or in part: do not pay it")
-
-
-class ReportedOutcomeResponse(BaseModel):
-    """A treasury's report that one payment was paid or returned. `order` is the URL path of its payment order."""
-
-    order: str
-    line: int
-    outcome: PaymentOutcome
-    on: date
-    reference: str | None = Field(examples=["TR-1"])
-    reason: str | None = Field(examples=["AC04"])
-    agency: str = Field(description="The agency's title at that time", examples=["Treasury of the region"])
 
 
 class LineOutcomesResponse(BaseModel):
@@ -100,7 +87,3 @@ def build_payment_line_with_outcomes_response(
         sent_back=line.line in not_to_pay.sent_back,
         stopped=line.line in not_to_pay.stopped,
     )
-
-
-def build_payment_outcome_responses(outcomes: Sequence[RecordedPaymentOutcome]) -> list[ReportedOutcomeResponse]:
-    return [ReportedOutcomeResponse(**recorded._asdict()) for recorded in outcomes]

@@ -23,7 +23,12 @@ from shared.contracts.common import PublicFact
 from shared.contracts.intake import AnyRegistered
 from shared.contracts.money import GrantResumed, PaymentReturnCancelled, RepaymentCancelled, ShareChanged
 from shared.contracts.notification import ActionEscalated, EscalationWithdrawn
-from shared.contracts.payment_orders import ContractPaymentReturned, PaymentConfirmed, ShareConfirmed
+from shared.contracts.payment_orders import (
+    ContractBalanceChanged,
+    ContractPaymentReturned,
+    PaymentConfirmed,
+    ShareConfirmed,
+)
 from shared.contracts.people import ListPaid
 from shared.contracts.questions import QuestionAsked
 
@@ -36,6 +41,7 @@ PAYMENT_EVENT_CLASSES = (
     PaymentReturnCancelled,
     MoneyReturned,
     RepaymentCancelled,
+    ContractBalanceChanged,
     ShareChanged,
     GrantStopped,
     GrantResumed,
@@ -192,6 +198,8 @@ class CaseFeedEntryBuilder:
                 return self._build_feed_entry(cause, at, feed.PaymentReturnedData, sum=body.sum)
             case _ if movement := find_money_movement(body):
                 return self._build_feed_entry(cause, at, DATA_CLASS_BY_MOVEMENT[movement.kind], sum=movement.sum)
+            case ContractBalanceChanged():
+                return self._build_entry_for_contract_balance(cause, body)
             case ShareChanged(movement=moved) if moved:
                 entry = self._build_feed_entry(cause, at, DATA_CLASS_BY_MOVEMENT[moved.kind], sum=moved.sum)
                 return replace(entry, derived_with_key=body.person)
@@ -206,6 +214,14 @@ class CaseFeedEntryBuilder:
             case GrantResumed() if stop := self._find_benefit_stop_before_resumption(cause):
                 return self._build_feed_entry(cause, at, feed.GrantResumedData, since=stop.since)
         return None
+
+    def _build_entry_for_contract_balance(self, cause: UUID, body: ContractBalanceChanged) -> FeedEntry | None:
+        at, since = body.happened_at, self.case.calendar.to_local_date(self.case.applied_at)
+        if body.cause == "ordered":
+            fields: dict[str, Any] = {"order": body.order, "lines": 1, "sum": None if self.case.is_erased else body.sum}
+            return self._build_feed_entry(cause, at, feed.PaymentOrderedData, **fields)
+        data_class = {"revoked": feed.GrantStoppedData, "restored": feed.GrantResumedData}.get(body.cause)
+        return self._build_feed_entry(cause, at, data_class, since=since) if data_class else None
 
     def _build_entry_for_stopped_or_resumed_benefit(self, cause: UUID, share: ShareChanged) -> FeedEntry | None:
         """Return the feed entry that reports a stopped or resumed benefit of one person on a list of recipients.
