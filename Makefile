@@ -8,7 +8,7 @@ TEST_WORKERS := 3
 PYTEST_PARALLEL := $(BIN)/pytest -n $(TEST_WORKERS) --no-loadscope-reorder
 
 .DEFAULT_GOAL := help
-.PHONY: help install run demo stack docs bundle quick test parallel-tests test-all coverage prerequisites browser torture fuzz bench lint types lock audit clean
+.PHONY: help install run demo stack docs bundle quick test parallel-tests test-all coverage prerequisites browser torture simulate fuzz bench lint types lock audit clean
 
 help: ## list the targets
 	@grep -E '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 15
@@ -50,7 +50,7 @@ types: $(VENV)/.installed-test ## check types with mypy in strict mode
 	@$(BIN)/mypy
 
 # The tests start hundreds of Python processes. Let them share compiled bytecode.
-quick test parallel-tests test-all coverage torture: export PYTHONDONTWRITEBYTECODE :=
+quick test parallel-tests test-all coverage torture simulate: export PYTHONDONTWRITEBYTECODE :=
 
 quick: lint types ## run lint, types and the tests that need no server or browser
 	@$(PYTEST_PARALLEL) -q -m "not server"
@@ -78,6 +78,9 @@ browser: prerequisites $(VENV)/.installed-test ## download Chromium for the brow
 
 torture: $(VENV)/.installed-test ## kill the processes of a stack KILLS=200 times and check that no data is lost
 	@$(BIN)/python -m tests.faults.torture --kills $(or $(KILLS),200) $(ARGS)
+
+simulate: $(VENV)/.installed-test ## play HISTORIES=100 random histories of all services, and check the invariants (ARGS="--seed 1")
+	@$(BIN)/python -m tests.simulation --histories $(or $(HISTORIES),100) $(ARGS)
 
 fuzz: $(VENV)/.installed-test ## fuzz the parsing of signatures for MINUTES=60 (ARGS="--seed 1 --corpus FOLDER")
 	@$(BIN)/python -m tests.eds.fuzz --minutes $(or $(MINUTES),60) $(ARGS)

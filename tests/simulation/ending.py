@@ -8,7 +8,7 @@ from decimal import Decimal
 from tests.simulation.acts import PROVIDER
 from tests.simulation.invariants import Chain, audit, find_granted_sum
 from tests.simulation.moves import Move
-from tests.simulation.office import BUDGET_YEARS, COMMISSION
+from tests.simulation.office import BUDGET_YEARS, COMMISSION, Json
 from tests.simulation.player import Player
 from tests.simulation.progress import FORWARD_COMMANDS, OFFICIALS, REFUSING_COMMANDS, Progress, Step
 from tests.simulation.violations import Violation, require
@@ -19,6 +19,11 @@ LAST_PAYDAY = date(2027, 12, 20)
 MAX_STEPS_PER_CASE = 70
 MAX_WAITS_PER_CASE = 7
 MAX_PAYMENT_COMMANDS = 40
+COMMANDS_BY_CONTRACT_TASK = {
+    "conflict": ("record-contract-return", "record-contract-payment"),
+    "withheld": ("record-contract-return",),
+    "due": ("set-contract-account",),
+}
 UNBLOCKING_COMMANDS = ("confirm-sent-back", "hand-over", "name-account")
 
 
@@ -93,6 +98,8 @@ class Ending:
 
     async def _make_next_payment(self) -> bool:
         overview = await self.world.office.find("official", PAYMENTS)
+        if overview["contracts"] and await self._settle_contract():
+            return True
         blocked = [row["entitlement"] for row in overview["contradicted"]]
         for part in ("goods", "returned", "unbanked"):
             if overview["counts"][part]:
@@ -109,16 +116,35 @@ class Ending:
                 return True
         raise Violation("stuck payment", f"no offered command at {place} pays what is due")
 
+    async def _settle_contract(self) -> bool:
+        for contract in (await self.world.office.find("official", f"{PAYMENTS}/contracts"))["items"]:
+            if commands := COMMANDS_BY_CONTRACT_TASK.get(contract["task"]):
+                place = f"commission {self.world.find_case(contract['application']).name}"
+                orders = [str(o["number"]) for o in contract["orders"] if o["is_withheld"] or o["is_in_conflict"]]
+                for official in OFFICIALS:
+                    self.progress.entered.clear()
+                    if await self._do(await self.progress.find_command(official, place, commands, orders)):
+                        return True
+                raise Violation("stuck payment", f"no offered command at {place} settles its task {contract['task']}")
+        return False
+
     async def _check_sums(self, chains: list[Chain]) -> None:
         received = self.player.bank.received
         for chain in chains:
             name, granted = chain[0].known.chain, find_granted_sum(chain)
-            if granted is not None and not any(audited.benefit and audited.benefit["stopped"] for audited in chain):
-                kept = received[name] - sum(Decimal(audited.benefit["owed"]) for audited in chain if audited.benefit)
+            if granted is not None and not any(audited.is_stopped for audited in chain):
+                kept = received[name] - sum(audited.owed for audited in chain)
                 require(kept == granted, "not-paid-in-full", f"{name} got {kept} of {granted}")
         budgets = [
             await self.world.office.find("official", f"{COMMISSION}/budgets/{PROVIDER}/{y}") for y in BUDGET_YEARS
         ]
         taken = sum(Decimal(budget["reserved"]) + Decimal(budget["earmarked"]) for budget in budgets)
-        total = sum(received.values())
+        contracts = [audited.contract for chain in chains for audited in chain if audited.contract]
+        total = sum(received.values()) - sum(map(_calculate_double_payment, contracts))
         require(taken == total, "budget-disagrees", f"the budgets hold {taken}, and the bank has paid {total}")
+
+
+def _calculate_double_payment(contract: Json) -> Decimal:
+    """A contract that was paid twice takes only its granted sum from the budget."""
+    sent, paid, repaid, granted = (Decimal(contract[name]) for name in ("sent", "paid", "repaid", "granted"))
+    return max(sent + paid - repaid - granted, Decimal(0))

@@ -18,17 +18,32 @@ from tests.simulation.player import Player
 from tests.simulation.violations import require
 from tests.simulation.world import PAYMENTS, KnownCase, World
 
-WORKERS = ("official", "colleague", "chair", "deputy", "member", "institute", "expert", "second-expert")
+QUEUES = (
+    ("official", "work"),
+    ("official", "queues/secretary"),
+    *((member, "queues/member") for member in ("chair", "deputy", "member")),
+    *((chair, "queues/chair") for chair in ("chair", "deputy")),
+    *((worker, "work") for worker in ("colleague", "institute", "expert", "second-expert")),
+)
 
 
 @dataclass
 class AuditedCase:
-    """`state` is what the cabinet shows, and `benefit` what the officials see of the entitlement, if there is one."""
+    """`state` is what the cabinet shows. `benefit` and `contract` are the officials' views of its money, if it has any."""
 
     known: KnownCase
     case: Case
     state: Json
     benefit: Json | None
+    contract: Json | None
+
+    @property
+    def owed(self) -> Decimal:
+        return Decimal((self.benefit or self.contract or {}).get("owed", 0))
+
+    @property
+    def is_stopped(self) -> bool:
+        return bool((self.benefit and self.benefit["stopped"]) or (self.contract and self.contract["is_revoked"]))
 
 
 Chain = list[AuditedCase]
@@ -58,7 +73,9 @@ async def _load(world: World, known: KnownCase) -> AuditedCase:
     case = await world.load(known)
     has_benefit = known.is_granted and known.kind != "list" and not is_annulled(case)
     benefit = await world.office.find("official", f"{COMMISSION}/entitlements/{known.id}") if has_benefit else None
-    return AuditedCase(known, case, await world.fetch_state(known), benefit)
+    is_signed = case.progress.ended and case.progress.ended.outcome == "contract"
+    contract = await world.office.find("official", f"{COMMISSION}/contracts/{known.id}/money") if is_signed else None
+    return AuditedCase(known, case, await world.fetch_state(known), benefit, contract)
 
 
 async def _check_no_dead_letters(world: World) -> None:
@@ -78,10 +95,10 @@ async def _check_register(world: World, chains: list[Chain]) -> None:
 
 async def _check_work_is_queued(world: World, cases: list[AuditedCase]) -> None:
     missing = {audited.known.id: audited.known.name for audited in cases if _awaits_an_official(audited.case)}
-    for worker in WORKERS:
+    for worker, queue in QUEUES:
         if not missing:
             return
-        for task in (await world.office.find(worker, "/api/notification/v1/work"))["items"]:
+        for task in (await world.office.find(worker, f"/api/notification/v1/{queue}"))["items"]:
             missing.pop(task["application"], None)
     require(not missing, "nobodys-work", f"no queue has {', '.join(missing.values())}")
 
@@ -123,11 +140,8 @@ def _check_cabinet_agrees(audited: AuditedCase) -> None:
 
 
 def _check_chain_stops_as_a_whole(chain: Chain) -> None:
-    benefits = {a.known.name: a.benefit for a in chain if a.benefit and get_granted_benefit(a.case)}
-    for name, stopped in benefits.items():
-        for other_name, other in benefits.items():
-            is_due = stopped["stopped"] and not other["stopped"] and other["next"] and other["next"] >= stopped["since"]
-            require(not is_due, "chain-half-stopped", f"{name} is stopped, but {other_name} is still due")
+    states = {a.known.name: a.is_stopped for a in chain if a.contract or (a.benefit and get_granted_benefit(a.case))}
+    require(len(set(states.values())) < 2, "chain-half-stopped", f"whether each is stopped: {states}")
 
 
 def _check_no_quashed_ground_applies(player: Player, chain: Chain) -> None:
@@ -149,7 +163,7 @@ def _check_bank_agrees(player: Player, chain: Chain) -> None:
     received = player.bank.received[name]
     require(received >= 0, "more-returned-than-sent", f"{name} has received {received}")
     if (granted := find_granted_sum(chain)) is not None:
-        owed = sum(Decimal(audited.benefit["owed"]) for audited in chain if audited.benefit)
+        owed = sum(audited.owed for audited in chain)
         require(received - owed <= granted, "overpaid", f"{name} got {received} of {granted}, and owes only {owed}")
 
 

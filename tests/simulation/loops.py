@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 
 from shared.kernel.commands.cache import clear_cache
 from shared.kernel.runtime.cancellation import cancel_and_wait
+from shared.kernel.subscriptions.notify import wait_for_wakeup
 from shared.kernel.subscriptions.subscription import IDLE_POLL_SECONDS
 
 
@@ -73,6 +74,8 @@ def is_in_stepped_loop() -> bool:
 
 async def wait_for_turn(wakeup: asyncio.Event, timeout_seconds: float) -> bool:
     """Replaces `wait_for_wakeup` in the subscriptions' loop."""
+    if not is_in_stepped_loop():
+        return await wait_for_wakeup(wakeup, timeout_seconds)
     if timeout_seconds < IDLE_POLL_SECONDS:  # An open transaction hides events, so the turn goes on.
         await asyncio.sleep(timeout_seconds)
     else:

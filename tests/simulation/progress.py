@@ -1,6 +1,7 @@
 """Finds the command that takes a case, a complaint or a payment one step further."""
 
 from collections import Counter
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from shared.procedure.kinds import get_service_responsible_for_step_kind
@@ -53,11 +54,14 @@ class Progress:
         item = self.player.name_item(offer)
         return Move(offer["name"], actor, place, item, self.player.list_alike(offers, offer["name"], item).index(offer))
 
-    async def find_command(self, actor: str, place: str, names: tuple[str, ...]) -> Step | None:
-        """Return the first of these commands that the actor can run at this place."""
+    async def find_command(
+        self, actor: str, place: str, names: tuple[str, ...], items: Sequence[str] = ()
+    ) -> Step | None:
+        """Return the first of these commands that the actor can run at this place, for one of the `items` if given."""
         offers = await self.player.world.fetch_offers(actor, place)
         for offer in sorted((o for o in offers if o["name"] in names), key=lambda o: names.index(o["name"])):
-            if not offer["blocked"] and (actor, offer["href"]) not in self.entered:
+            is_wanted = not items or offer["item"] in items
+            if is_wanted and not offer["blocked"] and (actor, offer["href"]) not in self.entered:
                 if offer["name"] in ENTERED_ONCE or needs_confirmation(offer):
                     self.entered.add((actor, offer["href"]))
                 return self.build_move(actor, place, offers, offer), offer

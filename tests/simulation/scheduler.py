@@ -8,6 +8,7 @@ from random import Random
 from string import ascii_uppercase
 
 from shared.case.disputes.complaints import list_complaints
+from shared.case.disputes.revocation import find_open_revocation_hearing
 from tests.simulation.forms import PEOPLE, SUMS
 from tests.simulation.moves import Move
 from tests.simulation.office import Json
@@ -35,14 +36,15 @@ LAST_DAY = date(2027, 6, 1)
 EMPHASES = (0.3, 1, 1, 3)
 PLACES = ("intake", "expertise", "commission", "notification", "sitting", "benefit", "payments", "budgets", "request")
 MAX_OPENING_STEPS = 40
-MAX_MOVES_PER_COMMAND = 10
+MOVES_PER_ROUND = 30
+MIN_COMMANDS_PER_ROUND = 4
 SWITCHED_OFF_SHARE = 0.3
 UNDO_CHANCE = 0.15
 WEIGHT_BY_COMMAND = {
     **dict.fromkeys(("write-to-office", "write-to-applicant", "add-note", "request-document", "give-code"), 0.01),
     **dict.fromkeys(("replace-documents", "name-executor", "register-again", "remove-scan", "correct-note"), 0.03),
     **dict.fromkeys(("withdraw", "annul-registration", "cancel-sitting", "take-off-item", "set-budget"), 0.15),
-    **dict.fromkeys(("correct-registration", "take-stop-back", "record-court-decision"), 0.3),
+    **dict.fromkeys(("correct-registration", "take-stop-back", "record-court-decision", "drop-revocation"), 0.3),
 }
 """These are nearly always on offer. The first ones touch no step and no money, and the last ones end what was built."""
 Choice = tuple[Move, Json | None]
@@ -77,11 +79,12 @@ class Scheduler:
         async for choice in self._open():
             yield choice
         enough = len(self.player.sent) // 2 + self.commands
-        for _ in range(self.commands * MAX_MOVES_PER_COMMAND):
-            if len(self.player.sent) >= enough:
-                return
-            if choice := await self._choose_move():
-                yield self._add_faults(choice[0]), choice[1]
+        while (count := len(self.player.sent)) < enough:
+            for _ in range(MOVES_PER_ROUND):
+                if len(self.player.sent) < enough and (choice := await self._choose_move()):
+                    yield self._add_faults(choice[0]), choice[1]
+            if len(self.player.sent) - count < MIN_COMMANDS_PER_ROUND and len(self.player.sent) < enough:
+                yield self._register("direct"), None  # Little is left to do in the other cases.
 
     async def _open(self) -> AsyncIterator[Choice]:
         """Register applications and take each to a random depth, so that the history starts in deep states."""
@@ -156,6 +159,9 @@ class Scheduler:
         loaded = await self.world.load(case, "intake")
         if any(complaint.is_open for complaint in list_complaints(loaded)):
             return await self.progress.find_command("official", f"intake {case.name}", ("satisfy-complaint",))
+        if find_open_revocation_hearing(loaded):
+            step = await self.progress.find_command("official", f"intake {case.name}", ("revoke-grant",))
+            return step or (Move("wait", enter={"days": 7}), None)
         if step := await self.progress.find_next_step(case):
             return await self._vary(*step) if step[0].do in ("grant-service", "propose-help") else step
         is_waiting = not loaded.progress.ended and self.world.today < LAST_DAY and self.random.random() < 0.9
@@ -196,7 +202,7 @@ class Scheduler:
             ("applicant", f"intake {case.name}"): 0.7,
             (official, "budgets"): 0.2,
         }
-        weights[official, f"commission {case.name}"] = 1 if case.kind == "direct" and progress.ended else 3
+        weights[official, f"commission {case.name}"] = 1 if case.is_granted and progress.ended else 6
         if not progress.ended:
             weights["official", f"{progress.custodian} {case.name}"] = 2
             weights[official, f"notification {case.name}"] = 0.3

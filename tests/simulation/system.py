@@ -168,6 +168,7 @@ async def run_simulated_system(folder: Path) -> AsyncIterator[SimulatedSystem]:
             "shared.kernel.subscriptions.subscription.wait_for_wakeup": wait_for_turn,
             "shared.kernel.runtime.failpoints.trigger_test_failpoint": system.crash_if_chosen,
             "services.intake.agencies.feed.subscription.PAUSE_BETWEEN_BATCHES_SECONDS": 0,
+            "services.portal.http_client.PooledTransport.handle_async_request": None,  # There is no socket to call.
             **{f"{module}.run_in_subprocess": run_job_in_thread for module in MODULES_THAT_START_JOBS},
         }
         for target, replacement in replacements.items():

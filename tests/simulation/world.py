@@ -72,7 +72,7 @@ class World:
                 self._add_case(row.subject, data, new_case_name)
             elif case := self.find_case(data.get("application", row.subject)):
                 case.sitting = data.get("sitting") or case.sitting
-                case.is_granted |= row.type == "ApplicationDetermined" and bool(data.get("gives"))
+                case.is_granted |= row.type == "ApplicationDetermined" and data["step"]["outcome"] == "granted"
                 case.is_withdrawn |= row.type == "ApplicationWithdrawn" and case.name == case.chain
                 if row.type == "ShareChanged" and data["entitlement"] not in case.shares:
                     case.shares.append(data["entitlement"])
