@@ -10,7 +10,6 @@ from collections import Counter
 from dataclasses import dataclass, field
 from multiprocessing.queues import Queue
 from pathlib import Path
-from tempfile import mkdtemp
 
 import uvloop
 
@@ -49,10 +48,8 @@ async def play(office: Office, seed: int, shrunk: set[str]) -> Outcome:
 
 
 async def play_seeds(seeds: range, outcomes: Queue) -> None:
-    folder, shrunk = Path(mkdtemp(dir=ensure_run_folder())), set()
-    folder.chmod(0o755)
-    async with run_simulated_system(folder / "home") as system:
-        office = await open_office(system)
+    async with run_simulated_system(ensure_run_folder() / f"home-{seeds.start}") as system:
+        office, shrunk = await open_office(system), set()
         tune_interpreter_after_startup()
         for seed in seeds:
             try:

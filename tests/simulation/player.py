@@ -20,13 +20,15 @@ from tests.simulation.office import INTAKE, Json
 from tests.simulation.violations import Violation, require
 from tests.simulation.world import World
 
-INPUTS_TRIED_FOR_A_REFUSED_COMMAND = 200
+MAX_INPUTS_TRIED = 200
 COMMANDS_THAT_MAY_REPEAT_AN_ENTRY = {"vote", "score", "discuss", "propose-help", "propose-sum", "opine"}
 """These belong to a step, but entering the same values again rightly changes nothing."""
 COMMANDS_FOR_WHICH_NO_INPUT_MAY_FIT = {
     "lift-circumstance", "send-registry", "tell-circumstance", "record-share-sent-back", "register", "register-again",
 }  # fmt: skip
 """These are offered for any person, whose number the user types."""
+COMMANDS_THAT_CHOOSE_A_BENEFIT = {"grant-service", "grant-instead", "propose-help"}
+"""These stay on offer if every choice is over the budget or was already given. The refusal says which."""
 
 
 class SentCommand(NamedTuple):
@@ -99,14 +101,15 @@ class Player:
         for inner in (*schema.get("properties", {}).values(), *filter(None, [schema.get("items")])):
             await self.load_choices(move, inner)
 
-    async def find_accepted_input(self, move: Move, offer: Json) -> Json | None:
-        """Return an `enter` with which the command passes a dry run, or None if none of many does."""
+    async def find_accepted_input(self, move: Move, offer: Json, random: Random | None = None) -> Json | None:
+        """Return an `enter` with which the command passes a dry run, or None if none of many does.
+
+        Without `random`, the plain and the earlier inputs are tried first.
+        """
         await self.load_choices(move, offer["form"])
-        variations = self.build_variations(Random(0))
-        tried: list[Json] = []
-        earlier = [sent.move.enter for sent in reversed(self.sent) if sent.move.do == move.do]
-        varied = (variations.choose(offer["form"]) for _ in range(INPUTS_TRIED_FOR_A_REFUSED_COMMAND))
-        for enter in chain([{}], earlier, varied):
+        variations, tried = self.build_variations(random or Random(0)), []
+        likely = [] if random else [{}, *(sent.move.enter for sent in reversed(self.sent) if sent.move.do == move.do)]
+        for enter in chain(likely, (variations.choose(offer["form"]) for _ in range(MAX_INPUTS_TRIED))):
             if enter not in tried:
                 tried.append(enter)
                 body = self.world.resolve(fill_plainly(offer["form"], enter))
@@ -132,7 +135,11 @@ class Player:
         self.refusals[move.do, code] += 1
         needs_backdating = any(error.get("pointer") == "/at" for error in problem.get("errors") or ())
         must_fit = was_settled and not needs_backdating and move.do not in COMMANDS_FOR_WHICH_NO_INPUT_MAY_FIT
-        if must_fit and await self.find_accepted_input(move, offer) is None:
+        if (
+            must_fit
+            and move.do not in COMMANDS_THAT_CHOOSE_A_BENEFIT
+            and await self.find_accepted_input(move, offer) is None
+        ):
             raise Violation(f"offered-but-impossible {move.do}", f"{code}: {problem.get('errors') or problem['title']}")
         return False
 

@@ -12,7 +12,7 @@ from shared.case.disputes.revocation import find_open_revocation_hearing
 from tests.simulation.forms import PEOPLE, SUMS
 from tests.simulation.moves import Move
 from tests.simulation.office import Json
-from tests.simulation.player import Player, needs_confirmation
+from tests.simulation.player import COMMANDS_THAT_CHOOSE_A_BENEFIT, Player, needs_confirmation
 from tests.simulation.progress import ACTORS_BY_STEP_KIND, FORWARD_COMMANDS, OFFICIALS, Progress
 from tests.simulation.system import FAILPOINTS
 from tests.simulation.undoing import UNDOING_COMMANDS
@@ -119,7 +119,8 @@ class Scheduler:
             case "any":
                 return await self._choose_any_command(self._choose_case())
             case "forward":
-                return await self._go_forward(self._choose_case())
+                chain = self.world.chains[self._choose_case().chain]
+                return await self._go_forward(chain[-1]) or await self._go_forward(choose(chain))
             case "payment":
                 return await self.progress.find_payment()
             case "repeat" if names := [s.move.do for s in self.player.sent if not s.move.name]:
@@ -141,7 +142,7 @@ class Scheduler:
         """The newest case of a chain is chosen most often, and a withdrawn application seldom."""
         chains = list(self.world.chains.values())
         [chain] = self.random.choices(chains, [0.1 if chain[-1].is_withdrawn else 1 for chain in chains])
-        return chain[-1] if self.random.random() < 0.5 else self.random.choice(chain)
+        return chain[-1] if self.random.random() < 0.4 else self.random.choice(chain)
 
     def _register(self, kind: str) -> Move:
         count, choose = len(self.world.chains), self.random.choice
@@ -163,7 +164,9 @@ class Scheduler:
             step = await self.progress.find_command("official", f"intake {case.name}", ("revoke-grant",))
             return step or (Move("wait", enter={"days": 7}), None)
         if step := await self.progress.find_next_step(case):
-            return await self._vary(*step) if step[0].do in ("grant-service", "propose-help") else step
+            if step[0].do not in COMMANDS_THAT_CHOOSE_A_BENEFIT:
+                return step
+            return replace(step[0], enter=await self.player.find_accepted_input(*step, self.random) or {}), step[1]
         is_waiting = not loaded.progress.ended and self.world.today < LAST_DAY and self.random.random() < 0.9
         return (Move("wait", enter={"days": 7}), None) if is_waiting else None
 

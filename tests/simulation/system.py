@@ -71,7 +71,7 @@ class SimulatedSystem(EmbeddedSystem):
         self.network = Network({service: node.store for service, node in self.nodes.items()})
         await publish_calendars(self.nodes["intake"])
         app = self._build_gateway(self.clock, build_signature_verifier(self.nodes["intake"], self.home.secret))
-        self.http = httpx.AsyncClient(base_url="http://127.0.0.1", transport=httpx.ASGITransport(app))
+        self.http = httpx.AsyncClient(base_url="http://127.0.0.1:8000", transport=httpx.ASGITransport(app))
         return app
 
     async def stop(self) -> None:
