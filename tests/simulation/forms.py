@@ -13,7 +13,7 @@ SUMS = ("1000", "20000", "200000", "600000", "1000000")
 COUNTS = ("10", "40", "70", "100")
 NEVER_FILLED = {"signature", "at", "same_person", "same_people", "happened_on", "cash"}
 UUID_PATTERN = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
-PLAIN_VALUE_BY_FIELD = {"amount": "600000", "count": "40", "starts_at": "soon"}
+PLAIN_VALUE_BY_FIELD = {"project.amount": "600000", "amount": "20000000", "count": "40", "starts_at": "soon"}
 MAX_INTEGER = 10
 VARIATION_CHANCE = 0.75
 OPTIONAL_FIELD_CHANCE = 0.3
@@ -44,7 +44,7 @@ def fill_plainly(schema: Json, enter: Json, path: str = "") -> Any:
         }
     if schema.get("type") == "array":
         return _fill_list(schema, path)
-    return _fill_single_value(schema, path.rpartition(".")[2])
+    return PLAIN_VALUE_BY_FIELD.get(path) or _fill_single_value(schema, path.rpartition(".")[2])
 
 
 def _iter_fields(schema: Json, path: str) -> Iterator[tuple[str, Json, str]]:
@@ -92,8 +92,6 @@ def _fill_single_value(schema: Json, name: str) -> Any:
         return "table" if ".csv" in schema.get("accept", ()) else "scan"
     if name in ("iban", "account"):
         return "account-1"
-    if name in PLAIN_VALUE_BY_FIELD:
-        return PLAIN_VALUE_BY_FIELD[name]
     by_format = {
         "date": "day+0",
         "date-time": "now",

@@ -24,6 +24,7 @@ OFFICE_ROLES = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD)
 ROLES_BY_OFFICIAL = {
     "official": (*OFFICE_ROLES, Role.SECRETARY),
     "colleague": OFFICE_ROLES,
+    "substitute": OFFICE_ROLES,
     "chair": (Role.MEMBER, Role.CHAIR),
     "deputy": (Role.MEMBER, Role.CHAIR),
     "member": (Role.MEMBER,),
@@ -32,7 +33,7 @@ ROLES_BY_OFFICIAL = {
     "second-expert": (Role.INSTITUTE_EXPERT,),
     "auditor": (Role.AUDITOR,),
 }
-"""Two people hold all of the office's roles, so that one request finds all its work, and `four-eyes` can be met."""
+"""Each official holds all the office's roles, so one request finds all its work. The substitute acts if both others are barred."""
 SEAT_BY_OFFICIAL = {"chair": "chair", "deputy": "deputy", "member": "member", "official": "secretary"}
 BUDGET_TENGE = "20000000"
 BUDGET_YEARS = (2026, 2027)
@@ -113,7 +114,7 @@ async def _appoint_officials(office: Office) -> None:
             for provider in (PROVIDER, *(settlements if role in OFFICE_ROLES else ()))
         ]
         account = {
-            "number": make_valid_iin_or_bin(f"800101300{index}0"),
+            "number": make_valid_iin_or_bin(f"80010130{index:02d}0"),
             "name": name.title(),
             "grants": [grant.model_dump(mode="json", exclude_none=True) for grant in grants],
         }

@@ -15,10 +15,10 @@ FORWARD_COMMANDS = (
     "conclude", "opine", "name-experts", "pass-on", "file-report", "inquire", "compute-income",
     "sign-contract", "record-signature", "complete-contract", "notify", "pay-list", "grant-service",
     "answer-objections", "announce-vote", "approve-protocol", "sign-protocol", "draw-protocol",
-    "discuss", "propose-help", "close-vote", "vote", "score", "close-ranking", "call-roll", "convene",
+    "discuss", "propose-help", "close-vote", "vote", "score", "close-ranking", "call-roll", "add-item", "convene",
 )  # fmt: skip
 """In the order of preference."""
-REFUSING_COMMANDS = ("refuse-service", "intend-refusal", "refuse", "close-case")
+REFUSING_COMMANDS = ("refuse-service", "intend-refusal", "refuse", "close-case", "refuse-instead", "grant-instead")
 ENTERED_ONCE = {
     "opine",
     "discuss",
@@ -30,14 +30,14 @@ ENTERED_ONCE = {
     "copy-people",
 }
 """These stay on offer after they were done."""
-OFFICIALS = ("official", "colleague")
+OFFICIALS = ("official", "colleague", "substitute")
 MEMBERS = ("official", "chair", "deputy", "member")
 ACTORS_BY_STEP_KIND = {
     "decide": MEMBERS,
     "sign-protocol": MEMBERS,
     "approve-protocol": ("chair", "deputy", "official"),
     "examine": ("institute", "expert", "second-expert"),
-    "sign-contract": ("applicant", "official", "institute", "colleague"),
+    "sign-contract": ("applicant", "official", "institute", "colleague", "substitute"),
 }
 Step = tuple[Move, Json]
 
@@ -83,7 +83,7 @@ class Progress:
         return None
 
     async def find_confirmation(self) -> Step | None:
-        for actor in reversed(OFFICIALS):
+        for actor in (*OFFICIALS[1:], OFFICIALS[0]):
             if step := await self.find_command(actor, "request 1", ("confirm-request",)):
                 return step
         return None

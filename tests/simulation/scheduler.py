@@ -199,7 +199,7 @@ class Scheduler:
         return command not in FORWARD_COMMANDS and Random(f"{self.seed} {command}").random() < SWITCHED_OFF_SHARE
 
     async def _choose_place(self, case: KnownCase) -> tuple[str, str]:
-        official, progress = self.random.choice(OFFICIALS), (await self.world.load(case, "intake")).progress
+        official, progress = self.random.choice(OFFICIALS[:2]), (await self.world.load(case, "intake")).progress
         weights = {
             (official, f"intake {case.name}"): 3.0,
             ("applicant", f"intake {case.name}"): 0.7,

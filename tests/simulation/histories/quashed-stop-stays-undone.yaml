@@ -1,0 +1,8 @@
+- {do: register, at: counter direct, enter: {applicant.number: person-1, project.title: A}, name: A}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: tell-circumstance, at: payments, enter: {ground: moved-away}}
+- {do: register-complaint, at: intake A, enter: {about: stop}}
+- {do: satisfy-complaint, at: intake A}
+- {do: draw-pay-list, at: payments}
+- {do: bank, enter: {outcome: returned}}

@@ -1,0 +1,10 @@
+- {do: register, at: counter direct, enter: {applicant.number: person-1, project.title: A}, name: A}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: register-complaint, at: intake A}
+- {do: satisfy-complaint, at: intake A}
+- {do: draw-pay-list, at: payments}
+- {do: stop-payments, by: colleague, at: benefit A}
+- {do: grant-service, at: commission A2}
+- {do: stop-payments, by: colleague, at: benefit A2, enter: {ground: unreliable-data, since: day-30}}
+- {do: take-stop-back, at: benefit A2}

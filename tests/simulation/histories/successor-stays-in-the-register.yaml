@@ -1,0 +1,6 @@
+- {do: register, at: counter direct, enter: {applicant.number: person-1, project.title: A}, name: A}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: complain, by: applicant, at: intake A}
+- {do: satisfy-complaint, at: intake A}
+- {do: annul-registration, by: colleague, at: intake A2}

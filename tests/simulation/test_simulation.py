@@ -1,0 +1,69 @@
+"""Plays the shrunk histories and a few seeds. `make simulate` plays many more."""
+
+from collections.abc import AsyncIterator
+from pathlib import Path
+
+import pytest
+
+from services.commission.benefits.entitlement.chain import BenefitChain
+from tests.simulation.history import History, play_seed, replay
+from tests.simulation.moves import Move, format_history, parse_history
+from tests.simulation.office import Office, open_office
+from tests.simulation.shrinking import Shrinker
+from tests.simulation.system import run_simulated_system
+from tests.support.variations import variations
+
+HISTORIES = Path(__file__).with_name("histories")
+ENDING_WITH_A_REFUSED_MOVE = {"successor-stays-in-the-register"}
+
+pytestmark = pytest.mark.server
+
+
+@pytest.fixture(scope="module")
+async def office(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Office]:
+    async with run_simulated_system(tmp_path_factory.mktemp("simulation")) as system:
+        yield await open_office(system)
+
+
+def load_history(name: str) -> list[Move]:
+    return parse_history((HISTORIES / f"{name}.yaml").read_text())
+
+
+def list_events(office: Office) -> list[tuple[object, ...]]:
+    return [(row.id, row.type, row.stream, row.version) for row in office.system.network.published]
+
+
+def assert_invariants_held(history: History) -> None:
+    assert history.violation is None, f"{history.violation}\n{format_history(history.moves)}"
+
+
+@pytest.mark.parametrize("name", sorted(path.stem for path in HISTORIES.glob("*.yaml")))
+async def test_shrunk_history_keeps_the_invariants(office: Office, name: str) -> None:
+    moves = load_history(name)
+    history = await replay(office, moves, "ending")
+    assert_invariants_held(history)
+    assert history.moves == (moves[:-1] if name in ENDING_WITH_A_REFUSED_MOVE else moves)
+
+
+@pytest.mark.parametrize("seed", variations(range(30), always=[0, 6, 7]))
+async def test_random_history_keeps_the_invariants(office: Office, seed: int) -> None:
+    history = await play_seed(office, seed)
+    assert_invariants_held(history)
+    assert len(history.player.sent) >= 40
+
+
+async def test_one_seed_gives_one_history(office: Office) -> None:
+    first = await play_seed(office, 1, commands=12)
+    events = list_events(office)
+    assert any(move.lag for move in first.moves)
+    assert (await play_seed(office, 1, commands=12)).moves == first.moves
+    assert list_events(office) == events
+
+
+async def test_fault_is_found_and_shrunk(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(BenefitChain, "was_stop_undone", lambda *_: False)
+    monkeypatch.setattr(BenefitChain, "was_stop_quashed", lambda *_: False)
+    register, *rest = needed = load_history("quashed-stop-stays-undone")
+    history = await replay(office, [register, Move("add-note", at="intake A", lag=1), *rest], "moves")
+    assert history.violation.invariant == "quashed-stop-is-back"
+    assert (await Shrinker(office, history).shrink()).moves == needed
