@@ -116,6 +116,7 @@ nav:
       - development/adding-a-command.md
       - development/conventions.md
       - development/tests.md
+      - development/simulation.md
       - development/performance.md
       - development/benchmark-results.md
       - decisions/README.md

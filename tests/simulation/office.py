@@ -33,7 +33,7 @@ ROLES_BY_OFFICIAL = {
     "second-expert": (Role.INSTITUTE_EXPERT,),
     "auditor": (Role.AUDITOR,),
 }
-"""Each official holds all the office's roles, so one request finds all its work. The substitute acts if both others are barred."""
+"""Three hold all the office's roles, so one request finds all its work. The substitute acts if the others are barred."""
 SEAT_BY_OFFICIAL = {"chair": "chair", "deputy": "deputy", "member": "member", "official": "secretary"}
 BUDGET_TENGE = "20000000"
 BUDGET_YEARS = (2026, 2027)
