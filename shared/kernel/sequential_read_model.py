@@ -1,10 +1,8 @@
-"""The interface for an append-only read model, such as the event feed for outside agencies.
+"""The interface for a read model that is built in the order of the event store, such as the agencies' feed or the journal.
 
-Its rows keep the order of the event store.
-
-An ordinary read model (`Projection`) replaces the rows of one subject, such as a case, at a time. An append-only one
-cannot be rebuilt that way, and is read while it is built, so it runs its own subscription. This interface lets the
-operator's commands rebuild, check and retry both kinds.
+An ordinary read model (`Projection`) is one table, which is rebuilt beside the live one. A sequential one is read while
+it is built, so it runs its own subscription. This interface lets the operator's commands rebuild, check and retry both
+kinds.
 """
 
 from typing import Protocol
@@ -13,10 +11,7 @@ from shared.kernel.checks.finding import ConsistencyProblem
 
 
 class SequentialReadModel(Protocol):
-    """An append-only read model.
-
-    Register it in `ServiceNode.sequential_read_models` under the name of its checkpoint.
-    """
+    """Register it in `ServiceNode.sequential_read_models` under the name of its checkpoint."""
 
     async def run(self) -> None:
         """Keep the read model up to date until the task is cancelled."""

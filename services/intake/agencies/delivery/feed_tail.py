@@ -36,7 +36,7 @@ class SharedAgencyFeedReader:
         self._advanced = asyncio.Event()
 
     async def run(self) -> None:
-        end, is_full = await projections.find_feed_checkpoint(self._node.store), False
+        end, is_full = await projections.FEED_TABLES.find_checkpoint(self._node.store), False
         while True:
             self._end, advanced, self._advanced = end, self._advanced, asyncio.Event()
             advanced.set()

@@ -43,7 +43,7 @@ async def list_agency_events(
     page = await read_feed_page(node, agency, start, limit)
     has_more = page.is_full
     if not has_more and page.end < (newest := await find_position_of_newest_feed_input_event(node.store)):
-        await get_agency_feed(node).wait_until_built(newest, MAX_WAIT_SECONDS)
+        await get_agency_feed(node).checkpoint.wait_for(newest, MAX_WAIT_SECONDS)
         page = await read_feed_page(node, agency, start, limit)
         has_more = page.is_full or page.end < newest
     cursor = await encode_feed_cursor(node.store, page.end)

@@ -26,14 +26,14 @@ async def compare_stored_and_recomputed_feed(
     Return the differences, and the value of `after` for the next page, which is None after the last page.
     """
     subjects = [row["subject"] for row in await store.pool.fetch(SELECT_PAGE_OF_SUBJECT_IDS_SQL, after, limit)]
-    checkpoint = await projections.find_feed_checkpoint(store)
+    checkpoint = await projections.FEED_TABLES.find_checkpoint(store)
     tasks, context = await load_feed_row_inputs(store, vault, subjects, {})
     results = await compute_feed_rows_in_this_process(tasks, context)
     stored_rows = (row["row"] for row in await store.pool.fetch(projections.SELECT_STORED_ROWS_SQL, subjects))
     stored = _group_by_subject(stored_rows, checkpoint, context.keys)
     computed = _group_by_subject((row for result in results for row in result.json_rows), checkpoint, context.keys)
     failures = {r.subject: f"the projection fails: {r.hold.error}" for r in results if r.hold and r.hold.error}
-    was_emptied_by_rebuild = await projections.find_feed_checkpoint(store) < checkpoint
+    was_emptied_by_rebuild = await projections.FEED_TABLES.find_checkpoint(store) < checkpoint
     problems = [
         ConsistencyProblem("view", f"feed/{subject}", failures.get(subject, "the read model does not match its events"))
         for subject in subjects

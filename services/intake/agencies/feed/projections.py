@@ -7,7 +7,6 @@ Agencies see only the rows up to the feed's checkpoint, although later rows may 
 before the checkpoint, so an agency cannot miss one.
 """
 
-import hashlib
 from collections.abc import Sequence
 
 from pydantic_core import to_json
@@ -15,13 +14,8 @@ from pydantic_core import to_json
 from services.intake.agencies.feed.fold import FeedRowsResult
 from shared.kernel.postgres.pool import DbConnection
 from shared.kernel.projections.projection import INSERT_ROWS_SQL
-from shared.kernel.projections.rebuild import (
-    DELETE_HELD_BACK_EVENTS_SQL,
-    SAVE_PROJECTION_FINGERPRINT_SQL,
-    SELECT_PROJECTION_FINGERPRINT_SQL,
-    SET_CHECKPOINT_SQL,
-)
-from shared.kernel.store.event_store import START_POSITION, EventStore, EventStorePosition
+from shared.kernel.projections.sequential import SequentialTables
+from shared.kernel.store.event_store import EventStore, EventStorePosition
 from shared.kernel.subscriptions import held_events
 from shared.kernel.subscriptions.subscription import CheckpointMovedByAnotherWorker, SubscriptionBatch
 
@@ -47,13 +41,9 @@ create table views.feed(
 create index on views.feed(channel, tx, position);
 create index on views.feed(subject);
 create table views.feed_subjects(subject text collate "C" primary key, tx xid8 not null, position bigint not null)"""
-FEED_SCHEMA_FINGERPRINT = hashlib.sha256(f"{FEED_PROJECTION_VERSION}\n{CREATE_TABLES_SQL}".encode()).hexdigest()
+FEED_TABLES = SequentialTables(FEED_NAME, FEED_PROJECTION_VERSION, CREATE_TABLES_SQL)
 
-SELECT_CHECKPOINT_SQL = (
-    "select tx, position from cursors join views using (name)"
-    f" where name = '{FEED_NAME}' and form = '{FEED_SCHEMA_FINGERPRINT}'"
-)
-SELECT_PAGE_SQL = f"""with built as ({SELECT_CHECKPOINT_SQL}), places as materialized (
+SELECT_PAGE_SQL = f"""with built as ({FEED_TABLES.select_checkpoint_sql}), places as materialized (
   select next.* from unnest($1::text[]) channels(name), lateral (
     select channel, tx, position from views.feed where channel = channels.name and (tx, position) > ($2, $3)
     order by tx, position limit $4
@@ -78,7 +68,7 @@ SELECT_STORED_ROWS_SQL = "select to_json(f)::text as row from views.feed f where
 COUNT_ROWS_SQL = "select count(*) from views.feed"
 SELECT_PROCESSED_POSITIONS_SQL = f"""select c.xmin::text as row_version, s.subject, s.tx, s.position
   from cursors c join views using (name) left join views.feed_subjects s on s.subject = any($1::text[])
-  where name = '{FEED_NAME}' and form = '{FEED_SCHEMA_FINGERPRINT}' and c.tx = $2 and c.position = $3"""
+  where name = '{FEED_NAME}' and form = '{FEED_TABLES.fingerprint}' and c.tx = $2 and c.position = $3"""
 MOVE_CHECKPOINT_SQL = (
     f"update cursors set tx = $4, position = $5 where name = '{FEED_NAME}'"
     " and xmin::text = $1 and tx = $2 and position = $3"
@@ -97,31 +87,6 @@ Records that still apply are not rewritten, so they keep their age.
 
 The position is compared too, because only the position distinguishes a dead letter from a deferral of the same event.
 """
-
-
-async def find_feed_checkpoint(store: EventStore) -> EventStorePosition:
-    """Return the event store position up to which the agencies' feed is built.
-
-    Return START_POSITION if the feed's tables are missing or outdated.
-    """
-    row = await store.pool.fetchrow(SELECT_CHECKPOINT_SQL)
-    return row.global_position if row else START_POSITION
-
-
-async def is_feed_schema_up_to_date(store: EventStore) -> bool:
-    return bool(await store.pool.fetchval(SELECT_PROJECTION_FINGERPRINT_SQL, FEED_NAME) == FEED_SCHEMA_FINGERPRINT)
-
-
-async def recreate_empty_feed_tables(store: EventStore) -> None:
-    """Recreate the feed's tables and reset its checkpoint, in one transaction.
-
-    The checkpoint is written first, because its row lock keeps other workers from writing to the feed meanwhile.
-    """
-    async with store.pool.acquire() as connection, connection.transaction():
-        await connection.execute(SET_CHECKPOINT_SQL, FEED_NAME, *START_POSITION)
-        await connection.execute(CREATE_TABLES_SQL)
-        await connection.execute(DELETE_HELD_BACK_EVENTS_SQL, FEED_NAME)
-        await connection.execute(SAVE_PROJECTION_FINGERPRINT_SQL, FEED_NAME, FEED_SCHEMA_FINGERPRINT)
 
 
 async def read_feed_progress_of_subjects(

@@ -8,7 +8,6 @@ Why: docs/decisions/0038-store-the-agencies-feed.md
 
 import asyncio
 from functools import partial
-from time import monotonic
 
 from services.intake.agencies.agency.domain import Agency
 from services.intake.agencies.feed import projections
@@ -22,6 +21,7 @@ from services.intake.agencies.feed.handlers import request_retry
 from shared.kernel.checks.finding import ConsistencyProblem
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
 from shared.kernel.node import ServiceNode
+from shared.kernel.projections.sequential import STALL_TIMEOUT_SECONDS, CheckpointWatcher
 from shared.kernel.store.event_store import EventStorePosition
 from shared.kernel.subscriptions.held_events import list_dead_letter_events
 from shared.kernel.subscriptions.notify import wait_for_wakeup
@@ -44,8 +44,6 @@ PAUSE_BETWEEN_BATCHES_SECONDS = 0.25
 """How long the feed sleeps between batches of events. The pause makes batches larger, which saves CPU time."""
 AGENCY_POLL_SECONDS = 5.0
 """How often the feed checks whether the first agency has been added, in case the notification about it was lost."""
-FEED_READER_POLL_SECONDS = 0.05
-FEED_STALL_TIMEOUT_SECONDS = 30.0
 
 
 class AgencyFeed:
@@ -55,12 +53,12 @@ class AgencyFeed:
 
     def __init__(self, node: ServiceNode) -> None:
         self.node, self.store = node, node.store
-        self._committed = asyncio.Event()
+        self.checkpoint = CheckpointWatcher(projections.FEED_TABLES, node.store)
 
     async def run(self) -> None:
         """Wait until the installation has an agency, then keep the feed's table up to date."""
         await self._wait_for_first_agency()
-        if not await projections.is_feed_schema_up_to_date(self.store):
+        if not await projections.FEED_TABLES.exist(self.store):
             await self._reset_feed_tables()
         builder = FeedBuilder(self.store, self.node.vault)
 
@@ -71,8 +69,7 @@ class AgencyFeed:
                 builder.stop_workers()
                 await asyncio.sleep(IDLE_POLL_SECONDS)  # leave the work to the other worker
                 raise
-            committed, self._committed = self._committed, asyncio.Event()
-            committed.set()
+            self.checkpoint.announce_commit()
             if not is_behind:
                 await asyncio.sleep(PAUSE_BETWEEN_BATCHES_SECONDS)
 
@@ -99,23 +96,7 @@ class AgencyFeed:
 
         Progress in this process is noticed at once. Progress in another process is noticed within a second.
         """
-        await self._wait_until_built(after._replace(position=after.position + 1), timeout_seconds, IDLE_POLL_SECONDS)
-
-    async def wait_until_built(self, position: EventStorePosition, timeout_seconds: float) -> bool:
-        """Wait until the feed is complete up to this position. Return False after the timeout."""
-        return await self._wait_until_built(position, timeout_seconds, FEED_READER_POLL_SECONDS)
-
-    async def _wait_until_built(
-        self, position: EventStorePosition, timeout_seconds: float, poll_seconds: float
-    ) -> bool:
-        deadline = monotonic() + timeout_seconds
-        while True:
-            committed = self._committed
-            if await projections.find_feed_checkpoint(self.store) >= position:
-                return True
-            if (remaining := deadline - monotonic()) <= 0:
-                return False
-            await wait_for_wakeup(committed, min(poll_seconds, remaining))
+        await self.checkpoint.wait_for(after._replace(position=after.position + 1), timeout_seconds, IDLE_POLL_SECONDS)
 
     async def rebuild(self) -> int:
         """Empty the feed, wait until the subscription has filled it again, and return the number of rows.
@@ -125,15 +106,13 @@ class AgencyFeed:
         if not await self.is_active():
             return 0
         await self._reset_feed_tables()
-        head, reached = await self.store.get_head_position(FEED_INPUT_EVENTS_FILTER_SQL), None
-        while not await self.wait_until_built(head, FEED_STALL_TIMEOUT_SECONDS):
-            before, reached = reached, await projections.find_feed_checkpoint(self.store)
-            if reached == before:
-                raise DatabaseUnavailable
+        head = await self.store.get_head_position(FEED_INPUT_EVENTS_FILTER_SQL)
+        if not await self.checkpoint.wait_unless_stalled(head):
+            raise DatabaseUnavailable
         return int(await self.store.pool.fetchval(projections.COUNT_ROWS_SQL))
 
     async def check(self, after: str, limit: int) -> tuple[list[ConsistencyProblem], str | None]:
-        if not await projections.is_feed_schema_up_to_date(self.store):
+        if not await projections.FEED_TABLES.exist(self.store):
             return [], None
         return await compare_stored_and_recomputed_feed(self.store, self.node.vault, after, limit)
 
@@ -141,8 +120,8 @@ class AgencyFeed:
         """Compute the feed rows of a dead-lettered subject, such as a case, again. Do nothing for any other subject."""
         if subject in await self._list_dead_lettered_subjects():
             await self.node.execute_command(partial(request_retry, subject=subject), SYSTEM_ACTOR)
-            await self.wait_until_built(
-                await find_position_of_newest_feed_input_event(self.store), FEED_STALL_TIMEOUT_SECONDS
+            await self.checkpoint.wait_for(
+                await find_position_of_newest_feed_input_event(self.store), STALL_TIMEOUT_SECONDS
             )
 
     async def _reset_feed_tables(self) -> None:
@@ -153,7 +132,7 @@ class AgencyFeed:
         """
         for subject in await self._list_dead_lettered_subjects():
             await self.node.execute_command(partial(request_retry, subject=subject), SYSTEM_ACTOR)
-        await projections.recreate_empty_feed_tables(self.store)
+        await projections.FEED_TABLES.recreate(self.store)
 
     async def _list_dead_lettered_subjects(self) -> list[str]:
         return [held.subject for held in await list_dead_letter_events(self.store) if held.subscription == self.name]

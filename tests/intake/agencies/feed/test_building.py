@@ -42,7 +42,7 @@ async def test_rebuild_keeps_events_and_cursors(intake: FeedInstallation, monkey
         events, end = await read_to_the_end(agency)
         page = await agency.get(f"{AGENCIES_API}/events", limit=20)
 
-    await projections.recreate_empty_feed_tables(intake.store)
+    await projections.FEED_TABLES.recreate(intake.store)
     with monkeypatch.context() as patched:
         patched.setattr("services.intake.agencies.feed.api.MAX_WAIT_SECONDS", 0)
         early = await agency.get(f"{AGENCIES_API}/events", after=page["next"])
