@@ -45,6 +45,7 @@ nav:
       - handbook/decisions.md
       - handbook/benefits.md
       - handbook/payments.md
+      - handbook/statement.md
       - handbook/disputes.md
       - handbook/deadlines.md
       - handbook/offices.md

@@ -130,6 +130,9 @@ class PageFormatter:
         grouped = f"{int(whole):,}".replace(",", "\u00a0")
         return f"{grouped}{',' + rest if rest.strip('0') else ''}\u00a0₸"
 
+    def format_signed_tenge(self, text: str) -> str:
+        return f"−{self.format_tenge(text[1:])}" if text.startswith("-") else self.format_tenge(text)
+
     format_phone = staticmethod(format_phone)
 
     def format_number(self, value: float | str) -> str:

@@ -397,6 +397,9 @@ commission:
   GET /payments/{provider}/confirmations: account-readers
   GET /payments/{provider}/contracts: payment-readers
   GET /payments/{provider}/review: head auditor
+  GET /payments/{provider}/statement: head auditor
+  GET /payments/{provider}/statement/entries: head auditor
+  GET /payments/{provider}/statement.xlsx: head auditor
   GET /payments/{provider}/circumstances/template.xlsx: payment-readers
   POST /payments/{provider}/circumstances: executor
   POST /payments/{provider}/circumstances/lifted: executor

@@ -10,6 +10,7 @@ RUN_COMMANDS_WITHOUT_GUARD = {
     "services.intake.agencies.disclosure.api": "the system records that an agency was given names",
     "shared.web.documents": "the system records that a document was issued",
     "services.commission.benefits.stop.upload": "its handler checks every person itself",
+    "services.commission.payments.journal.subscription": "the system keeps the totals of an erased person",
     "services.commission.payments.order.api": "the system records that an agency read an order",
     "services.commission.payments.payment.api": "the system tells the people who were left off a pay list",
     "services.commission.sitting.api": "it records that an invitation was shown",

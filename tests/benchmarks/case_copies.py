@@ -21,7 +21,8 @@ CASES_AND_COPIES_SQL = (
 )
 LIST_READ_MODEL_COLUMNS_SQL = """select table_name, array_agg(column_name::text order by ordinal_position) as names,
   array_agg(udt_name::text order by ordinal_position) as types
-  from information_schema.columns where table_schema = 'views' group by table_name"""
+  from information_schema.columns where table_schema = 'views' group by table_name
+  having bool_or(column_name = 'subject')"""
 ID_COLUMN_NAMES = ("subject", "person", "account", "applicant", "entitlement", "message", "id")
 """The columns of read models in which each copy needs an id of its own."""
 

@@ -35,6 +35,7 @@ OFFICE_PAGES = (
     OfficePage("a member's letters", "member-1", "/letters"),
     OfficePage("payments", "office-executor", "/payments/sozak-social"),
     OfficePage("the review of payments", "office-head", "/payments/sozak-social/review"),
+    OfficePage("the yearly statement", "office-head", "/payments/sozak-social/statement"),
     OfficePage("an entitlement", "office-executor", "/entitlements/{granted}"),
     OfficePage("a pay list's outcomes", "office-executor", "/orders/pay-lists/sozak-social/1"),
     OfficePage("the register of complaints", "example-head", "/cases/complaints"),

@@ -88,6 +88,8 @@ SAMPLE_PAGES = (
     SamplePage("payment-order", "executor", "/orders/lists/{listed}"),
     SamplePage("pay-list-order", "executor", "/orders/pay-lists/sozak-social/{pay_list}"),
     SamplePage("payment-review", "head", "/payments/sozak-social/review"),
+    SamplePage("statement", "head", "/payments/sozak-social/statement?year=2016"),
+    SamplePage("statement-entries", "head", "/payments/sozak-social/statement/entries?year=2016&figure=due"),
     SamplePage("sitting", "secretary", "/sittings/{sitting}"),
     SamplePage("sitting-to-print", "secretary", "/sittings/{sitting}?print=1"),
     SamplePage("sitting-letters", "member-1", "/letters"),

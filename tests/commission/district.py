@@ -71,6 +71,8 @@ class District:
     editions: dict[bool, str] = field(default_factory=dict)
     unbanked: set[int] = field(default_factory=set)
     """The people who give no account, in an application or on a list."""
+    applicant_kind: str | None = None
+    """With `citizen`, an applicant's sums are encrypted and can be erased."""
 
     @property
     def payments_path(self) -> str:
@@ -109,6 +111,7 @@ class District:
         application = uuid4()
         registered = build_list_registration(application, self.code, self.editions[False])
         applicant = registered.applicant.model_copy(update=_build_person_fields(person_index, application))
+        applicant = applicant.model_copy(update={"kind": self.applicant_kind or applicant.kind})
         relatives = tuple(intake.Relative(**_build_person_fields(other, application)) for other in household)
         own = {"applicant": applicant, "household": relatives, "procedure": f"{self.code}-{self.act}/help"}
         own["moments"] = registered.moments | {"receipt": received_at}

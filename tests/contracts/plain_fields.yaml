@@ -16,6 +16,9 @@ The path of a payment order, its provider and the codes of its procedures: >
   BankReport.order Entitlement.BenefitPaid.order PaymentMade.order
   ContractBalanceChanged.order ContractSum.provider
 
+The provider of an erased person's totals, which name no person or case: >
+  KeptTotals.TotalsKept.provider
+
 The treasury that read an order or reported a payment, and the route that it used: >
   PaymentOrderRead.agency PaymentOrderRead.ground PaymentOrderRead.route PaymentOrderRead.title
   PaymentOutcomes.OutcomeReported.agency

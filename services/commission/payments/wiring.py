@@ -1,7 +1,9 @@
-"""Pay lists, payment orders and their oversight."""
+"""Pay lists, payment orders, their oversight and the journal."""
 
 from services.commission.payments.contract import api as contract_api
 from services.commission.payments.contract.projections import CONTRACT_TASKS_PROJECTION
+from services.commission.payments.journal import api as journal_api
+from services.commission.payments.journal import domain as journal_domain
 from services.commission.payments.order import api as order_api
 from services.commission.payments.outcome import domain as order_domain
 from services.commission.payments.oversight import api as oversight_api
@@ -22,7 +24,12 @@ AREA = Area(
         *order_api.ROUTERS,
         contract_api.router,
         oversight_api.router,
+        journal_api.router,
     ),
-    event_classes=(payment_domain.EVENT_CLASSES_BY_STORED_NAME, order_domain.EVENT_CLASSES_BY_STORED_NAME),
+    event_classes=(
+        payment_domain.EVENT_CLASSES_BY_STORED_NAME,
+        order_domain.EVENT_CLASSES_BY_STORED_NAME,
+        journal_domain.EVENT_CLASSES_BY_STORED_NAME,
+    ),
     projections=(ENTITLEMENTS_PROJECTION, CONTRACT_TASKS_PROJECTION, PAYMENT_REVIEW_PROJECTION),
 )

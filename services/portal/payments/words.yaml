@@ -85,6 +85,35 @@ payment-review-lead:
   kk: "Бұлардың әрқайсысының заңды себебі болуы мүмкін, бірақ ақша осылай бөтен қолға да кетеді. Банк құжаттарымен және алушының өзімен тексеріңіз."
   ru: "У каждого такого случая может быть законная причина, но так бывает и при хищении денег. Сверьте с документами банка и спросите самого получателя."
   en: "Each of these can have an honest reason, but this is also how money is diverted. Check the bank's papers, and ask the recipient."
+statement-link: {kk: "Жылдық қаржы есебі", ru: "Годовой финансовый отчёт", en: "Yearly statement"}
+statement-link-how: {kk: "Жыл ішінде қанша тағайындалды, төленді және қайтарылды.", ru: "Сколько за год назначено, выплачено и возвращено.", en: "How much was granted, paid and given back in a year."}
+statement-workbook: {kk: "XLSX жүктеп алу", ru: "Скачать XLSX", en: "Download XLSX"}
+statement-no-budget: {kk: "Енгізілмеген", ru: "Не внесён", en: "Not set"}
+statement-empty: {kk: "Бұл жылы ақша тағайындалмаған.", ru: "В этом году деньги не назначались.", en: "No money is committed in this year."}
+statement-no-entries: {kk: "Жазбалар жоқ.", ru: "Проводок нет.", en: "There are no entries."}
+statement-whole-list: {kk: "Алушылар тізімі", ru: "Список получателей", en: "A list of recipients"}
+statement-reversal: {kk: "азайту", ru: "сторно", en: "reversal"}
+statement-how:
+  kk: Сома қай жылдың бюджетінен бөлінсе, сол жылға жатады, кейін төленсе де. Айлар бойынша төленуге тиіс сома мен қарыздың сол айдағы өзгерісі көрсетілген. Төлемді қазынашылық растайды, ал шарт бойынша – орындаушы да растай алады.
+  ru: Сумма относится к году, из бюджета которого она выделена, даже если выплачена позже. По месяцам показано, как изменились сумма к выплате и долг. Выплату подтверждает казначейство, а по договору – также исполнитель.
+  en: A sum belongs to the year whose budget pays it, even if it is sent later. A month shows how much the due and owed sums changed. A treasury confirms a payment, and for a contract an executor can too.
+statement-unsettled: {kk: "Реттеуді қажет етеді", ru: "Требует разбора", en: "To be settled"}
+unsettled-stopped-in-part:
+  kk: Төлем өтініштің бір ісінде тоқтатылған, ал екіншісінде тоқтатылмаған. Екіншісінде де тоқтатыңыз немесе төлемді қайта бастаңыз.
+  ru: Выплата прекращена в одном деле по заявлению, а в другом нет. Прекратите её и там или возобновите.
+  en: The benefit is stopped in one case of the application, but not in another. Stop it there too, or resume it.
+unsettled-two-accounts:
+  kk: Өтініштің істерінде әртүрлі шоттар көрсетілген. Шотты алушыдан нақтылап, қайта енгізіңіз.
+  ru: В делах по заявлению указаны разные счета. Уточните счёт у получателя и введите его заново.
+  en: The application's cases have different accounts. Check the account with the recipient, and enter it again.
+unsettled-sent-too-much:
+  kk: Тағайындалғаннан көп ақша жіберілген. Банк құжаттарымен салыстырып, артығының қайтарылғанын жазыңыз.
+  ru: Отправлено больше, чем назначено. Сверьте с документами банка и запишите возврат излишка.
+  en: More was sent than granted. Check the bank's papers, and record the return or repayment of the excess.
+unsettled-successor-annulled:
+  kk: Өтінішті қайта қарауға ашылған іс жойылған, сондықтан жаңа шешім қабылданбаған. Өтініш берушімен хабарласыңыз.
+  ru: Дело, открытое для повторного рассмотрения, аннулировано, поэтому нового решения нет. Свяжитесь с заявителем.
+  en: The case that was to decide the application again was annulled, so no new decision stands. Contact the applicant.
 review-repeated-payments: {kk: "Бір ай үшін бірнеше рет жіберілген", ru: "Отправлено несколько раз за один месяц", en: "Sent more than once for one month"}
 review-shared-accounts: {kk: "Бірнеше алушыға ортақ шоттар", ru: "Один счёт у нескольких получателей", en: "Accounts shared by several recipients"}
 review-changed-accounts: {kk: "Өзгертілген шоттар", ru: "Изменённые счета", en: "Changed accounts"}

@@ -3,6 +3,7 @@
 import asyncio
 from collections import Counter
 from collections.abc import AsyncIterator, Iterator
+from contextlib import suppress
 from copy import copy
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
@@ -14,13 +15,14 @@ import pytest
 import pytest_asyncio
 from openpyxl import load_workbook
 
-from reglament.client.client import Client
+from reglament.client.client import Answered, Client
 from reglament.demo.certificates import CertificateWithKey
 from reglament.demo.filling import runner, schemas
 from reglament.demo.filling.command_line import fill_office_and_wait
 from reglament.demo.filling.office import load_demo_office
 from reglament.demo.filling.schedule import Action
 from reglament.demo.filling.sender import ActionSender
+from shared.identity.roles import AccountRoleGrant, Role
 from tests.browser.page_checks import (
     LayoutChecker,
     assert_page_is_small,
@@ -35,12 +37,20 @@ from tests.support.whole_system import PROCEDURE, run_installation
 
 pytestmark = pytest.mark.own_installation
 
+COMMISSION = "/api/commission/v1"
 DEMONSTRATION = "/api/demonstration/v1"
 FILLING_TIMEOUT_SECONDS = 800
 OPEN_OVERVIEW = "Open the head's overview"
 OFFICE_DAY = "2016-04-29"
 LISTS_BY_PERSON = {
-    "office-head": ("/overview", f"/overview?from=2016-01-01&to={OFFICE_DAY}", "/cases", "/budgets", "/work"),
+    "office-head": (
+        "/overview",
+        f"/overview?from=2016-01-01&to={OFFICE_DAY}",
+        "/cases",
+        "/budgets",
+        "/payments/sozak-social/statement?year=2016",
+        "/work",
+    ),
     "office-executor": ("/payments/sozak-social", "/cases?outcome=running", "/work"),
     "secretary": ("/work",),
 }
@@ -234,6 +244,43 @@ async def test_filling_twice_gives_each_case_once_and_the_figures_agree(
     assert sum(Decimal(str(row[10] or 0)) for row in exported) == Decimal(totals["sum"])
 
 
+async def test_statement_equals_the_sums_of_the_pay_lists_and_contracts(
+    installation: Installation, filling: Json
+) -> None:
+    """The office's tables for the bank and its contracts are added up here, without the journal."""
+    auditor = installation.make_client(None, AccountRoleGrant(role=Role.AUDITOR))
+    sent_anywhere = Decimal(0)
+    for payer in await auditor.get(f"{COMMISSION}/payments", readable="true"):
+        path = f"{COMMISSION}/payments/{payer['provider']}"
+        payments, years = await auditor.get(path), (await auditor.get(f"{path}/statement"))["years"]
+        statements = [await auditor.get(f"{path}/statement", year=year) for year in years]
+        files = [f"{path}/pay-lists/{one['number']}" for one in payments["pay_lists"]]
+        sent = sum([await add_up_bank_table(auditor, file) for file in files], Decimal(0))
+        for row in await list_register(auditor, provider=payer["provider"], outcome="granted"):
+            sent += await add_up_orders_of_case(auditor, row["id"])
+        assert sum(Decimal(statement["total"]["sent"]) for statement in statements) == sent
+        for statement in statements:
+            if budget := payments["budgets"].get(str(statement["year"])):
+                assert (statement["budget"], statement["available"]) == (budget["amount"], budget["available"])
+        sent_anywhere += sent
+    assert sent_anywhere > 0
+
+
+async def add_up_bank_table(reader: Client, path: str) -> Decimal:
+    sheet = load_workbook(BytesIO((await reader.file(path))[1])).worksheets[0]
+    return sum((Decimal(str(row[4])) for row in sheet.iter_rows(min_row=2, values_only=True)), Decimal(0))
+
+
+async def add_up_orders_of_case(reader: Client, application: str) -> Decimal:
+    """Return the sum of the case's contract in force or paid list of recipients, if it has one."""
+    with suppress(Answered):
+        contract = await reader.get(f"{COMMISSION}/contracts/{application}")
+        return Decimal(contract["terms"]["amount"] or 0) if contract["state"] == "in-force" else Decimal(0)
+    with suppress(Answered):
+        return await add_up_bank_table(reader, f"{COMMISSION}/lists/{application}/pay-list.xlsx")
+    return Decimal(0)
+
+
 async def test_pages_of_the_filled_office_are_small(
     installation: Installation, module_visitors: Visitors, filling: Json
 ) -> None:
@@ -247,6 +294,20 @@ async def test_pages_of_the_filled_office_are_small(
             assert not page.response.history
             assert_page_is_small(page)
         await page.follow("main a[href*=/sittings/]" if person == "secretary" else "main a[data-kind]")
+        assert_page_is_small(page)
+
+
+async def test_figures_of_the_statement_open_their_entries(
+    installation: Installation, module_visitors: Visitors, filling: Json
+) -> None:
+    session = await installation.http.post(f"{DEMONSTRATION}/people/office-head/sessions")
+    page = await module_visitors.open_plain("", "/help", "ru")
+    page.http.cookies["session"] = session.json()["token"]
+    for link in (".headline a", "tbody a", "tfoot a"):
+        await page.goto("/payments/sozak-social/statement?year=2016")
+        figure = page.read(link)
+        await page.follow(link)
+        assert page.read("h1 .num") == figure
         assert_page_is_small(page)
 
 

@@ -244,9 +244,13 @@ class EntitlementBalance:
         They stay in their original budgets even after the year ends, so resending an old returned payment needs no new
         money.
         """
+        return self.spread_over_budgets(self.cost_to_budget - self._unrepaid_doubled_sum)
+
+    def spread_over_budgets(self, amount: Decimal) -> dict[str, Decimal]:
+        """Charge an amount first to the reservations of the cancelled decisions, and the rest to this benefit's budget."""
         if self.budget is None:
             return {}
-        rest, shares = self.cost_to_budget - self._unrepaid_doubled_sum, {}
+        rest, shares = amount, {}
         for budget, reserved in self.earlier_reservations.items():
             shares[budget] = min(rest, reserved)
             rest -= shares[budget]

@@ -11,9 +11,9 @@ from services.intake.agencies.disclosure.grants import (
 from services.intake.agencies.disclosure.people import CasePerson
 from services.intake.agencies.disclosure.refusals import ListStillBeingGranted
 from services.intake.agencies.disclosure.schemas import BenefitStopResponse, GivenBenefitResponse
-from services.intake.offices.register.rows import get_granted_sum
 from shared.case.case import Case
 from shared.case.money.benefit_texts import get_benefit_definition
+from shared.case.money.granted_sum import get_granted_sum
 from shared.case.money.payment_status import list_payment_months
 from shared.contracts.commission import ApplicationDetermined
 from shared.kernel.commands.unit_of_work import UnitOfWork

@@ -10,10 +10,11 @@ from uuid import UUID
 
 from services.intake.agencies.feed.disputes import convert_dispute_event_for_agencies
 from services.intake.agencies.feed.entries import FeedEntry, format_feed_scope_for_question
-from services.intake.offices.register.rows import get_case_status_for_register, get_granted_sum
+from services.intake.offices.register.rows import get_case_status_for_register
 from shared.case.case import Case
 from shared.case.deadlines.completed_steps import CompletedAction, list_completed_actions
 from shared.case.events import CaseEvent, get_event_time_sort_key
+from shared.case.money.granted_sum import get_granted_sum
 from shared.case.money.payment_orders import find_payment_order_of_case
 from shared.case.money.payment_status import find_money_movement
 from shared.case.questions import build_url_path_for_agency_answer

@@ -6,11 +6,12 @@ from uuid import UUID
 
 from services.intake.identity.account.accounts import load_account_by_current_or_former_id
 from services.intake.offices.history.schemas import EarlierCaseResponse, PersonHistoryResponse
-from services.intake.offices.register.rows import get_case_status_for_register, get_granted_sum
+from services.intake.offices.register.rows import get_case_status_for_register
 from shared.case.annulment import is_annulment_pending_or_done
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.money.benefit_texts import get_benefit_definition
+from shared.case.money.granted_sum import get_granted_sum
 from shared.case.money.payment_status import get_latest_payment_change_per_recipient
 from shared.case.successors import (
     calculate_increase_over_earlier_grants,

@@ -23,6 +23,7 @@ from shared.case.deadlines.limits import list_time_limits
 from shared.case.disputes.complaints import list_complaints
 from shared.case.disputes.hearing import find_latest_hearing
 from shared.case.money.benefit_calculation import calculate_benefit
+from shared.case.money.granted_sum import get_granted_sum, has_ended_with_grant
 from shared.case.people.assignees import find_assigned_or_last_executor, get_involved_offices_except_provider
 from shared.case.successors import calculate_increase_over_earlier_grants, find_decision_cancelled_event
 from shared.contracts.commission import ApplicationDecided, ApplicationDetermined
@@ -133,7 +134,7 @@ def get_case_status_for_register(case: Case) -> RegisterOutcome:
         return "running"
     if ended.outcome == "refused":
         return "refused"
-    return "withdrawn" if ended.ending_event.body.ends else "granted"
+    return "granted" if has_ended_with_grant(case) else "withdrawn"
 
 
 def build_name_sort_key(name: str | None) -> str:
@@ -175,19 +176,6 @@ def _build_deadline_columns(chain: Sequence[Case]) -> dict[str, Any]:
     }
 
 
-def get_granted_sum(case: Case) -> str | None:
-    """Return the total sum in tenge that the case granted, or None if it grants no money."""
-    if not case.procedure.gives:
-        return _get_business_grant_sum(case)
-    determination = case.get_latest_event(ApplicationDetermined)
-    gives = determination.gives if determination else None
-    return gives.total if gives and not gives.last else None
-
-
-def _get_business_grant_sum(case: Case) -> str | None:
-    return case.awarded or None if case.registered.project.amount else None
-
-
 def _calculate_sum_proposed_by_commission(case: Case, context: RegisterProjectionContext) -> str | None:
     """Return the sum in tenge that a commission has voted to grant and that still awaits the final decision.
 
@@ -203,7 +191,7 @@ def _calculate_sum_proposed_by_commission(case: Case, context: RegisterProjectio
     if any(isinstance(event.body, ApplicationDetermined) for event in events):
         return None
     if not case.procedure.gives:
-        return (granted := _get_business_grant_sum(case)) and calculate_increase_over_earlier_grants(case, granted)
+        return (granted := get_granted_sum(case)) and calculate_increase_over_earlier_grants(case, granted)
     assert isinstance(vote.body, ApplicationDecided)
     if vote.body.gives is None:
         return None

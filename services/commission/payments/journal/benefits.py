@@ -1,0 +1,127 @@
+"""Posts an entitlement by replaying it: each entry is a change of the aggregate's own balance."""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
+from itertools import pairwise
+
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.payments.journal.entries import ZERO
+from services.commission.payments.journal.posting import (
+    Balance,
+    Fund,
+    Ledger,
+    Position,
+    Sums,
+    add_sums,
+    get_fund_of_budget,
+    merge_steps,
+    split_balance,
+)
+from services.commission.payments.journal.sources import Step
+from services.commission.payments.outcome.domain import PaymentOutcomes
+
+
+def post_entitlement(ledger: Ledger, earlier: Entitlement | None = None, year: int | None = None) -> Entitlement | None:
+    """Post the ledger's entitlement, if it has one, and return it. `earlier` is the one that it replaced.
+
+    Without a budget, the money belongs to `year`, or else to the year of the grant. A listed person's grant is not
+    posted, because their list posts it.
+    """
+    if not (steps := ledger.sources.parse(Entitlement, f"entitlement:{ledger.key}")):
+        return None
+    granted, reports = steps[0], ledger.sources.parse(PaymentOutcomes, f"payment-outcomes:{ledger.key}")[1:]
+    replay = _Replay(ledger, granted.event.mutate(None), earlier, year or _find_year(ledger, granted), steps)
+    if replay.entitlement.share:
+        ledger.position = replay.calculate_position()
+    for step, following in pairwise([granted, *merge_steps(steps[1:], reports), None]):
+        assert step
+        if isinstance(step.event, Entitlement.BenefitGrantedAgain):
+            replay.year = _find_year(ledger, step)
+        if step is not granted:
+            replay.apply(step)
+        # A successor's balance means nothing until the earlier payments are counted, two events after its grant.
+        if not any(one and isinstance(one.event, Entitlement.EarlierBenefitTakenOver) for one in (step, following)):
+            replay.post(step)
+    return replay.entitlement
+
+
+def _find_year(ledger: Ledger, step: Step) -> int:
+    return ledger.sources.find_day(ledger.subject, step.row, ledger.case).year
+
+
+@dataclass
+class _Replay:
+    """`confirmed` holds the ordinals of the payments that a treasury's latest report calls paid."""
+
+    ledger: Ledger
+    entitlement: Entitlement
+    earlier: Entitlement | None
+    year: int
+    steps: list[Step]
+    confirmed: set[int] = field(default_factory=set)
+
+    def apply(self, step: Step) -> None:
+        if isinstance(report := step.event, PaymentOutcomes.OutcomeReported):
+            (self.confirmed.add if report.outcome == "paid" else self.confirmed.discard)(self._locate(report.order))
+        else:
+            step.event.mutate(self.entitlement)
+
+    def post(self, step: Step) -> None:
+        event, entitlement = step.event, self.entitlement
+        is_return = isinstance(event, Entitlement.PaymentReturnedByBank | Entitlement.ReturnCancelled)
+        payment, order = event.ordinal if is_return else None, None
+        if isinstance(event, PaymentOutcomes.OutcomeReported):
+            payment, order = self._locate(event.order), event.order
+        elif isinstance(event, Entitlement.BenefitPaid) and entitlement.sent_payments:
+            payment = entitlement.sent_payments[-1].ordinal
+        details = {"payment": payment, "order_path": order or entitlement.payment_orders.get(payment or 0)}
+        self.ledger.post(
+            step, self.calculate_position(), is_return=is_return, benefit=entitlement.gives.what, **details
+        )
+
+    def _locate(self, order: str) -> int:
+        """Return the ordinal of the order's payment. In an earlier release's pay list, it is the last one before it."""
+        if (position := self.ledger.sources.pay_list_positions.get(order)) is None:
+            return 0  # the payment to a whole list
+        named = (ordinal for ordinal, path in self.entitlement.payment_orders.items() if path == order)
+        before = (step for step in self.steps if step.row.position < position)
+        return next(named, None) or sum(isinstance(step.event, Entitlement.BenefitPaid) for step in before)
+
+    def calculate_position(self) -> Position:
+        """Return the entitlement's own part of its chain. What it counts as paid before, the earlier ones have posted."""
+        entitlement, unreturned = self.entitlement, self.entitlement.unreturned_payments
+        balance = Balance(
+            due=entitlement.calculate_unpaid_sum_for_months(entitlement.get_months_due_for_payment(date.max)),
+            sent=_add_up(payment.sum for payment in unreturned),
+            paid=_add_up(payment.sum for payment in unreturned if payment.ordinal in self.confirmed),
+            owed=entitlement.overpaid_amount,
+            repaid=entitlement.repaid_amount,
+        )
+        counted = _add_up(entitlement.earlier_sums.values())
+        posted = self._spread(self.earlier or entitlement, counted)
+        return split_balance(
+            balance, add_sums(self._calculate_cost(), posted, -1), lambda own: self._spread(entitlement, counted + own)
+        )
+
+    def _calculate_cost(self) -> Sums:
+        """Return what the chain costs each fund up to this entitlement, as if no successor had taken it over."""
+        entitlement = self.entitlement
+        if entitlement.budget is None:
+            return self._spread(entitlement, entitlement.cost_to_budget)
+        handed_over = entitlement.transferable_reservations if entitlement.replaced_by else {}
+        return add_sums(_name_funds(entitlement.reservations), _name_funds(handed_over))
+
+    def _spread(self, entitlement: Entitlement, amount: Decimal) -> Sums:
+        if entitlement.budget is None:
+            return {Fund(self.year, is_budgeted=False): amount}
+        return _name_funds(entitlement.spread_over_budgets(amount))
+
+
+def _name_funds(sums_by_budget: Mapping[str, Decimal]) -> Sums:
+    return {get_fund_of_budget(budget): amount for budget, amount in sums_by_budget.items()}
+
+
+def _add_up(sums: Iterable[Decimal]) -> Decimal:
+    return sum(sums, ZERO)

@@ -1,0 +1,90 @@
+"""Adds names and titles to entries when they are read. The journal stores none, so an erasure removes them at once."""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from typing import Any
+from uuid import UUID
+
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.payee import get_applicant_name, get_payee
+from services.commission.benefits.entitlement.updates import find_stop_ground
+from services.commission.payments.journal.entries import ACCOUNTS_BY_KIND, Entry, Figure
+from services.commission.payments.journal.schemas import JournalEntry
+from services.commission.payments.journal.statement import get_benefit_title, load_procedures
+from services.commission.payments.order.recipient_lists import load_payment_order_for_recipient_list
+from shared.case.loading import load_case
+from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER, load_names_of_officials
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.texts.languages import Language
+from shared.texts.texts import get_display_name_for_code
+
+
+async def describe_entries(
+    work: UnitOfWork, entries: Sequence[Entry], figure: Figure, language: Language
+) -> list[JournalEntry]:
+    await work.prefetch_events({str(entry.application) for entry in entries if entry.application})
+    procedures, listed = await load_procedures(work.store, entries), await _load_names_of_listed_people(work, entries)
+    officials = await load_names_of_officials(work, {entry.author for entry in entries if entry.author})
+    treasury, described = get_display_name_for_code("statement", "treasury", language), []
+    for entry in entries:
+        fields = await _describe_origin(work, entry, listed, language)
+        if fields and entry.author:
+            author = treasury if entry.is_by_treasury else officials[entry.author].name
+            fields["author"] = None if author == UNKNOWN_NAME_PLACEHOLDER else author
+        from_account, to_account = ACCOUNTS_BY_KIND[entry.kind]
+        described.append(
+            JournalEntry(
+                id=entry.id,
+                source=entry.source,
+                month=entry.day.replace(day=1),
+                kind=entry.kind,
+                from_account=from_account,
+                to_account=to_account,
+                sum=f"{entry.sum:.2f}",
+                change=f"{entry.sum * figure.signs[entry.kind]:.2f}",
+                title=get_benefit_title(procedures[entry.edition], entry.benefit, language) if entry.edition else "",
+                **{"day": None} | fields,
+            )
+        )
+    return described
+
+
+async def _describe_origin(
+    work: UnitOfWork, entry: Entry, listed: dict[UUID, str], language: Language
+) -> dict[str, Any]:
+    """Return nothing for an erased person, even if the journal has not yet replaced their entries."""
+    if entry.application is None:
+        return {"day": entry.day} if entry.kind == "budget" else {}
+    case = await load_case(work, entry.application)
+    payee = listed.get(entry.key, get_applicant_name(case)) if entry.key else None
+    if payee == "" and (entry.key in listed or case.data_owner.is_private):
+        return {}
+    stop = find_stop_ground(case, entry.ground) if entry.ground else None
+    return {
+        "day": entry.day,
+        "chain": entry.chain,
+        "application": entry.application,
+        "number": case.registered.number,
+        "payee": payee,
+        "order": entry.order_path,
+        "payment": entry.payment,
+        "reference": entry.reference,
+        "reason": entry.reason or (getattr(stop.title, language) if stop else None),
+    }
+
+
+async def _load_names_of_listed_people(work: UnitOfWork, entries: Sequence[Entry]) -> dict[UUID, str]:
+    """Return the names by key. A person without an entitlement is found by their line in the list's order."""
+    listed = {entry.key: entry for entry in entries if entry.key and entry.key != entry.application}
+    await work.prefetch_events((), map(Entitlement.create_id, listed))
+    names, lines_by_list = {}, defaultdict[UUID, list[int]](list)
+    for key, entry in listed.items():
+        assert entry.application
+        if entitlement := await work.find_aggregate(Entitlement, Entitlement.create_id(key)):
+            names[key] = get_payee(await load_case(work, entry.application), entitlement).name
+        elif entry.line:
+            lines_by_list[entry.application].append(entry.line)
+    for application, numbers in lines_by_list.items():
+        order = await load_payment_order_for_recipient_list(application, work, None)
+        names |= {line.key: line.payee.name for line in await order.source.load_lines(numbers)}
+    return names

@@ -1,0 +1,170 @@
+"""Compares the journal with records that it is not computed from: the budgets, the payment orders and the register."""
+
+import asyncio
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from contextlib import suppress
+from decimal import Decimal
+from typing import Any, NamedTuple
+from uuid import UUID
+
+from pydantic_core import from_json
+
+from services.commission.benefits.entitlement.budget import YearlyBudget
+from services.commission.contract.domain import GrantContract
+from services.commission.payments.journal.entries import ZERO, Entry
+from services.commission.payments.journal.fold import fold_subjects
+from services.commission.payments.journal.projections import BUDGETED_SUMS_SQL, SENT_SUMS_SQL
+from services.commission.payments.journal.snapshot import open_snapshot
+from services.commission.payments.journal.sources import Sources, load_sources, parse_event, resolve_subjects
+from services.commission.payments.order.pay_lists import load_payment_order_for_pay_list
+from services.commission.payments.order.recipient_lists import load_payment_order_for_recipient_list
+from shared.case.loading import load_case
+from shared.case.money.granted_sum import get_granted_sum, has_ended_with_grant
+from shared.contracts.payment_orders import build_contract_order_path
+from shared.contracts.personal import derive_provider_encryption_key_id
+from shared.kernel.checks.finding import ConsistencyProblem
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.node import ServiceNode
+from shared.kernel.store.event_store import READ_STREAM_SQL, EventRow
+from shared.refusal import NotFound
+
+UNFINISHED_LISTS_SQL = """select subject from events proposed
+  where subject in (select data::json ->> 'application' from events where stream = $1) and type = 'PeopleProposed'
+    and not exists(select from events where stream = 'granted:' || proposed.subject || ':'
+      || (proposed.data::json ->> 'parts'))"""
+"""A list's whole sum is reserved at once, but posted batch by batch."""
+SUM_CHANGING_EVENTS = ("entitlement.stopped", "entitlement.sent-back-undone", "contract.revoked")
+KEPT_SUBJECTS_SQL = "select substr(stream, 14) as subject from events where stream = any($1::text[])"
+
+
+class OrderedPayment(NamedTuple):
+    """What an order tells a bank to pay. `name` is the payee's key, or the stream of a list's payment."""
+
+    order: str
+    name: str
+    key: UUID | None
+    payment: int
+    sum: Decimal
+
+
+async def compare_with_budgets(node: ServiceNode, streams: list[str]) -> list[ConsistencyProblem]:
+    """Outdated subjects are computed afresh. If one cannot be, the year is left out, because its sum is unknown."""
+    [stream], (provider, _, year) = streams, streams[0].removeprefix("budget:").rpartition(":")
+    async with open_snapshot(node.store) as (connection, outdated):
+        rows = await connection.fetch(READ_STREAM_SQL, stream)
+        unfinished = {row["subject"] for row in await connection.fetch(UNFINISHED_LISTS_SQL, stream)}
+        stored = await connection.fetch(BUDGETED_SUMS_SQL, provider, int(year), outdated, unfinished)
+        sources = await load_sources(node, connection, outdated)
+    folded, sums = await fold_subjects(sources, outdated), defaultdict[str, Decimal](Decimal, map(tuple, stored))
+    if any(
+        from_json(row.data).get("provider") == provider
+        for hold in folded.holds
+        for application in sources.applications[hold.subject]
+        for row in sources.case_rows.get(application, ())
+    ):
+        return []
+    for _, entry in folded.iter_entries():
+        is_counted = (entry.provider, entry.year, entry.is_budgeted) == (provider, int(year), True)
+        if is_counted and str(entry.application) not in unfinished:
+            sums[entry.kind] += entry.sum
+    posted = {"amount": sums["budget"], "reserved": sums["committed"] - sums["repaid"], "earmarked": sums["earmarked"]}
+    budget = await _replay_budget(node, provider, rows, unfinished)
+    return [
+        ConsistencyProblem("journal", f"{provider}/{year}", f"the entries do not match the budget's `{name}`")
+        for name, amount in posted.items()
+        if amount != getattr(budget, name)
+    ]
+
+
+async def _replay_budget(
+    node: ServiceNode, provider: str, rows: Iterable[EventRow], left_out: set[str]
+) -> YearlyBudget:
+    """Return the budget without what it reserves for the applications `left_out`."""
+    keys, budget = await node.vault.load_keys([derive_provider_encryption_key_id(provider)]), None
+    for row in rows:
+        await asyncio.sleep(0)  # let requests run in between
+        event: Any = parse_event(node.service.event_registry, keys, YearlyBudget, row)
+        before = budget.reserved if budget else ZERO
+        budget = event.mutate(budget)
+        if str(vars(event).get("application")) in left_out:
+            budget.reserved = before
+    assert isinstance(budget, YearlyBudget)
+    return budget
+
+
+def differs_from_register(sources: Sources, subject: str, entries: Sequence[Entry]) -> bool:
+    """Return whether a chain has committed another sum than the register's row, which follows from the same cases.
+
+    The register keeps the granted sum, so a chain is not compared after a stop, a revocation or a second payment.
+    """
+    is_changed = any(row.type in SUM_CHANGING_EVENTS for row in sources.list_rows(subject))
+    is_ordered_again = any(entry.kind == "sent" and not entry.benefit and entry.payment != 1 for entry in entries)
+    if is_changed or is_ordered_again or subject not in sources.applications[subject]:
+        return False
+    case, committed = sources.list_cases(subject)[-1], [entry.sum for entry in entries if entry.kind == "committed"]
+    if not (committed and has_ended_with_grant(case) and (granted := get_granted_sum(case))):
+        return False
+    return sum(committed) != Decimal(granted)
+
+
+async def compare_with_pay_lists(node: ServiceNode, streams: list[str]) -> list[ConsistencyProblem]:
+    provider, _, number = streams[0].removeprefix("pay-list:").rpartition(":")
+    order = await load_payment_order_for_pay_list(provider, int(number), await _begin_reading(node), None)
+    lines = [line for line in await order.source.load_lines(order.line_numbers) if line.payee.number]
+    benefits = await order.source.load_benefits(lines)
+    return await _compare_with_sent_entries(
+        node,
+        [
+            OrderedPayment(order.path, str(one.key), one.key, benefits[one.line].ordinal, Decimal(one.sum))
+            for one in lines
+        ],
+    )
+
+
+async def compare_with_paid_lists(node: ServiceNode, streams: list[str]) -> list[ConsistencyProblem]:
+    application, payments = UUID(streams[0].partition(":")[2]), []
+    with suppress(NotFound):  # not paid yet, or given in kind
+        order = await load_payment_order_for_recipient_list(application, await _begin_reading(node), None)
+        total = sum((Decimal(line.sum) for line in await order.source.load_lines(order.line_numbers[:1])), ZERO)
+        payments.append(OrderedPayment(order.path, streams[0], None, 0, total * len(order.line_numbers)))
+    return await _compare_with_sent_entries(node, payments)
+
+
+async def compare_with_contracts(node: ServiceNode, streams: list[str]) -> list[ConsistencyProblem]:
+    work, payments = await _begin_reading(node), []
+    await work.prefetch_events((), streams)
+    for stream in streams:
+        contract = await work.load_aggregate(GrantContract, stream)
+        key = contract.application
+        if contract.orders and not (await load_case(work, key)).is_erased:
+            payments += [
+                OrderedPayment(build_contract_order_path(key, number), str(key), key, number, order.sum)
+                for number, order in contract.orders.items()
+            ]
+    return await _compare_with_sent_entries(node, payments)
+
+
+async def _begin_reading(node: ServiceNode) -> UnitOfWork:
+    """A check also runs after an incomplete restore, which refuses an ordinary unit of work."""
+    return UnitOfWork(node.store, node.service, node.vault, await node.clock.now())
+
+
+async def _compare_with_sent_entries(node: ServiceNode, payments: Sequence[OrderedPayment]) -> list[ConsistencyProblem]:
+    """An order never changes, so one that was read before the snapshot is also in it."""
+    if not payments:
+        return []
+    async with open_snapshot(node.store) as (connection, outdated):
+        subjects = await resolve_subjects(connection, {payment.name for payment in payments})
+        rows = await connection.fetch(SENT_SUMS_SQL, {*subjects.values()})
+        kept = await connection.fetch(KEPT_SUBJECTS_SQL, [f"journal-kept:{subject}" for subject in subjects.values()])
+    sent, skipped = {tuple(row)[:3]: row["sum"] for row in rows}, outdated | {row["subject"] for row in kept}
+    orders = {
+        payment.order
+        for payment in payments
+        if (subject := subjects[payment.name]) not in skipped
+        and sent.get((subject, payment.key, payment.payment), ZERO) != payment.sum
+    }
+    return [
+        ConsistencyProblem("journal", order, "the entries do not match the payment order") for order in sorted(orders)
+    ]

@@ -1,0 +1,97 @@
+"""The responses about the yearly statement. All sums are in tenge."""
+
+from datetime import date
+from uuid import UUID
+
+from pydantic import BaseModel, Field
+
+from services.commission.payments.journal.entries import EntryKind, LedgerAccount
+from services.commission.payments.journal.findings import FindingKind
+from shared.pagination import Page
+
+
+class StatementFigures(BaseModel):
+    """The sums of some entries. In a month, `earmarked`, `due` and `owed` say how much they changed."""
+
+    earmarked: str = Field(description="Voted for by a commission whose protocol is not final")
+    committed: str = Field(description="Granted, without what was stopped before it was sent")
+    sent: str = Field(description="Ordered from a bank or paid otherwise. A payment that was sent again counts again")
+    paid: str = Field(description="Confirmed by a treasury, or recorded as paid under a contract")
+    returned: str = Field(description="Sent back by a bank")
+    due: str = Field(description="committed − sent + returned")
+    owed: str = Field(description="What recipients still have to repay")
+    repaid: str
+
+
+class StatementBenefit(StatementFigures):
+    """The figures of one benefit of a procedure. `benefit` is empty for its contracts."""
+
+    procedure: str
+    benefit: str
+    title: str
+    procedure_title: str
+
+
+class StatementMonth(StatementFigures):
+    """The figures of one month, which may lie outside the budget's year. `month` is its first day."""
+
+    month: date
+
+
+class UnsettledChain(BaseModel):
+    """An application with a contradiction that an official has to settle. `application` is its latest case."""
+
+    finding: FindingKind
+    application: UUID
+    number: str
+
+
+class YearlyStatement(BaseModel):
+    """Where the money of one provider's budget year went."""
+
+    provider: str
+    title: str
+    year: int
+    years: list[int] = Field(description="The years that have entries, and the current one")
+    budget: str | None = Field(description="Null if no budget is set")
+    available: str | None = Field(description="What is left of the budget")
+    unbudgeted: str = Field(description="Committed and not repaid, but counted in no budget")
+    total: StatementFigures
+    benefits: list[StatementBenefit]
+    months: list[StatementMonth]
+    unsettled: list[UnsettledChain] = Field(description="The first fifty, of any year")
+    is_behind: bool = Field(description="The figures lack recent events, or a case that could not be posted")
+
+
+class JournalEntry(BaseModel):
+    """One movement of money from one account to another. A negative `sum` reverses an earlier entry.
+
+    An erased person's entries are added up by month, and have no day, case, author or reference.
+    """
+
+    id: UUID
+    source: UUID = Field(description="The id of the event that caused the entry")
+    month: date
+    day: date | None
+    kind: EntryKind
+    from_account: LedgerAccount
+    to_account: LedgerAccount
+    sum: str
+    change: str = Field(description="What the entry adds to the requested figure")
+    title: str = Field(description="Of the benefit or procedure; empty for a change of the budget")
+    chain: UUID | None = Field(None, description="The application's first case")
+    application: UUID | None = None
+    number: str | None = Field(None, description="Of the case")
+    payee: str | None = Field(None, description="Null for a whole list of recipients; empty for an erased business")
+    author: str | None = None
+    order: str | None = Field(None, description="The path of the payment order")
+    payment: int | None = Field(None, description="The number of the payee's payment; 0 is that of a whole list")
+    reference: str | None = None
+    reason: str | None = None
+
+
+class JournalEntriesPage(Page[JournalEntry]):
+    """One page of the entries behind a figure, oldest first. `total` is that figure."""
+
+    total: str
+    is_behind: bool

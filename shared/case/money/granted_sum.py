@@ -1,0 +1,19 @@
+"""The sum that the register shows for a case. `reglament verify` compares the journal with it."""
+
+from shared.case.case import Case
+from shared.contracts.commission import ApplicationDetermined
+
+
+def has_ended_with_grant(case: Case) -> bool:
+    """A case whose contract was declined or never signed has no grant."""
+    ended = case.progress.ended
+    return ended is not None and ended.outcome != "refused" and not ended.ending_event.body.ends
+
+
+def get_granted_sum(case: Case) -> str | None:
+    """Return the total sum in tenge that the case granted, or None if it grants no money."""
+    if not case.procedure.gives:
+        return case.awarded or None if case.registered.project.amount else None
+    determination = case.get_latest_event(ApplicationDetermined)
+    gives = determination.gives if determination else None
+    return gives.total if gives and not gives.last else None

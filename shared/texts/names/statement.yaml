@@ -1,0 +1,40 @@
+# The yearly statement: its figures, the journal's kinds of entries and accounts, and the headings of its workbook.
+title: {kk: Жылдық қаржы есебі, ru: Годовой финансовый отчёт, en: Yearly statement}
+budget: {kk: Бюджет, ru: Бюджет, en: Budget}
+available: {kk: Бос қалдық, ru: Свободный остаток, en: Available}
+unbudgeted: {kk: Бюджеттен тыс тағайындалған, ru: Назначено вне бюджета, en: Granted outside the budget}
+earmarked: {kk: Хаттаманы күтуде, ru: Ждёт протокола, en: Earmarked}
+committed: {kk: Тағайындалды, ru: Назначено, en: Committed}
+sent: {kk: Жіберілді, ru: Отправлено, en: Sent}
+paid: {kk: Төленгені расталды, ru: Выплата подтверждена, en: Confirmed as paid}
+returned: {kk: Банк қайтарды, ru: Вернул банк, en: Returned}
+due: {kk: Төленуге тиіс, ru: К выплате, en: Due}
+claimed: {kk: Қайтару талап етілді, ru: Предъявлено к возврату, en: Claimed back}
+owed: {kk: Алушылардың қарызы, ru: Долг получателей, en: Owed}
+repaid: {kk: Алушылар қайтарды, ru: Вернули получатели, en: Repaid}
+funding: {kk: Қаржыландыру, ru: Финансирование, en: Funding}
+claims: {kk: Қайтару талаптары, ru: Требования возврата, en: Claims}
+entries: {kk: Жазбалар, ru: Проводки, en: Entries}
+by-benefit: {kk: Төлем түрлері бойынша, ru: По видам выплат, en: By benefit}
+by-month: {kk: Айлар бойынша, ru: По месяцам, en: By month}
+total: {kk: Барлығы, ru: Итого, en: Total}
+day: {kk: Күні, ru: Дата, en: Day}
+month: {kk: Ай, ru: Месяц, en: Month}
+kind: {kk: Операция, ru: Операция, en: Operation}
+sum: {kk: "Сомасы, теңге", ru: "Сумма, тенге", en: "Sum, tenge"}
+from-account: {kk: Қай шоттан, ru: Со счёта, en: From the account}
+to-account: {kk: Қай шотқа, ru: На счёт, en: To the account}
+benefit: {kk: Төлем түрі, ru: Вид выплаты, en: Benefit}
+case: {kk: Іс, ru: Дело, en: Case}
+payee: {kk: Алушы, ru: Получатель, en: Payee}
+author: {kk: Енгізген, ru: Автор записи, en: Author}
+order: {kk: Төлем тапсырмасы, ru: Платёжное поручение, en: Payment order}
+reference: {kk: Құжат нөмірі, ru: Номер документа, en: Reference}
+reason: {kk: Себебі, ru: Причина, en: Reason}
+id: {kk: Жазбаның идентификаторы, ru: Идентификатор проводки, en: Id of the entry}
+treasury: {kk: Қазынашылық, ru: Казначейство, en: The treasury}
+unknown-benefit: {kk: "Түрі белгісіз: деректер жойылған", ru: "Вид неизвестен: данные удалены", en: "Unknown benefit: the data was erased"}
+behind:
+  kk: Кейбір операциялар есепке әлі кірмеген. Біраздан кейін қайта ашыңыз; бұл хабар кетпесе, операторға айтыңыз.
+  ru: Часть операций ещё не вошла в отчёт. Откройте его позже; если это сообщение останется, скажите оператору.
+  en: Some operations are not in the statement yet. Open it again later, and tell the operator if this message stays.
