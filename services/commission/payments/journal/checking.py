@@ -20,6 +20,8 @@ from services.commission.payments.journal.sources import WHOLE_STREAM_KINDS, loa
 from shared.kernel.checks.finding import ConsistencyProblem
 from shared.kernel.node import ServiceNode
 from shared.kernel.projections.projection import SELECT_STREAMS_PAGE_SQL
+from shared.kernel.subscriptions.held_events import describe_error
+from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS
 
 StreamCheck = Callable[[ServiceNode, list[str]], Awaitable[list[ConsistencyProblem]]]
 
@@ -60,7 +62,13 @@ async def _check_streams(
     limit = 1 if is_large else limit
     rows = await node.store.pool.fetch(SELECT_STREAMS_PAGE_SQL, max(after, f"{kind}:"), limit, f"{kind};")
     streams = [row["subject"] for row in rows]
-    return await check(node, streams) if streams else [], streams[-1] if len(streams) == limit else None
+    try:
+        problems = await check(node, streams) if streams else []
+    except (JournalLagsBehind, *TRANSIENT_ERRORS):
+        raise
+    except Exception as error:  # A damaged event must not hide the other results.
+        problems = [ConsistencyProblem("journal", streams[0], f"the comparison fails: {describe_error(error)}")]
+    return problems, streams[-1] if len(streams) == limit else None
 
 
 async def _find_missing_entries(node: ServiceNode, streams: list[str], *, is_whole: bool) -> list[ConsistencyProblem]:

@@ -8,6 +8,7 @@ from uuid import UUID
 from services.commission.payments.journal.entries import Entry, Figure, Total
 from shared.calendar.deadline import add_months
 from shared.kernel.postgres.pool import DbConnection, DbPoolOrConnection
+from shared.kernel.projections.projection import SELECT_VALID_UUIDS_SQL
 from shared.kernel.projections.sequential import SequentialTables
 
 JOURNAL_NAME = "journal"
@@ -56,8 +57,8 @@ REPLACE_ROWS_SQL = f"""with removed as (
   union all select provider, {TOTAL_KEY_OF_ENTRY_SQL}, -sum from removed
 ) changes group by provider, {TOTAL_KEY_COLUMNS} having sum(sum) <> 0
 on conflict (provider, {TOTAL_KEY_COLUMNS}) do update set sum = totals.sum + excluded.sum"""
-SUBJECTS_OF_PAYEES_SQL = """select subject from views.journal where payee = any($1::uuid[])
-  union select subject from views.journal_findings where payee = any($1::uuid[])"""
+SUBJECTS_OF_PAYEES_SQL = f"""select subject from views.journal where payee in ({SELECT_VALID_UUIDS_SQL})
+  union select subject from views.journal_findings where payee in ({SELECT_VALID_UUIDS_SQL})"""
 TOTALS_OF_SUBJECT_SQL = f"""select {TOTAL_KEY_OF_ENTRY_SQL}, sum(sum) from views.journal where subject = $1
   group by {TOTAL_KEY_COLUMNS} having sum(sum) <> 0 order by max(position), kind"""
 TOTALS_SQL = f"select {TOTAL_KEY_COLUMNS}, sum from views.journal_totals where provider = $1 and year = $2 and sum <> 0"
@@ -105,7 +106,7 @@ async def replace_rows(connection: DbConnection, subjects: list[str], json_rows:
     await connection.execute(REPLACE_ROWS_SQL, subjects, json_rows)
 
 
-async def find_subjects_of_payees(database: DbPoolOrConnection, persons: Collection[UUID]) -> set[str]:
+async def find_subjects_of_payees(database: DbPoolOrConnection, persons: Collection[str]) -> set[str]:
     return {row["subject"] for row in await database.fetch(SUBJECTS_OF_PAYEES_SQL, persons)} if persons else set()
 
 

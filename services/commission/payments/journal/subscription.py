@@ -6,7 +6,6 @@ Why: docs/decisions/0041-derive-the-journal-from-the-aggregates.md
 import asyncio
 from collections.abc import Collection
 from functools import partial
-from uuid import UUID
 
 from services.commission.payments.journal import projections
 from services.commission.payments.journal.checking import check_page
@@ -38,7 +37,7 @@ PAUSE_BETWEEN_BATCHES_SECONDS = 0.25
 """The pause makes batches larger, so that a case's consecutive commands are posted together."""
 NEWEST_POSITION_SQL = "select tx, position from events order by tx desc, position desc limit 1"
 LOCK_CHECKPOINT_SQL = f"{JOURNAL_TABLES.select_checkpoint_sql} and tx = $1 and position = $2 for update of cursors"
-RELEASE_HOLDS_SQL = f"""delete from held where reader = '{JOURNAL_NAME}' and subject = any($1::text[])"""
+RELEASE_HOLDS_SQL = f"delete from held where reader = '{JOURNAL_NAME}' and subject = any($1::text[])"
 ERASED_PERSONS_SQL = f"select subject from events where subject = any($1::text[]) and type = '{ApplicantErased.name()}'"
 
 
@@ -100,7 +99,7 @@ class Journal:
             await asyncio.sleep(PAUSE_BETWEEN_BATCHES_SECONDS)
 
     async def _find_changed_subjects(self, batch: SubscriptionBatch) -> set[str]:
-        erased = [UUID(row.subject) for row in batch.rows if row.type == ApplicantErased.name()]
+        erased = [row.subject for row in batch.rows if row.subject and row.type == ApplicantErased.name()]
         subjects = await find_touched_subjects(self.store.pool, batch.rows)
         subjects |= await projections.find_subjects_of_payees(self.store.pool, erased)
         if batch.has_held_events:
