@@ -141,6 +141,10 @@ class Ending:
         taken = sum(Decimal(budget["reserved"]) + Decimal(budget["earmarked"]) for budget in budgets)
         contracts = [audited.contract for chain in chains for audited in chain if audited.contract]
         total = sum(received.values()) - sum(map(_calculate_double_payment, contracts))
+        statements = [await self.world.office.find("official", f"{PAYMENTS}/statement", year=y) for y in BUDGET_YEARS]
+        figures = [{name: Decimal(value) for name, value in one["total"].items()} for one in statements]
+        stated = sum(year["sent"] - year["returned"] - year["repaid"] for year in figures)
+        require(stated == sum(received.values()), "statement-disagrees", f"it states {stated}, and the bank {received}")
         require(taken == total, "budget-disagrees", f"the budgets hold {taken}, and the bank has paid {total}")
 
 

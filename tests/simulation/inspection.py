@@ -9,7 +9,7 @@ from tests.simulation.world import KnownCase, World
 
 
 async def inspect_installation(world: World) -> None:
-    for path in ("/work", "/cases", f"/payments/{PROVIDER}", f"/payments/{PROVIDER}/review"):
+    for path in ("/work", "/cases", *(f"/payments/{PROVIDER}{page}" for page in ("", "/review", "/statement"))):
         await _open_page(world, world.office.tokens["official"], path)
     for case in world.cases.values():
         await _open_pages_of_case(world, case)

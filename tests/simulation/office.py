@@ -63,10 +63,13 @@ class Office:
     async def send(
         self, token: str, method: str, path: str, is_dry_run: bool = False, **options: Any
     ) -> httpx.Response:
-        """Send one request. Raises Violation for a server error."""
+        """Send one request, and repeat it if it met the failpoint. Raises Violation for a server error."""
         headers = {"Authorization": f"Bearer {token}", "Accept-Language": "en", "Idempotency-Key": str(uuid4())}
         headers |= {DRY_RUN_HEADER: "1"} if is_dry_run else {}
+        may_crash = self.system.failpoint is not None
         response = await self.system.http.request(method, path, headers=headers, **options)
+        if response.status_code == 503 and may_crash and self.system.failpoint is None:
+            response = await self.system.http.request(method, path, headers=headers, **options)
         if response.is_server_error:
             cause = "; ".join(self.system.logged_errors)
             raise Violation("server-error", f"{method} {path} answered {response.status_code}: {cause}")
