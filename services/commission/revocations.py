@@ -16,8 +16,7 @@ from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.commands import ResumePayments
 from services.commission.benefits.entitlement.four_eyes import build_entitlement_confirmation_request
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
-from services.commission.benefits.entitlement.recipient import ReasonToStopBenefits
-from services.commission.benefits.entitlement.updates import stop_chain
+from services.commission.benefits.entitlement.updates import save_entitlement_and_budget_on_exit
 from services.commission.benefits.grant_budget.budget import release_money_if_no_longer_granted
 from services.commission.benefits.stop.cancelled_stops import ERRORS_PREVENTING_BENEFIT_RESUMPTION
 from services.commission.benefits.stop.manual_stops import resume_stopped_benefit
@@ -27,6 +26,7 @@ from services.commission.payments.contract.commands import RestoreContract
 from services.commission.payments.contract.four_eyes import build_request_to_confirm_command
 from services.commission.payments.contract.handlers import restore_contract
 from services.commission.payments.contract.money import BUDGET_ERRORS, find_contract_money, save_contract_money
+from shared.calendar.deadline import ONE_DAY
 from shared.case.case import Case
 from shared.case.disputes.complaints import find_complaint
 from shared.case.disputes.revocation import find_standing_revocation
@@ -60,13 +60,20 @@ async def when_grant_is_revoked_then_stop_paying(work: UnitOfWork, row: EventRow
 
 
 async def _stop_benefit_from_its_beginning(work: UnitOfWork, case: Case, ground: str, by: UUID | None) -> None:
-    """Stop every benefit of the application from before its first day, so that all that was paid is owed."""
+    """Stop every benefit of the application from before its first day, so that all that was paid is owed.
+
+    A stop is identified by its ground and day. This one takes a day of its own, so that each is undone separately.
+    """
     assert by, "only the head revokes a grant"
     chain = await load_chain(work, case)
     since = min(
         [case.calendar.to_local_date(case.applied_at), *(benefit.gives.first for benefit in chain.entitlements)]
     )
-    await stop_chain(work, chain, ReasonToStopBenefits(ground, since, by), claims_paid_sum=True)
+    while any(benefit.find_payment_stop(ground, since) for benefit in chain.entitlements):
+        since -= ONE_DAY
+    for benefit in chain.entitlements:
+        async with save_entitlement_and_budget_on_exit(work, benefit):
+            benefit.stop_for_revocation(ground, since, by, work.now)
 
 
 async def when_revocation_is_quashed_then_restore_grant(work: UnitOfWork, row: EventRow) -> None:
@@ -102,7 +109,7 @@ async def _restore_benefit(work: UnitOfWork, case: Case, complaint: str, by: UUI
     if not case.get_latest_event(GrantRevoked):
         return
     command = ResumePayments(ground=_get_ground(case), reason=complaint)
-    stopped = [pair for pair in (await load_chain(work, case)).grants if pair[1].find_payment_stop(command.ground)]
+    stopped = [pair for pair in (await load_chain(work, case)).grants if pair[1].revocation_stop]
     if not stopped:
         return
     newest_case, newest = stopped[-1]

@@ -19,6 +19,8 @@ class Standing(Contract):
 
     `sums` has the unpaid sum of each month in `due`, and `repaid` is the total of the recipient's repayments. Earlier
     releases published neither, so there `repaid` is null.
+
+    `is_revoked` is true while one of the stops carries out the head's revocation of the grant.
     """
 
     due: tuple[date, ...]
@@ -27,6 +29,7 @@ class Standing(Contract):
     since: date | None = None
     sums: tuple[str, ...] = ()
     repaid: str | None = None
+    is_revoked: bool = False
 
 
 class BenefitEvent(CaseFact, SensitiveModel):

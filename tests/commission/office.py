@@ -209,7 +209,9 @@ class CommissionDriver:
 
         await eventually(is_caught_up)
 
-    async def deliver_event(self, source: str, subject: str, event: PublicFact, *persons: UUID) -> None:
+    async def deliver_event(
+        self, source: str, subject: str, event: PublicFact, *persons: UUID, author: UUID | None = None
+    ) -> None:
         """Write another service's event into the store.
 
         `persons` are the people it is about, if they are not its subject.
@@ -231,7 +233,7 @@ class CommissionDriver:
             subject,
             event.name(),
             data,
-            json.dumps({"class_version": event.version}),
+            json.dumps({"class_version": event.version} | ({"account": str(author)} if author else {})),
             datetime.now(UTC),
             source,
         )

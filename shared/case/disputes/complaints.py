@@ -11,6 +11,7 @@ from shared.case.case import Case, decode_deadline_reasons
 from shared.case.events import CaseEvent
 from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.commission import GrantStopped
+from shared.contracts.common import CaseFact
 from shared.contracts.complaints import (
     ComplaintDecided,
     ComplaintDecisionRetracted,
@@ -20,7 +21,7 @@ from shared.contracts.complaints import (
     ComplaintRegistered,
     ComplaintSubject,
 )
-from shared.contracts.money import GrantResumed
+from shared.contracts.money import BenefitEvent, GrantResumed
 from shared.contracts.payment_orders import ContractBalanceChanged
 from shared.contracts.revocations import GrantRevoked, RevocationIntended
 from shared.procedure.general_law import ComplaintRule, find_complaint_time_limits
@@ -185,19 +186,35 @@ def find_contested_decision_to_stop_benefit(case: Case, complaint: CaseComplaint
 def is_benefit_resumption_awaited(case: Case, complaint: CaseComplaint) -> bool:
     """Return whether a complaint against stopping a benefit was upheld, but the benefit has not been resumed yet.
 
-    Return False if a different stop has replaced the contested one. A complaint against a revocation counts too.
+    Return False if a different stop has replaced the contested one. A revocation only postpones the resumption until it
+    is undone. A complaint against a revocation counts too.
     """
     if complaint.about == "revocation":
         return complaint.outcome == "cancelled" and _is_still_revoked(case, complaint)
     stop = find_contested_decision_to_stop_benefit(case, complaint) if complaint.outcome == "cancelled" else None
-    if stop is None or complaint.registered.contested is None:
+    if stop is None or complaint.registered.contested is None or is_money_revoked(case):
         return False
     version = case.events[complaint.registered.contested].version
     return not any(
         isinstance(body, GrantResumed)
         or (isinstance(body, GrantStopped) and (body.ground, body.since) != (stop.ground, stop.since))
         for body in (event.body for event in case.events.values() if event.version > version)
+        if not _states_revocation(body)
     )
+
+
+def is_money_revoked(case: Case) -> bool:
+    """Return whether a revocation, made in this case or a later one, stops the case's contract or benefit.
+
+    That lasts until the grant is restored, which can be later than the satisfaction of a complaint.
+    """
+    if balance := case.get_latest_event(ContractBalanceChanged):
+        return balance.is_revoked
+    return _states_revocation(case.get_latest_event(BenefitEvent))
+
+
+def _states_revocation(event: CaseFact | None) -> bool:
+    return isinstance(event, BenefitEvent) and event.standing is not None and event.standing.is_revoked
 
 
 def list_quashed_stops_awaiting_resumption(case: Case) -> list[GrantStopped]:

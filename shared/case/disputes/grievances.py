@@ -13,7 +13,7 @@ from shared.case.disputes.complaint_period import (
     find_contestable_decision_to_stop_benefit,
     find_decision_event,
 )
-from shared.case.disputes.complaints import find_active_decision_to_stop_benefit
+from shared.case.disputes.complaints import find_active_decision_to_stop_benefit, is_money_revoked
 from shared.case.disputes.revocation import find_standing_revocation
 from shared.case.successors import find_decision_cancelled_event, find_grant_replaced_event
 from shared.contracts.complaints import ComplaintSubject
@@ -44,7 +44,7 @@ def list_contestable_decisions(case: Case) -> list[Grievance]:
     if (
         (stopped := find_active_decision_to_stop_benefit(case))
         and (stop := find_contestable_decision_to_stop_benefit(case))
-        and not find_grant_replaced_event(case)
+        and not (find_grant_replaced_event(case) or is_money_revoked(case))
     ):
         acts.append(Grievance("stop", stopped.id, calculate_complaint_deadline(case, stop)))
     is_withdrawn = case.progress.ended is not None and case.progress.ended.outcome == "withdrawn"

@@ -33,7 +33,7 @@ problems:
   grant-contested:
     title: {kk: "Шешімге шағым берілген", ru: "Решение обжаловано", en: "The decision is contested"}
     detail: {kk: "Шағымның нөмірі – {number}.", ru: "Номер жалобы – {number}.", en: "The complaint's number is {number}."}
-    fix: {kk: "Шағым бойынша шешімді күтіңіз.", ru: "Дождитесь решения по жалобе.", en: "Wait for the decision on the complaint."}
+    fix: {kk: "Шағым бойынша шешімді және оның орындалуын күтіңіз.", ru: "Дождитесь решения по жалобе и его исполнения.", en: "Wait until the complaint is decided and the decision is carried out."}
   revocation-already-announced:
     title: {kk: "Күшін жою туралы хабарланып қойған", ru: "Об отмене уже объявлено", en: "The cancellation is already announced"}
     fix: {kk: "Істі қайта ашыңыз.", ru: "Откройте дело заново.", en: "Open the case again."}

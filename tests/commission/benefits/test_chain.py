@@ -13,6 +13,8 @@ import pytest
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.updates import save_entitlement_and_budget_on_exit
+from shared.case.disputes.complaints import list_quashed_stops_awaiting_resumption
+from shared.case.disputes.grievances import list_contestable_decisions
 from shared.contracts.commission import GrantStopped
 from shared.contracts.complaints import ComplaintDecided, ComplaintRegistered
 from shared.contracts.money import StandingChanged
@@ -23,6 +25,7 @@ from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from tests.commission.confirmations import get_waiting_paths, set_policy
 from tests.commission.district import District
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
+from tests.commission.revocations import complain, decide, quash_revocation, revoke
 from tests.commission.successors import BENEFITS, create_successor, get_entitlement, load_current_case, replace_grant
 from tests.commission.treasury import IBAN
 
@@ -186,6 +189,50 @@ class TestStops:
         await stop(district, old, "moved-away", "2016-03-01")
         await replace_grant(district, old, "monthly", count="200")
         assert await district.get_reserved_and_owed() == ("0.00", "0.00")
+
+
+class TestRevocation:
+    """Each benefit is 100 a month from April, so 900 in all, and April is paid."""
+
+    @pytest.fixture
+    async def paid(self, district: District) -> UUID:
+        grant = await district.create_grant(0, "monthly", count="100")
+        await district.issue_pay_list()
+        return grant
+
+    @pytest.mark.parametrize("since", ["2016-04-01", "2016-04-15"])
+    async def test_quashed_stop_waits_for_the_revocation(self, district: District, paid: UUID, since: str) -> None:
+        office, resumption = district.office, {"ground": "unreliable-data", "reason": "-"}
+        await stop(district, paid, "unreliable-data", since)
+        filed = await complain(office, paid, "stop")
+        await revoke(office, paid)
+        await decide(office, paid, filed)
+        path = f"/entitlements/{paid}/resumption"
+        assert await office.post_refused(EXECUTOR, path, **resumption) == "grant-is-revoked"
+        assert await district.get_reserved_and_owed() == ("100.00", "100.00")
+        assert not list_quashed_stops_awaiting_resumption(await load_current_case(district, paid))
+
+        await quash_revocation(office, paid)
+        assert list_quashed_stops_awaiting_resumption(await load_current_case(district, paid))
+        await office.post_ok(EXECUTOR, path, **resumption)
+        assert await district.get_reserved_and_owed() == ("900.00", "0.00")
+
+    async def test_quashed_revocation_leaves_an_earlier_stop(self, district: District, paid: UUID) -> None:
+        await stop(district, paid, "unreliable-data", "2016-03-15")
+        await revoke(district.office, paid)
+        await quash_revocation(district.office, paid)
+        assert (await get_entitlement(district, paid))["since"] == "2016-03-01"
+
+    async def test_lifted_circumstance_leaves_the_revocation(self, district: District, paid: UUID) -> None:
+        await revoke(district.office, paid)
+        await district.record_circumstance(0, "2016-04-01", "unreliable-data")
+        assert await district.lift_circumstance(0, "mistaken", "unreliable-data") is None
+        assert await district.get_reserved_and_owed() == ("100.00", "100.00")
+
+    async def test_revocation_is_not_contested_as_an_earlier_cases_stop(self, district: District, paid: UUID) -> None:
+        await revoke(district.office, await announce_successor(district, paid))
+        assert await list_stopped(district, paid) == [True]
+        assert list_contestable_decisions(await load_current_case(district, paid)) == []
 
 
 class TestAccount:

@@ -99,6 +99,15 @@ async def test_only_a_complaint_resumes_a_revoked_benefit(installation: Installa
     chain = await begin_hardship(installation, "revoked-benefit", "hardship", "40")
     await chain.decide("2026-03-11")
     assert await chain.pay() == "173000.00"  # 40 × 4,325
+    path = f"{INTAKE}/applications/{chain.application}"
+    stop = {"ground": "moved-away", "since": "2026-03-10"}
+    await chain.send("executor", f"{COMMISSION}/entitlements/{chain.application}/stop", **stop)
+    await get_state(chain)
+    complaint = await send_as_applicant(chain, "complaints", about="stop", text="Келіспеймін.")
+    assert await chain.send_refused("head", f"{path}/revocation/announcement", reasons=REASONS) == "grant-contested"
+    await chain.send("head", f"{path}/complaints/{complaint['id']}/satisfaction", reasons="Көшпеген.")
+    await get_state(chain)
+    await get_state(chain)
     assert (await revoke(chain))["given"]["owed"] == "173000.00"
     resumption = f"{COMMISSION}/entitlements/{chain.application}/resumption"
     assert await chain.send_refused("executor", resumption, ground="unreliable-data", reason="-") == "grant-is-revoked"

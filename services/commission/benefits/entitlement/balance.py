@@ -46,6 +46,7 @@ class EntitlementBalance:
     - `sent_payments`: every payment that was sent.
     - `unreturned_payments`: the sent payments that the bank has not returned.
     - `spared_payments`: for each stop of the benefit, the ordinals of the payments that the recipient may keep.
+    - `revocation_stop`: the stop that carries out the head's revocation of the grant, if there is one.
     - `recorded_repayments`: the repayments that were not cancelled.
     - `reported_returns`: the ordinals of the payments that the treasury itself reports as returned.
     - `earlier_sums`: what was paid under cancelled decisions on the same application, by month.
@@ -61,6 +62,7 @@ class EntitlementBalance:
     unreturned_payments: list[SentPayment]
     stops: list[PaymentStop]
     spared_payments: dict[PaymentStop, tuple[int, ...]]
+    revocation_stop: PaymentStop | None
     recorded_repayments: list[Repayment]
     reported_returns: set[int]
     earlier_sums: dict[date, Decimal]
@@ -263,6 +265,7 @@ class EntitlementBalance:
             owed=f"{self.overpaid_amount:.2f}",
             ground=ground,
             since=self.benefit_stopped_since,
+            is_revoked=self.revocation_stop is not None,
         )
 
     def _list_payment_ordinals_recipient_may_keep(self, arose: date, zone: tzinfo) -> tuple[int, ...]:

@@ -81,7 +81,10 @@ class BenefitChain:
         A successor's new entitlement needs this, and so does one that an earlier release left out of a change.
         """
         for stop, author in self._iter_missing_stops(entitlement):
-            entitlement.stop_benefit(stop.ground, stop.arose, author, work.now, case.calendar.zone)
+            if any(stop == other.revocation_stop for other in self.entitlements):
+                entitlement.stop_for_revocation(stop.ground, stop.arose, author, work.now)
+            else:
+                entitlement.stop_benefit(stop.ground, stop.arose, author, work.now, case.calendar.zone)
         if change := self.find_newer_details(case, entitlement):
             entitlement.set_payment_details(change)
 

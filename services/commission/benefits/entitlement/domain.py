@@ -191,6 +191,7 @@ class Entitlement(EntitlementBalance, Aggregate):
         by: UUID
         at: datetime
         spared: tuple[int, ...] = ()
+        is_revocation: bool = False
 
     class BenefitResumed(Aggregate.Event, SensitiveModel):
         """The benefit was resumed because it had been stopped by mistake. `quashed` is true after a complaint."""
@@ -263,6 +264,7 @@ class Entitlement(EntitlementBalance, Aggregate):
         self.stops: list[PaymentStop] = []
         self.spared_payments: dict[PaymentStop, tuple[int, ...]] = {}
         self.stop_authors: dict[PaymentStop, UUID] = {}
+        self.revocation_stop: PaymentStop | None = None
         self.undone_stops: set[tuple[str, date]] = set()
         self.quashed_stops: set[tuple[str, date]] = set()
         self.recorded_repayments: list[Repayment] = []
@@ -282,7 +284,7 @@ class Entitlement(EntitlementBalance, Aggregate):
         """
         self.gives, self.months, self.stops, self.recorded_repayments = BLANK_BENEFIT, [], [], []
         self.sent_payments, self.unreturned_payments, self.earlier_sums = [], [], {}
-        self.contradicted_returns = {}
+        self.contradicted_returns, self.revocation_stop = {}, None
 
     # -- rules
 
@@ -374,7 +376,13 @@ class Entitlement(EntitlementBalance, Aggregate):
         if not self.find_payment_stop(ground, arose):
             spared = () if claims_paid_sum else self._list_payment_ordinals_recipient_may_keep(arose, zone)
             stop = PaymentStop(self.calculate_benefit_stop_date(arose), ground, arose)
-            self._record_benefit_stopped(stop, by, at, spared)
+            self._record_benefit_stopped(stop, by, at, spared, is_revocation=False)
+
+    def stop_for_revocation(self, ground: str, arose: date, by: UUID, at: datetime) -> None:
+        """Record the stop that carries out a revocation, and claims all that was paid. No other stop may have its day."""
+        if self.revocation_stop is None:
+            stop = PaymentStop(self.calculate_benefit_stop_date(arose), ground, arose)
+            self._record_benefit_stopped(stop, by, at, (), is_revocation=True)
 
     def resume_benefit(self, stop: PaymentStop, reason: Personal, by: UUID, at: datetime, *, quashed: bool) -> None:
         """Resume a benefit that was stopped by mistake.
@@ -538,8 +546,12 @@ class Entitlement(EntitlementBalance, Aggregate):
         self.last_settled_contradiction = self.contradicted_returns.pop(ordinal, None)
 
     @event(BenefitStopped)
-    def _record_benefit_stopped(self, stop: PaymentStop, by: UUID, at: datetime, spared: tuple[int, ...]) -> None:
+    def _record_benefit_stopped(
+        self, stop: PaymentStop, by: UUID, at: datetime, spared: tuple[int, ...], is_revocation: bool
+    ) -> None:
         self.stops.append(stop)
+        if is_revocation:
+            self.revocation_stop = stop
         self.spared_payments[stop], self.stop_authors[stop] = spared, by
 
     @event(BenefitResumed)
@@ -548,6 +560,8 @@ class Entitlement(EntitlementBalance, Aggregate):
     ) -> None:
         self.stops = [other for other in self.stops if other != stop]
         self.undone_stops.add((stop.ground, stop.arose))
+        if stop == self.revocation_stop:
+            self.revocation_stop = None
         if quashed:
             self.quashed_stops.add((stop.ground, stop.arose))
 

@@ -4,6 +4,7 @@ Each reason is recorded once. The same commit stops all benefits that the person
 """
 
 from collections.abc import AsyncIterator, Sequence
+from contextlib import suppress
 from functools import partial
 from uuid import uuid4
 
@@ -36,7 +37,7 @@ from services.commission.benefits.recipient_list.shares import (
 )
 from services.commission.benefits.stop.commands import CancelReasonToStopBenefits, RecordReasonToStopBenefits
 from services.commission.benefits.stop.own_benefits import require_no_personal_interest_in_benefits
-from services.commission.benefits.stop.refusals import GroundIsPermanent
+from services.commission.benefits.stop.refusals import GrantIsRevoked, GroundIsPermanent
 from services.commission.benefits.stop.registry import BenefitStopTableEntry
 from shared.case.case import Case
 from shared.case.disputes.complaints import list_quashed_stops_awaiting_resumption
@@ -179,21 +180,24 @@ async def resume_all_entitlements(
     `mistake.by` is the official who cancels that record.
     """
     async for case, entitlement in iter_entitlements(work, recipient):
-        could_be_revocation = mistake.since <= case.calendar.to_local_date(case.applied_at)
-        if not (could_be_revocation and await is_revoked_in_chain(work, case)):  # only a complaint undoes that stop
+        with suppress(GrantIsRevoked):
             await resume_chain(work, await load_chain(work, case, entitlement), mistake, reason)
 
 
 async def resume_chain(work: UnitOfWork, chain: BenefitChain, mistake: ReasonToStopBenefits, reason: str) -> None:
     """Undo a stop in every case of a chain, in the name of `mistake.by`.
 
-    Annulled benefits are included, because a corrected decision can grant them again.
+    Annulled benefits are included, because a corrected decision can grant them again. Raises GrantIsRevoked, before any
+    change, for the stop of a revocation that stands.
     """
     stopped = [
         (case, entitlement, stop)
         for case, entitlement in chain.links
         if entitlement and (stop := entitlement.find_payment_stop(mistake.ground, mistake.since))
     ]
+    is_revocation = any(stop == entitlement.revocation_stop for _, entitlement, stop in stopped)
+    if is_revocation and await is_revoked_in_chain(work, chain.case):
+        raise GrantIsRevoked
     is_quashed = any(
         (contested.ground, contested.since) == (stop.ground, stop.since)
         for case, _, stop in stopped

@@ -28,9 +28,7 @@ from services.commission.benefits.entitlement.updates import (
 )
 from services.commission.benefits.recipient_list.shares import stop_benefit_for_recorded_reasons
 from services.commission.benefits.stop.handlers import resume_all_entitlements, resume_chain, stop_all_entitlements
-from services.commission.benefits.stop.refusals import GrantIsRevoked
 from shared.case.case import Case
-from shared.case.disputes.revocation import is_revoked_in_chain
 from shared.case.refusals import UnknownRefusalGround
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
@@ -72,12 +70,10 @@ async def stop_payments(work: UnitOfWork, acting: ActorContext, key: UUID, comma
 async def resume_payments(work: UnitOfWork, acting: ActorContext, key: UUID, command: ResumePayments) -> str:
     """Resume the payments of a granted benefit that was stopped by mistake.
 
-    Raises BenefitStopReasonNotRecorded, InsufficientBudget if the freed money was granted to other people, and
+    Raises BenefitStopReasonNotRecorded, GrantIsRevoked, InsufficientBudget if the freed money was granted to other people, and
     MonthsAlreadyCoveredByLaterGrant if the freed months were granted to the same person again.
     """
     case, entitlement = await load_entitlement_for_executor(work, acting, key)
-    if await is_revoked_in_chain(work, case):
-        raise GrantIsRevoked
     await resume_stopped_benefit(work, case, entitlement, command, acting.account)
     return str(key)
 
@@ -85,8 +81,13 @@ async def resume_payments(work: UnitOfWork, acting: ActorContext, key: UUID, com
 async def resume_stopped_benefit(
     work: UnitOfWork, case: Case, entitlement: Entitlement, command: ResumePayments, by: UUID
 ) -> None:
-    """Resume a stopped benefit in the name of the official `by`. Raises the same errors as `resume_payments`."""
-    if (stop := entitlement.find_payment_stop(command.ground)) is None:
+    """Resume a stopped benefit in the name of the official `by`. Raises the same errors as `resume_payments`.
+
+    Of several stops on the ground, a revocation's is meant, or else the earliest.
+    """
+    revoked = entitlement.revocation_stop
+    stop = revoked if revoked and revoked.ground == command.ground else entitlement.find_payment_stop(command.ground)
+    if stop is None:
         raise BenefitStopReasonNotRecorded
     mistake = ReasonToStopBenefits(stop.ground, stop.arose, by)
     await resume_chain(work, await load_chain(work, case, entitlement), mistake, command.reason)

@@ -12,7 +12,7 @@ class NoGrantToRevoke(Refused):
 
 
 class GrantContested(Refused):
-    """The grant cannot be cancelled while the applicant's complaint with this `number` about the decision is open."""
+    """The grant cannot be cancelled while the complaint `number`, about the decision or a stop, is open or not carried out."""
 
     is_temporary = True
     param_names = ("number",)
