@@ -90,12 +90,14 @@ def find_last_decision(case: Case) -> CaseEvent | None:
 def get_year_that_grant_counts_for(case: Case, decided_at: datetime, benefit: Giving | None = None) -> int:
     """Return the calendar year that a benefit granted at this time counts towards, for limits such as "once a year".
 
-    If the case repeats a cancelled decision, that is the year of the first decision, so that a successful complaint
-    does not use up the next year's claim. For the same reason, a benefit that runs to the end of the year of a
-    commission's vote counts for that year. No legal text says so; both are assumed.
+    A successor keeps the year of the grant that it replaces, or else of the first decision, so that a successful
+    complaint does not use up the next year's claim. For the same reason, a benefit that runs to the end of the year of
+    a commission's vote counts for that year. No legal text says so; both are assumed.
 
     `benefit` defaults to the one that the case has granted.
     """
+    if (held := case.registered.held) and held.year:
+        return held.year
     if first_decision_at := case.registered.moments.get(FIRST_DECISION_TIME_KEY):
         return case.calendar.to_local_date(first_decision_at).year
     determined, gives = case.get_latest_event(ApplicationDetermined), case.procedure.gives

@@ -27,12 +27,14 @@ class HeldGrant(Contract):
     - `contracted`: the part of it that contracts already cover. The successor's contract is for the rest.
     - `last`: the last valid day of a right without money.
     - `is_in_force`: false if no contract was ever signed, so that the applicant keeps nothing without the successor.
+    - `year`: the year for which a benefit counts, under limits such as "once a year". Earlier releases left it null.
     """
 
     sum: str | None = None
     contracted: str | None = None
     last: date | None = None
     is_in_force: bool = True
+    year: int | None = None
 
 
 class DecisionCancelled(CaseFact):

@@ -13,6 +13,7 @@ from shared.case.money.payment_status import get_granted_benefit
 from shared.case.successors import (
     find_last_decision,
     find_revocation_that_closed_contract,
+    get_year_that_grant_counts_for,
     is_closed_after_successful_complaint,
 )
 from shared.contracts.commission import Giving
@@ -68,8 +69,9 @@ def find_grant_already_awarded_to_applicant(case: Case) -> HeldGrant | None:
         return earlier.model_copy(update={"sum": earlier.contracted}) if earlier and earlier.is_in_force else None
     if not is_granted or case.procedure.people:
         return earlier
-    if benefit := get_granted_benefit(case):
-        return HeldGrant(last=benefit.last) if benefit.last else HeldGrant(sum=benefit.total)
+    if decision and (benefit := get_granted_benefit(case)):
+        year = get_year_that_grant_counts_for(case, decision.at)
+        return HeldGrant(last=benefit.last, year=year) if benefit.last else HeldGrant(sum=benefit.total, year=year)
     amount = case.awarded if case.procedure.awards_sum and case.registered.project.amount else None
     if is_unsigned:
         return (earlier or HeldGrant(is_in_force=False)).model_copy(update={"sum": amount})

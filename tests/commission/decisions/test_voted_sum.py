@@ -11,7 +11,9 @@ from uuid import UUID, uuid4
 
 import pytest
 
+from shared.case.money.held_grant import find_grant_already_awarded_to_applicant
 from shared.contracts.intake import FigureSet
+from shared.contracts.successors import Predecessor
 from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.commission.office import (
     EXECUTOR,
@@ -59,6 +61,10 @@ async def vote_for_benefit(region: Region, applied: str = "2019-11-25", sits: st
     changes["moments"] = {"receipt": registered.moments["receipt"], "applied": local_time(f"{applied} 10:00")}
     await office.deliver_event("intake", str(application), registered.model_copy(update=changes))
     await office.admit(application)
+    return await hold_sitting(office, application, sits)
+
+
+async def hold_sitting(office: CommissionDriver, application: UUID, sits: str) -> UUID:
     office.clock.at, starts_at = local_time(f"{sits} 09:00"), local_time(f"{sits} 10:00")
     sitting = await office.post_ok(
         EXECUTOR, "/sittings", body=office.body, starts_at=starts_at, place="3", agenda=[application]
@@ -101,6 +107,30 @@ async def test_last_years_months_do_not_use_up_the_new_year(region: Region) -> N
     second = await vote_for_benefit(region, "2020-01-08", "2020-01-15")
     await office.post_ok(HEAD, f"/determinations/{second}/grant")
     assert await get_voted_sum(office, second) == "127248.00"
+
+
+async def test_successor_keeps_the_year_of_a_grant_decided_after_new_year(region: Region) -> None:
+    """The grant for 2020 neither bars the successor, nor is it barred."""
+    office, first = region.office, await vote_for_benefit(region)
+    office.clock.at = local_time("2020-01-06 10:00")
+    await office.post_ok(HEAD, f"/determinations/{first}/grant", total="21208")
+    successor, case = uuid4(), await office.load_case(first)
+    changes = {
+        "applicant": build_registration(successor, "portal").applicant.model_copy(update={"mark": region.code}),
+        "moments": case.registered.moments | {"first-decision": office.clock.at},
+        "anew_of": first,
+        "predecessors": (Predecessor(application=first, number=case.registered.number),),
+        "held": find_grant_already_awarded_to_applicant(case),
+    }
+    registered = case.registered.model_copy(update=changes)
+    await office.vault.create_key(successor)
+    await office.deliver_event("intake", str(successor), registered)
+    await office.admit(successor)
+    await hold_sitting(office, successor, "2020-01-09")
+    assert await get_voted_sum(office, successor) == "21208.00"
+    second = await vote_for_benefit(region, "2020-01-10", "2020-01-15")
+    await office.post_ok(HEAD, f"/determinations/{second}/grant", total="127248")
+    await office.post_ok(HEAD, f"/determinations/{successor}/grant", total="21208")
 
 
 async def test_index_that_is_corrected_after_the_vote_needs_confirmation(region: Region) -> None:
