@@ -31,6 +31,9 @@ problems:
     title: {kk: Күшін жоятын шешім жоқ, ru: "Нет решения, которое можно отменить", en: There is no decision to cancel}
     detail: {kk: Өтінім кері қайтарып алынған немесе тіркеудің күші жойылған., ru: Заявка отозвана или её регистрация аннулирована., en: The application was withdrawn or annulled.}
     fix: {kk: Өтініш беруші жаңа өтінім бере алады., ru: Заявитель может подать новую заявку., en: The applicant can apply again.}
+  revocation-stands:
+    title: {kk: "Берілгеннің күші жойылған, сондықтан өтінімді қайта қарауға болмайды", ru: "Назначенное отменено, поэтому заявку нельзя рассмотреть заново", en: "The grant is cancelled, so the application cannot be decided again"}
+    fix: {kk: "Алдымен күшін жоюға шағымды тіркеңіз. Ол қанағаттандырылған соң осы шешімді енгізіңіз.", ru: "Сначала зарегистрируйте жалобу на отмену. Когда её удовлетворят, внесите это решение.", en: "First register a complaint about the cancellation. Once it is satisfied, record this decision."}
   decision-already-cancelled:
     title: {kk: Бұл шешімнің күші жойылған, ru: Это решение уже отменено, en: This decision is already cancelled}
     detail: {kk: "Өтінім {number} нөмірімен қайта тіркелді.", ru: "Заявка зарегистрирована заново под номером {number}.", en: "The application was registered again as {number}."}

@@ -108,7 +108,11 @@ async def test_only_a_complaint_resumes_a_revoked_benefit(installation: Installa
     await chain.send("head", f"{path}/complaints/{complaint['id']}/satisfaction", reasons="Көшпеген.")
     await get_state(chain)
     await get_state(chain)
+    old = f"{path}/complaints/{(await send_as_applicant(chain, 'complaints', about='decision', text='Аз.'))['id']}"
+    await chain.send("clerk", f"{old}/withdrawal")
     assert (await revoke(chain))["given"]["owed"] == "173000.00"
+    await chain.send("clerk", f"{old}/decisions/1/retraction", reason="Басқа шағым.")
+    assert await chain.send_refused("head", f"{old}/satisfaction", reasons="Сома аз.") == "revocation-stands"
     resumption = f"{COMMISSION}/entitlements/{chain.application}/resumption"
     assert await chain.send_refused("executor", resumption, ground="unreliable-data", reason="-") == "grant-is-revoked"
     given = (await quash(chain))["given"]

@@ -19,12 +19,14 @@ from services.intake.disputes.successor.refusals import (
     DecisionAlreadyCancelled,
     GrantCancelledOnlyOnComplaint,
     NoDecisionToCancel,
+    RevocationStands,
 )
 from services.intake.disputes.successor.registration import build_successor_registration
 from services.intake.identity.account import accounts
 from services.intake.identity.account.notices import save_account
 from services.intake.numbers import issue_next_application_number
 from shared.case.case import Case
+from shared.case.disputes.revocation import find_standing_revocation
 from shared.case.money.payment_details import get_payment_details
 from shared.case.people.address import get_applicant_address
 from shared.case.refusals import StepTimeBeforePrerequisite
@@ -63,8 +65,11 @@ async def cancel_decision(work: UnitOfWork, case: Case, *, reason: str | None, c
     Do nothing yet if the case is still running in the commission service, because its contract may be signed at this
     very moment. When the case has ended, `cancel_decision_if_complaint_succeeded` cancels the decision.
 
-    The caller must have set `work.actor`. Raise the errors of `_require_cancellable_decision`, or StatedTimeInFuture.
+    The caller must have set `work.actor`. Raise RevocationStands, StatedTimeInFuture or the errors of
+    `_require_cancellable_decision`.
     """
+    if find_standing_revocation(case):
+        raise RevocationStands
     ended = case.progress.ended
     if ended is None and case.progress.custodian == "commission":
         return

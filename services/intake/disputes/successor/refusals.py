@@ -19,3 +19,10 @@ class DecisionAlreadyCancelled(Refused):
 
 class GrantCancelledOnlyOnComplaint(Refused):
     """The decision is in the applicant's favour, so it is decided again only on their own complaint."""
+
+
+class RevocationStands(Refused):
+    """A complaint about the decision cannot be satisfied while the head's revocation of the grant stands.
+
+    Its successor could not be refused, and would pay the revoked grant. A complaint about the revocation comes first.
+    """
