@@ -23,7 +23,7 @@ from shared.contracts.complaints import (
 )
 from shared.contracts.money import BenefitEvent, GrantResumed
 from shared.contracts.payment_orders import ContractBalanceChanged
-from shared.contracts.revocations import GrantRevoked, RevocationIntended
+from shared.contracts.revocations import GrantRevoked
 from shared.procedure.general_law import ComplaintRule, find_complaint_time_limits
 from shared.texts.languages import LANGUAGES
 from shared.texts.texts import load_display_names
@@ -225,12 +225,7 @@ def list_quashed_stops_awaiting_resumption(case: Case) -> list[GrantStopped]:
 def _is_still_revoked(case: Case, complaint: CaseComplaint) -> bool:
     """Return whether the contested revocation is the case's latest, and still stops its contract or benefit."""
     contested = case.events.get(complaint.registered.contested) if complaint.registered.contested else None
-    if contested is None or contested.body is not case.get_latest_event(GrantRevoked):
-        return False
-    if balance := case.get_latest_event(ContractBalanceChanged):
-        return balance.is_revoked
-    stop, intent = find_active_decision_to_stop_benefit(case), case.get_latest_event(RevocationIntended)
-    return bool(stop and intent and isinstance(stop.body, GrantStopped) and stop.body.ground == intent.ground)
+    return contested is not None and contested.body is case.get_latest_event(GrantRevoked) and is_money_revoked(case)
 
 
 def is_overpayment_debt_disputed(case: Case) -> bool:

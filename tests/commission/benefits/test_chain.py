@@ -223,6 +223,13 @@ class TestRevocation:
         await quash_revocation(district.office, paid)
         assert (await get_entitlement(district, paid))["since"] == "2016-03-01"
 
+    async def test_later_stop_on_the_same_ground_is_not_disputed(self, district: District, paid: UUID) -> None:
+        await revoke(district.office, paid)
+        await quash_revocation(district.office, paid)
+        assert await stop(district, paid, "unreliable-data", "2016-04-01") is None
+        stopped = await get_entitlement(district, paid)
+        assert (stopped["owed"], stopped["disputed"]) == ("100.00", False)
+
     async def test_lifted_circumstance_leaves_the_revocation(self, district: District, paid: UUID) -> None:
         await revoke(district.office, paid)
         await district.record_circumstance(0, "2016-04-01", "unreliable-data")
