@@ -10,6 +10,7 @@ from services.commission.benefits.recipient_list.granting import (
 from services.commission.benefits.recipient_list.unbanked import when_list_is_paid_then_hold_next_batch
 from services.commission.benefits.stop.cancelled_stops import when_stop_is_cancelled_then_resume_benefit
 from services.commission.contract.handlers import close_contract_if_decision_was_cancelled
+from services.commission.disputed_debts import when_dispute_may_change_then_tell_other_cases
 from services.commission.payments.contract.account import (
     when_account_changes_then_update_contract_money,
     when_payment_details_are_corrected_then_change_contract_account,
@@ -24,10 +25,12 @@ from shared.case.case import Case
 from shared.case.erasure import when_a_person_is_erased_then_remove_their_documents
 from shared.case.loading import load_case
 from shared.case.withdrawal import answer_withdrawal_requests, get_events_that_trigger_withdrawal_check
-from shared.contracts.commission import ApplicationDetermined
-from shared.contracts.complaints import ComplaintDecided
+from shared.contracts.commission import ApplicationDetermined, GrantStopped
+from shared.contracts.complaints import ComplaintDecided, ComplaintDecisionRetracted, ComplaintRegistered
 from shared.contracts.intake import ApplicantErased
+from shared.contracts.money import GrantResumed, StandingChanged
 from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetailsChanged
+from shared.contracts.payment_orders import ContractBalanceChanged
 from shared.contracts.people import ListPaid, PeopleGranted, PeopleHeld
 from shared.contracts.revocations import GrantRevoked
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -52,6 +55,17 @@ async def when_complaint_is_decided_then_carry_it_out(work: UnitOfWork, row: Eve
     await when_stop_is_cancelled_then_resume_benefit(work, row)
     await when_revocation_is_quashed_then_restore_grant(work, row)
     await close_contract_if_decision_was_cancelled(work, await load_case(work, row.subject or ""))
+    await when_dispute_may_change_then_tell_other_cases(work, row)
+
+
+async def when_complaint_is_opened_then_suspend_debts(work: UnitOfWork, row: EventRow) -> None:
+    await when_case_changes_then_answer_withdrawal_request(work, row)
+    await when_dispute_may_change_then_tell_other_cases(work, row)
+
+
+async def when_grant_is_revoked_then_claim_debts(work: UnitOfWork, row: EventRow) -> None:
+    await when_grant_is_revoked_then_stop_paying(work, row)
+    await when_dispute_may_change_then_tell_other_cases(work, row)
 
 
 async def when_details_are_given_then_apply_correction(work: UnitOfWork, row: EventRow) -> None:
@@ -76,7 +90,14 @@ REACTIONS_BY_EVENT_NAME: dict[str, Reaction] = {
     **dict.fromkeys((ListPaid.name(), PeopleHeld.name()), when_list_is_paid_then_hold_next_batch),
     ApplicantDetailsGiven.name(): when_details_are_given_then_apply_correction,
     PaymentDetailsChanged.name(): when_account_changes_then_update_contract_money,
-    GrantRevoked.name(): when_grant_is_revoked_then_stop_paying,
+    GrantRevoked.name(): when_grant_is_revoked_then_claim_debts,
+    **dict.fromkeys(
+        (ComplaintRegistered.name(), ComplaintDecisionRetracted.name()), when_complaint_is_opened_then_suspend_debts
+    ),
+    **dict.fromkeys(
+        (event.name() for event in (GrantStopped, GrantResumed, StandingChanged, ContractBalanceChanged)),
+        when_dispute_may_change_then_tell_other_cases,
+    ),
     ComplaintDecided.name(): when_complaint_is_decided_then_carry_it_out,
     ApplicantErased.name(): when_a_person_is_erased_then_remove_their_documents,
 }

@@ -67,6 +67,15 @@ class GrantReinstated(BenefitEvent):
     """
 
 
+class DebtDisputeChanged(CaseFact):
+    """A complaint in another case of the application began or ceased to suspend the debt in this case.
+
+    A debt lies in the case that paid, but a stop or a revocation is contested in only one case.
+    """
+
+    is_disputed: bool
+
+
 class EarlierPaymentsCounted(BenefitEvent):
     """Payments made under the application's cancelled decisions were deducted from the payments due in this case.
 

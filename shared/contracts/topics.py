@@ -114,6 +114,7 @@ OWNED: dict[str, tuple[type[PublicFact], ...]] = {
         money.ShareChanged,
         successors.GrantReplaced,
         successors.GrantReinstated,
+        successors.DebtDisputeChanged,
         successors.EarlierPaymentsCounted,
         payment_orders.PayListDrawn,
         payment_orders.PaymentConfirmed,

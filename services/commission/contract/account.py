@@ -59,16 +59,22 @@ async def load_case_with_predecessors(work: UnitOfWork, case: Case) -> list[Case
     return [*earlier, case]
 
 
+async def load_cases_of_application(work: UnitOfWork, case: Case) -> list[Case]:
+    """Return this case with the earlier and later ones that have reached this service, oldest first."""
+    chain = await load_case_with_predecessors(work, case)
+    with suppress(UnknownApplication, EventDependencyMissing):
+        while cancellation := find_decision_cancelled_event(chain[-1]):
+            chain.append(await load_case(work, cancellation.successor))
+    return chain
+
+
 async def load_latest_account(work: UnitOfWork, case: Case) -> PaymentDetails | None:
     return await load_replaced_account(work, case) or get_payment_details_filed_with_application(case)
 
 
 async def record_account_change(work: UnitOfWork, case: Case, change: PaymentDetailsChange) -> list[Case]:
     """Publish the change in this case and in the application's other cases that may pay, and return those cases."""
-    chain = await load_case_with_predecessors(work, case)
-    with suppress(UnknownApplication, EventDependencyMissing):  # a successor that arrives later inherits the account
-        while cancellation := find_decision_cancelled_event(chain[-1]):
-            chain.append(await load_case(work, cancellation.successor))
+    chain = await load_cases_of_application(work, case)  # a successor that arrives later inherits the account
     paying = [one for one in chain if one is case or not one.progress.ended or one.get_latest_event(ContractSigned)]
     for one in paying:
         work.record_integration_event(one.subject, PaymentDetailsChanged(**dict(change)))

@@ -24,6 +24,7 @@ from shared.contracts.complaints import (
 from shared.contracts.money import BenefitEvent, GrantResumed
 from shared.contracts.payment_orders import ContractBalanceChanged
 from shared.contracts.revocations import GrantRevoked
+from shared.contracts.successors import DebtDisputeChanged
 from shared.procedure.general_law import ComplaintRule, find_complaint_time_limits
 from shared.texts.languages import LANGUAGES
 from shared.texts.texts import load_display_names
@@ -233,7 +234,12 @@ def is_overpayment_debt_disputed(case: Case) -> bool:
 
     A complaint against the stop or the revocation of a grant makes the debt disputed. That lasts while the complaint is open
     and, if it succeeds, until the benefit has been resumed (Administrative Procedural and Process-Related Code, article
-    96).
+    96). The complaint may be in another case of the application.
     """
+    elsewhere = case.get_latest_event(DebtDisputeChanged)
+    return has_complaint_that_suspends_debt(case) or bool(elsewhere and elsewhere.is_disputed)
+
+
+def has_complaint_that_suspends_debt(case: Case) -> bool:
     stop_complaints = (complaint for complaint in list_complaints(case) if complaint.about in ("stop", "revocation"))
     return any(complaint.is_open or is_benefit_resumption_awaited(case, complaint) for complaint in stop_complaints)

@@ -16,7 +16,7 @@ from services.commission.benefits.entitlement.updates import save_entitlement_an
 from shared.case.disputes.complaints import list_quashed_stops_awaiting_resumption
 from shared.case.disputes.grievances import list_contestable_decisions
 from shared.contracts.commission import GrantStopped
-from shared.contracts.complaints import ComplaintDecided, ComplaintRegistered
+from shared.contracts.complaints import ComplaintDecided, ComplaintRegistered, ComplaintSubject
 from shared.contracts.money import StandingChanged
 from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails, PaymentDetailsChanged
 from shared.contracts.personal import Personal
@@ -229,6 +229,29 @@ class TestRevocation:
         assert await stop(district, paid, "unreliable-data", "2016-04-01") is None
         stopped = await get_entitlement(district, paid)
         assert (stopped["owed"], stopped["disputed"]) == ("100.00", False)
+
+    @pytest.mark.parametrize("about", ["stop", "revocation"])
+    async def test_complaint_suspends_an_earlier_cases_debt(
+        self, district: District, paid: UUID, about: ComplaintSubject
+    ) -> None:
+        async def get_disputed() -> str:
+            await office.wait_until_processed()
+            return str((await office.get_json(EXECUTOR, district.payments_path))["disputed"])
+
+        office, new = district.office, await announce_successor(district, paid)
+        await office.post_ok(HEAD, f"/determinations/{new}/grant", what="monthly", count="200")
+        await (stop(district, new, "moved-away", "2016-04-15") if about == "stop" else revoke(office, new))
+        filed = await complain(office, new, about)
+        assert await get_disputed() == "100.00"
+        await decide(office, new, filed, "dismissed")
+        assert await get_disputed() == "0.00"
+        await set_policy(district, "four-eyes", on=True)
+        await decide(office, new, filed)
+        assert await get_disputed() == "100.00"
+        [request] = await get_waiting_paths(district)
+        await office.post_ok(EXECUTOR, f"{request}/approval")
+        await office.wait_until_processed()
+        assert not (await get_entitlement(district, paid))["disputed"]
 
     async def test_lifted_circumstance_leaves_the_revocation(self, district: District, paid: UUID) -> None:
         await revoke(district.office, paid)
