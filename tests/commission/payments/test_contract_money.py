@@ -141,6 +141,17 @@ class TestEntries:
             assert "PP-1" in await signed.confirm()
             assert await signed.get_money("paid") == (after,)
 
+    async def test_queued_return_does_not_overrule_a_later_report(self, signed: Grant) -> None:
+        office = signed.office
+        await signed.switch_on("four-eyes")
+        await signed.record("returns", order=1, reason="closed")
+        await signed.report("paid")
+        [request] = (await office.get_json(HEAD, f"{signed.payments_path}/confirmations"))["waiting"]
+        assert await office.post_refused(HEAD, f"/confirmations/{request['id']}/approval") == "confirmation-outdated"
+        await signed.record("returns", order=1, reason="closed")
+        await signed.confirm()
+        assert await signed.get_money("paid", "due") == (ZERO, SUM)
+
     async def test_decider_records_no_payment_under_separate_duties(self, signed: Grant) -> None:
         office = signed.office
         await signed.switch_on("separate-duties")

@@ -51,6 +51,7 @@ class Proposal(BaseModel):
 
     - `target`: what the command changes. A newer command that repeats this one has the same target.
     - `pinned_versions`: the versions of the entitlements that the official saw, if the command's effect depends on them.
+      For a contract, it holds the version of the payment order.
     - `is_correction`: the account comes from a correction of the registration, so no entitlement may exist yet.
     """
 

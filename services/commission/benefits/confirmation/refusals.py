@@ -14,7 +14,7 @@ class ConfirmationAlreadyClosed(Refused):
 
 
 class ConfirmationOutdated(Refused):
-    """The queued command cannot be confirmed, because the benefit that it affects has changed since it was queued."""
+    """The queued command cannot be confirmed, because its benefit or payment order has changed since it was queued."""
 
 
 class BankReferenceMissing(Refused):

@@ -16,6 +16,7 @@ from services.commission.benefits.entitlement.commands import ChooseCashPayment,
 from services.commission.contract.account import build_confirmation_request
 from services.commission.payments.contract import commands, handlers
 from services.commission.payments.contract.account import apply_confirmed_account
+from services.commission.payments.contract.money import load_contract_money
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.documents.issuing import DocumentIssuer
@@ -43,7 +44,10 @@ async def run_or_queue_contract_command(
     case, (_, handler) = await load_case(work, application), KIND_AND_HANDLER_BY_COMMAND_TYPE[type(command)]
     if await is_confirmation_required(work, case.registered.provider):
         await run_command_without_commit(work, lambda rehearsal: handler(rehearsal, acting, application, command))
-        await queue_for_confirmation(work, build_request_to_confirm_command(work, case, command, acting.account))
+        pinned = await _pin_order(work, application, command)
+        await queue_for_confirmation(
+            work, build_request_to_confirm_command(work, case, command, acting.account, pinned)
+        )
     else:
         await handler(work, acting, application, command)
         request = build_request_to_confirm_command(work, case, command, acting.account)
@@ -51,14 +55,31 @@ async def run_or_queue_contract_command(
     return case.subject
 
 
+async def _pin_order(work: UnitOfWork, application: UUID, command: Command) -> dict[UUID, int]:
+    """Return the version of the order that the command is about: the number of its reports, entries and reversals."""
+    money, fields = await load_contract_money(work, application), dict(command)
+    number = money.contract.entries[fields["entry"]].order if "entry" in fields else fields.get("order")
+    if number is None:
+        return {}
+    entries = [entry for entry in money.contract.entries.values() if entry.order == number]
+    reversals = sum(entry.reversal is not None for entry in entries)
+    return {application: len(money.balance.orders[number].reports) + len(entries) + reversals}
+
+
 def build_request_to_confirm_command(
-    work: UnitOfWork, case: Case, command: Command, author: UUID
+    work: UnitOfWork, case: Case, command: Command, author: UUID, pinned: dict[UUID, int] | None = None
 ) -> ConfirmationRequest:
     """Build the request. It replaces a waiting one of the same kind about the same order or entry, but no repayment."""
     (kind, _), request, fields = KIND_AND_HANDLER_BY_COMMAND_TYPE[type(command)], uuid4(), dict(command)
     about = request if kind == "contract-repayment" else fields.get("order") or fields.get("entry") or ""
     target = f"{kind}:{case.application}:{about}"
-    proposal = Proposal(provider=case.registered.provider, kind=kind, target=target, application=case.application)
+    proposal = Proposal(
+        provider=case.registered.provider,
+        kind=kind,
+        target=target,
+        application=case.application,
+        pinned_versions=pinned or {},
+    )
     return build_confirmation_request(work, case, request, proposal, command, author)
 
 
@@ -69,4 +90,6 @@ async def run_confirmed_contract_command(
         raise ConfirmationOutdated
     if isinstance(command, SetBankAccount | ChooseCashPayment):
         return await apply_confirmed_account(work, acting, request, await load_case(work, application), command, issuer)
+    if request.proposal.pinned_versions != await _pin_order(work, application, command):
+        raise ConfirmationOutdated
     return await KIND_AND_HANDLER_BY_COMMAND_TYPE[type(command)][1](work, acting, application, command)
