@@ -1,7 +1,6 @@
 """Carries out the head's revocation of a grant in all cases of the application, and undoes it after a complaint."""
 
 from collections.abc import Awaitable, Callable
-from functools import partial
 from uuid import UUID, uuid5
 
 from pydantic_core import from_json
@@ -90,12 +89,8 @@ async def when_revocation_is_quashed_then_restore_grant(work: UnitOfWork, row: E
         return
     if case.procedure.gives:
         await _restore_benefit(work, case, complaint.number, author, row.id)
-        return
-    for one in await load_case_with_predecessors(work, case):
-        if (money := await find_contract_money(work, one)) and money.contract.is_revoked:
-            request = build_request_to_confirm_command(work, one, RestoreContract(), author)
-            restore = partial(restore_contract, application=one.application, by=author)
-            await _restore_or_queue(work, restore, request, row.id)
+    else:
+        await _restore_contracts(work, case, author, row.id)
 
 
 async def _has_reacted(work: UnitOfWork, chain: list[Case], cause: UUID) -> bool:
@@ -119,13 +114,30 @@ async def _restore_benefit(work: UnitOfWork, case: Case, complaint: str, by: UUI
         return case.subject
 
     request = build_entitlement_confirmation_request(work, by, newest_case, newest, command)
-    await _restore_or_queue(work, resume, request, cause)
+    await _restore_or_queue(work, resume, [request], cause)
+
+
+async def _restore_contracts(work: UnitOfWork, case: Case, by: UUID, cause: UUID) -> None:
+    """Restore all contracts of the application or none, because they need money from the same budgets."""
+    revoked = [
+        one
+        for one in await load_case_with_predecessors(work, case)
+        if (money := await find_contract_money(work, one)) and money.contract.is_revoked
+    ]
+
+    async def restore(within: UnitOfWork) -> str:
+        for one in revoked:
+            await restore_contract(within, one.application, by)
+        return case.subject
+
+    if requests := [build_request_to_confirm_command(work, one, RestoreContract(), by) for one in revoked]:
+        await _restore_or_queue(work, restore, requests, cause)
 
 
 async def _restore_or_queue(
-    work: UnitOfWork, restore: Callable[[UnitOfWork], Awaitable[str]], request: ConfirmationRequest, cause: UUID
+    work: UnitOfWork, restore: Callable[[UnitOfWork], Awaitable[str]], requests: list[ConfirmationRequest], cause: UUID
 ) -> None:
-    if not await is_confirmation_required(work, request.proposal.provider):
+    if not await is_confirmation_required(work, requests[0].proposal.provider):
         try:
             await run_command_without_commit(work, restore)  # a refusal comes halfway, and must leave nothing behind
         except (*BUDGET_ERRORS, *ERRORS_PREVENTING_BENEFIT_RESUMPTION):
@@ -133,11 +145,14 @@ async def _restore_or_queue(
         else:
             await restore(work)
             return
-    request_id, proposal = uuid5(cause, str(request.proposal.application)), request.proposal
-    await queue_for_confirmation(
-        work,
-        ConfirmationRequest(request_id, proposal, request.command, request.recipient, request.requested_by, work.now),
-    )
+    for request in requests:
+        request_id, proposal = uuid5(cause, str(request.proposal.application)), request.proposal
+        await queue_for_confirmation(
+            work,
+            ConfirmationRequest(
+                request_id, proposal, request.command, request.recipient, request.requested_by, work.now
+            ),
+        )
 
 
 def _get_ground(case: Case) -> str:

@@ -110,11 +110,11 @@ class Competition:
     async def apply(self, amount: str | None, day: int = 0, lot: str = "") -> UUID:
         return await self.admit(await self.register(amount, day, lot))
 
-    async def cancel_decision(self, application: UUID, *, after_complaint: bool = False) -> UUID:
+    async def cancel_decision(self, application: UUID, *, after_complaint: bool = False, amount: str = "") -> UUID:
         """Register and admit the successor, as intake does when a decision is cancelled."""
         case, now = await self.office.load_case(application), self.office.clock.at
         successor = await self.register(
-            case.requested_amount,
+            amount or case.requested_amount,
             lot=find_competition_lot(case) or "",
             at=now,
             held=find_grant_already_awarded_to_applicant(case),

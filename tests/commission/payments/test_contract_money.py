@@ -9,6 +9,7 @@ from services.notification.cabinet.payments import describe_grant_payment
 from shared.case.money.payment_orders import find_contract_task
 from tests.commission.contracts import OTHER_IBAN, Grant, win_grant
 from tests.commission.office import ASEL, CLERK, EXECUTOR, HEAD, CommissionDriver
+from tests.commission.revocations import quash_revocation, revoke
 from tests.commission.treasury import IBAN
 
 SUM, ZERO = "600000.00", "0.00"
@@ -161,6 +162,21 @@ class TestEntries:
         assert (await office.put(ASEL, f"{signed.path}/account", iban=OTHER_IBAN)).json()[
             "code"
         ] == "decider-may-not-pay"
+
+
+async def test_contracts_that_do_not_fit_together_both_wait_for_restoration(signed: Grant) -> None:
+    """The contracts are for 600,000 and 300,000. A budget of 700,000 covers either."""
+    office, competition = signed.office, signed.competition
+    successor = Grant(competition, await competition.cancel_decision(signed.application, amount="900000.00"))
+    await competition.finish(await competition.rank({successor.application: (15, 15, 15)}))
+    await successor.sign()
+    await revoke(office, successor.application)
+    for one in (signed, successor):
+        await one.report("returned")
+    await signed.set_budget("700000")
+    await quash_revocation(office, successor.application)
+    waiting = (await office.get_json(HEAD, f"{signed.payments_path}/confirmations"))["waiting"]
+    assert (len(waiting), await signed.get_reserved()) == (2, ZERO)
 
 
 async def test_sum_kept_for_a_successor_is_paid_by_the_old_year(grant: Grant) -> None:
