@@ -179,6 +179,24 @@ async def test_contracts_that_do_not_fit_together_both_wait_for_restoration(sign
     assert (len(waiting), await signed.get_reserved()) == (2, ZERO)
 
 
+async def test_payment_of_money_that_was_granted_again_overdraws_the_budgets(signed: Grant) -> None:
+    """Two grants of 600,000 exceed the year's 1,000,000 and the call's 700,000."""
+    office, competition = signed.office, signed.competition
+    await competition.publish(tenge="700000")
+    await revoke(office, signed.application)
+    await signed.record("returns", order=1, reason="not sent")
+    other = await competition.apply("600000.00")
+    await competition.finish(await competition.rank({other: (15, 15, 15)}))
+    await signed.report("paid")
+    budget, call = await office.get_json(HEAD, f"/budgets/{competition.provider}/2026"), await competition.get_call()
+    assert (budget["reserved"], budget["left"], call["reserved"]) == ("1200000.00", "-200000.00", "1200000.00")
+
+    await signed.set_budget("1100000")
+    await competition.finish(await competition.rank({await competition.satisfy_complaint(other): (15, 15, 15)}))
+    assert await signed.record("repayments", sum="50000") is None
+    assert (await signed.get_reserved(), (await competition.get_call())["reserved"]) == ("1150000.00", "1150000.00")
+
+
 async def test_sum_kept_for_a_successor_is_paid_by_the_old_year(grant: Grant) -> None:
     competition = grant.competition
     successor = await competition.satisfy_complaint(grant.application)

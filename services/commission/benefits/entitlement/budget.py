@@ -26,7 +26,9 @@ ZERO_GRANT_SHARE = GrantShare(Decimal(0), is_final=True)
 
 
 class YearlyBudget(Aggregate):
-    """A provider's budget for one year. Each sum is reserved when it is granted, so the budget is never exceeded.
+    """A provider's budget for one year. Each sum is reserved when it is granted, so no grant exceeds the budget.
+
+    Only a bank can overdraw it, by paying a contract whose money had been freed and granted again.
 
     The sums are encrypted with the provider's key (`key_id`), not the recipient's, so that they still add up after a
     recipient's data is erased.
@@ -93,29 +95,34 @@ class YearlyBudget(Aggregate):
         """The part of the budget that is neither reserved nor earmarked by a commission's vote."""
         return self.remaining_amount - self.earmarked
 
+    @property
+    def overdraft(self) -> Decimal:
+        return max(-self.available_amount, Decimal(0))
+
     def change_budget_amount(self, amount: Decimal, by: UUID, at: datetime) -> None:
-        """Change the budget's amount. Raises BudgetBelowReservedAmount if it would not cover the sums already granted."""
-        if amount < (granted := self.reserved + self.earmarked):
+        """Change the budget's amount. Raises BudgetBelowReservedAmount if it is lowered below the sums already granted."""
+        granted = self.reserved + self.earmarked
+        if amount < min(granted, self.amount):
             raise BudgetBelowReservedAmount(reserved=f"{granted:.2f}")
         if amount != self.amount:
             self._record_budget_amount_changed(f"{amount:.2f}", by, at)
 
     def reserve_money(self, application: UUID, needed: Decimal) -> None:
         """Reserve money for an application. Raises InsufficientBudget if too little remains."""
-        if needed > self.available_amount:
-            raise InsufficientBudget(year=self.year, left=f"{self.available_amount:.2f}", needed=f"{needed:.2f}")
+        if needed > (left := max(self.available_amount, Decimal(0))):
+            raise InsufficientBudget(year=self.year, left=f"{left:.2f}", needed=f"{needed:.2f}")
         self._record_money_reserved(application, f"{needed:.2f}")
 
     def release_reserved_money(self, application: UUID, amount: Decimal) -> None:
         self._record_reserved_money_released(application, f"{amount:.2f}")
 
-    def set_grant_share(self, application: UUID, share: GrantShare) -> None:
+    def set_grant_share(self, application: UUID, share: GrantShare, overdraft: Decimal) -> None:
         """Set the sum that a commission's grant takes from the yearly budget, provisionally or finally.
 
-        Raises InsufficientBudget.
+        Raises InsufficientBudget if the budget would then be overdrawn by more than `overdraft`.
         """
         earlier = self.grants.get(application, ZERO_GRANT_SHARE)
-        if share.sum > (left := self.available_amount + earlier.sum):
+        if share.sum > (left := self.available_amount + overdraft + earlier.sum):
             raise InsufficientBudget(year=self.year, left=f"{left:.2f}", needed=f"{share.sum:.2f}")
         if share != earlier:
             self._record_grant_share_set(application, f"{share.sum:.2f}", share.is_final)

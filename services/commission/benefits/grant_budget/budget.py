@@ -52,30 +52,60 @@ async def release_money_if_no_longer_granted(work: UnitOfWork, case: Case) -> No
         await _record_granted_sums_in_budgets(work, await load_sums_taken_from_budget_by_case(work, [case]))
 
 
+async def record_moved_money_in_budgets(work: UnitOfWork, case: Case) -> None:
+    """Record what a contract takes after money has moved. That is a fact, so it may overdraw the budgets.
+
+    A yearly budget that was entered after the grant became final does not count it.
+    """
+    shares = await load_sums_taken_from_budget_by_case(work, [case])
+    await record_granted_sums_in_call_budgets(work, shares, may_overdraw=True)
+    budgets = await _load_yearly_budgets(work, case)
+    if any(case.application in budget.grants for budget in budgets.values()):
+        overdrafts = {budget.id: budget.overdraft for budget in budgets.values()}
+        await _record_granted_sum_in_yearly_budgets(work, case, shares[case], overdrafts, may_overdraw=True)
+
+
 async def _record_granted_sums_in_budgets(work: UnitOfWork, shares: Mapping[Case, GrantShare]) -> None:
-    await record_granted_sums_in_call_budgets(work, shares)
+    """An overdrawn budget accepts changes that together take no more, such as a kept sum's move to its successor."""
+    await record_granted_sums_in_call_budgets(work, shares, may_overdraw=False)
+    overdrafts = {b.id: b.overdraft for case in shares for b in (await _load_yearly_budgets(work, case)).values()}
     for case, share in sorted(shares.items(), key=lambda pair: bool(pair[1].sum)):  # a new ranking frees money first
-        await _record_granted_sum_in_yearly_budget(work, case, share)
+        await _record_granted_sum_in_yearly_budgets(work, case, share, overdrafts, may_overdraw=False)
 
 
-async def _record_granted_sum_in_yearly_budget(work: UnitOfWork, case: Case, share: GrantShare) -> None:
+async def _record_granted_sum_in_yearly_budgets(
+    work: UnitOfWork, case: Case, share: GrantShare, overdrafts: Mapping[str, Decimal], *, may_overdraw: bool
+) -> None:
     """Record the sum granted to a case in the budget for the year in which the commission last voted on it.
 
     A sum that was kept for a successor stays in the year that kept it. If the commission also voted on the case in
-    another year, remove the sum from that year's budget.
+    another year, remove the sum from that year's budget. `overdrafts` holds each budget's overdraft before the command.
     """
-    if not (case.procedure.awards_sum and (years := _list_years_of_votes(case))):
+    if not (budgets := await _load_yearly_budgets(work, case)):
         return
-    kept, rest = await _load_kept_sums_by_year(work, case), share.sum
-    for year in [*sorted({*kept, *years} - {years[-1]}), years[-1]]:
-        budget = await work.find_aggregate(YearlyBudget, YearlyBudget.create_id(case.registered.provider, year))
-        part = rest if year == years[-1] else min(rest, kept.get(year, Decimal(0)))
-        if budget:
-            if year != years[-1]:  # an earlier release may have given the kept sum back, and somebody else has it
-                part = min(part, budget.available_amount + budget.grants.get(case.application, ZERO_GRANT_SHARE).sum)
-            budget.set_grant_share(case.application, share._replace(sum=part) if part else ZERO_GRANT_SHARE)
+    kept, rest, last = await _load_kept_sums_by_year(work, case), share.sum, _list_years_of_votes(case)[-1]
+    for year in [*sorted({*kept, *budgets} - {last}), last]:
+        part = rest if year == last else min(rest, kept.get(year, Decimal(0)))
+        if budget := budgets.get(year):
+            overdraft = overdrafts[budget.id]
+            if year != last:  # the kept sum may have been given back, and somebody else has it
+                own = budget.grants.get(case.application, ZERO_GRANT_SHARE).sum
+                part = min(part, budget.available_amount + overdraft + own)
+            new = share._replace(sum=part) if part else ZERO_GRANT_SHARE
+            budget.set_grant_share(case.application, new, overdraft + part if may_overdraw else overdraft)
             await save_budget(work, budget)
         rest -= part
+
+
+async def _load_yearly_budgets(work: UnitOfWork, case: Case) -> dict[int, YearlyBudget]:
+    """Return the budgets that can hold the case's sum, by year."""
+    if not (case.procedure.awards_sum and (years := _list_years_of_votes(case))):
+        return {}
+    return {
+        year: budget
+        for year in sorted({*years, *await _load_kept_sums_by_year(work, case)})
+        if (budget := await work.find_aggregate(YearlyBudget, YearlyBudget.create_id(case.registered.provider, year)))
+    }
 
 
 async def _load_kept_sums_by_year(work: UnitOfWork, case: Case) -> dict[int, Decimal]:

@@ -130,7 +130,9 @@ def calculate_remaining_call_budget(
     return None if money is None else max(money - budget.calculate_total_granted(without=set(without)), Decimal(0))
 
 
-async def record_granted_sums_in_call_budgets(work: UnitOfWork, shares: Mapping[Case, GrantShare]) -> None:
+async def record_granted_sums_in_call_budgets(
+    work: UnitOfWork, shares: Mapping[Case, GrantShare], *, may_overdraw: bool
+) -> None:
     """Record each case's granted sum in the budget of its call for applications. Raises CallMoneyExceeded.
 
     The money limit comes from the latest edition of the regulation, because it may have been added after the case was
@@ -147,7 +149,8 @@ async def record_granted_sums_in_call_budgets(work: UnitOfWork, shares: Mapping[
         if not current.has_budget:
             continue
         budget = await load_call_budget(work, current, call_shares)
-        budget.set_granted_sums(call_shares, current.call.tenge, find_applications_with_reserved_sums(shares))
+        money = None if may_overdraw else current.call.tenge
+        budget.set_granted_sums(call_shares, money, find_applications_with_reserved_sums(shares))
         if budget.shares:
             await work.load_person_keys([budget.key_id])
             work.save_aggregate(budget)

@@ -1,12 +1,11 @@
 """Loads a contract's money, and saves a change of it together with everything that follows."""
 
-from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 from uuid import UUID
 
 from services.commission.benefits.entitlement.refusals import InsufficientBudget
-from services.commission.benefits.grant_budget.budget import record_grants_in_budgets
+from services.commission.benefits.grant_budget.budget import record_grants_in_budgets, record_moved_money_in_budgets
 from services.commission.benefits.grant_budget.refusals import CallMoneyExceeded
 from services.commission.contract.account import find_account_in_requisites
 from services.commission.contract.domain import GrantContract, contract_stream_id
@@ -99,7 +98,7 @@ async def save_contract_money(
 
     Money that is due is ordered again if the account was just entered, or differs from the last order's. A reversal or
     a restoration raises InsufficientBudget or CallMoneyExceeded if it needs money that has gone to others. Any other
-    change states what a bank or the head has done, so the budgets cannot refuse it.
+    change states what a bank or the head has done, so it is recorded even if it overdraws the budgets.
     """
     case, balance = money.case, money.balance
     await work.load_person_keys([derive_provider_encryption_key_id(case.registered.provider)])
@@ -114,8 +113,7 @@ async def save_contract_money(
     if balance.committed > before.committed and cause in ("reversed", "restored"):
         await record_grants_in_budgets(work, [case])
     elif balance.committed != before.committed:
-        with suppress(*BUDGET_ERRORS):
-            await record_grants_in_budgets(work, [case])
+        await record_moved_money_in_budgets(work, case)
 
 
 def _publish_changed_outcomes(work: UnitOfWork, case: Case, before: ContractBalance, after: ContractBalance) -> None:
