@@ -107,6 +107,7 @@ class ContractBalanceChanged(CaseFact, SensitiveModel):
     - `movement`: the repayment, or the cancelled repayment or return, that this change records.
     - `order`: the path of the latest payment order.
     - `committed`: what the contract takes from the budgets.
+    - `withheld_orders`: the numbers of the orders without an outcome that must not be paid.
     - `outcome`, `on`, `reference` and `reason` describe the paid order or, if none is paid, the latest one.
     """
 
@@ -121,6 +122,7 @@ class ContractBalanceChanged(CaseFact, SensitiveModel):
     committed: SensitiveText
     is_revoked: bool
     task: ContractTask | None
+    withheld_orders: tuple[int, ...] = ()
     outcome: Literal["paid", "returned"] | None = None
     on: date | None = None
     reference: FreeText = ""

@@ -70,6 +70,19 @@ class TestAccount:
         await signed.report("returned")
         assert (await signed.read_order(2), await signed.list_tasks()) == ((OTHER_IBAN, True), [])
 
+    @pytest.mark.parametrize("cause", ["account", "revocation"])
+    async def test_withheld_order_stays_a_task_when_its_cause_has_gone(self, signed: Grant, cause: str) -> None:
+        if cause == "account":
+            await signed.set_account(OTHER_IBAN)
+            await signed.set_account(IBAN)
+        else:
+            await revoke(signed.office, signed.application)
+            await quash_revocation(signed.office, signed.application)
+        assert (await signed.read_order(), await signed.list_tasks()) == ((IBAN, False), ["withheld"])
+        await signed.record("returns", order=1, reason="not sent")
+        await signed.set_account(IBAN)
+        assert (await signed.read_order(2), await signed.list_tasks()) == ((IBAN, True), [])
+
     async def test_returned_grant_is_a_task_until_its_account_is_entered_again(self, signed: Grant) -> None:
         await signed.report("returned")
         assert await signed.list_tasks() == ["due"]

@@ -64,10 +64,17 @@ class ContractMoney:
         return entered or get_payment_details_filed_with_application(self.case)
 
     def is_withheld(self, state: OrderState) -> bool:
-        """Return whether an order without an outcome must not be paid, because it has an old account or pays too much."""
+        """Return whether an order without an outcome must not be paid, because it has an old account or pays too much.
+
+        It stays withheld when that cause has gone, because a treasury that skipped it does not read it again.
+        """
         balance = self.balance
         is_wrong = balance.outstanding > balance.entitled or self.get_account_of_order(state.order) != self.account
-        return state.outcome is None and is_wrong
+        was_withheld = any(
+            isinstance(event.body, ContractBalanceChanged) and state.order.number in event.body.withheld_orders
+            for event in self.case.events.values()
+        )
+        return state.outcome is None and (is_wrong or was_withheld)
 
 
 async def find_contract_money(work: UnitOfWork, case: Case) -> ContractMoney | None:
@@ -162,6 +169,7 @@ def _publish_balance(
         committed=f"{balance.committed:.2f}",
         is_revoked=money.contract.is_revoked,
         task=money.task,
+        withheld_orders=tuple(number for number, state in balance.orders.items() if money.is_withheld(state)),
         outcome=shown.outcome,
         on=shown.on,
         reference=(shown.statement.reference if shown.statement else None) or "",
