@@ -180,7 +180,9 @@ class TestEntries:
 async def test_contracts_that_do_not_fit_together_both_wait_for_restoration(signed: Grant) -> None:
     """The contracts are for 600,000 and 300,000. A budget of 700,000 covers either."""
     office, competition = signed.office, signed.competition
-    successor = Grant(competition, await competition.cancel_decision(signed.application, amount="900000.00"))
+    successor = Grant(
+        competition, await competition.cancel_decision(signed.application, after_complaint=True, amount="900000.00")
+    )
     await competition.finish(await competition.rank({successor.application: (15, 15, 15)}))
     await successor.sign()
     await revoke(office, successor.application)
