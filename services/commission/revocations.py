@@ -1,7 +1,6 @@
 """Carries out the head's revocation of a grant in all cases of the application, and undoes it after a complaint."""
 
 from collections.abc import Awaitable, Callable
-from functools import partial
 from uuid import UUID, uuid5
 
 from pydantic_core import from_json
@@ -16,8 +15,7 @@ from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.commands import ResumePayments
 from services.commission.benefits.entitlement.four_eyes import build_entitlement_confirmation_request
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
-from services.commission.benefits.entitlement.recipient import ReasonToStopBenefits
-from services.commission.benefits.entitlement.updates import stop_chain
+from services.commission.benefits.entitlement.updates import save_entitlement_and_budget_on_exit
 from services.commission.benefits.grant_budget.budget import release_money_if_no_longer_granted
 from services.commission.benefits.stop.cancelled_stops import ERRORS_PREVENTING_BENEFIT_RESUMPTION
 from services.commission.benefits.stop.manual_stops import resume_stopped_benefit
@@ -27,6 +25,7 @@ from services.commission.payments.contract.commands import RestoreContract
 from services.commission.payments.contract.four_eyes import build_request_to_confirm_command
 from services.commission.payments.contract.handlers import restore_contract
 from services.commission.payments.contract.money import BUDGET_ERRORS, find_contract_money, save_contract_money
+from shared.calendar.deadline import ONE_DAY
 from shared.case.case import Case
 from shared.case.disputes.complaints import find_complaint
 from shared.case.disputes.revocation import find_standing_revocation
@@ -60,13 +59,20 @@ async def when_grant_is_revoked_then_stop_paying(work: UnitOfWork, row: EventRow
 
 
 async def _stop_benefit_from_its_beginning(work: UnitOfWork, case: Case, ground: str, by: UUID | None) -> None:
-    """Stop every benefit of the application from before its first day, so that all that was paid is owed."""
+    """Stop every benefit of the application from before its first day, so that all that was paid is owed.
+
+    A stop is identified by its ground and day. This one takes a day of its own, so that each is undone separately.
+    """
     assert by, "only the head revokes a grant"
     chain = await load_chain(work, case)
     since = min(
         [case.calendar.to_local_date(case.applied_at), *(benefit.gives.first for benefit in chain.entitlements)]
     )
-    await stop_chain(work, chain, ReasonToStopBenefits(ground, since, by), claims_paid_sum=True)
+    while any(benefit.find_payment_stop(ground, since) for benefit in chain.entitlements):
+        since -= ONE_DAY
+    for benefit in chain.entitlements:
+        async with save_entitlement_and_budget_on_exit(work, benefit):
+            benefit.stop_for_revocation(ground, since, by, work.now)
 
 
 async def when_revocation_is_quashed_then_restore_grant(work: UnitOfWork, row: EventRow) -> None:
@@ -83,12 +89,8 @@ async def when_revocation_is_quashed_then_restore_grant(work: UnitOfWork, row: E
         return
     if case.procedure.gives:
         await _restore_benefit(work, case, complaint.number, author, row.id)
-        return
-    for one in await load_case_with_predecessors(work, case):
-        if (money := await find_contract_money(work, one)) and money.contract.is_revoked:
-            request = build_request_to_confirm_command(work, one, RestoreContract(), author)
-            restore = partial(restore_contract, application=one.application, by=author)
-            await _restore_or_queue(work, restore, request, row.id)
+    else:
+        await _restore_contracts(work, case, author, row.id)
 
 
 async def _has_reacted(work: UnitOfWork, chain: list[Case], cause: UUID) -> bool:
@@ -102,7 +104,7 @@ async def _restore_benefit(work: UnitOfWork, case: Case, complaint: str, by: UUI
     if not case.get_latest_event(GrantRevoked):
         return
     command = ResumePayments(ground=_get_ground(case), reason=complaint)
-    stopped = [pair for pair in (await load_chain(work, case)).grants if pair[1].find_payment_stop(command.ground)]
+    stopped = [pair for pair in (await load_chain(work, case)).grants if pair[1].revocation_stop]
     if not stopped:
         return
     newest_case, newest = stopped[-1]
@@ -112,13 +114,30 @@ async def _restore_benefit(work: UnitOfWork, case: Case, complaint: str, by: UUI
         return case.subject
 
     request = build_entitlement_confirmation_request(work, by, newest_case, newest, command)
-    await _restore_or_queue(work, resume, request, cause)
+    await _restore_or_queue(work, resume, [request], cause)
+
+
+async def _restore_contracts(work: UnitOfWork, case: Case, by: UUID, cause: UUID) -> None:
+    """Restore all contracts of the application or none, because they need money from the same budgets."""
+    revoked = [
+        one
+        for one in await load_case_with_predecessors(work, case)
+        if (money := await find_contract_money(work, one)) and money.contract.is_revoked
+    ]
+
+    async def restore(within: UnitOfWork) -> str:
+        for one in revoked:
+            await restore_contract(within, one.application, by)
+        return case.subject
+
+    if requests := [build_request_to_confirm_command(work, one, RestoreContract(), by) for one in revoked]:
+        await _restore_or_queue(work, restore, requests, cause)
 
 
 async def _restore_or_queue(
-    work: UnitOfWork, restore: Callable[[UnitOfWork], Awaitable[str]], request: ConfirmationRequest, cause: UUID
+    work: UnitOfWork, restore: Callable[[UnitOfWork], Awaitable[str]], requests: list[ConfirmationRequest], cause: UUID
 ) -> None:
-    if not await is_confirmation_required(work, request.proposal.provider):
+    if not await is_confirmation_required(work, requests[0].proposal.provider):
         try:
             await run_command_without_commit(work, restore)  # a refusal comes halfway, and must leave nothing behind
         except (*BUDGET_ERRORS, *ERRORS_PREVENTING_BENEFIT_RESUMPTION):
@@ -126,11 +145,14 @@ async def _restore_or_queue(
         else:
             await restore(work)
             return
-    request_id, proposal = uuid5(cause, str(request.proposal.application)), request.proposal
-    await queue_for_confirmation(
-        work,
-        ConfirmationRequest(request_id, proposal, request.command, request.recipient, request.requested_by, work.now),
-    )
+    for request in requests:
+        request_id, proposal = uuid5(cause, str(request.proposal.application)), request.proposal
+        await queue_for_confirmation(
+            work,
+            ConfirmationRequest(
+                request_id, proposal, request.command, request.recipient, request.requested_by, work.now
+            ),
+        )
 
 
 def _get_ground(case: Case) -> str:

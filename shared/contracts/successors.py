@@ -27,12 +27,14 @@ class HeldGrant(Contract):
     - `contracted`: the part of it that contracts already cover. The successor's contract is for the rest.
     - `last`: the last valid day of a right without money.
     - `is_in_force`: false if no contract was ever signed, so that the applicant keeps nothing without the successor.
+    - `year`: the year for which a benefit counts, under limits such as "once a year". Earlier releases left it null.
     """
 
     sum: str | None = None
     contracted: str | None = None
     last: date | None = None
     is_in_force: bool = True
+    year: int | None = None
 
 
 class DecisionCancelled(CaseFact):
@@ -63,6 +65,15 @@ class GrantReinstated(BenefitEvent):
 
     That happened before the applicant was notified of the later decision.
     """
+
+
+class DebtDisputeChanged(CaseFact):
+    """A complaint in another case of the application began or ceased to suspend the debt in this case.
+
+    A debt lies in the case that paid, but a stop or a revocation is contested in only one case.
+    """
+
+    is_disputed: bool
 
 
 class EarlierPaymentsCounted(BenefitEvent):

@@ -11,6 +11,7 @@ from shared.case.case import Case, decode_deadline_reasons
 from shared.case.events import CaseEvent
 from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.commission import GrantStopped
+from shared.contracts.common import CaseFact
 from shared.contracts.complaints import (
     ComplaintDecided,
     ComplaintDecisionRetracted,
@@ -20,9 +21,10 @@ from shared.contracts.complaints import (
     ComplaintRegistered,
     ComplaintSubject,
 )
-from shared.contracts.money import GrantResumed
+from shared.contracts.money import BenefitEvent, GrantResumed
 from shared.contracts.payment_orders import ContractBalanceChanged
-from shared.contracts.revocations import GrantRevoked, RevocationIntended
+from shared.contracts.revocations import GrantRevoked
+from shared.contracts.successors import DebtDisputeChanged
 from shared.procedure.general_law import ComplaintRule, find_complaint_time_limits
 from shared.texts.languages import LANGUAGES
 from shared.texts.texts import load_display_names
@@ -185,19 +187,35 @@ def find_contested_decision_to_stop_benefit(case: Case, complaint: CaseComplaint
 def is_benefit_resumption_awaited(case: Case, complaint: CaseComplaint) -> bool:
     """Return whether a complaint against stopping a benefit was upheld, but the benefit has not been resumed yet.
 
-    Return False if a different stop has replaced the contested one. A complaint against a revocation counts too.
+    Return False if a different stop has replaced the contested one. A revocation only postpones the resumption until it
+    is undone. A complaint against a revocation counts too.
     """
     if complaint.about == "revocation":
         return complaint.outcome == "cancelled" and _is_still_revoked(case, complaint)
     stop = find_contested_decision_to_stop_benefit(case, complaint) if complaint.outcome == "cancelled" else None
-    if stop is None or complaint.registered.contested is None:
+    if stop is None or complaint.registered.contested is None or is_money_revoked(case):
         return False
     version = case.events[complaint.registered.contested].version
     return not any(
         isinstance(body, GrantResumed)
         or (isinstance(body, GrantStopped) and (body.ground, body.since) != (stop.ground, stop.since))
         for body in (event.body for event in case.events.values() if event.version > version)
+        if not _states_revocation(body)
     )
+
+
+def is_money_revoked(case: Case) -> bool:
+    """Return whether a revocation, made in this case or a later one, stops the case's contract or benefit.
+
+    That lasts until the grant is restored, which can be later than the satisfaction of a complaint.
+    """
+    if balance := case.get_latest_event(ContractBalanceChanged):
+        return balance.is_revoked
+    return _states_revocation(case.get_latest_event(BenefitEvent))
+
+
+def _states_revocation(event: CaseFact | None) -> bool:
+    return isinstance(event, BenefitEvent) and event.standing is not None and event.standing.is_revoked
 
 
 def list_quashed_stops_awaiting_resumption(case: Case) -> list[GrantStopped]:
@@ -208,12 +226,7 @@ def list_quashed_stops_awaiting_resumption(case: Case) -> list[GrantStopped]:
 def _is_still_revoked(case: Case, complaint: CaseComplaint) -> bool:
     """Return whether the contested revocation is the case's latest, and still stops its contract or benefit."""
     contested = case.events.get(complaint.registered.contested) if complaint.registered.contested else None
-    if contested is None or contested.body is not case.get_latest_event(GrantRevoked):
-        return False
-    if balance := case.get_latest_event(ContractBalanceChanged):
-        return balance.is_revoked
-    stop, intent = find_active_decision_to_stop_benefit(case), case.get_latest_event(RevocationIntended)
-    return bool(stop and intent and isinstance(stop.body, GrantStopped) and stop.body.ground == intent.ground)
+    return contested is not None and contested.body is case.get_latest_event(GrantRevoked) and is_money_revoked(case)
 
 
 def is_overpayment_debt_disputed(case: Case) -> bool:
@@ -221,7 +234,12 @@ def is_overpayment_debt_disputed(case: Case) -> bool:
 
     A complaint against the stop or the revocation of a grant makes the debt disputed. That lasts while the complaint is open
     and, if it succeeds, until the benefit has been resumed (Administrative Procedural and Process-Related Code, article
-    96).
+    96). The complaint may be in another case of the application.
     """
+    elsewhere = case.get_latest_event(DebtDisputeChanged)
+    return has_complaint_that_suspends_debt(case) or bool(elsewhere and elsewhere.is_disputed)
+
+
+def has_complaint_that_suspends_debt(case: Case) -> bool:
     stop_complaints = (complaint for complaint in list_complaints(case) if complaint.about in ("stop", "revocation"))
     return any(complaint.is_open or is_benefit_resumption_awaited(case, complaint) for complaint in stop_complaints)

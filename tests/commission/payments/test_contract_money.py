@@ -9,6 +9,7 @@ from services.notification.cabinet.payments import describe_grant_payment
 from shared.case.money.payment_orders import find_contract_task
 from tests.commission.contracts import OTHER_IBAN, Grant, win_grant
 from tests.commission.office import ASEL, CLERK, EXECUTOR, HEAD, CommissionDriver
+from tests.commission.revocations import quash_revocation, revoke
 from tests.commission.treasury import IBAN
 
 SUM, ZERO = "600000.00", "0.00"
@@ -68,6 +69,19 @@ class TestAccount:
         assert (await signed.treasury.send("GET", signed.name_order(2))).status_code == 404
         await signed.report("returned")
         assert (await signed.read_order(2), await signed.list_tasks()) == ((OTHER_IBAN, True), [])
+
+    @pytest.mark.parametrize("cause", ["account", "revocation"])
+    async def test_withheld_order_stays_a_task_when_its_cause_has_gone(self, signed: Grant, cause: str) -> None:
+        if cause == "account":
+            await signed.set_account(OTHER_IBAN)
+            await signed.set_account(IBAN)
+        else:
+            await revoke(signed.office, signed.application)
+            await quash_revocation(signed.office, signed.application)
+        assert (await signed.read_order(), await signed.list_tasks()) == ((IBAN, False), ["withheld"])
+        await signed.record("returns", order=1, reason="not sent")
+        await signed.set_account(IBAN)
+        assert (await signed.read_order(2), await signed.list_tasks()) == ((IBAN, True), [])
 
     async def test_returned_grant_is_a_task_until_its_account_is_entered_again(self, signed: Grant) -> None:
         await signed.report("returned")
@@ -141,6 +155,17 @@ class TestEntries:
             assert "PP-1" in await signed.confirm()
             assert await signed.get_money("paid") == (after,)
 
+    async def test_queued_return_does_not_overrule_a_later_report(self, signed: Grant) -> None:
+        office = signed.office
+        await signed.switch_on("four-eyes")
+        await signed.record("returns", order=1, reason="closed")
+        await signed.report("paid")
+        [request] = (await office.get_json(HEAD, f"{signed.payments_path}/confirmations"))["waiting"]
+        assert await office.post_refused(HEAD, f"/confirmations/{request['id']}/approval") == "confirmation-outdated"
+        await signed.record("returns", order=1, reason="closed")
+        await signed.confirm()
+        assert await signed.get_money("paid", "due") == (ZERO, SUM)
+
     async def test_decider_records_no_payment_under_separate_duties(self, signed: Grant) -> None:
         office = signed.office
         await signed.switch_on("separate-duties")
@@ -150,6 +175,41 @@ class TestEntries:
         assert (await office.put(ASEL, f"{signed.path}/account", iban=OTHER_IBAN)).json()[
             "code"
         ] == "decider-may-not-pay"
+
+
+async def test_contracts_that_do_not_fit_together_both_wait_for_restoration(signed: Grant) -> None:
+    """The contracts are for 600,000 and 300,000. A budget of 700,000 covers either."""
+    office, competition = signed.office, signed.competition
+    successor = Grant(
+        competition, await competition.cancel_decision(signed.application, after_complaint=True, amount="900000.00")
+    )
+    await competition.finish(await competition.rank({successor.application: (15, 15, 15)}))
+    await successor.sign()
+    await revoke(office, successor.application)
+    for one in (signed, successor):
+        await one.report("returned")
+    await signed.set_budget("700000")
+    await quash_revocation(office, successor.application)
+    waiting = (await office.get_json(HEAD, f"{signed.payments_path}/confirmations"))["waiting"]
+    assert (len(waiting), await signed.get_reserved()) == (2, ZERO)
+
+
+async def test_payment_of_money_that_was_granted_again_overdraws_the_budgets(signed: Grant) -> None:
+    """Two grants of 600,000 exceed the year's 1,000,000 and the call's 700,000."""
+    office, competition = signed.office, signed.competition
+    await competition.publish(tenge="700000")
+    await revoke(office, signed.application)
+    await signed.record("returns", order=1, reason="not sent")
+    other = await competition.apply("600000.00")
+    await competition.finish(await competition.rank({other: (15, 15, 15)}))
+    await signed.report("paid")
+    budget, call = await office.get_json(HEAD, f"/budgets/{competition.provider}/2026"), await competition.get_call()
+    assert (budget["reserved"], budget["left"], call["reserved"]) == ("1200000.00", "-200000.00", "1200000.00")
+
+    await signed.set_budget("1100000")
+    await competition.finish(await competition.rank({await competition.satisfy_complaint(other): (15, 15, 15)}))
+    assert await signed.record("repayments", sum="50000") is None
+    assert (await signed.get_reserved(), (await competition.get_call())["reserved"]) == ("1150000.00", "1150000.00")
 
 
 async def test_sum_kept_for_a_successor_is_paid_by_the_old_year(grant: Grant) -> None:

@@ -1,12 +1,11 @@
 """Loads a contract's money, and saves a change of it together with everything that follows."""
 
-from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 from uuid import UUID
 
 from services.commission.benefits.entitlement.refusals import InsufficientBudget
-from services.commission.benefits.grant_budget.budget import record_grants_in_budgets
+from services.commission.benefits.grant_budget.budget import record_grants_in_budgets, record_moved_money_in_budgets
 from services.commission.benefits.grant_budget.refusals import CallMoneyExceeded
 from services.commission.contract.account import find_account_in_requisites
 from services.commission.contract.domain import GrantContract, contract_stream_id
@@ -65,10 +64,17 @@ class ContractMoney:
         return entered or get_payment_details_filed_with_application(self.case)
 
     def is_withheld(self, state: OrderState) -> bool:
-        """Return whether an order without an outcome must not be paid, because it has an old account or pays too much."""
+        """Return whether an order without an outcome must not be paid, because it has an old account or pays too much.
+
+        It stays withheld when that cause has gone, because a treasury that skipped it does not read it again.
+        """
         balance = self.balance
         is_wrong = balance.outstanding > balance.entitled or self.get_account_of_order(state.order) != self.account
-        return state.outcome is None and is_wrong
+        was_withheld = any(
+            isinstance(event.body, ContractBalanceChanged) and state.order.number in event.body.withheld_orders
+            for event in self.case.events.values()
+        )
+        return state.outcome is None and (is_wrong or was_withheld)
 
 
 async def find_contract_money(work: UnitOfWork, case: Case) -> ContractMoney | None:
@@ -99,7 +105,7 @@ async def save_contract_money(
 
     Money that is due is ordered again if the account was just entered, or differs from the last order's. A reversal or
     a restoration raises InsufficientBudget or CallMoneyExceeded if it needs money that has gone to others. Any other
-    change states what a bank or the head has done, so the budgets cannot refuse it.
+    change states what a bank or the head has done, so it is recorded even if it overdraws the budgets.
     """
     case, balance = money.case, money.balance
     await work.load_person_keys([derive_provider_encryption_key_id(case.registered.provider)])
@@ -114,8 +120,7 @@ async def save_contract_money(
     if balance.committed > before.committed and cause in ("reversed", "restored"):
         await record_grants_in_budgets(work, [case])
     elif balance.committed != before.committed:
-        with suppress(*BUDGET_ERRORS):
-            await record_grants_in_budgets(work, [case])
+        await record_moved_money_in_budgets(work, case)
 
 
 def _publish_changed_outcomes(work: UnitOfWork, case: Case, before: ContractBalance, after: ContractBalance) -> None:
@@ -164,6 +169,7 @@ def _publish_balance(
         committed=f"{balance.committed:.2f}",
         is_revoked=money.contract.is_revoked,
         task=money.task,
+        withheld_orders=tuple(number for number, state in balance.orders.items() if money.is_withheld(state)),
         outcome=shown.outcome,
         on=shown.on,
         reference=(shown.statement.reference if shown.statement else None) or "",
