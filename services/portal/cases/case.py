@@ -39,7 +39,7 @@ async def case_page(visit: PortalRequestContext) -> Response:
     )
     barred, hearing_commands, step_commands, other_commands = _group_commands(commands)
     complaints = await fetch_complaints(visit, person["application"], other_commands)
-    money = await fetch_contract_money(visit, state, other_commands)
+    money = await fetch_contract_money(visit, application, state, other_commands)
     other_commands = [c for c in other_commands if c["name"] not in COMPLAINT_COMMANDS and c not in money["commands"]]
     return visit.render_page(
         "cases/case.html",

@@ -2,7 +2,7 @@
 - {do: grant-service, at: commission A}
 - {do: notify, at: notification A}
 - {do: tell-circumstance, at: payments, enter: {ground: moved-away}}
-- {do: register-complaint, at: intake A, enter: {about: stop}}
+- {do: register-complaint, at: intake A}
 - {do: satisfy-complaint, at: intake A}
 - {do: draw-pay-list, at: payments}
 - {do: bank, enter: {outcome: returned}}
