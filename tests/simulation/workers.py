@@ -1,0 +1,70 @@
+"""Plays seeds in worker processes, each with its own system."""
+
+import multiprocessing
+import traceback
+from collections import Counter
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import dataclass, field
+from multiprocessing.queues import Queue
+from queue import Empty
+
+import uvloop
+
+from reglament.interpreter import tune_interpreter_after_startup
+from tests.simulation.history import play_seed
+from tests.simulation.moves import format_history
+from tests.simulation.office import Office, open_office
+from tests.simulation.shrinking import Shrinker
+from tests.simulation.system import run_simulated_system
+from tests.support.run_files import ensure_run_folder
+
+POLL_SECONDS = 1
+
+
+@dataclass
+class Outcome:
+    """`commands` counts the accepted ones by name. `failure` is the broken invariant, with the history as YAML."""
+
+    seed: int
+    commands: Counter[str] = field(default_factory=Counter)
+    failure: str = ""
+
+
+async def play(office: Office, seed: int, shrunk: set[str]) -> Outcome:
+    """Shrink only the first history that breaks each invariant, because that takes a minute or so."""
+    history = await play_seed(office, seed)
+    outcome = Outcome(seed, Counter(sent.move.do for sent in history.player.sent))
+    if history.violation:
+        if history.violation.invariant not in shrunk:
+            shrunk.add(history.violation.invariant)
+            history = await Shrinker(office, history).shrink()
+        outcome.failure = f"# {history.violation}\n{format_history(history.moves)}"
+    return outcome
+
+
+async def play_seeds(seeds: range, outcomes: Queue) -> None:
+    async with run_simulated_system(ensure_run_folder() / f"home-{seeds.start}") as system:
+        office, shrunk = await open_office(system), set()
+        tune_interpreter_after_startup()
+        for seed in seeds:
+            try:
+                outcomes.put(await play(office, seed, shrunk))
+            except Exception:
+                outcomes.put(Outcome(seed, failure=traceback.format_exc()))
+
+
+def run_worker(seeds: range, outcomes: Queue) -> None:
+    uvloop.run(play_seeds(seeds, outcomes))
+
+
+def iter_outcomes(seeds: range, worker_count: int) -> Iterator[Outcome]:
+    """Yield the outcomes as they come. Those of a worker that died are missing."""
+    context = multiprocessing.get_context("spawn")
+    queue = context.Queue()
+    workers = [context.Process(target=run_worker, args=(seeds[n::worker_count], queue)) for n in range(worker_count)]
+    for worker in workers:
+        worker.start()
+    while any(worker.is_alive() for worker in workers) or not queue.empty():
+        with suppress(Empty):
+            yield queue.get(timeout=POLL_SECONDS)
