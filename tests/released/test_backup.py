@@ -163,6 +163,7 @@ async def test_first_agency_reads_the_cases_from_before_the_upgrade(restored: Re
 
 
 async def test_treasury_reports_on_the_orders_from_before_the_upgrade(restored: RestoredInstallation) -> None:
+    """Every line can be confirmed, except the one that was sent back if the unfinished cases have continued."""
     operator, outcomes = restored.people["operator"], Counter[str]()
     procedures = ["karaganda-2019/new-business-ideas", "sozak-2015/hardship", "sozak-2015/memorial-days"]
     treasury = await (await add_agency(operator, "pay", procedures=procedures)).log_in()
@@ -177,7 +178,8 @@ async def test_treasury_reports_on_the_orders_from_before_the_upgrade(restored: 
                 outcomes[order.split("/")[5]] += 1
             except Answered as refusal:
                 outcomes[refusal.problem["code"]] += 1
-    of_benefits = {"lists": 2, "pay-lists": 2}
+    returned = min(outcomes.pop("payment-already-returned", 0), 1)
+    of_benefits = {"lists": 2, "pay-lists": 2 - returned}
     assert outcomes == {"contracts": 1} | ({} if restored.release.name == "d7efafa" else of_benefits)
 
 

@@ -10,7 +10,7 @@ from tests.simulation.invariants import Chain, audit, find_granted_sum
 from tests.simulation.moves import Move
 from tests.simulation.office import BUDGET_YEARS, COMMISSION, Json
 from tests.simulation.player import Player
-from tests.simulation.progress import FORWARD_COMMANDS, OFFICIALS, REFUSING_COMMANDS, Progress, Step
+from tests.simulation.progress import FORWARD_COMMANDS, LAST_RESORT_COMMANDS, OFFICIALS, Progress, Step
 from tests.simulation.violations import Violation, require
 from tests.simulation.world import PAYMENTS, KnownCase
 
@@ -65,7 +65,7 @@ class Ending:
     async def _do_next_step(self, case: KnownCase) -> bool:
         """A sitting waits for all its applications, so the steps of the other unfinished cases count too."""
         others = [other async for other in self._iter_unfinished_cases() if other is not case]
-        for names in (FORWARD_COMMANDS, REFUSING_COMMANDS):
+        for names in (FORWARD_COMMANDS, LAST_RESORT_COMMANDS):
             if await self._do(await self.progress.find_next_step(case, names)):
                 return True
         for other in others:

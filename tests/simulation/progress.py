@@ -18,7 +18,9 @@ FORWARD_COMMANDS = (
     "discuss", "propose-help", "close-vote", "vote", "score", "close-ranking", "call-roll", "add-item", "convene",
 )  # fmt: skip
 """In the order of preference."""
-REFUSING_COMMANDS = ("refuse-service", "intend-refusal", "refuse", "close-case", "refuse-instead", "grant-instead")
+LAST_RESORT_COMMANDS = (
+    "move-item", "refuse-service", "intend-refusal", "refuse", "close-case", "refuse-instead", "grant-instead",
+)  # fmt: skip
 ENTERED_ONCE = {
     "opine",
     "discuss",

@@ -32,7 +32,7 @@ class Outcome:
 
 
 async def play(office: Office, seed: int, shrunk: set[str]) -> Outcome:
-    """Shrink only the first history that breaks each invariant, because that takes a minute or so."""
+    """Shrink only the first history that breaks each invariant, because that takes minutes."""
     history = await play_seed(office, seed)
     outcome = Outcome(seed, Counter(sent.move.do for sent in history.player.sent))
     if history.violation:

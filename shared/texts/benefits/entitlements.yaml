@@ -229,9 +229,6 @@ problems:
   no-return-to-cancel:
     title: {kk: "Бұл төлем қайтты деп жазылмаған", ru: "Возврат этой выплаты не записан", en: "No return is recorded for this payment"}
     fix: {kk: "Төлемді және айды тексеріңіз.", ru: "Проверьте выплату и месяц.", en: "Check the payment and the month."}
-  return-reported-by-treasury:
-    title: {kk: "Бұл төлемнің қайтқанын қазынашылықтың өзі хабарлаған", ru: "О возврате этой выплаты сообщило само казначейство", en: "The treasury itself reports this return"}
-    fix: {kk: "Бұл қате болса, алдымен қазынашылық төлемді төленді деп хабарлауы керек.", ru: "Если это ошибка, сначала казначейство должно сообщить, что деньги выплачены.", en: "If that is a mistake, the treasury must first report the payment as paid."}
   return-not-contradicted:
     title: {kk: "Бұл қайтаруды растаудың қажеті жоқ", ru: "Этот возврат не нужно подтверждать", en: "This return needs no confirmation"}
     fix: {kk: "Қазынашылық төленді деп хабарлаған төлемді таңдаңыз.", ru: "Выберите выплату, которую казначейство считает выплаченной.", en: "Choose a payment that the treasury reports as paid."}

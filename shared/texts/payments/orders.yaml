@@ -15,6 +15,10 @@ problems:
     title: {kk: "Күн тапсырмадан немесе жолдың алдыңғы нәтижесінен ерте", ru: "День раньше поручения или предыдущего результата строки", en: "The day is before the order or the line's previous outcome"}
     detail: {kk: "Жол: {line}. Ең ерте күн: {earliest}.", ru: "Строка: {line}. Самый ранний день: {earliest}.", en: "Line: {line}. The earliest possible day is {earliest}."}
     fix: {kk: "Күнді тексеріңіз.", ru: "Проверьте день.", en: "Check the day."}
+  payment-already-returned:
+    title: {kk: "Бұл төлем қайтарылды деп жазылған", ru: "Эта выплата уже записана как возвращённая", en: "This payment is already recorded as returned"}
+    detail: {kk: "Жол: {line}.", ru: "Строка: {line}.", en: "Line: {line}."}
+    fix: {kk: "Жолды хабарламадан алып тастаңыз. Ақша шынымен жеткен болса, бөлімге дереу хабарлаңыз, әйтпесе ол қайта төленеді.", ru: "Уберите строку из сообщения. Если деньги всё же дошли, сразу сообщите в отдел, иначе их выплатят повторно.", en: "Leave the line out of the report. If the money did arrive, tell the provider at once, or it will be paid again."}
   returned-payment-was-repaid:
     title: {kk: "Алушы бұл ақшаны артық төлем ретінде қайтарған", ru: "Получатель уже вернул эти деньги как излишне выплаченные", en: "The recipient has already repaid this money as an overpayment"}
     detail: {kk: "Жол: {line}.", ru: "Строка: {line}.", en: "Line: {line}."}

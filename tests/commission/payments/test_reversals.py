@@ -232,14 +232,15 @@ class TestTreasuryContradictsReturn:
         await set_policy(district, "four-eyes", on=False)
         assert (await list_tasks(district), await pay_again(district, paid)) == ([], [(0, "1000.00")])
 
-    async def test_treasurys_latest_report_decides_whether_a_return_can_be_undone(
+    async def test_treasurys_own_return_stands_until_an_executor_undoes_it(
         self, district: District, treasury: Treasury, paid: UUID
     ) -> None:
-        for reference, outcome in enumerate(("returned", "paid", "returned", "paid")):
-            assert await treasury.report(name_pay_list(district), (1, outcome), reference=str(reference)) == []
-            is_open = outcome == "paid"
-            assert bool(await list_tasks(district)) == ("undo-sent-back" in await get_offers(district, paid)) == is_open
-            assert is_open or await undo_return(district, paid) == "return-reported-by-treasury"
+        order = name_pay_list(district)
+        assert await treasury.report(order, (1, "returned")) == []
+        assert await treasury.report(order, (1, "paid")) == [("payment-already-returned", "/lines/0/outcome")]
+        await undo_return(district, paid)
+        assert await treasury.report(order, (1, "paid")) == []
+        assert await list_tasks(district) == []
 
 
 class TestRepayments:

@@ -48,7 +48,6 @@ class EntitlementBalance:
     - `spared_payments`: for each stop of the benefit, the ordinals of the payments that the recipient may keep.
     - `revocation_stop`: the stop that carries out the head's revocation of the grant, if there is one.
     - `recorded_repayments`: the repayments that were not cancelled.
-    - `reported_returns`: the ordinals of the payments that the treasury itself reports as returned.
     - `earlier_sums`: what was paid under cancelled decisions on the same application, by month.
     - `earlier_reservations`: what those decisions reserved, by the budget's stream id.
     """
@@ -64,7 +63,6 @@ class EntitlementBalance:
     spared_payments: dict[PaymentStop, tuple[int, ...]]
     revocation_stop: PaymentStop | None
     recorded_repayments: list[Repayment]
-    reported_returns: set[int]
     earlier_sums: dict[date, Decimal]
     earlier_reservations: dict[str, Decimal]
     replaced_by: UUID | None
@@ -137,10 +135,8 @@ class EntitlementBalance:
         return [p for p in self.sent_payments if p.ordinal == ordinal and p not in self.unreturned_payments]
 
     @property
-    def cancellable_returns(self) -> list[SentPayment]:
-        """The returned payments, except those whose return the treasury itself reports."""
-        returned = (payment for payment in self.sent_payments if payment not in self.unreturned_payments)
-        return [payment for payment in returned if payment.ordinal not in self.reported_returns]
+    def returned_payments(self) -> list[SentPayment]:
+        return [payment for payment in self.sent_payments if payment not in self.unreturned_payments]
 
     def can_be_returned(self, payment: SentPayment) -> bool:
         """Return whether the bank can have returned this payment, which it cannot once the recipient has repaid it."""

@@ -21,7 +21,6 @@ from services.commission.benefits.entitlement.refusals import (
     RepaymentAlreadyRecorded,
     RepaymentExceedsDebt,
     ReturnNotContradicted,
-    ReturnReportedByTreasury,
 )
 from services.commission.benefits.entitlement.values import (
     BLANK_BENEFIT,
@@ -258,7 +257,6 @@ class Entitlement(EntitlementBalance, Aggregate):
         self.last_returned_sum = Decimal(0)
         self.return_times: dict[SentPayment, datetime] = {}
         self.returns_blocking_account: set[SentPayment] = set()
-        self.reported_returns: set[int] = set()
         self.contradicted_returns: dict[int, BankReport] = {}
         self.last_settled_contradiction: BankReport | None = None
         self.stops: list[PaymentStop] = []
@@ -349,15 +347,10 @@ class Entitlement(EntitlementBalance, Aggregate):
         self._record_payment_returned_by_bank(month, reason, by, at, details_changed, sent.ordinal, report)
 
     def cancel_return(self, ordinal: int, month: date | None, reason: Personal, by: UUID, at: datetime) -> None:
-        """Cancel the mistaken return of a payment, or of one of its months.
-
-        Raises NoReturnToCancel, or ReturnReportedByTreasury until the treasury reports the payment as paid.
-        """
+        """Cancel the mistaken return of a payment, or of one of its months. Raises NoReturnToCancel."""
         months = tuple(p.month for p in self.list_returned_parts_of_payment(ordinal) if month in (None, p.month))
         if not months:
             raise NoReturnToCancel
-        if ordinal in self.reported_returns:
-            raise ReturnReportedByTreasury
         self._record_return_cancelled(ordinal, months, reason, by, at)
 
     def confirm_return(self, ordinal: int, report: BankReport, by: UUID, at: datetime) -> None:
@@ -515,21 +508,14 @@ class Entitlement(EntitlementBalance, Aggregate):
             self.return_times[sent] = at
             if not details_changed:
                 self.returns_blocking_account.add(sent)
-            self._note_return_by_treasury(sent.ordinal, report)
 
     @event(ReturnContradicted)
     def contradict_return(self, ordinal: int, report: BankReport, by: UUID, at: datetime) -> None:
         self.contradicted_returns[ordinal] = report
-        self.reported_returns.discard(ordinal)
 
     @event(ReturnConfirmed)
     def _record_return_confirmed(self, ordinal: int, report: BankReport, by: UUID, at: datetime) -> None:
         self.contradicted_returns.pop(ordinal, None)
-        self._note_return_by_treasury(ordinal, report)
-
-    def _note_return_by_treasury(self, ordinal: int, report: BankReport | None) -> None:
-        if report and report.order:
-            self.reported_returns.add(ordinal)
 
     @event(ReturnCancelled)
     def _record_return_cancelled(

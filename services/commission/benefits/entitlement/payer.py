@@ -49,7 +49,8 @@ async def load_payers(work: UnitOfWork) -> dict[str, PayingProvider]:
         await load_regulation_editions(work.store, set(digests)),
         dict[str, PayingProvider](),
     )
-    for edition in (editions_by_digest[digest].edition for digest in digests):
+    editions = (editions_by_digest[digest].edition for digest in digests)
+    for edition in sorted(editions, key=lambda one: one.procedure.gives is None):  # payers of benefits come first
         gives, provider, zone = edition.procedure.gives, edition.procedure.provider, ZoneInfo(edition.act.zone)
         new = PayingProvider(provider.code, provider.title, zone, work.now.astimezone(zone).date())
         if pays_by_contract(edition.procedure):

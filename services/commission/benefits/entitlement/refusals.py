@@ -119,10 +119,6 @@ class NoReturnToCancel(Refused):
     field = "/payment"
 
 
-class ReturnReportedByTreasury(Refused):
-    """The return cannot be cancelled while the treasury itself reports the payment as returned."""
-
-
 class ReturnNotContradicted(Refused):
     """The return needs no confirmation, because the treasury does not report this payment as paid."""
 

@@ -101,7 +101,7 @@ async def report_outcomes(
             await _record_payment_as_paid_or_returned(work, acting, order, reported)
         except (refusals.OutcomeDateInFuture, refusals.OutcomeDateTooEarly) as refusal:
             refused.append(refusal.attach_to_field(f"/lines/{place}/on"))
-        except refusals.ReturnedPaymentWasRepaid as refusal:
+        except (refusals.PaymentAlreadyReturned, refusals.ReturnedPaymentWasRepaid) as refusal:
             refused.append(refusal.attach_to_field(f"/lines/{place}/outcome"))
     raise_combined_request_errors(refused[:MAX_LINE_ERRORS_IN_RESPONSE])
     return order.path
@@ -153,7 +153,10 @@ async def _record_payment_as_paid_or_returned(
         return
     if outcomes.is_payment_outcome_already_recorded(order.path, report):
         return
+    last_outcomes = [earlier.outcome for earlier in outcomes.list_outcomes(order.path)[-1:]]
     outcomes.record_outcome(order.path, report, get_calling_payer_agency(acting.caller).title, work.now)
+    if last_outcomes == ["returned"] and benefit.was_returned_by_bank(line):
+        raise refusals.PaymentAlreadyReturned(line=line.line)
     work.save_aggregate(outcomes)
     if not is_erased:
         await _apply_outcome_to_benefit(work, acting, order, line, benefit, report)
@@ -182,7 +185,7 @@ async def _apply_outcome_to_benefit(
     benefit: BenefitPaymentReference,
     outcome: LineOutcome,
 ) -> None:
-    """Confirm or return a benefit's payment. If it is reported as paid after a return, leave that to an executor."""
+    """Confirm or return a benefit's payment. If it is reported as paid after an executor's return, leave a task."""
     entitlement, ordinal = benefit
     reference = wrap_reference(line.case, entitlement, outcome.reference)
     report = BankReport(on=outcome.on, reference=reference, order=order.path, line=line.line)

@@ -35,6 +35,15 @@ class OutcomeDateTooEarly(Refused):
     param_names = ("line", "earliest")
 
 
+class PaymentAlreadyReturned(Refused):
+    """A treasury cannot report this payment as paid, because it has reported it as returned.
+
+    A later payment order will send the money again, unless an executor cancels the return.
+    """
+
+    param_names = ("line",)
+
+
 class ReturnedPaymentWasRepaid(Refused):
     """A treasury cannot report this payment as returned by the bank, because the recipient has already repaid it.
 

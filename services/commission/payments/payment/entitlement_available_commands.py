@@ -94,7 +94,7 @@ def _offer_to_record_returned_payment(
 
 def _offer_to_settle_returns(case: Case, entitlement: Entitlement) -> Iterator[CandidateCommand]:
     """Yield the commands that cancel a mistaken return, and that confirm one which the treasury contradicts."""
-    path_params, returned = {"entitlement": entitlement.key}, entitlement.cancellable_returns
+    path_params, returned = {"entitlement": entitlement.key}, entitlement.returned_payments
     if returned:
         has_parts = len(returned) > len({payment.ordinal for payment in returned})
         months = {"month": _list_month_choices(returned)} if has_parts else {}
