@@ -16,8 +16,9 @@ from tests.simulation.world import PAYMENTS, KnownCase
 
 AMPLE_BUDGET = {"amount": "900000000"}
 LAST_PAYDAY = date(2027, 12, 20)
-MAX_STEPS_PER_CASE = 70
-MAX_WAITS_PER_CASE = 7
+MAX_STEPS_PER_CASE = 120
+MAX_WAITS_PER_CASE = 9
+WAITS_BEFORE_CONVENING_AGAIN = 4
 MAX_PAYMENT_COMMANDS = 40
 COMMANDS_BY_CONTRACT_TASK = {
     "conflict": ("record-contract-return", "record-contract-payment"),
@@ -58,6 +59,8 @@ class Ending:
                 continue
             if (waits := waits + 1) > MAX_WAITS_PER_CASE:
                 break
+            if waits == WAITS_BEFORE_CONVENING_AGAIN and case.kind == "competition":
+                await self._clear_agendas()
             await self.player.play(Move("wait", enter={"days": 10}))
         steps = ", ".join(opened.step.code for opened in progress.open_steps)
         raise Violation(f"stuck {steps}", f"no offered command takes {case.name} further")
@@ -72,6 +75,12 @@ class Ending:
             if await self._do(await self.progress.find_next_step(other, ("admit", "send-materials"))):
                 return True
         return False
+
+    async def _clear_agendas(self) -> None:
+        """A call is ranked at one sitting, so applications that are spread over several must be convened again."""
+        for case in [case async for case in self._iter_unfinished_cases() if case.kind == "competition"]:
+            place = f"commission {case.name}"
+            await self._do(await self.progress.find_command("official", place, ("take-off-item",), [case.id]))
 
     async def _do(self, step: Step | None) -> bool:
         """Run the command with plain inputs, or else with any that it accepts."""

@@ -80,6 +80,8 @@ def _fill_documents(schema: Json) -> Any:
 def _fill_list(schema: Json, path: str) -> list[Any]:
     if schema.get("format") == "people":
         return []
+    if path == "experts":  # The others can replace one who declares a conflict of interest.
+        return list_choices(schema["items"])[:2]
     return list_choices(schema["items"]) or [fill_plainly(schema["items"], {}, path)]
 
 

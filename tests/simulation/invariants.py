@@ -13,7 +13,7 @@ from shared.contracts.commission import GrantStopped
 from shared.contracts.complaints import ComplaintDecided
 from shared.contracts.money import GrantResumed
 from shared.contracts.topics import SERVICES
-from tests.simulation.office import COMMISSION, INTAKE, Json
+from tests.simulation.office import COMMISSION, EXPERTS, INTAKE, Json
 from tests.simulation.player import Player
 from tests.simulation.violations import require
 from tests.simulation.world import PAYMENTS, KnownCase, World
@@ -23,7 +23,7 @@ QUEUES = (
     ("official", "queues/secretary"),
     *((member, "queues/member") for member in ("chair", "deputy", "member")),
     *((chair, "queues/chair") for chair in ("chair", "deputy")),
-    *((worker, "work") for worker in ("colleague", "institute", "expert", "second-expert")),
+    *((worker, "work") for worker in ("colleague", "institute", *EXPERTS)),
 )
 
 
@@ -158,12 +158,13 @@ def _check_no_quashed_ground_applies(player: Player, chain: Chain) -> None:
 
 
 def _check_bank_agrees(player: Player, chain: Chain) -> None:
-    """By the bank's record, a chain has received at most its grant, apart from what it is known to owe."""
+    """By the bank's record, a chain has received at most its grant, apart from its debt and withheld orders."""
     name = chain[0].known.chain
     received = player.bank.received[name]
     require(received >= 0, "more-returned-than-sent", f"{name} has received {received}")
     if (granted := find_granted_sum(chain)) is not None:
-        owed = sum(audited.owed for audited in chain)
+        orders = [order for audited in chain if audited.contract for order in audited.contract["orders"]]
+        owed = sum(audited.owed for audited in chain) + sum(Decimal(o["sum"]) for o in orders if o["is_withheld"])
         require(received - owed <= granted, "overpaid", f"{name} got {received} of {granted}, and owes only {owed}")
 
 

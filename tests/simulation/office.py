@@ -21,6 +21,7 @@ from tests.support.agencies import AddedAgency, add_agency
 Json = dict[str, Any]
 INTAKE, COMMISSION = "/api/intake/v1", "/api/commission/v1"
 OFFICE_ROLES = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD)
+EXPERTS = ("expert", "second-expert", "third-expert", "fourth-expert")
 ROLES_BY_OFFICIAL = {
     "official": (*OFFICE_ROLES, Role.SECRETARY),
     "colleague": OFFICE_ROLES,
@@ -29,8 +30,7 @@ ROLES_BY_OFFICIAL = {
     "deputy": (Role.MEMBER, Role.CHAIR),
     "member": (Role.MEMBER,),
     "institute": (Role.INSTITUTE_HEAD,),
-    "expert": (Role.INSTITUTE_EXPERT,),
-    "second-expert": (Role.INSTITUTE_EXPERT,),
+    **dict.fromkeys(EXPERTS, (Role.INSTITUTE_EXPERT,)),
     "auditor": (Role.AUDITOR,),
 }
 """Three hold all the office's roles, so one request finds all its work. The substitute acts if the others are barred."""

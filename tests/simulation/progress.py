@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 
 from shared.procedure.kinds import get_service_responsible_for_step_kind
 from tests.simulation.moves import Move
-from tests.simulation.office import Json
+from tests.simulation.office import EXPERTS, Json
 from tests.simulation.player import Player, needs_confirmation
 from tests.simulation.world import KnownCase
 
@@ -15,11 +15,11 @@ FORWARD_COMMANDS = (
     "conclude", "opine", "name-experts", "pass-on", "file-report", "inquire", "compute-income",
     "sign-contract", "record-signature", "complete-contract", "notify", "pay-list", "grant-service",
     "answer-objections", "announce-vote", "approve-protocol", "sign-protocol", "draw-protocol",
-    "discuss", "propose-help", "close-vote", "vote", "score", "close-ranking", "call-roll", "add-item", "convene",
+    "discuss", "propose-help", "close-vote", "vote", "score", "close-ranking", "add-item", "call-roll", "convene",
 )  # fmt: skip
 """In the order of preference."""
 LAST_RESORT_COMMANDS = (
-    "move-item", "refuse-service", "intend-refusal", "refuse", "close-case", "refuse-instead", "grant-instead",
+    "replace-expert", "refuse-service", "intend-refusal", "refuse", "close-case", "refuse-instead", "grant-instead",
 )  # fmt: skip
 ENTERED_ONCE = {
     "opine",
@@ -38,7 +38,7 @@ ACTORS_BY_STEP_KIND = {
     "decide": MEMBERS,
     "sign-protocol": MEMBERS,
     "approve-protocol": ("chair", "deputy", "official"),
-    "examine": ("institute", "expert", "second-expert"),
+    "examine": ("institute", *EXPERTS),
     "sign-contract": ("applicant", "official", "institute", "colleague", "substitute"),
 }
 Step = tuple[Move, Json]

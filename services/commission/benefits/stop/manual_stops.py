@@ -26,9 +26,11 @@ from services.commission.benefits.entitlement.updates import (
     save_recipient_with_changed_stop_reasons,
     stop_chain,
 )
+from services.commission.benefits.entitlement.values import PaymentStop
 from services.commission.benefits.recipient_list.shares import stop_benefit_for_recorded_reasons
 from services.commission.benefits.stop.handlers import resume_all_entitlements, resume_chain, stop_all_entitlements
 from shared.case.case import Case
+from shared.case.disputes.complaints import list_quashed_stops_awaiting_resumption
 from shared.case.refusals import UnknownRefusalGround
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
@@ -89,12 +91,25 @@ async def resume_stopped_benefit(
     stop = revoked if revoked and revoked.ground == command.ground else entitlement.find_payment_stop(command.ground)
     if stop is None:
         raise BenefitStopReasonNotRecorded
-    mistake = ReasonToStopBenefits(stop.ground, stop.arose, by)
-    await resume_chain(work, await load_chain(work, case, entitlement), mistake, command.reason)
-    if recipient := await _load_recipient_if_stop_is_permanent(work, case, entitlement, command.ground):
-        recipient.retract_mistaken_benefit_stop_reason(stop.ground, stop.arose, by, work.now)
+    for undone in (stop, *_list_stops_quashed_with(case, entitlement, stop)):
+        await _undo_stop(work, case, entitlement, ReasonToStopBenefits(undone.ground, undone.arose, by), command.reason)
+
+
+def _list_stops_quashed_with(case: Case, entitlement: Entitlement, stop: PaymentStop) -> list[PaymentStop]:
+    """A complaint contests a ground from a month on, which reports of several days may each have stopped."""
+    quashed = {(contested.ground, contested.since) for contested in list_quashed_stops_awaiting_resumption(case)}
+    others = (other for other in entitlement.stops if other not in (stop, entitlement.revocation_stop))
+    return [other for other in others if other.ground == stop.ground and (other.ground, other.since) in quashed]
+
+
+async def _undo_stop(
+    work: UnitOfWork, case: Case, entitlement: Entitlement, mistake: ReasonToStopBenefits, reason: str
+) -> None:
+    await resume_chain(work, await load_chain(work, case, entitlement), mistake, reason)
+    if recipient := await _load_recipient_if_stop_is_permanent(work, case, entitlement, mistake.ground):
+        recipient.retract_mistaken_benefit_stop_reason(*mistake, work.now)
         await save_recipient_with_changed_stop_reasons(work, recipient)
-        await resume_all_entitlements(work, recipient, mistake, command.reason)
+        await resume_all_entitlements(work, recipient, mistake, reason)
 
 
 async def _load_recipient_if_stop_is_permanent(

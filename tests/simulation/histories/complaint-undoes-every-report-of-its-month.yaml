@@ -1,0 +1,9 @@
+- {do: register, at: counter direct, enter: {applicant.number: person-1, project.title: A}, name: A}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: send-registry, at: payments}
+- {do: wait, enter: {days: 1}}
+- {do: send-registry, at: payments}
+- {do: register-complaint, at: intake A}
+- {do: satisfy-complaint, at: intake A}
+- {do: draw-pay-list, at: payments}
