@@ -13,7 +13,11 @@ SELECT_APPLICATION_SCANS_SQL = """select filed.stream, file #>> '{}',
       '$.documents[*].digest', '$.documents[*].more_digests[*]', '$.digests[*]']::jsonpath[]) path,
     jsonb_path_query(filed.data::jsonb, path) file
   where filed.type in ('application.registered', 'application.package-corrected', 'application.brought',
-    'application.representative-named', 'application.sent')"""
+    'application.representative-named', 'application.sent')
+    and not exists(select from events removed
+      where removed.stream = filed.stream and removed.version > filed.version
+        and removed.type = 'application.scan-removed' and removed.data::jsonb ->> 'digest' = file #>> '{}')"""
+"""Selects the filed scans, except those that an official removed afterwards, because their files are deleted."""
 SELECT_CONTRACT_SCANS_SQL = f"""select signed.stream, scan #>> '{{}}', issued.owner
   from events signed join ({SELECT_ISSUED_DOCUMENT_FILES_SQL}) issued on issued.place = replace(signed.stream, ':', '/'),
     unnest(array['$.signature.scan', '$.signature.more_scans[*]']::jsonpath[]) path,

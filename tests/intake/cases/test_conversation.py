@@ -11,6 +11,7 @@ from services.intake.cases.conversation.refusals import TooManyUnansweredMessage
 from shared.contracts.personal import Personal
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import Role
+from shared.kernel.checks.signed_documents import find_documents_with_missing_file
 from tests.intake.intake_client import IIN, MONDAY, OTHER_IIN, IntakeClient, applicant_body, package_body
 from tests.support.waiting import eventually
 
@@ -135,6 +136,7 @@ async def test_removed_scan_is_gone_and_its_file_is_deleted_with_its_last_use(co
     assert (await second.post(f"{scan}/removal", REASON)).is_success
     await wait_for_reactions(counter)
     assert not await second.is_file_stored()
+    assert await find_documents_with_missing_file(counter.node.store, counter.node.vault, "", 10) == ([], None)
 
     await counter.upload(CARD)
     again = {"documents": [{"code": "identity", "digest": second.digest}]}
