@@ -25,6 +25,8 @@ COMMANDS_BY_CONTRACT_TASK = {
     "withheld": ("record-contract-return",),
     "due": ("set-contract-account",),
 }
+CORRECTIONS = ("refuse-instead",)
+"""These end a hearing about correcting a grant, which blocks the notice."""
 UNBLOCKING_COMMANDS = ("confirm-sent-back", "hand-over", "name-account")
 
 
@@ -71,16 +73,27 @@ class Ending:
         for names in (FORWARD_COMMANDS, LAST_RESORT_COMMANDS):
             if await self._do(await self.progress.find_next_step(case, names)):
                 return True
+        if await self._do(await self.progress.find_command("official", f"commission {case.name}", CORRECTIONS)):
+            return True
         for other in others:
             if await self._do(await self.progress.find_next_step(other, ("admit", "send-materials"))):
                 return True
         return False
 
     async def _clear_agendas(self) -> None:
-        """A call is ranked at one sitting, so applications that are spread over several must be convened again."""
+        """A call is ranked at one sitting, so applications that are spread over several must be convened again.
+
+        Only its executor may move an application that has one, so those who took an item off convene.
+        """
+        convenings = {}
         for case in [case async for case in self._iter_unfinished_cases() if case.kind == "competition"]:
             place = f"commission {case.name}"
-            await self._do(await self.progress.find_command("official", place, ("take-off-item",), [case.id]))
+            for official in OFFICIALS:
+                if await self._do(await self.progress.find_command(official, place, ("take-off-item",), [case.id])):
+                    convenings[official] = place
+        for official in reversed(OFFICIALS):
+            if official in convenings:
+                await self._do(await self.progress.find_command(official, convenings[official], ("convene",)))
 
     async def _do(self, step: Step | None) -> bool:
         """Run the command with plain inputs, or else with any that it accepts."""

@@ -1,7 +1,10 @@
 """The costly invariants: every page and document opens, and `reglament verify` is clean."""
 
+import asyncio
+
 from reglament.client.client import Client
 from reglament.client.verify import Verification
+from shared.case.annulment import is_annulled
 from shared.contracts.topics import READERS
 from tests.simulation.acts import PROVIDER
 from tests.simulation.violations import require
@@ -20,7 +23,10 @@ async def inspect_installation(world: World) -> None:
 
 
 async def _open_page(world: World, token: str, path: str) -> None:
+    earlier_tasks = asyncio.all_tasks()
     response = await world.office.system.http.get(path, headers={"Cookie": f"session={token}"})
+    if response.is_error and (reads := asyncio.all_tasks() - earlier_tasks):
+        await asyncio.wait(reads, timeout=2)  # A failed page leaves reads running, which would reach the next history.
     world.office.system.http.cookies.clear()
     errors = "; ".join(world.office.system.logged_errors)
     require(response.status_code == 200, "page", f"{path} answered {response.status_code} {errors}")
@@ -28,7 +34,8 @@ async def _open_page(world: World, token: str, path: str) -> None:
 
 async def _open_pages_of_case(world: World, case: KnownCase) -> None:
     official = world.office.tokens["official"]
-    await _open_page(world, world.get_token("applicant", f"intake {case.name}"), f"/cases/{case.id}")
+    if not is_annulled(await world.load(case)):  # An annulled case leaves the account of the wrongly named person.
+        await _open_page(world, world.get_token("applicant", f"intake {case.name}"), f"/cases/{case.id}")
     await _open_page(world, official, f"/cases/{case.id}")
     if case.sitting:
         await _open_page(world, official, f"/sittings/{case.sitting}")

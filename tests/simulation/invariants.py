@@ -14,7 +14,7 @@ from shared.contracts.complaints import ComplaintDecided
 from shared.contracts.money import GrantResumed
 from shared.contracts.topics import SERVICES
 from tests.simulation.office import COMMISSION, EXPERTS, INTAKE, Json
-from tests.simulation.player import Player
+from tests.simulation.player import Player, SentCommand
 from tests.simulation.violations import require
 from tests.simulation.world import PAYMENTS, KnownCase, World
 
@@ -23,7 +23,7 @@ QUEUES = (
     ("official", "queues/secretary"),
     *((member, "queues/member") for member in ("chair", "deputy", "member")),
     *((chair, "queues/chair") for chair in ("chair", "deputy")),
-    *((worker, "work") for worker in ("colleague", "institute", *EXPERTS)),
+    *((worker, "work") for worker in ("colleague", "substitute", "institute", *EXPERTS)),
 )
 
 
@@ -151,10 +151,15 @@ def _check_no_quashed_ground_applies(player: Player, chain: Chain) -> None:
     for won in (e for e in events if isinstance(e.body, ComplaintDecided) and e.body.about == "stop"):
         if won.body.outcome == "cancelled" and any(isinstance(e.body, GrantResumed) and e.at == won.at for e in events):
             ground = [stop for stop in stops if stop.at < won.at][-1].body.ground
-            reports = [sent.at for sent in player.sent if sent.body.get("ground") == ground and sent.at > won.at]
+            reports = [sent.at for sent in player.sent if _get_reported_ground(sent) == ground and sent.at > won.at]
             again = [stop for stop in stops if stop.body.ground == ground and won.at < stop.at]
             is_back = again and not any(reported <= again[0].at for reported in reports)
             require(not is_back, "quashed-stop-is-back", f"{chain[0].known.chain} is stopped again for {ground}")
+
+
+def _get_reported_ground(sent: SentCommand) -> str | None:
+    """A revocation names no ground, but stops the benefit for unreliable data."""
+    return "unreliable-data" if sent.move.do == "revoke-grant" else sent.body.get("ground")
 
 
 def _check_bank_agrees(player: Player, chain: Chain) -> None:

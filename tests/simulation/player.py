@@ -21,7 +21,9 @@ from tests.simulation.violations import Violation, require
 from tests.simulation.world import World
 
 MAX_INPUTS_TRIED = 200
-COMMANDS_THAT_MAY_REPEAT_AN_ENTRY = {"vote", "score", "discuss", "propose-help", "propose-sum", "opine"}
+COMMANDS_THAT_MAY_REPEAT_AN_ENTRY = {
+    "vote", "score", "discuss", "propose-help", "propose-sum", "opine", "complete-contract",
+}  # fmt: skip
 """These belong to a step, but entering the same values again rightly changes nothing."""
 COMMANDS_FOR_WHICH_NO_INPUT_MAY_FIT = {
     "lift-circumstance", "send-registry", "tell-circumstance", "record-share-sent-back", "register", "register-again",
