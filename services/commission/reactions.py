@@ -9,8 +9,8 @@ from services.commission.benefits.recipient_list.granting import (
 )
 from services.commission.benefits.recipient_list.unbanked import when_list_is_paid_then_hold_next_batch
 from services.commission.benefits.stop.cancelled_stops import when_stop_is_cancelled_then_resume_benefit
+from services.commission.chain_updates import when_case_changes_then_update_its_chain
 from services.commission.contract.handlers import close_contract_if_decision_was_cancelled
-from services.commission.disputed_debts import when_dispute_may_change_then_tell_other_cases
 from services.commission.payments.contract.account import (
     when_account_changes_then_update_contract_money,
     when_payment_details_are_corrected_then_change_contract_account,
@@ -25,8 +25,8 @@ from shared.case.case import Case
 from shared.case.erasure import when_a_person_is_erased_then_remove_their_documents
 from shared.case.loading import load_case
 from shared.case.withdrawal import answer_withdrawal_requests, get_events_that_trigger_withdrawal_check
-from shared.contracts.commission import ApplicationDetermined, GrantStopped
-from shared.contracts.complaints import ComplaintDecided, ComplaintDecisionRetracted, ComplaintRegistered
+from shared.contracts.commission import ApplicationDetermined, ContractSigned, GrantStopped
+from shared.contracts.complaints import ComplaintDecided
 from shared.contracts.intake import ApplicantErased
 from shared.contracts.money import GrantResumed, StandingChanged
 from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetailsChanged
@@ -55,22 +55,6 @@ async def when_complaint_is_decided_then_carry_it_out(work: UnitOfWork, row: Eve
     await when_stop_is_cancelled_then_resume_benefit(work, row)
     await when_revocation_is_quashed_then_restore_grant(work, row)
     await close_contract_if_decision_was_cancelled(work, await load_case(work, row.subject or ""))
-    await when_dispute_may_change_then_tell_other_cases(work, row)
-
-
-async def when_complaint_is_opened_then_suspend_debts(work: UnitOfWork, row: EventRow) -> None:
-    await when_case_changes_then_answer_withdrawal_request(work, row)
-    await when_dispute_may_change_then_tell_other_cases(work, row)
-
-
-async def when_grant_is_revoked_then_claim_debts(work: UnitOfWork, row: EventRow) -> None:
-    await when_grant_is_revoked_then_stop_paying(work, row)
-    await when_dispute_may_change_then_tell_other_cases(work, row)
-
-
-async def when_details_are_given_then_apply_correction(work: UnitOfWork, row: EventRow) -> None:
-    await when_payment_details_are_corrected_then_change_them(work, row)
-    await when_payment_details_are_corrected_then_change_contract_account(work, row)
 
 
 async def _undo_work_on_withdrawn_case(work: UnitOfWork, case: Case) -> None:
@@ -81,23 +65,34 @@ async def _undo_work_on_withdrawn_case(work: UnitOfWork, case: Case) -> None:
         await revoke_benefit(work, case, case.procedure.gives, determined.happened_at)
 
 
+def _combine(*reactions: Reaction) -> Reaction:
+    """Return a reaction about a case that runs these in order, and then updates the other cases of its application."""
+
+    async def react(work: UnitOfWork, row: EventRow) -> None:
+        for reaction in (*reactions, when_case_changes_then_update_its_chain):
+            await reaction(work, row)
+
+    return react
+
+
 REACTIONS_BY_EVENT_NAME: dict[str, Reaction] = {
     **dict.fromkeys(
-        get_events_that_trigger_withdrawal_check("commission"), when_case_changes_then_answer_withdrawal_request
+        get_events_that_trigger_withdrawal_check("commission"),
+        _combine(when_case_changes_then_answer_withdrawal_request),
     ),
-    ApplicationDetermined.name(): when_recipient_list_is_approved_then_grant_first_batch,
+    **dict.fromkeys(
+        (e.name() for e in (GrantStopped, GrantResumed, StandingChanged, ContractSigned, ContractBalanceChanged)),
+        when_case_changes_then_update_its_chain,
+    ),
+    ApplicationDetermined.name(): _combine(when_recipient_list_is_approved_then_grant_first_batch),
+    ApplicantDetailsGiven.name(): _combine(
+        when_payment_details_are_corrected_then_change_them,
+        when_payment_details_are_corrected_then_change_contract_account,
+    ),
+    PaymentDetailsChanged.name(): _combine(when_account_changes_then_update_contract_money),
+    GrantRevoked.name(): _combine(when_grant_is_revoked_then_stop_paying),
+    ComplaintDecided.name(): _combine(when_complaint_is_decided_then_carry_it_out),
     PeopleGranted.name(): when_recipient_batch_is_granted_then_grant_next,
     **dict.fromkeys((ListPaid.name(), PeopleHeld.name()), when_list_is_paid_then_hold_next_batch),
-    ApplicantDetailsGiven.name(): when_details_are_given_then_apply_correction,
-    PaymentDetailsChanged.name(): when_account_changes_then_update_contract_money,
-    GrantRevoked.name(): when_grant_is_revoked_then_claim_debts,
-    **dict.fromkeys(
-        (ComplaintRegistered.name(), ComplaintDecisionRetracted.name()), when_complaint_is_opened_then_suspend_debts
-    ),
-    **dict.fromkeys(
-        (event.name() for event in (GrantStopped, GrantResumed, StandingChanged, ContractBalanceChanged)),
-        when_dispute_may_change_then_tell_other_cases,
-    ),
-    ComplaintDecided.name(): when_complaint_is_decided_then_carry_it_out,
     ApplicantErased.name(): when_a_person_is_erased_then_remove_their_documents,
 }

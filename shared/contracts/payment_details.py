@@ -40,12 +40,14 @@ class PaymentDetailsChanged(CaseFact):
     - `by`: the official who entered the details, or the applicant who entered them for a contract.
     - `confirmed_by`: the second official, if the provider requires one.
     - `correction`: the id of the `ApplicantDetailsGiven` event, if the change is a correction of the registration.
+    - `entered_in`: the case in which the change was made. It is published in every case of that application.
     """
 
     payment: PaymentDetails
     by: UUID
     confirmed_by: UUID | None = None
     correction: UUID | None = None
+    entered_in: UUID | None = None
 
 
 class PaymentHeld(CaseFact):

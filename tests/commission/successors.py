@@ -31,10 +31,10 @@ async def load_current_case(district: District, application: UUID) -> Case:
     return await load_case(await district.office.node.begin_unit_of_work(), application)
 
 
-async def create_successor(district: District, application: UUID) -> UUID:
-    """Register and admit the successor of a case, now and after the applicant's complaint."""
+async def create_successor(district: District, application: UUID, seen: Case | None = None) -> UUID:
+    """Register and admit the successor of a case, now and after a complaint. `seen` is intake's stale copy of the case."""
     office, successor, at = district.office, uuid4(), district.office.clock.at
-    case = await load_current_case(district, application)
+    case = seen or await load_current_case(district, application)
     registration = build_successor_registration(case, f"SZK/2016/{successor.hex[:6]}", at, after_complaint=True)
     draft = registration_to_integration_event(registration)
     provisional = Case("intake", str(successor), [CaseEvent(uuid4(), "intake", 0, "", draft)], draft, case.published)

@@ -61,8 +61,8 @@ class Ending:
                 continue
             if (waits := waits + 1) > MAX_WAITS_PER_CASE:
                 break
-            if waits == WAITS_BEFORE_CONVENING_AGAIN and case.kind == "competition":
-                await self._clear_agendas()
+            if waits == WAITS_BEFORE_CONVENING_AGAIN:
+                await self._clear_agendas(case.kind)
             await self.player.play(Move("wait", enter={"days": 10}))
         steps = ", ".join(opened.step.code for opened in progress.open_steps)
         raise Violation(f"stuck {steps}", f"no offered command takes {case.name} further")
@@ -80,13 +80,13 @@ class Ending:
                 return True
         return False
 
-    async def _clear_agendas(self) -> None:
-        """A call is ranked at one sitting, so applications that are spread over several must be convened again.
+    async def _clear_agendas(self, kind: str) -> None:
+        """Start again at one new sitting. The old one may lack a quorum, or have only a part of a call's applications.
 
         Only its executor may move an application that has one, so those who took an item off convene.
         """
         convenings = {}
-        for case in [case async for case in self._iter_unfinished_cases() if case.kind == "competition"]:
+        for case in [case async for case in self._iter_unfinished_cases() if case.kind == kind]:
             place = f"commission {case.name}"
             for official in OFFICIALS:
                 if await self._do(await self.progress.find_command(official, place, ("take-off-item",), [case.id])):

@@ -7,11 +7,13 @@ from decimal import Decimal
 from services.intake.agencies.feed.projections import FEED_NAME
 from shared.case.annulment import is_annulled
 from shared.case.case import Case
-from shared.case.disputes.complaints import is_benefit_resumption_awaited, list_complaints
+from shared.case.disputes.complaints import (
+    find_contested_decision_to_stop_benefit,
+    is_benefit_resumption_awaited,
+    list_complaints,
+)
 from shared.case.money.payment_status import get_granted_benefit
 from shared.contracts.commission import GrantStopped
-from shared.contracts.complaints import ComplaintDecided
-from shared.contracts.money import GrantResumed
 from shared.contracts.topics import SERVICES
 from tests.simulation.office import COMMISSION, EXPERTS, INTAKE, Json
 from tests.simulation.player import Player, SentCommand
@@ -25,6 +27,7 @@ QUEUES = (
     *((chair, "queues/chair") for chair in ("chair", "deputy")),
     *((worker, "work") for worker in ("colleague", "substitute", "institute", *EXPERTS)),
 )
+REPORTING_COMMANDS = ("stop-payments", "stop-right", "tell-circumstance", "send-registry")
 
 
 @dataclass
@@ -145,21 +148,33 @@ def _check_chain_stops_as_a_whole(chain: Chain) -> None:
 
 
 def _check_no_quashed_ground_applies(player: Player, chain: Chain) -> None:
-    """A ground is quashed if a benefit resumed after a won complaint. Only a new report can stop it on that ground."""
+    """After a won complaint, only a report that it could not contest stops the benefit on that ground again.
+
+    That is a later report, or one that had not touched the chain. A revocation is a decision of its own.
+    """
     events = sorted((e for audited in chain for e in audited.case.events.values()), key=lambda e: (e.at, e.version))
-    stops = [event for event in events if isinstance(event.body, GrantStopped)]
-    for won in (e for e in events if isinstance(e.body, ComplaintDecided) and e.body.about == "stop"):
-        if won.body.outcome == "cancelled" and any(isinstance(e.body, GrantResumed) and e.at == won.at for e in events):
-            ground = [stop for stop in stops if stop.at < won.at][-1].body.ground
-            reports = [sent.at for sent in player.sent if _get_reported_ground(sent) == ground and sent.at > won.at]
-            again = [stop for stop in stops if stop.body.ground == ground and won.at < stop.at]
-            is_back = again and not any(reported <= again[0].at for reported in reports)
-            require(not is_back, "quashed-stop-is-back", f"{chain[0].known.chain} is stopped again for {ground}")
+    stops = [e for e in events if isinstance(e.body, GrantStopped) and not e.body.standing.is_revoked]
+    busy_times = {event.at for event in events}
+    for audited in chain:
+        for complaint in list_complaints(audited.case):
+            quashed = find_contested_decision_to_stop_benefit(audited.case, complaint)
+            if not (quashed and complaint.outcome == "cancelled"):
+                continue
+            again = [s for s in stops if (s.body.ground, s.body.since) == (quashed.ground, quashed.since)]
+            again = [s for s in again if s.at > complaint.ended_at]
+            if again and not is_benefit_resumption_awaited(audited.case, complaint):
+                reports = [s.at for s in player.sent if _reports(player.world, s, quashed.ground, audited)]
+                is_new = any(at <= again[0].at and (at > complaint.ended_at or at not in busy_times) for at in reports)
+                require(is_new, "quashed-stop-is-back", f"{audited.known.chain} is stopped again for {quashed.ground}")
 
 
-def _get_reported_ground(sent: SentCommand) -> str | None:
-    """A revocation names no ground, but stops the benefit for unreliable data."""
-    return "unreliable-data" if sent.move.do == "revoke-grant" else sent.body.get("ground")
+def _reports(world: World, sent: SentCommand, ground: str, about: AuditedCase) -> bool:
+    if sent.body.get("ground") != ground or sent.move.do not in REPORTING_COMMANDS:
+        return False
+    if number := sent.body.get("number"):
+        return number == about.case.registered.applicant.number.text
+    named = world.cases.get(sent.move.at.partition(" ")[2].partition(" ")[0])
+    return named is None or named.kind == "list" or named.applicant == about.known.applicant
 
 
 def _check_bank_agrees(player: Player, chain: Chain) -> None:

@@ -30,6 +30,7 @@ ENTERED_ONCE = {
     "complete-contract",
     "propose-people",
     "copy-people",
+    "answer-objections",
 }
 """These stay on offer after they were done."""
 OFFICIALS = ("official", "colleague", "substitute")

@@ -14,7 +14,6 @@ from shared.case.loading import load_case
 from shared.case.money.payment_details import get_payment_details_filed_with_application
 from shared.case.refusals import UnknownApplication
 from shared.case.successors import find_decision_cancelled_event, get_original_application_id
-from shared.contracts.commission import ContractSigned
 from shared.contracts.payment_details import PaymentDetails, PaymentDetailsChanged
 from shared.contracts.personal import Personal
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -73,12 +72,14 @@ async def load_latest_account(work: UnitOfWork, case: Case) -> PaymentDetails | 
 
 
 async def record_account_change(work: UnitOfWork, case: Case, change: PaymentDetailsChange) -> list[Case]:
-    """Publish the change in this case and in the application's other cases that may pay, and return those cases."""
-    chain = await load_cases_of_application(work, case)  # a successor that arrives later inherits the account
-    paying = [one for one in chain if one is case or not one.progress.ended or one.get_latest_event(ContractSigned)]
-    for one in paying:
+    """Publish the change in all cases of the application, and return them."""
+    chain, change = (
+        await load_cases_of_application(work, case),
+        change.model_copy(update={"entered_in": case.application}),
+    )
+    for one in chain:
         work.record_integration_event(one.subject, PaymentDetailsChanged(**dict(change)))
-    return paying
+    return chain
 
 
 def build_request_to_confirm_account(

@@ -37,7 +37,7 @@ def select_payment_message(case: Case, body: CaseFact) -> tuple[str, Mapping[str
             return "grant-payment-returned", {"sum": format_money_for_message(body.sum)}
         case ContractBalanceChanged():
             return _select_contract_balance_message(case, body)
-        case PaymentDetailsChanged(payment=details):
+        case PaymentDetailsChanged(payment=details) if body.entered_in in (None, case.application):
             return ("cash-chosen", {}) if details.cash else ("account-changed", {"account": details.account_ending})
         case PaymentHeld():
             return "payment-held", {}

@@ -187,21 +187,36 @@ def find_contested_decision_to_stop_benefit(case: Case, complaint: CaseComplaint
 def is_benefit_resumption_awaited(case: Case, complaint: CaseComplaint) -> bool:
     """Return whether a complaint against stopping a benefit was upheld, but the benefit has not been resumed yet.
 
-    Return False if a different stop has replaced the contested one. A revocation only postpones the resumption until it
-    is undone. A complaint against a revocation counts too.
+    Return False if a different stop was in force at the ruling, or came into force since. A revocation only postpones the
+    resumption until it is undone. A complaint against a revocation counts too.
     """
     if complaint.about == "revocation":
         return complaint.outcome == "cancelled" and _is_still_revoked(case, complaint)
-    stop = find_contested_decision_to_stop_benefit(case, complaint) if complaint.outcome == "cancelled" else None
-    if stop is None or complaint.registered.contested is None or is_money_revoked(case):
+    if (stop := find_stop_quashed_before_resumption(case, complaint)) is None or is_money_revoked(case):
         return False
-    version = case.events[complaint.registered.contested].version
-    return not any(
-        isinstance(body, GrantResumed)
-        or (isinstance(body, GrantStopped) and (body.ground, body.since) != (stop.ground, stop.since))
-        for body in (event.body for event in case.events.values() if event.version > version)
-        if not _states_revocation(body)
+    later, ruled_at = _list_changes_since_contested_stop(case, complaint), complaint.decisions[-1].happened_at
+    in_force = [change for change in later if change.happened_at <= ruled_at][-1:]
+    in_force += [change for change in later if change.happened_at > ruled_at]
+    return all(
+        isinstance(one, GrantStopped) and (one.ground, one.since) == (stop.ground, stop.since) for one in in_force
     )
+
+
+def find_stop_quashed_before_resumption(case: Case, complaint: CaseComplaint) -> GrantStopped | None:
+    """Return the stop that a satisfied complaint contested, unless the benefit has been resumed since that stop."""
+    stop = find_contested_decision_to_stop_benefit(case, complaint) if complaint.outcome == "cancelled" else None
+    is_resumed = stop and any(isinstance(c, GrantResumed) for c in _list_changes_since_contested_stop(case, complaint))
+    return None if is_resumed else stop
+
+
+def _list_changes_since_contested_stop(case: Case, complaint: CaseComplaint) -> list[GrantStopped | GrantResumed]:
+    """Return the later stops and resumptions in order, without those of a revocation."""
+    assert complaint.registered.contested
+    version = case.events[complaint.registered.contested].version
+    later = sorted(
+        (event for event in case.events.values() if event.version > version), key=lambda event: event.version
+    )
+    return [e.body for e in later if isinstance(e.body, GrantStopped | GrantResumed) and not _states_revocation(e.body)]
 
 
 def is_money_revoked(case: Case) -> bool:

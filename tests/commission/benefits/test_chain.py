@@ -5,6 +5,7 @@ The district's applications arrive on 11 April 2016 and are first decided on the
 
 from collections.abc import Callable
 from datetime import UTC, date, datetime
+from functools import partial
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -13,8 +14,10 @@ import pytest
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.updates import save_entitlement_and_budget_on_exit
-from shared.case.disputes.complaints import list_quashed_stops_awaiting_resumption
+from services.notification.cabinet.payment_messages import select_payment_message
+from shared.case.disputes.complaints import is_overpayment_debt_disputed, list_quashed_stops_awaiting_resumption
 from shared.case.disputes.grievances import list_contestable_decisions
+from shared.case.money.payment_details import get_payment_details
 from shared.contracts.commission import GrantStopped
 from shared.contracts.complaints import ComplaintDecided, ComplaintRegistered, ComplaintSubject
 from shared.contracts.money import StandingChanged
@@ -184,6 +187,33 @@ class TestStops:
         assert await list_stopped(district, old, new) == [False, False]
         assert await stop(district, new, "death", "2016-04-16") is None
 
+    @pytest.mark.parametrize("is_undone_first", [False, True])
+    async def test_quashed_stop_does_not_come_back_from_behind_another(
+        self, district: District, is_undone_first: bool
+    ) -> None:
+        office, grant = district.office, await district.create_grant(0, "monthly", count="100")
+        district.set_date(6, 20)
+        await stop(district, grant, "moved-away", "2016-06-15")
+        filed = await complain(office, grant, "stop")
+        await stop(district, grant, "institution", "2016-05-15")
+        steps = [
+            partial(decide, office, grant, filed),
+            partial(office.post_ok, EXECUTOR, f"/entitlements/{grant}/resumption", ground="institution", reason="-"),
+        ]
+        for step in reversed(steps) if is_undone_first else steps:
+            await step()
+        assert await district.get_reserved_and_owed() == ("900.00", "0.00")
+        assert await stop(district, grant, "moved-away", "2016-06-15") == "stop-was-quashed"
+
+    async def test_open_complaint_reaches_a_successor_before_its_notice(self, district: District) -> None:
+        await district.publish_edition(False, what=BENEFITS, once_a_year=None, notifies=True)
+        old = await district.create_grant(0, "monthly", count="100")
+        await stop(district, old, "moved-away", "2016-04-15")
+        await complain(district.office, old, "stop")
+        new = await replace_grant(district, old, "monthly", count="200")
+        await district.office.wait_until_processed()
+        assert is_overpayment_debt_disputed(await load_current_case(district, new))
+
     async def test_successor_takes_over_a_stop_that_only_an_official_can_make(self, district: District) -> None:
         old = await district.create_grant(0, "monthly", count="100")
         await stop(district, old, "moved-away", "2016-03-01")
@@ -278,6 +308,17 @@ class TestAccount:
         changed = (await load_current_case(district, successor)).get_latest_event(PaymentDetailsChanged)
         assert changed
         assert changed.payment.account_ending == IBAN[-4:]
+
+    async def test_late_successor_gets_the_account_without_a_second_message(self, district: District) -> None:
+        old = await district.create_grant(0, "monthly", count="100")
+        seen = await load_current_case(district, old)
+        await district.office.put(EXECUTOR, f"/entitlements/{old}/account", iban=IBAN)
+        successor = await create_successor(district, old, seen)
+        await district.office.wait_until_processed()
+        cases = [await load_current_case(district, application) for application in (old, successor)]
+        assert [get_payment_details(case).account_ending for case in cases] == [IBAN[-4:]] * 2
+        messages = [select_payment_message(case, case.get_latest_event(PaymentDetailsChanged)) for case in cases]
+        assert messages == [("account-changed", {"account": IBAN[-4:]}), None]
 
     async def test_newer_request_replaces_one_in_another_case(self, district: District) -> None:
         old = await district.create_grant(0, "monthly", count="100")

@@ -262,6 +262,7 @@ class Entitlement(EntitlementBalance, Aggregate):
         self.stops: list[PaymentStop] = []
         self.spared_payments: dict[PaymentStop, tuple[int, ...]] = {}
         self.stop_authors: dict[PaymentStop, UUID] = {}
+        self.stop_times: dict[PaymentStop, datetime] = {}
         self.revocation_stop: PaymentStop | None = None
         self.undone_stops: set[tuple[str, date]] = set()
         self.quashed_stops: set[tuple[str, date]] = set()
@@ -538,7 +539,7 @@ class Entitlement(EntitlementBalance, Aggregate):
         self.stops.append(stop)
         if is_revocation:
             self.revocation_stop = stop
-        self.spared_payments[stop], self.stop_authors[stop] = spared, by
+        self.spared_payments[stop], self.stop_authors[stop], self.stop_times[stop] = spared, by, at
 
     @event(BenefitResumed)
     def _record_benefit_resumed(

@@ -100,6 +100,7 @@ async def load_benefit_recipients(work: UnitOfWork, provider: str, marks: Sequen
 
 async def change_payment_details(work: UnitOfWork, chain: BenefitChain, change: PaymentDetailsChange) -> None:
     """Record new payment details in every case of a chain: on its benefit or, if none is granted, on the case itself."""
+    change = change.model_copy(update={"entered_in": chain.case.application})
     for case, entitlement in chain.links:
         if entitlement:
             async with save_entitlement_and_budget_on_exit(work, entitlement):

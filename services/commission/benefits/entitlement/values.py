@@ -46,6 +46,7 @@ class PaymentDetailsChange(BaseModel):
     happened_at: datetime
     confirmed_by: UUID | None = None
     correction: UUID | None = None
+    entered_in: UUID | None = None
 
 
 class SentPayment(NamedTuple):

@@ -1,5 +1,6 @@
 """Resumes a stopped benefit after a successful complaint has cancelled the decision to stop it."""
 
+from contextlib import suppress
 from functools import partial
 from uuid import UUID
 
@@ -8,21 +9,26 @@ from services.commission.benefits.confirmation.handlers import (
     queue_for_confirmation,
     run_command_without_commit,
 )
+from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.commands import ResumePayments
 from services.commission.benefits.entitlement.four_eyes import build_entitlement_confirmation_request
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
+from services.commission.benefits.entitlement.recipient import ReasonToStopBenefits
 from services.commission.benefits.entitlement.refusals import (
     InsufficientBudget,
     MonthsAlreadyCoveredByLaterGrant,
     OverpaymentAlreadyRepaid,
 )
+from services.commission.benefits.stop.handlers import resume_chain
 from services.commission.benefits.stop.manual_stops import resume_stopped_benefit
 from shared.case.disputes.complaints import (
+    CaseComplaint,
     find_complaint,
-    find_contested_decision_to_stop_benefit,
+    find_stop_quashed_before_resumption,
     is_benefit_resumption_awaited,
 )
 from shared.case.loading import load_case
+from shared.contracts.commission import GrantStopped
 from shared.contracts.complaints import ComplaintDecided
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
@@ -46,8 +52,14 @@ async def when_stop_is_cancelled_then_resume_benefit(work: UnitOfWork, row: Even
     case = await load_case(work, row.subject or "")
     if (complaint := find_complaint(case, decided.complaint)) is None:  # each event type has its own topic
         raise EventDependencyMissing(case.subject)
-    stop, author = find_contested_decision_to_stop_benefit(case, complaint), case.events[row.id].author
-    if not (stop and author and is_benefit_resumption_awaited(case, complaint)):
+    stop, author = find_stop_quashed_before_resumption(case, complaint), case.events[row.id].author
+    if not (stop and author) or case.is_erased:
+        return
+    if not is_benefit_resumption_awaited(case, complaint):
+        undo = partial(_undo_replaced_stop, application=case.application, quashed=stop, complaint=complaint, by=author)
+        with suppress(*ERRORS_PREVENTING_BENEFIT_RESUMPTION):
+            await run_command_without_commit(work, undo)
+            await undo(work)
         return
     command = ResumePayments(ground=stop.ground, reason=complaint.number)
     resume = partial(_load_and_resume_benefit, application=case.application, command=command, by=author)
@@ -66,4 +78,23 @@ async def when_stop_is_cancelled_then_resume_benefit(work: UnitOfWork, row: Even
 
 async def _load_and_resume_benefit(work: UnitOfWork, application: UUID, command: ResumePayments, by: UUID) -> str:
     await resume_stopped_benefit(work, *await load_entitlement_with_case(work, application), command, by)
+    return str(application)
+
+
+async def _undo_replaced_stop(
+    work: UnitOfWork, application: UUID, quashed: GrantStopped, complaint: CaseComplaint, by: UUID
+) -> str:
+    """Undo a quashed stop behind the one in force, so that it cannot come back when that one is undone.
+
+    The benefit stays stopped, so no second official is asked.
+    """
+    case, entitlement = await load_entitlement_with_case(work, application)
+    for stop in sorted(other for other in entitlement.stops if other != entitlement.revocation_stop)[1:]:
+        is_contested = (stop.ground, stop.since) == (quashed.ground, quashed.since)
+        if is_contested and entitlement.stop_times[stop] <= complaint.decisions[-1].happened_at:
+            chain, mistake = (
+                await load_chain(work, case, entitlement),
+                ReasonToStopBenefits(stop.ground, stop.arose, by),
+            )
+            await resume_chain(work, chain, mistake, complaint.number, is_quashed=True)
     return str(application)

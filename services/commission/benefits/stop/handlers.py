@@ -184,7 +184,9 @@ async def resume_all_entitlements(
             await resume_chain(work, await load_chain(work, case, entitlement), mistake, reason)
 
 
-async def resume_chain(work: UnitOfWork, chain: BenefitChain, mistake: ReasonToStopBenefits, reason: str) -> None:
+async def resume_chain(
+    work: UnitOfWork, chain: BenefitChain, mistake: ReasonToStopBenefits, reason: str, *, is_quashed: bool = False
+) -> None:
     """Undo a stop in every case of a chain, in the name of `mistake.by`.
 
     Annulled benefits are included, because a corrected decision can grant them again. Raises GrantIsRevoked, before any
@@ -198,7 +200,7 @@ async def resume_chain(work: UnitOfWork, chain: BenefitChain, mistake: ReasonToS
     is_revocation = any(stop == entitlement.revocation_stop for _, entitlement, stop in stopped)
     if is_revocation and await is_revoked_in_chain(work, chain.case):
         raise GrantIsRevoked
-    is_quashed = any(
+    is_quashed |= any(
         (contested.ground, contested.since) == (stop.ground, stop.since)
         for case, _, stop in stopped
         for contested in list_quashed_stops_awaiting_resumption(case)

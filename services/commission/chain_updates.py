@@ -1,27 +1,46 @@
-"""Tells each case of an application whether a complaint in another of its cases suspends its debt."""
+"""Tells each case of an application what it must know of the others: a changed account and a disputed debt."""
 
 from services.commission.contract.account import load_cases_of_application
 from shared.case.case import Case
 from shared.case.disputes.complaints import has_complaint_that_suspends_debt, is_money_revoked
 from shared.case.disputes.revocation import find_standing_revocation
 from shared.case.loading import load_case
-from shared.case.money.payment_status import get_granted_benefit
-from shared.contracts.commission import ContractSigned
+from shared.case.money.payment_details import get_payment_details
+from shared.contracts.commission import ApplicationDetermined, ContractSigned
+from shared.contracts.payment_details import PaymentDetailsChanged
 from shared.contracts.revocations import GrantRevoked
 from shared.contracts.successors import DebtDisputeChanged
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
 
 
-async def when_dispute_may_change_then_tell_other_cases(work: UnitOfWork, row: EventRow) -> None:
+async def when_case_changes_then_update_its_chain(work: UnitOfWork, row: EventRow) -> None:
     """Publish only a difference from the present state, so the order and repetition of events do not matter."""
     chain = await load_cases_of_application(work, await load_case(work, row.subject or ""))
+    if len(chain) > 1 and not any(case.is_erased for case in chain):
+        _pass_account_to_late_successors(work, chain)
+        _publish_disputes(work, chain)
+
+
+def _pass_account_to_late_successors(work: UnitOfWork, chain: list[Case]) -> None:
+    """A change misses a successor that has not reached this service."""
+    latest: PaymentDetailsChanged | None = None
     for case in chain:
-        if case.is_erased or not (get_granted_benefit(case) or case.get_latest_event(ContractSigned)):
+        own = case.get_latest_event(PaymentDetailsChanged)
+        if own and not (latest and own.happened_at < latest.happened_at):
+            latest = own
+        elif latest and latest.entered_in and latest.payment != get_payment_details(case):
+            work.record_integration_event(case.subject, latest)
+
+
+def _publish_disputes(work: UnitOfWork, chain: list[Case]) -> None:
+    for case in chain:
+        decision = case.get_latest_event(ApplicationDetermined)
+        if not ((decision and decision.gives) or case.get_latest_event(ContractSigned)):
             continue
         others, told = [other for other in chain if other is not case], case.get_latest_event(DebtDisputeChanged)
         is_disputed = any(map(has_complaint_that_suspends_debt, others)) or _awaits_restoration(case, chain)
-        if others and is_disputed != bool(told and told.is_disputed):
+        if is_disputed != bool(told and told.is_disputed):
             work.record_integration_event(
                 case.subject, DebtDisputeChanged(happened_at=work.now, is_disputed=is_disputed)
             )
