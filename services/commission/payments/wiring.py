@@ -5,6 +5,7 @@ from services.commission.payments.contract.projections import CONTRACT_TASKS_PRO
 from services.commission.payments.journal import api as journal_api
 from services.commission.payments.journal import domain as journal_domain
 from services.commission.payments.order import api as order_api
+from services.commission.payments.order import bank_table_api
 from services.commission.payments.outcome import domain as order_domain
 from services.commission.payments.oversight import api as oversight_api
 from services.commission.payments.oversight.projections import PAYMENT_REVIEW_PROJECTION
@@ -18,6 +19,7 @@ from shared.web.area import Area
 AREA = Area(
     routers=(
         payment_api.router,
+        bank_table_api.router,
         payment_available_commands_api.router,
         confirmation_api.router,
         confirming.router,

@@ -115,6 +115,7 @@ unsettled-successor-annulled:
   ru: Дело, открытое для повторного рассмотрения, аннулировано, поэтому нового решения нет. Свяжитесь с заявителем.
   en: The case that was to decide the application again was annulled, so no new decision stands. Contact the applicant.
 review-repeated-payments: {kk: "Бір ай үшін бірнеше рет жіберілген", ru: "Отправлено несколько раз за один месяц", en: "Sent more than once for one month"}
+review-undone-returns: {kk: "Банк қайтарды деген жазбаның күші жойылған", ru: "Отменена запись о возврате банком", en: "A return by the bank was undone"}
 review-shared-accounts: {kk: "Бірнеше алушыға ортақ шоттар", ru: "Один счёт у нескольких получателей", en: "Accounts shared by several recipients"}
 review-changed-accounts: {kk: "Өзгертілген шоттар", ru: "Изменённые счета", en: "Changed accounts"}
 confirmed-by: {kk: "растаған: {0}", ru: "подтверждение: {0}", en: "confirmed by {0}"}

@@ -9,6 +9,9 @@ address: {kk: Мекенжайы, ru: Адрес, en: Address}
 cash: {kk: Қолма-қол ақшамен, ru: Наличными, en: In cash}
 bic: {kk: БСК, ru: БИК, en: BIC}
 kbe: {kk: БеК, ru: КБе, en: KBe}
+warning: {kk: Ескерту, ru: Предупреждение, en: Warning}
+stopped: {kk: "ТӨЛЕМЕҢІЗ: төлем тоқтатылған", ru: "НЕ ПЛАТИТЬ: выплата прекращена", en: "DO NOT PAY: the payment is stopped"}
+sent-back: {kk: "ТӨЛЕМЕҢІЗ: қайтарылғаны жазылған", ru: "НЕ ПЛАТИТЬ: записан возврат", en: "DO NOT PAY: its return is recorded"}
 unknown-bank: {kk: Банк белгісіз, ru: Банк неизвестен, en: Unknown bank}
 totals-note:
   kk: Төлем саны мен жалпы сома «Қорытынды және кодтар» парағында.
@@ -21,6 +24,7 @@ count: {kk: Төлем саны, ru: Платежей, en: Payments}
 no-account: {kk: Шоты көрсетілмеген, ru: Счёт не указан, en: No account given}
 erased: {kk: Дербес деректері жойылған, ru: Персональные данные удалены, en: Personal data erased}
 total: {kk: Барлығы, ru: Итого, en: Total}
+not-to-pay: {kk: "Оның ішінде «ТӨЛЕМЕҢІЗ» белгісі барлары", ru: "Из них с отметкой «НЕ ПЛАТИТЬ»", en: "Of these, marked “DO NOT PAY”"}
 knp-title: {kk: Төлем мақсатының коды (ТМК), ru: Код назначения платежа (КНП), en: Code of the payment's purpose (KNP)}
 kbe-title: {kk: "Жеке тұлғаның бенефициар коды (БеК)", ru: "Код бенефициара (КБе) для физических лиц", en: "Beneficiary's code (KBe) of private persons"}
 assumed: {kk: "Болжам, тексеріңіз", ru: "Допущение, проверьте", en: "Assumed; check it"}

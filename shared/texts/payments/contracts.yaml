@@ -42,9 +42,9 @@ commands:
   reverse-contract-entry:
     title: {kk: "Қате жазбаның күшін жою", ru: "Отменить ошибочную запись", en: "Reverse a mistaken entry"}
     effect:
-      kk: "Жазба себебімен бірге тарихта қалады, бірақ енді есепке алынбайды. Алушыға хабарланады."
-      ru: "Запись останется в истории вместе с причиной, но учитываться не будет. Получателю сообщат."
-      en: "The entry stays in the history with your reason, but no longer counts. The payee is told."
+      kk: "Жазба себебімен бірге тарихта қалады, бірақ енді есепке алынбайды. Нәтижесіз қалған тапсырма оның төлемі немесе қайтарылуы жазылғанша тоқтатылады. Алушыға хабарланады."
+      ru: "Запись останется в истории вместе с причиной, но учитываться не будет. Поручение, оставшееся без результата, приостанавливается до записи выплаты или возврата. Получателю сообщат."
+      en: "The entry stays in the history with your reason, but no longer counts. An order left without an outcome is withheld until its payment or return is recorded. The payee is told."
     done: {kk: "Жазбаның күшін жою енгізілді", ru: "Отмена записи внесена", en: "The reversal is entered"}
     fields:
       entry: {title: {kk: "Жазбаның нөмірі", ru: "Номер записи", en: "Number of the entry"}}

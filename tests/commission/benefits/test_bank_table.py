@@ -29,12 +29,12 @@ async def test_first_sheet_holds_only_payments_and_the_second_adds_them_up() -> 
     first = [make_line(HALYK), make_line(HALYK, "0.20", BIN), make_line(UNKNOWN)]
     payments, summary = await render_table(first, [], [make_line("", cash=True), make_line(""), make_line("", "", "")])
     assert list(payments.values)[1:] == [
-        (1, IIN, "Әлия", HALYK, 100.1, None, "HSBKKZKX", "19"),
-        (2, BIN, "Әлия", HALYK, 0.2, None, "HSBKKZKX", None),
-        (3, IIN, "Әлия", UNKNOWN, 100.1, None, "Unknown bank", "19"),
-        (4, IIN, "Әлия", "In cash", 100.1, None, None, None),
-        (5, IIN, "Әлия", None, 100.1, None, None, None),
-        (6, None, None, None, None, None, None, None),
+        (1, IIN, "Әлия", HALYK, 100.1, None, "HSBKKZKX", "19", None),
+        (2, BIN, "Әлия", HALYK, 0.2, None, "HSBKKZKX", None, None),
+        (3, IIN, "Әлия", UNKNOWN, 100.1, None, "Unknown bank", "19", None),
+        (4, IIN, "Әлия", "In cash", 100.1, None, None, None, None),
+        (5, IIN, "Әлия", None, 100.1, None, None, None, None),
+        (6, None, None, None, None, None, None, None, None),
     ]
     assert payments["E2"].number_format == "0.00"
     assert summary.title in payments["E1"].comment.text
@@ -42,6 +42,11 @@ async def test_first_sheet_holds_only_payments_and_the_second_adds_them_up() -> 
     assert [row[1:] for row in rows[1:7]] == [(2, 100.3), (1, 100.1), (1, 100.1), (1, 100.1), (1, 0), (6, 400.6)]
     assert [(code, "Assumed" in remark) for _, code, remark in rows[8:10]] == [("119", True), ("19", True)]
     assert "accountant" in rows[-1][0]
+
+
+async def test_totals_state_the_rows_that_must_not_be_paid() -> None:
+    _, summary = await render_table([make_line(HALYK), make_line(HALYK, "0.20")._replace(warning="stopped")])
+    assert list(summary.values)[2:4] == [("Total", 2, 100.3), ("Of these, marked “DO NOT PAY”", 1, 0.2)]
 
 
 async def test_operator_adds_a_bank_and_confirms_a_code(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -1,14 +1,16 @@
 """A contract's money has the same safeguards as a benefit's."""
 
 from datetime import UTC, datetime
+from uuid import UUID
 
 import pytest
 
 from services.notification.cabinet.messages import build_applicant_messages
 from services.notification.cabinet.payments import describe_grant_payment
 from shared.case.money.payment_orders import find_contract_task
+from tests.commission.competitions import JURY
 from tests.commission.contracts import OTHER_IBAN, Grant, win_grant
-from tests.commission.office import ASEL, CLERK, EXECUTOR, HEAD, CommissionDriver
+from tests.commission.office import ASEL, CLERK, EXECUTOR, FARIDA, HEAD, CommissionDriver
 from tests.commission.revocations import quash_revocation, revoke
 from tests.commission.treasury import IBAN
 
@@ -107,11 +109,11 @@ class TestEntries:
         assert (await signed.office.get_event_names(signed.application)).count("PaymentConfirmed") == 1
         assert await signed.list_commands() == {"record-contract-return", "reverse-contract-entry"}
 
-    async def test_reversed_payment_is_open_again(self, signed: Grant) -> None:
+    async def test_reversed_payment_is_a_task(self, signed: Grant) -> None:
         await signed.record("payments", order=1)
         assert await signed.record("reversals", entry=1, reason="another case") is None
         assert await signed.record("reversals", entry=1, reason="another case") == "unknown-contract-entry"
-        assert await signed.read_order() == (IBAN, True)
+        assert (await signed.read_order(), await signed.list_tasks()) == ((IBAN, False), ["withheld"])
         assert describe_grant_payment(await signed.office.load_case(signed.application)) is None
 
     async def test_old_return_does_not_return_the_new_order(self, signed: Grant) -> None:
@@ -130,9 +132,18 @@ class TestEntries:
         await signed.record("reversals", entry=1, reason="another case")
         await signed.report("paid", 2)
         assert await signed.get_money("paid", "owed", "task") == ("1200000.00", SUM, "owed")
+        statement = await signed.office.get_json(HEAD, f"{signed.payments_path}/statement")
+        assert (await signed.get_reserved(), statement["unbudgeted"]) == ("1200000.00", ZERO)
         assert await signed.record("repayments", sum="600000.01") == "contract-repayment-exceeds-debt"
         assert await signed.record("repayments", sum=SUM) is None
-        assert await signed.list_tasks() == []
+        assert (await signed.list_tasks(), await signed.get_reserved()) == ([], SUM)
+
+    @pytest.mark.parametrize("by_official", [True, False])
+    async def test_review_lists_a_return_that_an_official_overruled(self, signed: Grant, by_official: bool) -> None:
+        await signed.report("returned")
+        await (signed.record("payments", order=1) if by_official else signed.report("paid"))
+        review = await signed.office.get_json(HEAD, f"{signed.payments_path}/review")
+        assert len(review["undone_returns"]) == by_official
 
     async def test_treasurys_return_of_a_payment_by_hand_sends_nothing_until_an_official_agrees(
         self, signed: Grant
@@ -210,6 +221,30 @@ async def test_payment_of_money_that_was_granted_again_overdraws_the_budgets(sig
     await competition.finish(await competition.rank({await competition.satisfy_complaint(other): (15, 15, 15)}))
     assert await signed.record("repayments", sum="50000") is None
     assert (await signed.get_reserved(), (await competition.get_call())["reserved"]) == ("1150000.00", "1150000.00")
+
+
+async def test_overdrawn_call_shows_what_blocks_its_protocol(signed: Grant) -> None:
+    """A second payment of 600,000 and a new winner's 300,000 bring the call of 1,300,000 to 1,500,000."""
+    office, competition = signed.office, signed.competition
+    await competition.publish(tenge="1300000")
+    other = await competition.apply("300000.00")
+    sitting = await competition.rank({other: (15, 15, 15)})
+    digest = await office.draft_protocol(sitting)
+    await office.post_ok(JURY[1], f"/sittings/{sitting}/protocol/signatures", digest=digest)
+    await signed.report("returned")
+    await signed.set_account(IBAN)
+    await signed.report("paid")
+
+    async def list_blockers(account: UUID) -> dict[str, str | None]:
+        offers = await office.get_json(account, f"/sittings/{sitting}/commands")
+        return {offer["name"]: offer["blocked"] and offer["blocked"]["detail"] for offer in offers}
+
+    cause = "".join(str((await list_blockers(JURY[2]))["sign-protocol"]).split())
+    assert ("1300000" in cause, "1500000" in cause) == (True, True)
+    assert (await list_blockers(FARIDA))["close-ranking"] is None
+    assert (await competition.close(sitting)).is_success
+    assert await competition.get_results(other) == [("15.00", 2, "money-ran-out")]
+    await competition.finish(sitting)
 
 
 async def test_sum_kept_for_a_successor_is_paid_by_the_old_year(grant: Grant) -> None:

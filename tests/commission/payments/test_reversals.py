@@ -242,6 +242,56 @@ class TestTreasuryContradictsReturn:
         assert await treasury.report(order, (1, "paid")) == []
         assert await list_tasks(district) == []
 
+    async def test_queued_return_is_outdated_by_a_later_report_on_its_payment(
+        self, district: District, treasury: Treasury
+    ) -> None:
+        grant = await district.create_grant(0, "monthly", count="100")
+        await district.issue_pay_list()
+        district.set_date(5, 5)
+        await district.issue_pay_list()
+        await set_policy(district, "four-eyes", on=True)
+        await record_return(district, grant)
+        await treasury.report(name_pay_list(district, 1), (1, "paid"))
+        [path] = await get_waiting_paths(district)
+        assert await district.office.post_refused(HEAD, f"{path}/approval", reference="17") == "confirmation-outdated"
+        await record_return(district, grant)
+        await treasury.report(name_pay_list(district, 2), (1, "paid"))
+        await confirm_requests(district)
+        assert (await get_entitlement(district, grant))["held"] == "returned"
+
+    async def test_treasury_can_insist_on_an_overruled_report(
+        self, district: District, treasury: Treasury, paid: UUID
+    ) -> None:
+        order = name_pay_list(district)
+        await treasury.report(order, (1, "paid"))
+        await record_return(district, paid)
+        for reference, tasks in (("TR-1", []), ("TR-2", [str(paid)])):
+            await treasury.report(order, (1, "paid"), reference=reference)
+            assert await list_tasks(district) == tasks
+        await treasury.report(order, (1, "returned"))
+        await undo_return(district, paid)
+        for reference, returned in (("TR-1", []), ("TR-2", [APRIL])):
+            assert await treasury.report(order, (1, "returned"), reference=reference) == []
+            assert (await get_entitlement(district, paid))["payments"][0]["returned"] == returned
+        review = await district.office.get_json(HEAD, f"{district.payments_path}/review")
+        assert [finding["entitlement"] for finding in review["undone_returns"]] == [str(paid)]
+
+
+async def test_banks_tables_mark_the_rows_that_must_no_longer_be_paid(district: District) -> None:
+    grants = [await district.create_grant(person, "once", count="1000") for person in range(3)]
+    await district.issue_pay_list()
+    listed = await district.create_approved_list([0, 1, 2])
+    await district.pay_approved_list(listed)
+    await district.record_circumstance(0, "2016-04-15")
+    await record_return(district, grants[1])
+    await district.office.post_ok(EXECUTOR, f"/lists/{listed}/sent-back", number=IINS[1], reason="-")
+    for path in (f"{district.payments_path}/pay-lists/1", f"/lists/{listed}/pay-list.xlsx"):
+        assert {IINS.index(row[1]): row[8] for row in await district.read_table_rows(path)} == {
+            0: "ТӨЛЕМЕҢІЗ: төлем тоқтатылған",
+            1: "ТӨЛЕМЕҢІЗ: қайтарылғаны жазылған",
+            2: None,
+        }
+
 
 class TestRepayments:
     @pytest.fixture

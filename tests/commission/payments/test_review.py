@@ -38,6 +38,7 @@ async def test_queries_read_no_rows_without_a_finding(office: CommissionDriver) 
         for sql in (
             projections.CHANGED_PAYMENT_DETAILS_SQL,
             projections.REPEATED_PAYMENTS_SQL,
+            projections.UNDONE_RETURNS_SQL,
             projections.SHARED_ACCOUNTS_SQL,
         ):
             plan = await connection.fetchval(f"explain (analyze, buffers, format json) {sql}", "large", 26, 0)

@@ -28,7 +28,7 @@ ZERO_GRANT_SHARE = GrantShare(Decimal(0), is_final=True)
 class YearlyBudget(Aggregate):
     """A provider's budget for one year. Each sum is reserved when it is granted, so no grant exceeds the budget.
 
-    Only a bank can overdraw it, by paying a contract whose money had been freed and granted again.
+    Only a bank can overdraw it, by paying a contract twice, or after its money was freed and granted again.
 
     The sums are encrypted with the provider's key (`key_id`), not the recipient's, so that they still add up after a
     recipient's data is erased.

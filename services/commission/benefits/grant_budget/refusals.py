@@ -24,3 +24,4 @@ class CallMoneyExceeded(Refused):
     """The sum cannot be granted, because the total granted in the call for applications would exceed the call's budget."""
 
     param_names = ("money", "needed")
+    is_temporary = True

@@ -9,13 +9,14 @@ from collections import Counter, defaultdict
 from collections.abc import AsyncIterable, AsyncIterator, Iterable, Iterator
 from contextlib import closing
 from decimal import Decimal
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from openpyxl.comments import Comment
 from openpyxl.worksheet.header_footer import HeaderFooter, HeaderFooterItem
 from openpyxl.worksheet.properties import PageSetupProperties
 from starlette.responses import StreamingResponse
 
+from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.recipient_list.banks import (
     Bank,
     BeneficiaryCode,
@@ -37,9 +38,11 @@ COLUMN_WIDTHS = {
     "address": 50,
     "bic": 22,
     "kbe": 7,
+    "warning": 44,
 }
 TOTALS_SHEET_COLUMN_WIDTHS = (70, 16, 22)
 PAYEE_GROUPS_WITHOUT_KNOWN_BANK = ("unknown-bank", "cash", "no-account", "erased")
+ReasonNotToPay = Literal["stopped", "sent-back"]
 
 
 class BankSpreadsheetRow(NamedTuple):
@@ -51,6 +54,14 @@ class BankSpreadsheetRow(NamedTuple):
     cash: bool
     sum: str
     address: str
+    warning: ReasonNotToPay | None = None
+
+
+def find_reason_not_to_pay(entitlement: Entitlement, ordinal: int) -> ReasonNotToPay | None:
+    """Return why the bank must no longer make this payment, in whole or in part."""
+    if entitlement.is_payment_claimed_back(ordinal):
+        return "stopped"
+    return "sent-back" if entitlement.list_returned_parts_of_payment(ordinal) else None
 
 
 def get_paid_in_cash_label(language: Language) -> str:
@@ -86,6 +97,7 @@ class _BankWorkbookBuilder:
         self._language, self._directory, self._last_position = language, load_bank_directory(), 0
         self._counts = Counter[str]()
         self._sums = defaultdict[str, Decimal](Decimal)
+        self._warned_sums: list[Decimal] = []
         self._banks_by_bic: dict[str, Bank] = {}
         self.book = new_workbook()
         payments = self.book.create_sheet(self._translate_label("title"))
@@ -122,13 +134,16 @@ class _BankWorkbookBuilder:
         self._last_position += 1
         self._counts[group] += 1
         self._sums[group] += amount
-        return self._last_position, line.number, line.name, account, amount or "", line.address, bic, kbe
+        if line.warning:
+            self._warned_sums.append(amount)
+        warning = self._translate_label(line.warning) if line.warning else ""
+        return self._last_position, line.number, line.name, account, amount or "", line.address, bic, kbe, warning
 
     def write_totals_per_bank_sheet(self) -> None:
         sheet, totals = self._summary, list(self._iter_totals_per_bank())
         write_row(sheet, 1, [self._translate_label(code) for code in ("recipient-bank", "count", "sum")], bold=True)
         for row, (title, count, total) in enumerate(totals, 2):
-            write_row(sheet, row, [title, count, 0], bold=row == len(totals) + 1)
+            write_row(sheet, row, [title, count, 0], bold=title == self._translate_label("total"))
             sheet.cell(row, 3, total).number_format = AMOUNT_FORMAT
         notes = [
             self._build_payment_code_row("knp-title", self._directory.knp),
@@ -146,6 +161,8 @@ class _BankWorkbookBuilder:
             if self._counts[group]:
                 yield self._translate_label(group), self._counts[group], self._sums[group]
         yield self._translate_label("total"), self._last_position, sum(self._sums.values(), Decimal(0))
+        if self._warned_sums:
+            yield self._translate_label("not-to-pay"), len(self._warned_sums), sum(self._warned_sums, Decimal(0))
 
     def _build_payment_code_row(self, title: str, code: BeneficiaryCode | PaymentPurposeCode) -> list[str]:
         return [self._translate_label(title), code.code, *([self._translate_label("assumed")] if code.assumed else [])]

@@ -1,11 +1,17 @@
 """Loads the payments of a paid list of benefit recipients, as rows of the spreadsheet for the bank."""
 
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Collection
+from uuid import UUID
 
 from asyncpg.pgproto import pgproto
 from pydantic_core import from_json
 
-from services.commission.benefits.recipient_list.bank_table import BankSpreadsheetRow
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.recipient_list.bank_table import (
+    BankSpreadsheetRow,
+    ReasonNotToPay,
+    find_reason_not_to_pay,
+)
 from services.commission.benefits.recipient_list.domain import RecipientListPayment
 from services.commission.benefits.recipient_list.refusals import RecipientListNotPaidYet
 from services.commission.benefits.recipient_list.shares import load_recipient_list_payment
@@ -18,6 +24,8 @@ RECIPIENT_BATCH_EVENTS_SQL = (
     "select subject, type, data from events where subject = any($1::text[])"
     " and type in ('PeopleListed', 'PeopleGranted')"
 )
+CHANGED_SHARES_SQL = """select distinct data::json ->> 'person' as person, data::json ->> 'entitlement' as key
+  from events where subject = any($1::text[]) and type = 'ShareChanged'"""
 RECIPIENT_BATCHES_PER_QUERY = 5
 """How many batches of listed people are loaded at once. A larger number would block other requests for longer."""
 ENCRYPTED_RECIPIENT_FIELDS = ("number", "name", "account", "address")
@@ -59,13 +67,26 @@ async def _load_bank_rows_of_recipient_batches(
         for listed in data[subject, PeopleListed.name()]["people"]
         if listed["person"] in paid and (person := pgproto.UUID(listed["person"])) not in payment.withheld
     ]
+    if payment.unbanked == "stay-due":
+        people = [(person, listed) for person, listed in people if listed.get("account") is not None]
     keys, lines = await work.vault.load_keys(person for person, _ in people), []
+    warnings = await _find_reasons_not_to_pay(work, subjects, {listed["person"] for _, listed in people})
     for person, listed in people:
-        has_account = listed.get("account") is not None
-        if has_account or payment.unbanked != "stay-due":
-            sealed = [value["sealed"] if (value := listed.get(field)) else None for field in ENCRYPTED_RECIPIENT_FIELDS]
-            number, name, account, address = [text or "" for text in keys.decrypt_texts(person, sealed)]
-            lines.append(
-                BankSpreadsheetRow(number, name, account, not has_account and payment.unbanked == "cash", each, address)
-            )
+        sealed = [value["sealed"] if (value := listed.get(field)) else None for field in ENCRYPTED_RECIPIENT_FIELDS]
+        number, name, account, address = [text or "" for text in keys.decrypt_texts(person, sealed)]
+        is_cash = listed.get("account") is None and payment.unbanked == "cash"
+        lines.append(BankSpreadsheetRow(number, name, account, is_cash, each, address, warnings.get(listed["person"])))
     return lines
+
+
+async def _find_reasons_not_to_pay(
+    work: UnitOfWork, subjects: list[str], people: Collection[str]
+) -> dict[str, ReasonNotToPay | None]:
+    """Only the few people whose share has changed have a stored entitlement. The list's own payment has the ordinal 0."""
+    rows = await work.store.pool.fetch(CHANGED_SHARES_SQL, subjects)
+    streams = {row["person"]: Entitlement.create_id(UUID(row["key"])) for row in rows if row["person"] in people}
+    await work.prefetch_events((), streams.values())
+    return {
+        person: find_reason_not_to_pay(await work.load_aggregate(Entitlement, stream), 0)
+        for person, stream in streams.items()
+    }

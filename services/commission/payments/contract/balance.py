@@ -74,8 +74,8 @@ class ContractBalance:
 
     @property
     def committed(self) -> Decimal:
-        """What the contract takes from the budgets. A payment beyond the granted sum takes nothing more."""
-        return min(self.granted, self.outstanding + self.due)
+        """What the contract takes from the budgets. A second payment counts until it is returned or repaid."""
+        return self.outstanding + self.due
 
     @property
     def latest(self) -> OrderState:

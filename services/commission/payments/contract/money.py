@@ -66,7 +66,8 @@ class ContractMoney:
     def is_withheld(self, state: OrderState) -> bool:
         """Return whether an order without an outcome must not be paid, because it has an old account or pays too much.
 
-        It stays withheld when that cause has gone, because a treasury that skipped it does not read it again.
+        It stays withheld when that cause has gone, because a treasury that skipped it does not read it again. A treasury
+        also skips an order with an official's entry, so reversing that entry withholds the order too.
         """
         balance = self.balance
         is_wrong = balance.outstanding > balance.entitled or self.get_account_of_order(state.order) != self.account
@@ -74,7 +75,8 @@ class ContractMoney:
             isinstance(event.body, ContractBalanceChanged) and state.order.number in event.body.withheld_orders
             for event in self.case.events.values()
         )
-        return state.outcome is None and (is_wrong or was_withheld)
+        had_entry = any(entry.order == state.order.number for entry in self.contract.entries.values())
+        return state.outcome is None and (is_wrong or was_withheld or had_entry)
 
 
 async def find_contract_money(work: UnitOfWork, case: Case) -> ContractMoney | None:

@@ -10,7 +10,6 @@ from uuid import UUID
 from services.commission.benefits.entitlement.payee import Payee, get_applicant_name, get_personal_text_or_empty
 from services.commission.contract.domain import GrantContract, contract_stream_id
 from services.commission.contract.values import MoneyEntry
-from services.commission.payments.contract.balance import OrderState
 from services.commission.payments.contract.money import find_contract_money, save_contract_money
 from services.commission.payments.order.lines import BenefitPaymentReference, PaymentOrder, PaymentOrderLine
 from services.commission.payments.outcome.commands import LineOutcome
@@ -75,7 +74,8 @@ async def record_report_on_contract(
     money = replace(found, outcomes=outcomes) if found else None
     before = money.balance if money else None
     state = next(state for state in before.orders.values() if state.path == path) if before else None
-    if outcomes.is_payment_outcome_already_recorded(path, report) and not (state and _is_new_objection(state, report)):
+    is_overruled = state is not None and state.outcome != report.outcome
+    if outcomes.is_payment_outcome_already_recorded(path, report, is_overruled=is_overruled):
         return
     outcomes.record_outcome(path, report, agency, work.now)
     work.save_aggregate(outcomes)
@@ -83,9 +83,3 @@ async def record_report_on_contract(
         if money.balance.repaid > money.balance.paid:
             raise ReturnedPaymentWasRepaid(line=report.line)
         await save_contract_money(work, money, before, report.outcome)
-
-
-def _is_new_objection(state: OrderState, report: LineOutcome) -> bool:
-    """Return whether the treasury maintains, with a new day or reference, an outcome that an official has overruled."""
-    known = {(earlier.outcome, earlier.on, earlier.reference) for earlier in state.reports}
-    return state.outcome != report.outcome and (report.outcome, report.on, report.reference or None) not in known

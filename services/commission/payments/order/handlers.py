@@ -151,11 +151,13 @@ async def _record_payment_as_paid_or_returned(
         agency = get_calling_payer_agency(acting.caller).title
         await record_report_on_contract(work, line.case, order.path, outcomes, report, agency)
         return
-    if outcomes.is_payment_outcome_already_recorded(order.path, report):
+    standing_parts = benefit.entitlement.list_unreturned_monthly_parts_of_payment(benefit.ordinal)
+    is_overruled = benefit.was_returned_by_bank(line) if report.outcome == "paid" else bool(standing_parts)
+    if outcomes.is_payment_outcome_already_recorded(order.path, report, is_overruled=is_overruled):
         return
     last_outcomes = [earlier.outcome for earlier in outcomes.list_outcomes(order.path)[-1:]]
     outcomes.record_outcome(order.path, report, get_calling_payer_agency(acting.caller).title, work.now)
-    if last_outcomes == ["returned"] and benefit.was_returned_by_bank(line):
+    if last_outcomes == ["returned"] and report.outcome == "paid" and benefit.was_returned_by_bank(line):
         raise refusals.PaymentAlreadyReturned(line=line.line)
     work.save_aggregate(outcomes)
     if not is_erased:

@@ -68,14 +68,16 @@ class PaymentOutcomes(Aggregate):
         """Return the treasury's reports (paid or returned) on this payee's payment in one order, oldest first."""
         return [recorded for recorded in self.outcomes if recorded.order == order]
 
-    def is_payment_outcome_already_recorded(self, order: str, report: LineOutcome) -> bool:
-        """Return whether a treasury's report is a duplicate: it repeats the line's current outcome, or an older report."""
+    def is_payment_outcome_already_recorded(self, order: str, report: LineOutcome, *, is_overruled: bool) -> bool:
+        """Return whether a treasury's report is a duplicate: it repeats the line's current outcome, or an older report.
+
+        If an official has overruled that outcome, a report with a new day or reference is an objection, not a duplicate.
+        """
         earlier = self.list_outcomes(order)
-        return any(
-            recorded.outcome == report.outcome
-            and (recorded is earlier[-1] or (recorded.on, recorded.reference) == (report.on, report.reference or None))
-            for recorded in earlier
-        )
+        if earlier and earlier[-1].outcome == report.outcome and not is_overruled:
+            return True
+        known = {(recorded.outcome, recorded.on, recorded.reference) for recorded in earlier}
+        return (report.outcome, report.on, report.reference or None) in known
 
     def record_outcome(self, order: str, report: LineOutcome, agency: str, at: datetime) -> None:
         """Record a line's new outcome. Raises OutcomeDateTooEarly if it is dated before the previous one."""

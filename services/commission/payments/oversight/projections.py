@@ -1,4 +1,4 @@
-"""The read model behind the review of payments: whose details changed, who was paid again, and who gave which account.
+"""The read model behind the review of payments: changed details, repeated payments, undone returns and shared accounts.
 
 A subject is a case or a batch of a list. An account is stored encrypted with its holder's key, and compared by a digest
 under the provider's key. A person's rows go when the person is erased.
@@ -12,7 +12,9 @@ from uuid import UUID, uuid5
 
 from pydantic_core import from_json
 
+from shared.contracts.payment_orders import ContractBalanceChanged
 from shared.contracts.personal import derive_provider_encryption_key_id
+from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.store.event_store import EventRow, EventStore
@@ -22,19 +24,21 @@ from shared.web.read_your_writes import wait_for_consistency_token
 
 CREATE_TABLE_SQL = """create table {table}(
   subject text not null, provider text not null, application uuid not null, key uuid not null, person uuid not null,
-  changed_at timestamptz, repeated_at timestamptz, account uuid, sealed_account text, sealed_name text
+  changed_at timestamptz, repeated_at timestamptz, undone_at timestamptz,
+  account uuid, sealed_account text, sealed_name text
 );
 create index on {table}(subject);
 create index on {table}(person);
 create index on {table}(provider, changed_at desc, key) where changed_at is not null;
 create index on {table}(provider, repeated_at desc, key) where repeated_at is not null;
+create index on {table}(provider, undone_at desc, key) where undone_at is not null;
 create index on {table}(account, person) where account is not null;
 create trigger note_shared_accounts after insert on {table} referencing new table as added
   for each statement execute function public.note_shared_accounts()"""
 RELEVANT_EVENT_NAMES = frozenset(
     {
         *("ApplicantDetailsGiven", "PaymentDetailsChanged", "ApplicationDetermined", "PaymentMade"),
-        *("PeopleListed", "ShareChanged", "ContractBalanceChanged"),
+        *("PeopleListed", "ShareChanged", "ContractBalanceChanged", "PaymentReturnCancelled"),
     }
 )
 """`ApplicationDetermined` is listed because earlier releases published nothing when a benefit's account was entered."""
@@ -42,12 +46,14 @@ APPLICANTS_SQL = """select subject, data::jsonb ->> 'provider' as provider,
   (data::jsonb #>> '{applicant,person}')::uuid as person
   from events where subject = any($1::text[]) and type = 'ApplicationRegistered'"""
 ENTITLEMENT_EVENTS_SQL = """select stream, type, data, at from events where stream = any($1::text[])
-  and type in ('entitlement.account-named', 'entitlement.details-set', 'entitlement.sent-back', 'entitlement.paid')
+  and type in ('entitlement.account-named', 'entitlement.details-set', 'entitlement.sent-back', 'entitlement.paid',
+    'entitlement.sent-back-undone')
   order by stream, version"""
 RECIPIENTS_SQL = """select application, key from views.payment_review
   where provider = $1 and {time} is not null order by {time} desc, key limit $2 offset $3"""
 CHANGED_PAYMENT_DETAILS_SQL = RECIPIENTS_SQL.format(time="changed_at")
 REPEATED_PAYMENTS_SQL = RECIPIENTS_SQL.format(time="repeated_at")
+UNDONE_RETURNS_SQL = RECIPIENTS_SQL.format(time="undone_at")
 SHARED_ACCOUNTS_SQL = """select account, people from shared_accounts shared, lateral (
     select count(distinct person) as people from views.payment_review where account = shared.account
   ) holders where provider = $1 and people > 1 order by people desc, account limit $2 offset $3"""
@@ -63,6 +69,7 @@ class StoredEvent(NamedTuple):
     type: str
     data: str
     at: datetime
+    meta: str = "{}"
 
 
 class Payee(NamedTuple):
@@ -112,7 +119,7 @@ def project_review(subject: str, rows: list[EventRow], context: ReviewContext) -
     application = subject.partition(":")[0]
     if (provider := context.provider_by_application.get(application)) is None:
         raise EventDependencyMissing(application)
-    own = [StoredEvent(row.type, row.data, row.at) for row in rows] if subject == application else []
+    own = [StoredEvent(row.type, row.data, row.at, row.meta) for row in rows] if subject == application else []
     return [
         {"subject": subject, "provider": provider, "application": application, "key": payee.key, "person": payee.person}
         | finding
@@ -130,6 +137,8 @@ def _iter_findings(payee: Payee, events: list[StoredEvent], provider: str, keys:
         yield {"changed_at": changed_at}
     if repeated_at := max(_iter_times_of_repeated_payments(events), default=None):
         yield {"repeated_at": repeated_at}
+    if undone_at := max((event.at for event in events if _is_return_undone_by_official(event, keys)), default=None):
+        yield {"undone_at": undone_at}
     sealed_by_digest, key_id = {}, derive_provider_encryption_key_id(provider)
     for account in (payee.listed.get("account"), *map(_find_entered_account, events)):
         if account and (iban := keys.open(payee.person, account["sealed"])):
@@ -147,6 +156,13 @@ def _iter_times_of_repeated_payments(events: list[StoredEvent]) -> Iterator[date
             event.type == "ContractBalanceChanged" and from_json(event.data)["cause"] == "ordered"
         ):
             yield event.at
+
+
+def _is_return_undone_by_official(event: StoredEvent, keys: KeyRing) -> bool:
+    if event.type == "ContractBalanceChanged" and from_json(event.meta).get("role") != Role.PAYER:
+        movement = ContractBalanceChanged.model_validate_json(event.data, context=keys).movement
+        return movement is not None and movement.kind == "return-cancelled"
+    return event.type == "entitlement.sent-back-undone"
 
 
 def _find_entered_account(event: StoredEvent) -> SealedValue | None:
@@ -189,7 +205,7 @@ async def wait_until_review_is_current(work: UnitOfWork) -> bool:
 async def query_recipients_with_suspicious_payments(
     work: UnitOfWork, sql: str, provider: str, limit: int, skip: int
 ) -> list[tuple[UUID, UUID]]:
-    """Return one page of the recipients whose payment details changed, or who were paid twice, depending on the given SQL.
+    """Return one page of the recipients whose details changed, who were paid twice or whose return was undone.
 
     Each finding is an application id with an entitlement key. The newest comes first.
     """

@@ -1,4 +1,4 @@
-"""The response schema of the head's review of payments: changed accounts, repeated payments and shared accounts."""
+"""The response schema of the head's review of payments: changed and shared accounts, repeats and undone returns."""
 
 from collections import Counter
 from datetime import date
@@ -69,17 +69,19 @@ class SharedAccountFinding(BaseModel):
 
 
 class PaymentReviewResponse(BaseModel):
-    """One page of the review of suspicious payments. `more` is true if any of the three lists continues on the next page."""
+    """One page of the review of suspicious payments. `more` is true if any of its lists continues on the next page."""
 
     changed_accounts: list[ChangedAccountFinding]
     repeated_payments: list[RepeatedPaymentFinding]
     shared_accounts: list[SharedAccountFinding]
+    undone_returns: list[ReviewedRecipient] = Field(description="An official made a returned payment count again")
     page: int
     more: bool
 
     def list_applications(self) -> set[UUID]:
         sharing = (recipient for finding in self.shared_accounts for recipient in finding.recipients)
-        return {recipient.application for recipient in (*self.changed_accounts, *self.repeated_payments, *sharing)}
+        named = (*self.changed_accounts, *self.repeated_payments, *self.undone_returns, *sharing)
+        return {recipient.application for recipient in named}
 
 
 async def build_review_of_suspicious_payments(
@@ -92,14 +94,23 @@ async def build_review_of_suspicious_payments(
     repeated = await projections.query_recipients_with_suspicious_payments(
         work, projections.REPEATED_PAYMENTS_SQL, provider, size + 1, skip
     )
+    undone = await projections.query_recipients_with_suspicious_payments(
+        work, projections.UNDONE_RETURNS_SQL, provider, size + 1, skip
+    )
     shared = await projections.query_shared_accounts(work, provider, size + 1, skip)
     repeats = [await _build_repeated_payment_finding(work, *found, language) for found in repeated[:size]]
     return PaymentReviewResponse(
         changed_accounts=[await _build_changed_account_finding(work, *found, language) for found in changed[:size]],
         repeated_payments=[finding for finding in repeats if finding.payments],
         shared_accounts=[await _build_shared_account_finding(work, *found) for found in shared[:size]],
+        undone_returns=[
+            _describe_recipient(
+                await load_case(work, application), await work.find_aggregate(Entitlement, Entitlement.create_id(key))
+            )
+            for application, key in undone[:size]
+        ],
         page=page,
-        more=any(len(findings) > size for findings in (changed, repeated, shared)),
+        more=any(len(findings) > size for findings in (changed, repeated, undone, shared)),
     )
 
 

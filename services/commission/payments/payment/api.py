@@ -1,22 +1,18 @@
 """HTTP routes for a service provider's benefit payments: due and stopped benefits, and lists of payees for the bank."""
 
-from collections.abc import AsyncIterator
 from functools import partial
 from typing import Annotated
 
-from fastapi import APIRouter, Depends, Query, Request, Response
+from fastapi import APIRouter, Depends, Query, Request
 from pydantic import Field
 
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.entitlement.api import EntitlementId, ExecutorCommandRequest, OfficialOrAuditorCaller
-from services.commission.benefits.entitlement.payee import get_personal_text_or_empty
 from services.commission.benefits.entitlement.payer import load_payer, load_payers
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.refusals import NobodyCanBePaid
-from services.commission.benefits.recipient_list.bank_table import BankSpreadsheetRow, build_bank_spreadsheet_response
 from services.commission.payments.payment import handlers, projections
 from services.commission.payments.payment.commands import CreateBankPayList
-from services.commission.payments.payment.domain import IssuedPayList
 from services.commission.payments.payment.schemas import (
     EntitlementResponse,
     PayerTotalsResponse,
@@ -34,11 +30,9 @@ from shared.case.people.read_access import (
 )
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
 from shared.pagination import Page, decode_cursor, encode_cursor
-from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.web.command_execution import CommandAcceptedResponse, get_service_node
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
 from shared.web.language import RequestLanguage
-from shared.web.openapi import describe_file_response
 from shared.web.read_your_writes import ReadYourWrites
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["payments"])
@@ -135,39 +129,3 @@ async def create_pay_list(
             tell = partial(handlers.notify_recipients_who_cannot_be_paid, acting=by.actor_context, provider=provider)
             await get_service_node(by.request).execute_command(tell, SYSTEM_ACTOR)
         raise
-
-
-@router.get(
-    "/payments/{provider}/pay-lists/{number}",
-    name="drawn_list",
-    summary="A pay list as a table for the bank",
-    response_class=Response,
-    responses=describe_file_response(XLSX_MEDIA_TYPE),
-)
-async def download_pay_list(
-    provider: str, number: int, request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
-) -> Response:
-    require_may_read_case_part(caller, CasePart.BANK_ACCOUNTS, CaseAccessScope(provider))
-    work = await begin_unit_of_work_for_reading(request, caller)
-    pay_list = await work.load_aggregate(
-        IssuedPayList, IssuedPayList.create_id((await load_payer(work, provider)).code, number)
-    )
-    await log_data_access(request, caller, {line.application for line in pay_list.lines})
-    return build_bank_spreadsheet_response(
-        _iter_rows_for_bank_spreadsheet(pay_list), language, f"pay-list-{number}.xlsx"
-    )
-
-
-async def _iter_rows_for_bank_spreadsheet(pay_list: IssuedPayList) -> AsyncIterator[list[BankSpreadsheetRow]]:
-    """Yield the pay list's rows for the bank's spreadsheet. One batch is enough, because a pay list's length is limited."""
-    yield [
-        BankSpreadsheetRow(
-            get_personal_text_or_empty(line.number),
-            get_personal_text_or_empty(line.name),
-            get_personal_text_or_empty(line.account),
-            line.cash,
-            line.sum if line.number.text else "",
-            get_personal_text_or_empty(line.address),
-        )
-        for line in pay_list.lines
-    ]

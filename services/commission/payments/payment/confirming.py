@@ -15,6 +15,7 @@ from services.commission.benefits.confirmation.handlers import (
 )
 from services.commission.benefits.confirmation.refusals import BankReferenceMissing, ConfirmationOutdated
 from services.commission.benefits.entitlement import payment_handlers, returns
+from services.commission.benefits.entitlement.commands import RecordPaymentReturnedByBank
 from services.commission.benefits.entitlement.corrections import apply_corrected_payment_details
 from services.commission.benefits.entitlement.four_eyes import CONFIRMATION_KIND_BY_COMMAND_TYPE, EntitlementHandler
 from services.commission.benefits.entitlement.values import PaymentDetailsChange
@@ -27,11 +28,13 @@ from services.commission.payments.contract.four_eyes import (
     CONTRACT_COMMAND_TYPE_BY_KIND,
     run_confirmed_contract_command,
 )
+from services.commission.payments.outcome.domain import PaymentOutcomes
 from services.commission.payments.payment.commands import ConfirmRequest, RejectRequest
 from services.commission.payments.payment.handlers import load_queued_pay_list_payments, record_payments_on_new_pay_list
 from shared.case.loading import load_case
 from shared.case.people.parties import require_caller_not_party_to_case
 from shared.contracts.payment_details import PaymentDetails
+from shared.contracts.people import part_of
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.documents.issuing import DocumentIssuer
 from shared.identity.roles import Role
@@ -58,6 +61,9 @@ HANDLER_BY_CONFIRMATION_KIND: dict[ConfirmationKind, EntitlementHandler[Any]] = 
     "repayment-undone": payment_handlers.undo_repayment,
     "resumption": resume_payments,
 }
+ORDERS_PAID_SINCE_REQUEST_SQL = """select data::json ->> 'order' as path from events
+  where stream = $1 and type = 'payment-outcomes.reported' and data::json ->> 'outcome' = 'paid'
+    and position > (select position from events where stream = $2 and version = 1)"""
 
 router = CommandRouter(prefix=COMMISSION_API_PREFIX, tags=["confirmations"])
 
@@ -166,6 +172,8 @@ async def _run_queued_command(work: UnitOfWork, acting: ConfirmingOfficialContex
             work, acting, request, proposal.application, getattr(command, "iban", None)
         )
     await _require_entitlement_unchanged(work, request)
+    if proposal.kind == "sent-back":
+        await _require_not_reported_paid_since(work, request, proposal.entitlement, command)
     return await HANDLER_BY_CONFIRMATION_KIND[proposal.kind](work, acting, proposal.entitlement, command)
 
 
@@ -179,6 +187,24 @@ async def _require_entitlement_unchanged(work: UnitOfWork, request: Confirmation
         )
         if entitlement.version != version or (request.proposal.kind == "payment" and due_then != due_now):
             raise ConfirmationOutdated
+
+
+async def _require_not_reported_paid_since(
+    work: UnitOfWork, request: ConfirmationRequest, key: UUID, command: RecordPaymentReturnedByBank
+) -> None:
+    """Raise ConfirmationOutdated if the treasury has reported the payment as paid since its return was queued.
+
+    A report does not change the entitlement's version. It is published in the case or the list's batch, which is read
+    first, so a concurrent one conflicts. An earlier release's pay list names no payment, so its report always counts.
+    """
+    case, entitlement = await payment_handlers.load_entitlement_with_case(work, key)
+    if entitlement.share:
+        await work.load_stream_version_before_append(part_of(case.application, entitlement.share.part))
+    sent = await returns.identify_returned_payment(work, case, entitlement, command)
+    other_orders = {path for ordinal, path in entitlement.payment_orders.items() if ordinal != sent.ordinal}
+    reports = await work.store.pool.fetch(ORDERS_PAID_SINCE_REQUEST_SQL, PaymentOutcomes.create_id(key), request.id)
+    if any(report["path"] not in other_orders for report in reports):
+        raise ConfirmationOutdated
 
 
 async def _apply_payment_details_correction(

@@ -1,0 +1,70 @@
+"""The route that downloads a pay list as a table for the bank."""
+
+from collections.abc import AsyncIterator, Mapping
+
+from fastapi import APIRouter, Request, Response
+
+from services.commission.access import COMMISSION_API_PREFIX
+from services.commission.benefits.entitlement.api import OfficialOrAuditorCaller
+from services.commission.benefits.entitlement.payee import get_personal_text_or_empty
+from services.commission.benefits.entitlement.payer import load_payer
+from services.commission.benefits.recipient_list.bank_table import (
+    BankSpreadsheetRow,
+    build_bank_spreadsheet_response,
+    find_reason_not_to_pay,
+)
+from services.commission.payments.order.lines import BenefitPaymentReference
+from services.commission.payments.order.pay_lists import PayListOrderLineSource
+from services.commission.payments.payment.domain import IssuedPayList
+from shared.case.people.read_access import (
+    CaseAccessScope,
+    CasePart,
+    require_may_read_case_part,
+)
+from shared.tables.xlsx import XLSX_MEDIA_TYPE
+from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
+from shared.web.language import RequestLanguage
+from shared.web.openapi import describe_file_response
+
+router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["payments"])
+
+
+@router.get(
+    "/payments/{provider}/pay-lists/{number}",
+    name="drawn_list",
+    summary="A pay list as a table for the bank",
+    response_class=Response,
+    responses=describe_file_response(XLSX_MEDIA_TYPE),
+)
+async def download_pay_list(
+    provider: str, number: int, request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
+) -> Response:
+    require_may_read_case_part(caller, CasePart.BANK_ACCOUNTS, CaseAccessScope(provider))
+    work = await begin_unit_of_work_for_reading(request, caller)
+    pay_list = await work.load_aggregate(
+        IssuedPayList, IssuedPayList.create_id((await load_payer(work, provider)).code, number)
+    )
+    await log_data_access(request, caller, {line.application for line in pay_list.lines})
+    source = PayListOrderLineSource(work, pay_list)
+    benefits = await source.load_benefits(await source.load_lines(range(1, len(pay_list.lines) + 1)))
+    return build_bank_spreadsheet_response(
+        _iter_rows_for_bank_spreadsheet(pay_list, benefits), language, f"pay-list-{number}.xlsx"
+    )
+
+
+async def _iter_rows_for_bank_spreadsheet(
+    pay_list: IssuedPayList, benefits: Mapping[int, BenefitPaymentReference]
+) -> AsyncIterator[list[BankSpreadsheetRow]]:
+    """Yield the pay list's rows for the bank's spreadsheet. One batch is enough, because a pay list's length is limited."""
+    yield [
+        BankSpreadsheetRow(
+            get_personal_text_or_empty(line.number),
+            get_personal_text_or_empty(line.name),
+            get_personal_text_or_empty(line.account),
+            line.cash,
+            line.sum if line.number.text else "",
+            get_personal_text_or_empty(line.address),
+            find_reason_not_to_pay(*benefits[number]),
+        )
+        for number, line in enumerate(pay_list.lines, 1)
+    ]
