@@ -1,30 +1,21 @@
 """Carries out the head's revocation of a grant in all cases of the application, and undoes it after a complaint."""
 
-from collections.abc import Awaitable, Callable
-from uuid import UUID, uuid5
+from uuid import UUID
 
-from pydantic_core import from_json
-
-from services.commission.benefits.confirmation.domain import ConfirmationRequest
-from services.commission.benefits.confirmation.handlers import (
-    is_confirmation_required,
-    queue_for_confirmation,
-    run_command_without_commit,
-)
+from services.commission.benefits.confirmation.rulings import carry_out_or_queue_ruling, was_ruling_handled
 from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.commands import ResumePayments
 from services.commission.benefits.entitlement.four_eyes import build_entitlement_confirmation_request
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.updates import save_entitlement_and_budget_on_exit
 from services.commission.benefits.grant_budget.budget import release_money_if_no_longer_granted
-from services.commission.benefits.stop.cancelled_stops import ERRORS_PREVENTING_BENEFIT_RESUMPTION
 from services.commission.benefits.stop.manual_stops import resume_stopped_benefit
 from services.commission.contract.account import load_case_with_predecessors
 from services.commission.contract.domain import GrantContract, contract_stream_id
 from services.commission.payments.contract.commands import RestoreContract
 from services.commission.payments.contract.four_eyes import build_request_to_confirm_command
 from services.commission.payments.contract.handlers import restore_contract
-from services.commission.payments.contract.money import BUDGET_ERRORS, find_contract_money, save_contract_money
+from services.commission.payments.contract.money import find_contract_money, save_contract_money
 from shared.calendar.deadline import ONE_DAY
 from shared.case.case import Case
 from shared.case.disputes.complaints import find_complaint
@@ -85,19 +76,12 @@ async def when_revocation_is_quashed_then_restore_grant(work: UnitOfWork, row: E
         raise EventDependencyMissing(case.subject)
     if case.is_erased or find_standing_revocation(case) or (author := case.events[row.id].author) is None:
         return
-    if await _has_reacted(work, await load_case_with_predecessors(work, case), row.id):
+    if await was_ruling_handled(work, await load_case_with_predecessors(work, case), row.id):
         return
     if case.procedure.gives:
         await _restore_benefit(work, case, complaint.number, author, row.id)
     else:
         await _restore_contracts(work, case, author, row.id)
-
-
-async def _has_reacted(work: UnitOfWork, chain: list[Case], cause: UUID) -> bool:
-    """Return whether the decision was carried out or queued, even if the request was rejected or a new stop followed."""
-    causes = {from_json(event.meta).get("cause") for one in chain for event in one.events.values()}
-    requests = [ConfirmationRequest.create_id(uuid5(cause, one.subject)) for one in chain]
-    return str(cause) in causes or await work.store.find_existing_stream(requests) is not None
 
 
 async def _restore_benefit(work: UnitOfWork, case: Case, complaint: str, by: UUID, cause: UUID) -> None:
@@ -114,7 +98,7 @@ async def _restore_benefit(work: UnitOfWork, case: Case, complaint: str, by: UUI
         return case.subject
 
     request = build_entitlement_confirmation_request(work, by, newest_case, newest, command)
-    await _restore_or_queue(work, resume, [request], cause)
+    await carry_out_or_queue_ruling(work, resume, [request], cause)
 
 
 async def _restore_contracts(work: UnitOfWork, case: Case, by: UUID, cause: UUID) -> None:
@@ -131,28 +115,7 @@ async def _restore_contracts(work: UnitOfWork, case: Case, by: UUID, cause: UUID
         return case.subject
 
     if requests := [build_request_to_confirm_command(work, one, RestoreContract(), by) for one in revoked]:
-        await _restore_or_queue(work, restore, requests, cause)
-
-
-async def _restore_or_queue(
-    work: UnitOfWork, restore: Callable[[UnitOfWork], Awaitable[str]], requests: list[ConfirmationRequest], cause: UUID
-) -> None:
-    if not await is_confirmation_required(work, requests[0].proposal.provider):
-        try:
-            await run_command_without_commit(work, restore)  # a refusal comes halfway, and must leave nothing behind
-        except (*BUDGET_ERRORS, *ERRORS_PREVENTING_BENEFIT_RESUMPTION):
-            pass
-        else:
-            await restore(work)
-            return
-    for request in requests:
-        request_id, proposal = uuid5(cause, str(request.proposal.application)), request.proposal
-        await queue_for_confirmation(
-            work,
-            ConfirmationRequest(
-                request_id, proposal, request.command, request.recipient, request.requested_by, work.now
-            ),
-        )
+        await carry_out_or_queue_ruling(work, restore, requests, cause)
 
 
 def _get_ground(case: Case) -> str:

@@ -8,7 +8,7 @@ from decimal import Decimal
 from tests.simulation.acts import PROVIDER
 from tests.simulation.invariants import Chain, audit, find_granted_sum
 from tests.simulation.moves import Move
-from tests.simulation.office import BUDGET_YEARS, COMMISSION, Json
+from tests.simulation.office import BUDGET_YEARS, COMMISSION
 from tests.simulation.player import Player
 from tests.simulation.progress import FORWARD_COMMANDS, LAST_RESORT_COMMANDS, OFFICIALS, Progress, Step
 from tests.simulation.violations import Violation, require
@@ -161,16 +161,9 @@ class Ending:
             await self.world.office.find("official", f"{COMMISSION}/budgets/{PROVIDER}/{y}") for y in BUDGET_YEARS
         ]
         taken = sum(Decimal(budget["reserved"]) + Decimal(budget["earmarked"]) for budget in budgets)
-        contracts = [audited.contract for chain in chains for audited in chain if audited.contract]
-        total = sum(received.values()) - sum(map(_calculate_double_payment, contracts))
+        total = sum(received.values())
         statements = [await self.world.office.find("official", f"{PAYMENTS}/statement", year=y) for y in BUDGET_YEARS]
         figures = [{name: Decimal(value) for name, value in one["total"].items()} for one in statements]
         stated = sum(year["sent"] - year["returned"] - year["repaid"] for year in figures)
-        require(stated == sum(received.values()), "statement-disagrees", f"it states {stated}, and the bank {received}")
+        require(stated == total, "statement-disagrees", f"it states {stated}, and the bank {received}")
         require(taken == total, "budget-disagrees", f"the budgets hold {taken}, and the bank has paid {total}")
-
-
-def _calculate_double_payment(contract: Json) -> Decimal:
-    """A contract that was paid twice takes only its granted sum from the budget."""
-    sent, paid, repaid, granted = (Decimal(contract[name]) for name in ("sent", "paid", "repaid", "granted"))
-    return max(sent + paid - repaid - granted, Decimal(0))

@@ -24,6 +24,7 @@ from shared.contracts.money import StandingChanged
 from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails, PaymentDetailsChanged
 from shared.contracts.personal import Personal
 from shared.contracts.successors import DecisionCancelled
+from shared.kernel.checks.reaction_effects import find_missing_event_handler_results
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from tests.commission.confirmations import get_waiting_paths, set_policy
 from tests.commission.district import District
@@ -204,6 +205,20 @@ class TestStops:
             await step()
         assert await district.get_reserved_and_owed() == ("900.00", "0.00")
         assert await stop(district, grant, "moved-away", "2016-06-15") == "stop-was-quashed"
+
+    async def test_resumption_that_waits_is_no_missing_effect(self, district: District) -> None:
+        office, grant = district.office, await district.create_grant(0, "monthly", count="100")
+        await district.issue_pay_list()
+        await stop(district, grant, "moved-away", "2016-04-15")
+        await office.post_ok(EXECUTOR, f"/entitlements/{grant}/returns", sum="100")
+        await decide(office, grant, await complain(office, grant, "stop"))
+        [request] = await get_waiting_paths(district)
+        assert await office.post_refused(EXECUTOR, f"{request}/approval") == "given-back-already"
+        await office.post_ok(EXECUTOR, f"{request}/rejection", reason="-")
+        await office.post_ok(EXECUTOR, f"/entitlements/{grant}/returns/undone", reason="-")
+        await office.wait_until_processed()
+        problems, _ = await find_missing_event_handler_results(office.node, str(UUID(int=grant.int - 1)), 1)
+        assert problems == []
 
     async def test_open_complaint_reaches_a_successor_before_its_notice(self, district: District) -> None:
         await district.publish_edition(False, what=BENEFITS, once_a_year=None, notifies=True)

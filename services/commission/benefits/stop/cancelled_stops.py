@@ -5,20 +5,14 @@ from functools import partial
 from uuid import UUID
 
 from services.commission.benefits.confirmation.handlers import (
-    is_confirmation_required,
-    queue_for_confirmation,
     run_command_without_commit,
 )
+from services.commission.benefits.confirmation.rulings import OBSTACLES, carry_out_or_queue_ruling, was_ruling_handled
 from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.commands import ResumePayments
 from services.commission.benefits.entitlement.four_eyes import build_entitlement_confirmation_request
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.recipient import ReasonToStopBenefits
-from services.commission.benefits.entitlement.refusals import (
-    InsufficientBudget,
-    MonthsAlreadyCoveredByLaterGrant,
-    OverpaymentAlreadyRepaid,
-)
 from services.commission.benefits.stop.handlers import resume_chain
 from services.commission.benefits.stop.manual_stops import resume_stopped_benefit
 from shared.case.disputes.complaints import (
@@ -34,18 +28,8 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
 from shared.kernel.subscriptions.subscription import EventDependencyMissing
 
-ERRORS_PREVENTING_BENEFIT_RESUMPTION = (InsufficientBudget, MonthsAlreadyCoveredByLaterGrant, OverpaymentAlreadyRepaid)
-"""The errors that prevent resuming a benefit automatically.
-
-The case then shows that an executor must resume the benefit. The executor sees the error when they send that command.
-"""
-
 
 async def when_stop_is_cancelled_then_resume_benefit(work: UnitOfWork, row: EventRow) -> None:
-    """Resume a benefit's payments after a successful complaint against the decision to stop them.
-
-    Under the policy `four-eyes`, the command is queued for a second official's confirmation instead.
-    """
     decided = ComplaintDecided.model_validate_json(row.data)
     if (decided.about, decided.outcome) != ("stop", "cancelled"):
         return
@@ -53,27 +37,19 @@ async def when_stop_is_cancelled_then_resume_benefit(work: UnitOfWork, row: Even
     if (complaint := find_complaint(case, decided.complaint)) is None:  # each event type has its own topic
         raise EventDependencyMissing(case.subject)
     stop, author = find_stop_quashed_before_resumption(case, complaint), case.events[row.id].author
-    if not (stop and author) or case.is_erased:
+    if not (stop and author) or case.is_erased or await was_ruling_handled(work, [case], row.id):
         return
-    if not is_benefit_resumption_awaited(case, complaint):
+    if is_benefit_resumption_awaited(case, complaint):
+        command = ResumePayments(ground=stop.ground, reason=complaint.number)
+        resume = partial(_load_and_resume_benefit, application=case.application, command=command, by=author)
+        _, entitlement = await load_entitlement_with_case(work, case.application)
+        request = build_entitlement_confirmation_request(work, author, case, entitlement, command)
+        await carry_out_or_queue_ruling(work, resume, [request], row.id)
+    else:
         undo = partial(_undo_replaced_stop, application=case.application, quashed=stop, complaint=complaint, by=author)
-        with suppress(*ERRORS_PREVENTING_BENEFIT_RESUMPTION):
+        with suppress(*OBSTACLES):
             await run_command_without_commit(work, undo)
             await undo(work)
-        return
-    command = ResumePayments(ground=stop.ground, reason=complaint.number)
-    resume = partial(_load_and_resume_benefit, application=case.application, command=command, by=author)
-    try:
-        await run_command_without_commit(work, resume)  # a refusal comes halfway, and must leave nothing behind
-    except ERRORS_PREVENTING_BENEFIT_RESUMPTION:
-        return
-    if await is_confirmation_required(work, case.registered.provider):
-        _, entitlement = await load_entitlement_with_case(work, case.application)
-        await queue_for_confirmation(
-            work, build_entitlement_confirmation_request(work, author, case, entitlement, command)
-        )
-    else:
-        await resume(work)
 
 
 async def _load_and_resume_benefit(work: UnitOfWork, application: UUID, command: ResumePayments, by: UUID) -> str:

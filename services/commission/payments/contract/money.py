@@ -4,9 +4,7 @@ from dataclasses import dataclass
 from typing import Any
 from uuid import UUID
 
-from services.commission.benefits.entitlement.refusals import InsufficientBudget
 from services.commission.benefits.grant_budget.budget import record_grants_in_budgets, record_moved_money_in_budgets
-from services.commission.benefits.grant_budget.refusals import CallMoneyExceeded
 from services.commission.contract.account import find_account_in_requisites
 from services.commission.contract.domain import GrantContract, contract_stream_id
 from services.commission.contract.values import ContractOrder, MoneyEntry
@@ -27,8 +25,6 @@ from shared.contracts.payment_orders import (
 from shared.contracts.personal import derive_provider_encryption_key_id
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
-
-BUDGET_ERRORS = (InsufficientBudget, CallMoneyExceeded)
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,0 +1,56 @@
+"""Carries out a satisfied complaint that releases money, or leaves that among the requests to confirm."""
+
+from collections.abc import Awaitable, Callable
+from uuid import UUID, uuid5
+
+from pydantic_core import from_json
+
+from services.commission.benefits.confirmation.domain import ConfirmationRequest
+from services.commission.benefits.confirmation.handlers import (
+    is_confirmation_required,
+    queue_for_confirmation,
+    run_command_without_commit,
+)
+from services.commission.benefits.entitlement.refusals import (
+    InsufficientBudget,
+    MonthsAlreadyCoveredByLaterGrant,
+    OverpaymentAlreadyRepaid,
+)
+from services.commission.benefits.grant_budget.refusals import CallMoneyExceeded
+from shared.case.case import Case
+from shared.kernel.commands.unit_of_work import UnitOfWork
+
+OBSTACLES = (InsufficientBudget, CallMoneyExceeded, MonthsAlreadyCoveredByLaterGrant, OverpaymentAlreadyRepaid)
+"""An official must remove these first, and sees the error on confirming the request."""
+
+
+async def was_ruling_handled(work: UnitOfWork, cases: list[Case], ruling: UUID) -> bool:
+    """Return whether the ruling was carried out or queued, even if the request was rejected or a new stop followed."""
+    causes = {from_json(event.meta).get("cause") for case in cases for event in case.events.values()}
+    requests = [ConfirmationRequest.create_id(uuid5(ruling, case.subject)) for case in cases]
+    return str(ruling) in causes or await work.store.find_existing_stream(requests) is not None
+
+
+async def carry_out_or_queue_ruling(
+    work: UnitOfWork,
+    carry_out: Callable[[UnitOfWork], Awaitable[str]],
+    requests: list[ConfirmationRequest],
+    ruling: UUID,
+) -> None:
+    """Queue the `requests` instead under the policy `four-eyes`, or if there is an obstacle."""
+    if not await is_confirmation_required(work, requests[0].proposal.provider):
+        try:
+            await run_command_without_commit(work, carry_out)  # a refusal comes halfway, and must leave nothing behind
+        except OBSTACLES:
+            pass
+        else:
+            await carry_out(work)
+            return
+    for request in requests:
+        request_id, proposal = uuid5(ruling, str(request.proposal.application)), request.proposal
+        await queue_for_confirmation(
+            work,
+            ConfirmationRequest(
+                request_id, proposal, request.command, request.recipient, request.requested_by, work.now
+            ),
+        )
