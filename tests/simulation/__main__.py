@@ -38,11 +38,17 @@ def print_summary(seeds: range, outcomes: list[Outcome]) -> None:
     )
 
 
+def parse_count(text: str) -> int:
+    if not text.isdecimal() or int(text) < 1:
+        raise argparse.ArgumentTypeError("must be a whole number of at least 1")
+    return int(text)
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m tests.simulation", description=__doc__)
-    parser.add_argument("--histories", type=int, default=100)
+    parser.add_argument("--histories", type=parse_count, default=100, help="how many to play")
     parser.add_argument("--seed", type=int, default=int(time.time()) * 1000, help="the first seed")
-    parser.add_argument("--workers", type=int, default=len(os.sched_getaffinity(0)))
+    parser.add_argument("--workers", type=parse_count, default=len(os.sched_getaffinity(0)), help="how many processes")
     arguments = parser.parse_args()
     seeds = range(arguments.seed, arguments.seed + arguments.histories)
     ensure_run_folder().chmod(0o755)  # PostgreSQL does not run as root, and must reach its folder.
