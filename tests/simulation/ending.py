@@ -17,7 +17,7 @@ from tests.simulation.world import PAYMENTS, KnownCase
 AMPLE_BUDGET = {"amount": "900000000"}
 LAST_PAYDAY = date(2027, 12, 20)
 MAX_STEPS_PER_CASE = 120
-MAX_WAITS_PER_CASE = 9
+MAX_WAITS_PER_CASE = 14
 WAITS_BEFORE_CONVENING_AGAIN = 4
 MAX_PAYMENT_COMMANDS = 40
 COMMANDS_BY_CONTRACT_TASK = {
@@ -61,8 +61,10 @@ class Ending:
                 continue
             if (waits := waits + 1) > MAX_WAITS_PER_CASE:
                 break
-            if waits == WAITS_BEFORE_CONVENING_AGAIN:
+            if waits % WAITS_BEFORE_CONVENING_AGAIN == 0:
                 await self._clear_agendas(case.kind)
+            elif waits > WAITS_BEFORE_CONVENING_AGAIN:
+                await self._name_executor(case, OFFICIALS[waits % len(OFFICIALS)])
             await self.player.play(Move("wait", enter={"days": 10}))
         steps = ", ".join(opened.step.code for opened in progress.open_steps)
         raise Violation(f"stuck {steps}", f"no offered command takes {case.name} further")
@@ -79,6 +81,11 @@ class Ending:
             if await self._do(await self.progress.find_next_step(other, ("admit", "send-materials"))):
                 return True
         return False
+
+    async def _name_executor(self, case: KnownCase, official: str) -> None:
+        """The policy `separate-duties` may bar the present executor from the open step."""
+        enter = {"executor": self.world.office.accounts[official]}
+        await self.player.play(Move("name-executor", at=f"intake {case.name}", enter=enter))
 
     async def _clear_agendas(self, kind: str) -> None:
         """Start again at one new sitting. The old one may lack a quorum, or have only a part of a call's applications.
