@@ -1,5 +1,7 @@
 """The sum that the register shows for a case. `reglament verify` compares the journal with it."""
 
+from decimal import Decimal
+
 from shared.case.case import Case
 from shared.contracts.commission import ApplicationDetermined
 
@@ -17,3 +19,10 @@ def get_granted_sum(case: Case) -> str | None:
     determination = case.get_latest_event(ApplicationDetermined)
     gives = determination.gives if determination else None
     return gives.total if gives and not gives.last else None
+
+
+def get_sum_per_listed_person(case: Case) -> Decimal | None:
+    """Return what a list of recipients grants to each person in all, or None if it grants no money."""
+    determination = case.get_latest_event(ApplicationDetermined)
+    gives = determination.gives if determination else None
+    return Decimal(gives.sum) * gives.payments if gives and not gives.last else None

@@ -30,6 +30,7 @@ from tests.commission.competitions import open_competition
 from tests.commission.contracts import OTHER_IBAN, win_grant
 from tests.commission.district import IINS, District, wait_for_last_batch
 from tests.commission.office import EXECUTOR, HEAD, OPERATOR, CommissionDriver
+from tests.commission.revocations import revoke
 from tests.commission.successors import BENEFITS, create_successor, replace_grant
 from tests.commission.treasury import Treasury, name_pay_list
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
@@ -424,6 +425,39 @@ class TestVerification:
             (year, "the totals do not match the entries"),
             *others[kind],
         }
+
+    async def find_register_differences(self, district: District, key: UUID, where: str) -> list[str]:
+        """Return the cases that differ from the register while the selected entry is one tiyn higher."""
+        await catch_up(office := district.office)
+        change = f"""update views.journal set sum = sum + $2 where id = (select id from views.journal
+          where application = $1 and {where} order by position limit 1)"""
+        assert await office.store.pool.execute(change, key, Decimal("0.01")) == "UPDATE 1"
+        found = await verify(office)
+        await office.store.pool.execute(change, key, Decimal("-0.01"))
+        return [subject for subject, what in found if "register" in what]
+
+    async def test_list_is_compared_with_the_register_without_its_duplicates(self, district: District) -> None:
+        await district.create_approved_list([2])
+        listed = await district.propose_list([0, 1], [2], [3])
+        await district.office.post_ok(HEAD, f"/determinations/{listed}/grant")
+        await wait_for_last_batch(district.office, listed, "PeopleGranted")
+        await district.pay_approved_list(listed)
+        assert await self.find_register_differences(district, listed, "kind = 'committed'") == [str(listed)]
+
+    async def test_stopped_benefit_is_compared_as_it_was_granted(self, district: District) -> None:
+        grant = await create_debt(district, sum="150")
+        assert await self.find_register_differences(district, grant, "kind = 'committed'") == [str(grant)]
+
+    async def test_resumed_benefit_commits_the_registers_sum_again(self, district: District) -> None:
+        grant = await district.create_grant(0, "monthly", count="100")
+        await send(district, grant, "stop", ground="moved-away", since=APRIL)
+        await send(district, grant, "resumption", ground="moved-away", reason="-")
+        assert await self.find_register_differences(district, grant, "sum < 0") == [str(grant)]
+
+    async def test_revoked_benefit_has_nothing_due(self, district: District) -> None:
+        grant = await district.create_grant(0, "monthly", count="100")
+        await revoke(district.office, grant)
+        assert await self.find_register_differences(district, grant, "sum < 0") == [str(grant)]
 
     async def test_unread_events_raise_no_alarm(self, district: District) -> None:
         office, grant = district.office, await district.create_grant(0, "monthly", count="100")

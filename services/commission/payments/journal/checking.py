@@ -92,7 +92,7 @@ async def _compare_entries_with_events(node: ServiceNode, subjects: Collection[s
     return [
         *(ConsistencyProblem("view", f"{JOURNAL_NAME}/{name}", what) for name, what in sorted(differing.items())),
         *(
-            ConsistencyProblem("journal", subject, "the entries do not match the register's sum")
+            ConsistencyProblem("journal", subject, reconciliation.DIFFERS_FROM_REGISTER)
             for subject in folded.subjects
             if subject not in outdated
             and reconciliation.differs_from_register(
@@ -114,6 +114,7 @@ STREAM_CHECKS: tuple[tuple[str, StreamCheck, bool], ...] = (
         for kind in ("entitlement", "contract", "payment-outcomes")
     ),
     ("budget", reconciliation.compare_with_budgets, True),
+    ("granted", reconciliation.compare_lists_with_register, False),
     ("pay-list", reconciliation.compare_with_pay_lists, True),
     ("paid-list", reconciliation.compare_with_paid_lists, True),
     ("contract", reconciliation.compare_with_contracts, False),

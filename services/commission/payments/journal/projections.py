@@ -85,6 +85,8 @@ DIFFERING_TOTALS_SQL = f"""select distinct provider, year from (
 ) differing order by 1, 2"""
 BUDGETED_SUMS_SQL = """select kind, sum(sum) from views.journal where provider = $1 and year = $2 and is_budgeted
   and subject <> all($3::text[]) and (application is null or application::text <> all($4::text[])) group by kind"""
+COMMITTED_SUM_SQL = """select coalesce(sum(sum), 0) from views.journal
+  where subject = any($1::text[]) and kind = 'committed'"""
 SENT_SUMS_SQL = """select subject, key, payment, sum(sum) from views.journal
   where subject = any($1::text[]) and kind = 'sent' group by 1, 2, 3"""
 

@@ -1,8 +1,8 @@
 """Compares the journal with records that it is not computed from: the budgets, the payment orders and the register."""
 
 import asyncio
-from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from decimal import Decimal
 from typing import Any, NamedTuple
@@ -11,17 +11,22 @@ from uuid import UUID
 from pydantic_core import from_json
 
 from services.commission.benefits.entitlement.budget import YearlyBudget
+from services.commission.benefits.recipient_list.domain import GrantedRecipientBatch
 from services.commission.contract.domain import GrantContract
-from services.commission.payments.journal.entries import ZERO, Entry
+from services.commission.payments.journal.entries import FIGURES, ZERO, Entry, Figure
 from services.commission.payments.journal.fold import fold_subjects
-from services.commission.payments.journal.projections import BUDGETED_SUMS_SQL, SENT_SUMS_SQL
+from services.commission.payments.journal.projections import BUDGETED_SUMS_SQL, COMMITTED_SUM_SQL, SENT_SUMS_SQL
 from services.commission.payments.journal.snapshot import open_snapshot
 from services.commission.payments.journal.sources import Sources, load_sources, parse_event, resolve_subjects
 from services.commission.payments.order.pay_lists import load_payment_order_for_pay_list
 from services.commission.payments.order.recipient_lists import load_payment_order_for_recipient_list
+from shared.case.case import Case
+from shared.case.disputes.complaints import is_money_revoked
+from shared.case.disputes.revocation import find_standing_revocation
 from shared.case.loading import load_case
-from shared.case.money.granted_sum import get_granted_sum, has_ended_with_grant
+from shared.case.money.granted_sum import get_granted_sum, get_sum_per_listed_person, has_ended_with_grant
 from shared.contracts.payment_orders import build_contract_order_path
+from shared.contracts.people import PeopleGranted, PeopleProposed, part_of
 from shared.contracts.personal import derive_provider_encryption_key_id
 from shared.kernel.checks.finding import ConsistencyProblem
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -34,7 +39,10 @@ UNFINISHED_LISTS_SQL = """select subject from events proposed
     and not exists(select from events where stream = 'granted:' || proposed.subject || ':'
       || (proposed.data::json ->> 'parts'))"""
 """A list's whole sum is reserved at once, but posted batch by batch."""
-SUM_CHANGING_EVENTS = ("entitlement.stopped", "entitlement.sent-back-undone", "contract.revoked")
+GRANT_EVENTS = ("entitlement.given", "entitlement.given-anew")
+STOP_EVENTS = ("entitlement.stopped", "contract.revoked")
+RESUMING_EVENTS = ("entitlement.resumed", "contract.restored")
+DIFFERS_FROM_REGISTER = "the entries do not match the register's sum"
 KEPT_SUBJECTS_SQL = "select substr(stream, 14) as subject from events where stream = any($1::text[])"
 
 
@@ -94,18 +102,76 @@ async def _replay_budget(
 
 
 def differs_from_register(sources: Sources, subject: str, entries: Sequence[Entry]) -> bool:
-    """Return whether a chain has committed another sum than the register's row, which follows from the same cases.
+    """Return whether a chain's entries contradict the register's row, which follows from the same cases.
 
-    The register keeps the granted sum, so a chain is not compared after a stop, a revocation or a second payment.
+    A listed person has no row. Their list is compared as a whole, and their own entries only with the budget.
     """
-    is_changed = any(row.type in SUM_CHANGING_EVENTS for row in sources.list_rows(subject))
-    is_ordered_again = any(entry.kind == "sent" and not entry.benefit and entry.payment != 1 for entry in entries)
-    if is_changed or is_ordered_again or subject not in sources.applications[subject]:
+    if subject not in sources.applications[subject] or not any(entry.kind == "committed" for entry in entries):
         return False
-    case, committed = sources.list_cases(subject)[-1], [entry.sum for entry in entries if entry.kind == "committed"]
-    if not (committed and has_ended_with_grant(case) and (granted := get_granted_sum(case))):
+    cases = sources.list_cases(subject)
+    case = cases[-1]
+    if find_standing_revocation(case) and is_money_revoked(case) and _add_up(entries, FIGURES["due"]):
+        return True
+    if not (has_ended_with_grant(case) and (granted := get_granted_sum(case))):
         return False
-    return sum(committed) != Decimal(granted)
+    states = _iter_states_with_whole_grant(sources, subject, cases, entries)
+    return any(_add_up(state, FIGURES["committed"]) != Decimal(granted) for state in states)
+
+
+def _iter_states_with_whole_grant(
+    sources: Sources, subject: str, cases: Sequence[Case], entries: Sequence[Entry]
+) -> Iterator[Sequence[Entry]]:
+    """Yield the entries as of each moment at which they must commit exactly the register's sum.
+
+    The register keeps the granted sum, and does not know what a stop, a revocation or a second payment leaves of it. So
+    the moments are just before the first of those, and now if all were undone before anything was repaid. A decision
+    that was made during a stop has no moment of the first kind, because its sum was never committed whole.
+    """
+    rows = sources.list_rows(subject)
+    second_payments = [
+        *(row.position for row in rows if row.type == "entitlement.sent-back-undone"),
+        *(entry.position for entry in entries if entry.kind == "sent" and not entry.benefit and entry.payment != 1),
+    ]
+    stops = [row for row in rows if row.type in STOP_EVENTS]
+    standing = Counter(row.stream for row in stops) - Counter(row.stream for row in rows if row.type in RESUMING_EVENTS)
+    if not (second_payments or standing or (stops and any(entry.kind == "repaid" for entry in entries))):
+        yield entries
+    first_change = min([*second_payments, *(row.position for row in stops)], default=None)
+    if first_change and _find_position_of_last_decision(sources, subject, cases) < first_change:
+        yield [entry for entry in entries if entry.position < first_change]
+
+
+def _find_position_of_last_decision(sources: Sources, subject: str, cases: Sequence[Case]) -> int:
+    """Return a position by which the granted sum was posted. A successor posts it in several events, before its end."""
+    if len(cases) == 1:
+        return max((row.position for row in sources.list_rows(subject) if row.type in GRANT_EVENTS), default=0)
+    ended = cases[-1].progress.ended
+    assert ended
+    [ending] = (row for row in sources.case_rows[cases[-1].subject] if row.id == ended.ending_event.id)
+    return max([ending.position, *(row.position for row in sources.list_rows(subject) if row.tx == ending.tx)])
+
+
+def _add_up(entries: Iterable[Entry], figure: Figure) -> Decimal:
+    return sum((entry.sum * figure.signs.get(entry.kind, 0) for entry in entries), ZERO)
+
+
+async def compare_lists_with_register(node: ServiceNode, streams: list[str]) -> list[ConsistencyProblem]:
+    """Compare each list whose last batch is among these. Until that batch is granted, the register has no sum."""
+    work, problems = await _begin_reading(node), []
+    for stream in streams:
+        _, application, part = stream.split(":")
+        case = await load_case(work, application)
+        listed = case.get_latest_event(PeopleProposed)
+        if case.is_erased or not (listed and listed.parts == int(part) and has_ended_with_grant(case)):
+            continue
+        rows = await node.store.read_streams([f"commission:{part_of(case.application, listed.parts)}"])
+        [people] = (from_json(row.data)["so_far"] for row in rows if row.type == PeopleGranted.name())
+        batches = [GrantedRecipientBatch.create_id(case.application, one + 1) for one in range(listed.parts)]
+        async with open_snapshot(node.store) as (connection, outdated):
+            committed = await connection.fetchval(COMMITTED_SUM_SQL, batches)
+        if outdated.isdisjoint(batches) and committed != (get_sum_per_listed_person(case) or ZERO) * people:
+            problems.append(ConsistencyProblem("journal", application, DIFFERS_FROM_REGISTER))
+    return problems
 
 
 async def compare_with_pay_lists(node: ServiceNode, streams: list[str]) -> list[ConsistencyProblem]:
