@@ -6,9 +6,11 @@ application's earlier cases too. The applicant replies with `ApplicantObjected` 
 
 from uuid import UUID
 
+from pydantic import Field
+
 from shared.contracts.common import CaseFact, Instant
 from shared.contracts.hearing import AnswersObjections
-from shared.contracts.personal import Personal
+from shared.contracts.personal import PaperCodes, Personal
 from shared.contracts.sensitive import SensitiveModel, SensitiveText
 
 
@@ -42,3 +44,4 @@ class GrantRevoked(AnswersObjections):
 
     announcement: UUID
     reasons: Personal
+    codes: PaperCodes = Field(default_factory=dict)

@@ -98,6 +98,13 @@ def build_decision_template_values(
 ) -> dict[str, Any]:
     step = case.get_current_step(kind)
     role = to_bilingual_text(get_participant_title(case.edition, case.get_step_performer(step)))
+    provider = {"provider": role} if case.get_step_performer(step) != step.role else {}
+    return build_signed_decision_values(case, reasons, official, role, at) | provider
+
+
+def build_signed_decision_values(
+    case: Case, reasons: str | None, official: str | None, role: dict[str, str], at: datetime
+) -> dict[str, Any]:
     return {
         "number": case.registered.number,
         "application": case.registered.number,
@@ -108,7 +115,6 @@ def build_decision_template_values(
         "reasons": reasons,
         "signers": [{"name": official, "role": role}],
         "signed": [build_signature_line_values(case, official, role, at)],
-        **({"provider": role} if case.get_step_performer(step) != step.role else {}),
     }
 
 

@@ -112,6 +112,19 @@ preliminary-decision:
   signers: [*head]
   signed:
     - {name: Гүлнар Омарова, role: {kk: көрсетілетін қызметті берушінің басшысы, ru: руководитель услугодателя}, at: *hour, way: account}
+revocation:
+  number: KRG/2019/000003
+  application: KRG/2019/000003
+  day: *day
+  applicant: *applicant
+  received: *dated
+  service: *service
+  announced: {kk: 2019 жылғы 12 желтоқсан, ru: 12 декабря 2019 года}
+  law: {kk: "Әкімшілік рәсімдік-процестік кодекс, 84-бап", ru: "Административный процедурно-процессуальный кодекс, статья 84"}
+  reasons: Орган, указанный в справке, её не выдавал.
+  signers: [*head]
+  signed:
+    - {name: Гүлнар Омарова, role: {kk: көрсетілетін қызметті берушінің басшысы, ru: руководитель услугодателя}, at: *hour, way: account}
 decision:
   gives:
     what: {kk: Өмірлік қиын жағдай, ru: Трудная жизненная ситуация}

@@ -9,10 +9,17 @@ from fastapi import APIRouter, Depends, Request, Response
 from pydantic import BaseModel, Field
 
 from shared.case.case import Case
+from shared.case.disputes.revocation import (
+    REVOCATION_DOCUMENT_KIND,
+    find_standing_revocation,
+    is_revoked_in_chain,
+    list_revocations,
+)
 from shared.case.loading import load_case
 from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.schema_names import published_as
 from shared.documents.codes import IssuedDocument, derive_document_lookup_code, hash_document_lookup_code
+from shared.documents.issuing import build_document_location
 from shared.documents.rendering import PdfDocument
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store import access_log
@@ -30,6 +37,7 @@ ANONYMOUS_ACCOUNT = UUID(int=0)
 READ_ONLY_POST = [Depends(allow_without_idempotency_key)]
 """The dependencies of a POST route that changes nothing, and therefore needs no idempotency key."""
 DOCUMENT_KINDS_THAT_STATE_DECISION = ("refusal", "decision", "notice", "extract", "protocol-annex", "cover-letter")
+DOCUMENT_KINDS_THAT_STATE_GRANT = {*DOCUMENT_KINDS_THAT_STATE_DECISION, "contract"} - {"refusal"}
 DocumentFinder = Callable[..., Awaitable[PdfDocument]]
 """A function that loads the current state of a document, for a lookup by verification code.
 
@@ -81,6 +89,8 @@ class PaperShown(BaseModel):
     drawn: date
     signed: list[SignatureShown]
     cancelled: DocumentCancellationResponse | None = None
+    is_revoked: bool = Field(False, description="The head has revoked the grant that the document states")
+    is_quashed: bool = Field(False, description="The document states a revocation that a complaint has undone")
 
 
 class DocumentLookup(Command):
@@ -103,8 +113,8 @@ def build_document_lookup_router(prefix: str, finders: Mapping[str, DocumentFind
     @router.get("/{code}", name="show", summary="Look up a document by a code in the URL", deprecated=True)
     async def describe_document_by_code(request: Request, code: str, language: RequestLanguage) -> PaperShown:
         """Use `POST /papers/codes/searches`, because proxies and browsers keep URLs."""
-        document, _, case = await _find_document_by_verification_code(request, finders, code)
-        return _summarize_document(document, case, language)
+        work = await get_service_node(request).begin_unit_of_work()
+        return await _summarize_document(work, *await _find_document_by_code(request, work, finders, code), language)
 
     @router.get(
         "/{code}/file",
@@ -115,10 +125,10 @@ def build_document_lookup_router(prefix: str, finders: Mapping[str, DocumentFind
     )
     async def download_document_by_code(request: Request, code: str) -> Response:
         """Use `POST /papers/codes/downloads`, because proxies and browsers keep URLs."""
-        document, issued, _ = await _find_document_by_verification_code(request, finders, code)
-        return await serve_pdf(
-            request, replace(document, code=derive_document_lookup_code(request.app.state.secret, issued.place)), issued
-        )
+        work = await get_service_node(request).begin_unit_of_work()
+        document, issued, _ = await _find_document_by_code(request, work, finders, code)
+        printed_code = derive_document_lookup_code(request.app.state.secret, issued.place)
+        return await serve_pdf(request, replace(document, code=printed_code), issued)
 
     @router.post("/searches", summary="Look up a document by its verification code", dependencies=READ_ONLY_POST)
     async def look_up_document(request: Request, lookup: DocumentLookup, language: RequestLanguage) -> PaperShown:
@@ -134,14 +144,13 @@ def build_document_lookup_router(prefix: str, finders: Mapping[str, DocumentFind
     return router
 
 
-async def _find_document_by_verification_code(
-    request: Request, finders: Mapping[str, DocumentFinder], code: str
+async def _find_document_by_code(
+    request: Request, work: UnitOfWork, finders: Mapping[str, DocumentFinder], code: str
 ) -> tuple[PdfDocument, IssuedDocument, Case | None]:
     """Find a document by its verification code. Return the document, its `IssuedDocument` record and its case.
 
     The case is None unless the document belongs to exactly one.
     """
-    work = await get_service_node(request).begin_unit_of_work()
     issued = await work.find_aggregate(
         IssuedDocument, IssuedDocument.create_id(hash_document_lookup_code(request.app.state.secret, code))
     )
@@ -166,7 +175,15 @@ def _describe_decision_cancellation(document: PdfDocument, case: Case | None) ->
     return DocumentCancellationResponse(on=day, replaced_by=cancellation.number)
 
 
-def _summarize_document(document: PdfDocument, case: Case | None, language: Language) -> PaperShown:
+def _is_quashed_revocation(issued: IssuedDocument, case: Case) -> bool:
+    """Only the latest revocation can stand."""
+    latest = build_document_location(REVOCATION_DOCUMENT_KIND, case.application, version=len(list_revocations(case)))
+    return issued.place != latest or find_standing_revocation(case) is None
+
+
+async def _summarize_document(
+    work: UnitOfWork, document: PdfDocument, issued: IssuedDocument, case: Case | None, language: Language
+) -> PaperShown:
     document_language = "kk" if language == "kk" else "ru"  # documents exist only in Kazakh and Russian
     return PaperShown(
         kind=document.kind,
@@ -175,6 +192,10 @@ def _summarize_document(document: PdfDocument, case: Case | None, language: Lang
         provider=getattr(document.edition.procedure.provider.title, language),
         drawn=document.issued_on,
         cancelled=_describe_decision_cancellation(document, case),
+        is_revoked=bool(
+            case and document.kind in DOCUMENT_KINDS_THAT_STATE_GRANT and await is_revoked_in_chain(work, case)
+        ),
+        is_quashed=bool(case and document.kind == REVOCATION_DOCUMENT_KIND and _is_quashed_revocation(issued, case)),
         signed=[
             SignatureShown(name=s["name"], at=s["at"][document_language]) for s in document.values.get("signed", ())
         ],

@@ -248,6 +248,7 @@ intake:
   POST /applications/{application}/revocation/announcement: head
   POST /applications/{application}/revocation/dropping: head
   POST /applications/{application}/revocation: head
+  GET /applications/{application}/revocation/paper: applicant officials auditor no-example
   POST /applications/{application}/annulment: provider-officials clerk@settlement
   POST /applications/{application}/corrections: clerk clerk@settlement
   POST /applications/{application}/password-code: clerk clerk@settlement

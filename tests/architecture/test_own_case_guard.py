@@ -18,6 +18,7 @@ RUN_COMMANDS_WITHOUT_GUARD = {
     "services.intake.cases.recipient_list.upload": "it applies the guard to each batch",
     "services.intake.agencies.token_exchange.handlers": "it opens an account, and records that a portal can read it",
     "services.intake.cases.draft.api": "it records that the applicant's own draft was incomplete",
+    "services.intake.erasure_api": "the operator erases an account, and the system keeps its sums",
     "services.intake.cases.draft.filing": "the applicant files",
 }
 """The modules that know about cases and run a command other than through `CommandRequest.execute`, with the reason."""

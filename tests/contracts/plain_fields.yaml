@@ -17,7 +17,7 @@ The path of a payment order, its provider and the codes of its procedures: >
   ContractBalanceChanged.order ContractSum.provider
 
 The provider of an erased person's totals, which name no person or case: >
-  KeptTotals.TotalsKept.provider
+  GrantedSumsKept.provider KeptTotals.TotalsKept.provider
 
 The treasury that read an order or reported a payment, and the route that it used: >
   PaymentOrderRead.agency PaymentOrderRead.ground PaymentOrderRead.route PaymentOrderRead.title
@@ -126,7 +126,7 @@ A code from the procedure that says what was done and when, or names a document 
   EscalationWithdrawn.outcome ExpertExamination.ExaminationOpened.step OfficialReport.ReportCreated.step
   RecipientListMembership.procedure RegistrationCorrected.field ReportCorrected.report Representative.power_of_attorney
   ResultDocumentData.papers ResultDocuments.DocumentsPrepared.codes ResultDocuments.DocumentsPreparedAgain.codes
-  ResultIssued.codes StepDone.action StepDone.outcome StepDone.paragraph StepDone.step
+  GrantRevoked.codes ResultIssued.codes StepDone.action StepDone.outcome StepDone.paragraph StepDone.step
   StoredApplicationRegistration.moments StoredApplicationRegistration.procedure StoredFiledDocument.code
   StoredRepresentative.power_of_attorney Conversation.MessageAdded.document MessagePosted.document
 

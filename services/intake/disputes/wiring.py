@@ -6,8 +6,11 @@ from services.intake.disputes.complaint import domain as complaint_domain
 from services.intake.disputes.complaint import handlers as complaint_handlers
 from services.intake.disputes.complaint.publish import complaint_event_to_integration_events
 from services.intake.disputes.hearing import handlers as hearing_handlers
+from services.intake.disputes.revocation import api as revocation_api
+from services.intake.disputes.revocation import documents as revocation_documents
 from services.intake.disputes.revocation import handlers as revocation_handlers
 from services.intake.disputes.successor import handlers as successor_handlers
+from shared.case.disputes.revocation import REVOCATION_DOCUMENT_KIND
 from shared.web.area import Area
 
 AREA = Area(
@@ -17,8 +20,12 @@ AREA = Area(
         complaint_handlers.router,
         successor_handlers.router,
         revocation_handlers.router,
+        revocation_api.router,
     ),
     event_classes=(complaint_domain.EVENT_CLASSES_BY_STORED_NAME,),
     publishers={complaint_domain.Complaint: complaint_event_to_integration_events},
-    document_finders=complaint_documents.VERIFIABLE_DOCUMENT_LOADERS,
+    document_finders={
+        **complaint_documents.VERIFIABLE_DOCUMENT_LOADERS,
+        REVOCATION_DOCUMENT_KIND: revocation_documents.find_revocation_by_code,
+    },
 )

@@ -6,6 +6,7 @@ from services.intake.offices.complaint_register.projections import COMPLAINTS_PR
 from services.intake.offices.contacts import api as contacts_api
 from services.intake.offices.contacts import handlers as contacts_handlers
 from services.intake.offices.history import api as history_api
+from services.intake.offices.kept_sums.projections import KEPT_SUMS_PROJECTION
 from services.intake.offices.register import api as register_api
 from services.intake.offices.register.projections import REGISTER_PROJECTION
 from services.intake.offices.report import api as report_api
@@ -35,5 +36,11 @@ AREA = Area(
         register_api.router,
         report_api.router,
     ),
-    projections=(APPLICATIONS_PROJECTION, REGISTER_PROJECTION, COMPLAINTS_PROJECTION, OFFICIALS_PROJECTION),
+    projections=(
+        APPLICATIONS_PROJECTION,
+        REGISTER_PROJECTION,
+        KEPT_SUMS_PROJECTION,
+        COMPLAINTS_PROJECTION,
+        OFFICIALS_PROJECTION,
+    ),
 )

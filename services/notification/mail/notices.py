@@ -20,6 +20,7 @@ from services.notification.settings import MailSettings
 from shared.address import get_public_base_url
 from shared.case.case import Case
 from shared.case.disputes.hearing import find_latest_hearing
+from shared.case.disputes.revocation import find_standing_revocation
 from shared.case.events import get_event_time_sort_key
 from shared.case.loading import load_case
 from shared.case.people.offices import load_office_details
@@ -29,6 +30,7 @@ from shared.contracts.offices import OfficeDetailsSet
 from shared.contracts.payment_details import PaymentDetailsChanged
 from shared.contracts.result import ResultIssued
 from shared.contracts.result_mail import ResultCopyOrdered
+from shared.contracts.revocations import GrantRevoked
 from shared.documents.complaint_notes import load_and_add_appeal_authority_to_texts
 from shared.documents.issuing import build_pdf_file_name
 from shared.documents.result_copies import MAX_MAILED_RESULT_MEGABYTES, load_result_files_from_events
@@ -141,6 +143,8 @@ def _build_document_links_paragraph(case: Case, language: Language) -> list[str]
             codes |= {kind: code.text for kind, code in event.body.codes.items()}
     if (hearing := find_latest_hearing(case)) and hearing.is_open:
         codes |= {kind: code.text for kind, code in hearing.intent.codes.items()}
+    if (revocation := find_standing_revocation(case)) and isinstance(revocation.body, GrantRevoked):
+        codes |= {kind: code.text for kind, code in revocation.body.codes.items()}
     base_url = get_public_base_url()
     links = [
         f"{get_display_name_for_code('papers', kind, language)}: {base_url}/papers#{code}"

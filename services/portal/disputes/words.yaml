@@ -51,6 +51,7 @@ revocation-state-refused: {kk: "Тыңдаудан кейін берілгенн
 revocation-from: {kk: "Күшін жоюға болатын уақыт", ru: "Отмена возможна с", en: "Cancellation possible from"}
 revocation-tell-in-person: {kk: "Өтініш берушіде кабинет те, электрондық пошта да жоқ. Себептері мен мерзімін оған жазбаша тапсырыңыз.", ru: "У заявителя нет ни кабинета, ни электронной почты. Вручите ему причины и срок в письменном виде.", en: "The applicant has neither a cabinet nor an e-mail address. Give them the reasons and the deadline in writing."}
 revocation-made: {kk: "Жалған құжаттарға байланысты берілгеннің күші жойылды", ru: "Назначенное отменено из-за ложных документов", en: "The grant is cancelled for false documents"}
+revocation-open-document: {kk: "Шешімді ашу", ru: "Открыть решение", en: "Open the decision"}
 revocation-quashed: {kk: "Шағым қанағаттандырылып, күшін жою туралы шешім алынып тасталды.", ru: "Жалоба удовлетворена, решение об отмене снято.", en: "A satisfied complaint has undone the cancellation."}
 hearing-announced: {kk: "Алдын ала шешім", ru: "Предварительное решение", en: "Announced"}
 hearing-delivered: {kk: "Табыс етілді", ru: "Вручено", en: "Delivered"}
@@ -194,5 +195,7 @@ anew-contract-sum: {kk: "Жаңа шарт тек айырмаға жасала�
 anew-earlier-case: {kk: "Бұрынғы іс: №\u00a0{}", ru: "Прежнее дело №\u00a0{}", en: "Earlier case {}"}
 benefit-replaced: {kk: "Жаңа шешіммен ауыстырылды", ru: "Заменено новым решением", en: "Replaced by a new decision"}
 paper-cancelled: {kk: "Құжат түпнұсқа, бірақ ондағы шешімнің күші жойылған: {}.", ru: "Документ подлинный, но решение в нём отменено ({}).", en: "The document is genuine, but its decision was cancelled on {}."}
+paper-revoked: {kk: "Құжат түпнұсқа, бірақ ол бойынша берілгеннің күші жойылған.", ru: "Документ подлинный, но назначенное по нему отменено.", en: "The document is genuine, but its grant was cancelled."}
+paper-quashed: {kk: "Құжат түпнұсқа, бірақ ондағы шешім шағым бойынша алынып тасталған.", ru: "Документ подлинный, но решение в нём отменено по жалобе.", en: "The document is genuine, but a complaint has undone its decision."}
 paper-replaced-by: {kk: "Оны №\u00a0{} істегі шешім ауыстырады. Құжаттың өзі өзгертілмейді.", ru: "Его заменяет решение по делу №\u00a0{}. Сам документ не изменяется.", en: "The decision in the case {} replaces it. The document itself does not change."}
 anew-added-sum: {kk: "жаңа шешім {} қосты", ru: "новое решение добавило {}", en: "the new decision added {}"}

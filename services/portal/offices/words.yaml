@@ -35,6 +35,8 @@ register-late: {kk: "Мерзімі бұзылды", ru: "Срок наруше�
 register-in_hearing: {kk: "Тыңдауда", ru: "На заслушивании", en: "In a hearing"}
 register-hearing-ever: {kk: "Бас тарту алдын ала хабарланған", ru: "Отказ объявлялся заранее", en: "A refusal was announced"}
 register-anew-true: {kk: "Шешімінің күші жойылған", ru: "Решение отменялось", en: "A decision was cancelled"}
+register-revoked-true: {kk: "Жалған құжаттарға байланысты күші жойылды", ru: "Отменено из-за ложных документов", en: "Cancelled for false documents"}
+register-revoked-on: {kk: "Жалған құжаттарға байланысты күші жойылды: {0}", ru: "Отменено из-за ложных документов {0}", en: "Cancelled for false documents on {0}"}
 register-channel-paper: {kk: "Қағаз түрінде", ru: "На бумаге", en: "On paper"}
 register-channel-portal: {kk: "Портал арқылы", ru: "Через портал", en: "Through the portal"}
 register-open-complaint: {kk: "Шағым бар", ru: "Есть жалоба", en: "Has a complaint"}
@@ -189,6 +191,10 @@ overview-late: {kk: "Мерзімі бұзылды", ru: "Срок наруше�
 overview-sum: {kk: "Сомасы", ru: "Сумма", en: "Sum"}
 overview-total: {kk: "Барлығы", ru: "Всего", en: "Total"}
 overview-for-sum: {kk: "сомасы {0}", ru: "на {0}", en: "worth {0}"}
+overview-erased-sum:
+  kk: "Оның ішінде {0} деректері жойылған өтініш берушілерге тағайындалған. Бұл сома елді мекендер бойынша бөлінбейді."
+  ru: "В том числе {0} назначено заявителям, чьи данные удалены. По населённым пунктам эта сумма не делится."
+  en: "This includes {0} granted to erased applicants, which is not divided by settlement."
 overview-of-decisions: {kk: "шешімдердің {0}\u00a0%", ru: "{0}\u00a0% решений", en: "{0}% of decisions"}
 overview-of-cases: {kk: "істердің {0}\u00a0%", ru: "{0}\u00a0% дел", en: "{0}% of cases"}
 overview-ended-meanwhile:

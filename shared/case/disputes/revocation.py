@@ -18,6 +18,8 @@ from shared.contracts.hearing import ApplicantObjected, HearingWaived
 from shared.contracts.revocations import GrantRevoked, RevocationDropped, RevocationIntended
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
+REVOCATION_DOCUMENT_KIND = "revocation"
+
 
 @dataclass(frozen=True, slots=True)
 class RevocationHearing(AnyHearing):
@@ -39,11 +41,17 @@ def has_revocable_grant(case: Case) -> bool:
     return bool(is_told) and any(opened.step.kind == "sign-contract" for opened in case.progress.open_steps)
 
 
+def list_revocations(case: Case) -> list[CaseEvent]:
+    """Return the case's `GrantRevoked` events, oldest first. A grant can be revoked again after a satisfied complaint."""
+    revocations = (event for event in case.events.values() if isinstance(event.body, GrantRevoked))
+    return sorted(revocations, key=lambda event: event.version)
+
+
 def find_standing_revocation(case: Case) -> CaseEvent | None:
     """Return the case's latest `GrantRevoked` event, unless a complaint about it was satisfied."""
-    revocations = (event for event in case.events.values() if isinstance(event.body, GrantRevoked))
-    if (latest := max(revocations, key=lambda event: event.version, default=None)) is None:
+    if not (revocations := list_revocations(case)):
         return None
+    latest = revocations[-1]
     is_quashed = any(c.registered.contested == latest.id and c.outcome == "cancelled" for c in list_complaints(case))
     return None if is_quashed else latest
 

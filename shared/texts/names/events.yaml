@@ -32,6 +32,7 @@ ContactGiven: {kk: Хаттар мекенжайы көрсетілді, ru: У�
 AccountChanged: {kk: Кабинет иесіне өзгеріс туралы хабарланды, ru: Владельцу кабинета сообщено об изменении, en: The holder was told of a change to the account}
 OfficialNamed: {kk: Лауазымды адамның аты жазылды, ru: Записано имя должностного лица, en: An official's name was recorded}
 ApplicantErased: {kk: Адамның деректері жойылды, ru: Данные человека стёрты, en: The person's data were erased}
+GrantedSumsKept: {kk: Тағайындалған сомалар есеп үшін сақталды, ru: Назначенные суммы сохранены для отчёта, en: Granted sums were kept for the report}
 ExpertsNamed: {kk: Сарапшылар тағайындалды, ru: Назначены эксперты, en: The experts were assigned}
 ExpertiseConcluded: {kk: Сараптама қорытындысы ұсынылды, ru: Представлено заключение экспертизы, en: The conclusion was filed}
 ExpertiseCorrected: {kk: Сараптама қорытындысы түзетілді, ru: Исправлено заключение экспертизы, en: The conclusion was corrected}

@@ -16,6 +16,8 @@ executor: {kk: Орындаушы, ru: Исполнитель, en: Executor}
 due: {kk: Мерзімі, ru: Срок, en: Deadline}
 missed: {kk: Бұзылған мерзімдер саны, ru: Нарушено сроков, en: Time limits missed}
 sum: {kk: "Сомасы, теңге", ru: "Сумма, тенге", en: "Sum, tenge"}
+revoked-sum: {kk: "Оның ішінде күші жойылғаны, теңге", ru: "Из них отменено, тенге", en: "Of that cancelled, tenge"}
+revoked: {kk: "Жалған құжаттарға байланысты күші жойылды", ru: "Отменено из-за ложных документов", en: "Cancelled for false documents"}
 anew-of: {kk: "{number} бойынша шешімнің күші жойылып, іс қайта ашылды", ru: "Повторно: решение по делу {number} отменено", en: "Anew: the decision in {number} was cancelled"}
 in-hearing: {kk: Тыңдау жүріп жатыр, ru: Идёт заслушивание, en: Hearing in progress}
 open-complaint: {kk: Шағым қаралып жатыр, ru: Рассматривается жалоба, en: Complaint pending}

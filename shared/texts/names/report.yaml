@@ -34,6 +34,14 @@ heard: {kk: "Бас тарту алдын ала хабарланды", ru: "О�
 in-hearing: {kk: "Тыңдау жүріп жатыр", ru: "Идёт заслушивание", en: "Hearing in progress"}
 anew: {kk: "Шешімнің күші жойылды", ru: "Решение отменялось", en: "A decision was cancelled"}
 not-anew: {kk: "Шешімнің күші жойылмаған", ru: "Решение не отменялось", en: "No decision was cancelled"}
+revoked: {kk: "Жалған құжаттарға байланысты күші жойылды", ru: "Отменено из-за ложных документов", en: "Cancelled for false documents"}
+not-revoked: {kk: "Жалған құжаттарға байланысты күші жойылмаған", ru: "Не отменено из-за ложных документов", en: "Not cancelled for false documents"}
+revoked_sum: {kk: "Тағайындалғаннан күші жойылғаны, теңге", ru: "Отменено из назначенного, тенге", en: "Granted, then cancelled, tenge"}
+erased: {kk: "Деректері жойылған өтініш берушілер", ru: "Заявители, чьи данные удалены", en: "Erased applicants"}
+erased-sum:
+  kk: "Жалпы сомаға кіреді, бірақ елді мекендер, орындаушылар және апталар бойынша бөлінбейді"
+  ru: "Входит в общую сумму, но не делится по населённым пунктам, исполнителям и неделям"
+  en: "In the total, but not divided by settlement, executor or week"
 complaints-sheet: {kk: "Шағымдар", ru: "Жалобы", en: "Complaints"}
 complaints-title: {kk: "Шағымдардың қаралуы туралы есеп", ru: "Отчёт о рассмотрении жалоб", en: "Report on complaints"}
 complaints-all: {kk: "Шағымдар саны", ru: "Жалоб", en: "Complaints"}

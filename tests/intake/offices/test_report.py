@@ -31,6 +31,7 @@ FILTERS_BY_COUNT = {
     **{channel: {"channel": channel} for channel in ("paper", "portal")},
     "heard": {"hearing": "ever"},
     "anew": {"anew": "true"},
+    "revoked": {"revoked": "true"},
 }
 
 
@@ -48,7 +49,7 @@ def build_random_row(rng: random.Random) -> dict[str, Any]:
             "late_after": rng.choice([due, YESTERDAY]),
         }
     else:
-        columns |= {"late_after": rng.choice([YESTERDAY, None])}
+        columns |= {"late_after": rng.choice([YESTERDAY, None]), "revoked_on": rng.choice([date(2019, 11, 22), None])}
     return build_row(outcome, str(date(2019, 10, 21) + timedelta(days=rng.randrange(21))), **columns)
 
 
@@ -86,7 +87,7 @@ async def test_report_and_workbook_add_up_the_sums_that_the_caller_may_read(coun
     await insert_rows(
         counter,
         build_row("granted", unit="shu", sum="29730.00", offices=["akim/shu", "site-commission/shu"]),
-        build_row("granted", unit="taukent", sum="51532.50"),
+        build_row("granted", unit="taukent", sum="51532.50", revoked_on="2019-11-22"),
         build_row("granted", unit="taukent"),  # an erased person's case
         build_row("running", unit="taukent", step="determine", proposed="1982.00"),
         build_row("granted", procedure=IDEAS_PROCEDURE, sum="3000000.00"),
@@ -111,7 +112,7 @@ async def test_report_and_workbook_add_up_the_sums_that_the_caller_may_read(coun
     filters = {"from": "2019-11-01", "to": "2019-11-30", "unit": "taukent"}
     export = await counter.get("/register/report/export", Role.HEAD, provider=SOZAK, **filters)
     rows = {row[0]: row[1:] for row in load_workbook(BytesIO(export.content)).worksheets[0].values}
-    assert rows["Total"] == rows["Taukent"] == (3, 1, 2, 0, 0, 0, 0, 3, 0, 0, 0, Decimal("51532.5"), 1982)
+    assert rows["Total"] == rows["Taukent"] == (3, 1, 2, 0, 0, 0, 0, 3, 0, 0, 0, Decimal("51532.5"), 1982, 1, 51532.5)
     assert {"Received: 1 November 2019 – 30 November 2019", "Selection: Taukent"} <= rows.keys()
 
 

@@ -1,11 +1,16 @@
 """The head cancels a grant that was obtained with false documents, and a satisfied complaint restores it."""
 
+import re
 from decimal import Decimal
+from io import BytesIO
 from typing import Any
 
 import pytest
+from openpyxl import load_workbook
+from pypdf import PdfReader
 
 from tests.journeys.competitions import Call, replace_call_money
+from tests.journeys.erasure import open_path
 from tests.journeys.installation import Installation, Json
 from tests.journeys.successors import COMMISSION, INTAKE, Chain, begin_hardship
 from tests.support.law_today import build_competition, local_time
@@ -51,6 +56,29 @@ async def quash(chain: Chain) -> Json:
     return await get_state(chain)
 
 
+async def count_revoked(chain: Chain) -> tuple[int, str, list[tuple[Any, ...]]]:
+    """Return the report's count and sum, and the export's status and two sums of each revoked grant."""
+    query = f"?procedure={chain.driver.stage.published.edition.code}"
+    totals = (await chain.get("head", f"{INTAKE}/register/report{query}"))["totals"]
+    _, export = await (await chain.driver.stage.get_client("head")).file(
+        f"{INTAKE}/register/export{query}&revoked=true"
+    )
+    _, *rows = load_workbook(BytesIO(export)).worksheets[0].values
+    return totals["revoked"], totals["revoked_sum"], [(row[6], *row[10:]) for row in rows]
+
+
+async def read_document(chain: Chain, api: str, kind: str) -> tuple[str, Json]:
+    """Return the text of the applicant's document, and what its verification code shows to anybody."""
+    applicant = await chain.driver.get_applicant_client()
+    [link] = [
+        one for one in await applicant.get(f"{api}/applications/{chain.application}/papers") if one["kind"] == kind
+    ]
+    content = (await applicant.file(link["href"]))[1]
+    text = " ".join(" ".join(page.extract_text() for page in PdfReader(BytesIO(content)).pages).split())
+    code = re.findall(r"[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{5}", text)[0]
+    return text, (await chain.installation.http.post(f"{api}/papers/codes/searches", json={"code": code})).json()
+
+
 async def win_million(installation: Installation, name: str) -> Chain:
     call = await Call.open(installation, replace_call_money(build_competition(name), "1200000"))
     chain = await call.apply(amount="1000000")
@@ -67,6 +95,19 @@ async def test_paid_contract_becomes_a_debt_until_a_complaint_restores_it(instal
     path = f"{COMMISSION}/contracts/{chain.application}"
     await chain.send("executor", f"{path}/payments", order=1, on="2026-03-20", reference="PP-1")
     assert (await revoke(chain))["grant_payment"]["owed"] == "1000000.00"
+    assert await count_revoked(chain) == (1, "1000000.00", [("Granted; Cancelled for false documents", 10**6, 10**6)])
+    text, shown = await read_document(chain, INTAKE, "revocation")
+    last_day = "09.07.2026"  # three months
+    assert all(part in text for part in (REASONS, "статья 84", "Анықтама шынайы.", "орган растамады", last_day)), text
+    assert (len(shown["signed"]), shown["is_quashed"]) == (1, False)
+    assert (await read_document(chain, COMMISSION, "contract"))[1]["is_revoked"]
+    head = await chain.driver.stage.get_client("head")
+    for page, words in (
+        (f"/cases/{chain.application}", "Open the decision"),
+        ("/cases?revoked=true", "Cancelled for false documents on 09.04.2026"),
+        ("/overview?from=2026-01-01&to=2026-12-31", "revoked=true"),
+    ):
+        assert words in (await open_path(installation, head, page)).text
 
     for reference in ("PP-2", "PP-3"):
         await chain.send("executor", f"{path}/repayments", sum="200000", on="2026-04-09", reference=reference)
@@ -75,6 +116,9 @@ async def test_paid_contract_becomes_a_debt_until_a_complaint_restores_it(instal
 
     await chain.set_budget(Decimal(600_000))
     assert (await quash(chain))["grant_payment"]["disputed"]
+    assert await count_revoked(chain) == (0, "0.00", [])
+    assert (await read_document(chain, INTAKE, "revocation"))[1]["is_quashed"]
+    assert not (await read_document(chain, COMMISSION, "contract"))[1]["is_revoked"]
     queue = await chain.get("head", f"{COMMISSION}/payments/{chain.driver.stage.provider_code}/confirmations")
     approval = f"{COMMISSION}/confirmations/{queue['waiting'][0]['id']}/approval"
     assert await chain.send_refused("executor", approval) == "budget-spent"

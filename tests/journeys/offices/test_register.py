@@ -6,8 +6,10 @@ is a holiday, so that is 4 December. The MCI is 1,982 tenge.
 
 from dataclasses import dataclass, replace
 from datetime import datetime
+from decimal import Decimal
 from io import BytesIO
 from typing import Any
+from uuid import uuid5
 
 import pytest
 import pytest_asyncio
@@ -17,6 +19,7 @@ from reglament.client.client import Answered, Client
 from reglament.demo.driver import ExampleCaseDriver
 from services.intake.offices.register import api
 from shared.identity.roles import AccountRoleGrant, Role
+from shared.refusal import DatabaseUnavailable
 from tests.journeys.installation import Installation
 from tests.journeys.register_cases import play_register_cases
 from tests.journeys.social_assistance import prepare_short_case
@@ -120,11 +123,11 @@ async def test_names_are_sorted_by_the_kazakh_alphabet(office: Office) -> None:
 async def test_export_has_typed_cells_and_every_name_is_logged(office: Office) -> None:
     heading, *rows = await office.export(office.head, late="ever")
     granted = (await office.list_rows())["granted"]
-    assert len(heading) == 11
+    assert len(heading) == 12
     assert len(rows) == (await office.head.get(REGISTER, **RECEIVED_DAY, late="ever"))["total"]
     [row] = [row for row in rows if row[1] == granted["number"]]
     assert (row[0], row[2], row[5]) == (granted["applicant"], datetime(2015, 11, 23), "=1+1")  # noqa: DTZ001
-    assert row[7:] == (granted["executor"]["name"], None, 1, 51532)
+    assert row[7:] == (granted["executor"]["name"], None, 1, 51532, None)
     applicant = await office.cases["granted"].get_applicant_client()
     readings = [d["what"] for d in await fetch_all(applicant, "/api/intake/v1/accounts/me/disclosures")]
     assert len({what for what in readings if "register" in what or "журнал" in what}) == 2
@@ -156,7 +159,7 @@ async def test_search_finds_a_name_in_another_spelling(office: Office) -> None:
     assert ([row["id"] for row in found["items"]], found["total"]) == ([office.cases["overdue"].application], 1)
 
 
-async def test_erased_person_counts_without_a_name(office: Office) -> None:
+async def test_erased_person_counts_without_a_name(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
     installation = office.installation
     case = await prepare_short_case(installation, decided_at="2015-12-07 10:00", what="sanatorium")
     await case.play_all_actions()
@@ -168,7 +171,38 @@ async def test_erased_person_counts_without_a_name(office: Office) -> None:
     await installation.wait_until_consistent(case.application)
     await case.stage.move_demo_clock(case.parse_local_time("2021-05-06 10:00"))
     person = (await installation.load_case("intake", case.application)).person
-    erased = await installation.send_ok(installation.operator, f"/api/intake/v1/persons/{person}/erasure")
+    path, year = f"/api/intake/v1/persons/{person}/erasure", {"from": "2015-01-01", "to": "2015-12-31"}
+    granted = (await office.list_rows())["granted"]["sum"]
+    report = await office.head.get(f"{REGISTER}/report", **year)
+
+    async def assert_report_is_unchanged(erased_sum: str) -> None:
+        await installation.wait_until_consistent(str(person))
+        now = await office.head.get(f"{REGISTER}/report", **year)
+        for name in ("totals", "by_provider", "by_procedure", "by_month"):
+            assert now[name] == report[name]
+        assert now["erased_sum"] == erased_sum
+
+    async def fail(*_: object) -> None:
+        raise DatabaseUnavailable
+
+    with monkeypatch.context() as patch:
+        patch.setattr("services.intake.identity.account.erasure.delete_personal_data", fail)
+        assert (await installation.send(installation.operator, path)).status_code == 503
+    kept = uuid5(person, case.stage.provider_code)
+    await installation.wait_until_consistent(str(kept))
+    await assert_report_is_unchanged("0.00")
+    erased = await installation.send_ok(installation.operator, path)
+    await installation.send_ok(installation.operator, path)
+    await assert_report_is_unchanged(granted)
+    for view in ("register", "kept_sums"):
+        await installation.send_ok(installation.operator, f"/api/intake/v1/views/{view}/rebuild")
+    await assert_report_is_unchanged(granted)
+    for narrower in (RECEIVED_DAY, year | {"channel": "paper"}, year | {"outcome": "refused"}):
+        assert (await office.head.get(f"{REGISTER}/report", **narrower))["erased_sum"] == "0.00"
+    sheet = load_workbook(BytesIO((await office.head.file(f"{REGISTER}/report/export"))[1])).worksheets[0]
+    assert [*sheet.values][-1][12] == Decimal(granted)
+    [stored] = await installation.system.nodes["intake"].store.read_stream(f"intake:{kept}")
+    assert not any(text in stored.data for text in (granted, str(person), case.application))
     await installation.wait_until_consistent(str(person))
     row = (await office.list_rows(sort="applicant", after=erased["after"]))["granted"]
     assert (row["applicant"], row["about"], row["sum"], len(row["missed"])) == (None, None, None, 1)

@@ -19,6 +19,7 @@ from services.intake.cases.application.queries_api import (
     load_case_without_access_check,
 )
 from services.intake.cases.application.receipt import OneTimeCodeOnReceipt
+from services.intake.cases.application.revocation_links import list_revocation_links
 from services.intake.identity.account import accounts
 from services.intake.identity.account.login import get_installation_secret
 from shared.case.case import Case
@@ -91,6 +92,7 @@ async def list_printable_documents(
     links += list_preliminary_decision_links(
         INTAKE_API_PREFIX, case, caller, now, language, with_replaced=scope == "file"
     )
+    links += list_revocation_links(case, caller, now, language)
     links += list_complaint_document_links(case, caller, now, language)
     return add_correspondence_and_scan_links(case, links, caller, now, language) if scope == "file" else links
 

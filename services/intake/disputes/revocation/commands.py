@@ -2,7 +2,7 @@
 
 from pydantic import Field
 
-from shared.web.commands import Command, PlausibleDatetime
+from shared.web.commands import Command, PlausibleDatetime, Signature
 from shared.web.hearing_routes import ObjectionAnswers
 from shared.web.printed_text import PrintedText
 
@@ -25,3 +25,4 @@ class RevokeGrant(Command):
 
     reasons: PrintedText
     answers: ObjectionAnswers = Field({})
+    signature: Signature | None = None

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.application.handlers import load_current_case
-from services.intake.disputes.revocation import commands, refusals
+from services.intake.disputes.revocation import commands, documents, refusals
 from services.intake.disputes.successor.refusals import DecisionAlreadyCancelled
 from shared.case.annulment import require_no_annulment_request
 from shared.case.case import Case
@@ -22,6 +22,7 @@ from shared.case.loading import load_case
 from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.personal import Personal
 from shared.contracts.revocations import GrantRevoked, RevocationDropped, RevocationIntended
+from shared.documents.issuing import DocumentIssuer
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.general_law import RevocationRule, find_hearing_time_limits, find_revocation_rule
@@ -75,7 +76,9 @@ async def drop_revocation(work: UnitOfWork, acting: ActorContext, application: U
     description="Cancel the grant in all cases of the application, after its hearing. What was paid becomes owed, "
     "nothing more is sent, and an unsigned contract is closed.",
 )
-async def revoke_grant(work: UnitOfWork, acting: ActorContext, application: UUID, command: commands.RevokeGrant) -> str:
+async def revoke_grant(
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: commands.RevokeGrant, issuer: DocumentIssuer
+) -> str:
     case = await _load_case_as_head(work, acting, application)
     _require_revocable_grant(case, work.now)
     await _require_no_contested_stop(work, case)
@@ -88,7 +91,7 @@ async def revoke_grant(work: UnitOfWork, acting: ActorContext, application: UUID
         reasons=Personal(person=case.person, text=command.reasons),
         answers=collect_answers(case, hearing.objections, command.answers, is_required=True),
     )
-    work.record_integration_event(case.subject, revoked)
+    await documents.issue_revocation(work, issuer, case, revoked, command.signature)
     return case.subject
 
 

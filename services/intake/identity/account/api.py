@@ -13,13 +13,11 @@ from services.intake.access import (
     AnyCallerCommandRequest,
     ChancelleryCommandRequest,
     OperatorCommandRequest,
-    OperatorRequestWithoutDryRun,
 )
 from services.intake.identity.account import (
     accounts,
     certificate_login,
     commands,
-    erasure,
     handlers,
     redeeming,
     sessions,
@@ -353,20 +351,6 @@ async def set_account_contact_details(
     account: UUID, by: OperatorCommandRequest, command: commands.SetContactDetails
 ) -> CommandAcceptedResponse:
     return await by.execute(handlers.set_contact_details, account, command)
-
-
-@router.post("/persons/{account}/erasure", name="erase", summary="Permanently erase a person's data")
-async def erase_account(request: Request, account: UUID, by: OperatorRequestWithoutDryRun) -> CommandAcceptedResponse:
-    """Close the account and delete the person's encryption key.
-
-    If the erasure is interrupted, repeat the request to finish it.
-    """
-    node = get_service_node(request)
-    await node.execute_command(partial(erasure.close_account, account=account), by.event_actor)
-    await erasure.delete_personal_data(await by.begin_unit_of_work(), account)
-    accepted = await by.execute(erasure.publish_applicant_erased, account)
-    await node.vault.purge_deleted_keys()
-    return accepted
 
 
 @router.get("/people", name="people", summary="List the holders of a role at a provider, sorted by name")

@@ -32,6 +32,7 @@ COLUMN_WIDTHS = {
     "due": 13,
     "missed": 13,
     "sum": 15,
+    "revoked-sum": 15,
 }
 
 
@@ -72,12 +73,18 @@ def _build_spreadsheet_cells_for_case(row: RegisterRow, language: Language) -> t
         row.due.date() if row.due else "",
         len(row.missed),
         Decimal(row.sum) if row.sum else "",
+        Decimal(row.sum) if row.sum and row.revoked_on else "",
     )
 
 
 def _describe_case_status(row: RegisterRow, language: Language) -> str:
     """Return a row's status text: the current step or the outcome, with notes on a cancellation, hearing or complaint."""
-    applies = {"anew-of": row.anew_of, "in-hearing": row.refuse_from, "open-complaint": row.has_open_complaint}
+    applies = {
+        "revoked": row.revoked_on,
+        "anew-of": row.anew_of,
+        "in-hearing": row.refuse_from,
+        "open-complaint": row.has_open_complaint,
+    }
     texts = load_display_names("register")
     remarks = (texts[name].render(language, {"number": row.anew_of or ""}) for name, value in applies.items() if value)
     return "; ".join([row.titles.step or row.titles.outcome, *remarks])

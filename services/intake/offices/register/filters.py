@@ -83,6 +83,7 @@ class RegisterFilters(PeriodAndServiceFilters):
         None, description="`now`: a refusal is announced and not yet decided on. `ever`: a refusal was announced"
     )
     anew: bool | None = Field(None, description="Whether an earlier decision on the application was cancelled")
+    revoked: bool | None = Field(None, description="Whether the grant is now cancelled for false documents")
 
     @property
     def has_only_period_and_service_filters(self) -> bool:
@@ -176,6 +177,8 @@ def apply_filters(predicate: RegisterSqlCondition, filters: RegisterFilters, now
         conditions.append("refuse_from is not null" if filters.hearing == "now" else "heard")
     if filters.anew is not None:
         conditions.append("earlier_cases is not null" if filters.anew else "earlier_cases is null")
+    if filters.revoked is not None:
+        conditions.append("revoked_on is not null" if filters.revoked else "revoked_on is null")
 
 
 def apply_period_and_service_filters(predicate: RegisterSqlCondition, filters: PeriodAndServiceFilters) -> None:

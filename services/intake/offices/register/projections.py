@@ -36,6 +36,7 @@ CREATE_TABLE_SQL = f"""create table {{table}}(
   late_after timestamptz, -- the earliest deadline that was not kept or is still running; the case is late after it
   received_on date not null, -- days are in the act's time zone
   ended_on date,
+  revoked_on date, -- while the head's revocation of the grant stands
   working_days smallint, -- from the day after the receipt to the day of the end
   refuse_from timestamptz, -- from when an announced refusal is possible, while the hearing is open
   unanswered boolean not null,

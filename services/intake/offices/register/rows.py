@@ -6,7 +6,6 @@ replaces the earlier case's row, and keeps the day on which the application was 
 
 from collections.abc import Sequence
 from datetime import date, datetime
-from decimal import Decimal
 from typing import Any
 
 from services.intake.offices.register.filters import RegisterOutcome
@@ -22,8 +21,9 @@ from shared.case.deadlines.action_times import list_action_durations
 from shared.case.deadlines.limits import list_time_limits
 from shared.case.disputes.complaints import list_complaints
 from shared.case.disputes.hearing import find_latest_hearing
+from shared.case.disputes.revocation import find_standing_revocation
 from shared.case.money.benefit_calculation import calculate_benefit
-from shared.case.money.granted_sum import get_granted_sum, has_ended_with_grant
+from shared.case.money.granted_sum import get_granted_sum, get_sum_per_listed_person, has_ended_with_grant
 from shared.case.people.assignees import find_assigned_or_last_executor, get_involved_offices_except_provider
 from shared.case.successors import calculate_increase_over_earlier_grants, find_decision_cancelled_event
 from shared.contracts.commission import ApplicationDecided, ApplicationDetermined
@@ -92,21 +92,16 @@ def _build_outcome_and_sum_columns(chain: Sequence[Case], context: RegisterProje
 
 def _sum_grants_to_listed_people(cases: Sequence[Case], context: RegisterProjectionContext) -> str | None:
     """Return what these lists granted together. Each of them skipped the people who already had the benefit."""
-    benefits = {
-        case: determination.gives
-        for case in cases
-        if (determination := case.get_latest_event(ApplicationDetermined))
-        and determination.gives
-        and not determination.gives.last
-    }
-    totals = [Decimal(b.sum) * b.payments * context.count_people_granted(case) for case, b in benefits.items()]
+    sums = {case: get_sum_per_listed_person(case) for case in cases}
+    totals = [each * context.count_people_granted(case) for case, each in sums.items() if each is not None]
     return f"{sum(totals):.2f}" if totals else None
 
 
 def _build_hearing_complaint_and_successor_columns(chain: Sequence[Case]) -> dict[str, Any]:
     *earlier, case = chain
-    hearing = find_latest_hearing(case)
+    hearing, revocation = find_latest_hearing(case), find_standing_revocation(case)
     return {
+        "revoked_on": case.calendar.to_local_date(revocation.at) if revocation else None,
         "refuse_from": hearing.earliest_refusal_time if hearing and hearing.is_open else None,
         "heard": hearing is not None or any(map(find_latest_hearing, earlier)),
         "has_open_complaint": any(complaint.is_open for complaint in list_complaints(case)),

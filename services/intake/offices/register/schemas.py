@@ -1,7 +1,7 @@
 """Response schemas of the register, which is the table of all cases of an office."""
 
 from collections.abc import Mapping, Sequence
-from datetime import datetime
+from datetime import date, datetime
 from typing import Literal
 from uuid import UUID
 
@@ -60,6 +60,10 @@ class RegisterRow(BaseModel):
     executor: Official | None = Field(description="The assigned executor, or else the last one who acted")
     outcome: RegisterOutcome
     ended_at: AwareDatetime | None
+    revoked_on: date | None = Field(
+        description="When the grant was cancelled for false documents, unless a complaint has undone that."
+        " `outcome` and `sum` still say what had been decided"
+    )
     sum: str | None = Field(
         description="Tenge granted, or null. A cancelled grant counts until a new one replaces it",
         examples=["51532.00"],
@@ -140,7 +144,7 @@ def _build_register_row_response(
     is_readable = can_read_case_part(reader, CasePart.SUMMARY, CaseAccessScope(row["provider"], row["offices"]))
     return RegisterRow(
         **{name: row[name] for name in ("number", "procedure", "unit", "step", "outcome", "unanswered")},
-        **{name: row[name] for name in ("channel", "anew_of", "has_open_complaint")},
+        **{name: row[name] for name in ("channel", "anew_of", "has_open_complaint", "revoked_on")},
         **{name: to_local_time(row[name]) for name in ("received_at", "ended_at", "due", "refuse_from")},
         id=row["subject"],
         applicant=row["applicant"] if is_readable else None,

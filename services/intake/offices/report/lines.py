@@ -29,6 +29,7 @@ from shared.procedure.display_names import get_display_names, get_step_title
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 
+ReportRow = EventRow | dict[str, Any]
 CASE_COUNT_FIELD_NAMES = (
     "all",
     "running",
@@ -41,9 +42,12 @@ CASE_COUNT_FIELD_NAMES = (
     "portal",
     "heard",
     "anew",
+    "revoked",
 )
 COMPLAINT_COUNT_FIELD_NAMES = tuple(ComplaintTotals.model_fields)
-MONEY_TOTAL_FIELD_NAMES = ("sum", "proposed")
+MONEY_TOTAL_FIELD_NAMES = ("sum", "proposed", "revoked_sum")
+NO_CASES = dict.fromkeys((*CASE_COUNT_FIELD_NAMES, "proposed"), 0) | {"are_sums_readable": True}
+"""Completes a row of kept sums. The erased cases are counted by their own rows, which also decide who reads the sum."""
 MAX_CACHED_WEEK_AND_MONTH_TITLES = 2048
 """The cache size for formatted weeks and months: enough for ten years in three languages. Babel formats them slowly."""
 
@@ -62,19 +66,22 @@ async def build_case_statistics_report(
     week_titles = {str(row["week"]): _format_week(row["week"], locale) for row in dated}
     month_titles = {str(row["month"]): _format_month(row["month"], locale) for row in dated}
     running = [row for row in rows if row["is_running"]]
+    kept = [NO_CASES | dict(row) for row in groups.kept_sums]
+    totals = RegisterTotals(**_sum_counts_and_amounts([*rows, *kept]))
     return RegisterReportResponse(
-        totals=RegisterTotals(**_sum_counts_and_amounts(rows)),
+        totals=totals,
+        erased_sum=totals.sum and _sum_counts_and_amounts(kept)["sum"],
         by_provider=_list_report_lines_largest_first(
-            rows, lambda r: editions[r["edition"]].procedure.provider.code, titles["provider"]
+            [*rows, *kept], lambda r: editions[r["edition"]].procedure.provider.code, titles["provider"]
         ),
         by_procedure=_list_report_lines_largest_first(
-            rows, lambda row: editions[row["edition"]].code, titles["procedure"]
+            [*rows, *kept], lambda row: editions[row["edition"]].code, titles["procedure"]
         ),
         by_unit=_list_report_lines_largest_first(rows, lambda row: row["unit"], titles["unit"]),
         by_executor=_list_report_lines_largest_first(rows, lambda row: row["executor"], names),
         by_step=_list_report_lines_largest_first(running, lambda row: row["step"], titles["step"]),
         by_week=_group_rows_into_report_lines(dated, lambda row: row["week"], week_titles),
-        by_month=_group_rows_into_report_lines(dated, lambda row: row["month"], month_titles),
+        by_month=_group_rows_into_report_lines([*dated, *kept], lambda row: row["month"], month_titles),
         complaints=None if groups.complaints is None else _build_complaint_statistics(groups.complaints, titles),
     )
 
@@ -127,10 +134,10 @@ def _collect_group_titles_by_code(
 
 
 def _group_rows_into_report_lines(
-    rows: Iterable[EventRow], get_key: Callable[[EventRow], str | UUID | date | None], titles: Mapping[str, str]
+    rows: Iterable[ReportRow], get_key: Callable[[ReportRow], str | UUID | date | None], titles: Mapping[str, str]
 ) -> list[RegisterReportLine]:
     """Group the rows by `get_key`, and return one report line with totals for each group, ordered by key."""
-    rows_by_key = defaultdict[str, list[EventRow]](list)
+    rows_by_key = defaultdict[str, list[ReportRow]](list)
     for row in rows:
         rows_by_key[str(get_key(row) or FILTER_VALUE_FOR_EMPTY_FIELD)].append(row)
     return [
@@ -140,7 +147,7 @@ def _group_rows_into_report_lines(
 
 
 def _list_report_lines_largest_first(
-    rows: Iterable[EventRow], get_key: Callable[[EventRow], str | UUID | None], titles: Mapping[str, str]
+    rows: Iterable[ReportRow], get_key: Callable[[ReportRow], str | UUID | None], titles: Mapping[str, str]
 ) -> list[RegisterReportLine]:
     return sorted(
         _group_rows_into_report_lines(rows, get_key, titles),
@@ -148,7 +155,7 @@ def _list_report_lines_largest_first(
     )
 
 
-def _sum_counts_and_amounts(rows: Sequence[EventRow]) -> dict[str, Any]:
+def _sum_counts_and_amounts(rows: Sequence[ReportRow]) -> dict[str, Any]:
     """Add up the counts and money of grouped rows. Money totals are None unless the caller may read every case's sum."""
     are_sums_readable = all(row["are_sums_readable"] for row in rows)
     sums = {

@@ -4,6 +4,7 @@ from datetime import date
 from typing import NamedTuple
 
 from services.intake.offices.complaint_register.projections import count_complaints_by_edition_and_state
+from services.intake.offices.kept_sums.projections import build_kept_sums_query
 from services.intake.offices.register.filters import (
     RegisterFilters,
     RegisterSqlCondition,
@@ -28,10 +29,12 @@ REPORT_SQL_TEMPLATE = """select edition, step, executor, unit, outcome = 'runnin
   coalesce(sum(cases) filter (where late), 0)::int as late,
   coalesce(sum(cases) filter (where overdue), 0)::int as overdue,
   sum(cases - portal)::int as paper, sum(portal)::int as portal, sum(heard)::int as heard, sum(anew)::int as anew,
+  sum(revoked)::int as revoked, coalesce(sum(revoked_sum), 0) as revoked_sum,
   coalesce(sum(sum), 0) as sum, coalesce(sum(proposed), 0) as proposed, bool_and(readable) as are_sums_readable
 from (
   select edition, step, executor, unit, day, outcome, late, overdue,
     count(*) filter (where channel = 'portal') as portal, count(*) filter (where heard) as heard, count(anew_of) as anew,
+    count(revoked_on) as revoked, sum(sum) filter (where revoked_on is not null) as revoked_sum,
     count(*) as cases, sum(sum) as sum, sum(proposed) as proposed, {readable} as readable
   from (
     select *, {by}_on as day, {late} as late, {overdue} as overdue from views.register where {predicate}
@@ -68,11 +71,13 @@ class GroupedReportRows(NamedTuple):
 
     `by_week_and_month` omits running cases if the report is grouped by the date on which cases ended. `complaints`
     counts the complaints by edition. It is None if the request uses a filter that does not apply to complaints.
+    `kept_sums` holds what was granted to erased applicants, by edition and month.
     """
 
     by_edition_step_executor_and_unit: list[EventRow]
     by_week_and_month: list[EventRow]
     complaints: list[EventRow] | None
+    kept_sums: list[EventRow]
 
 
 async def query_grouped_report_rows(work: UnitOfWork, caller: Caller, filters: RegisterFilters) -> GroupedReportRows:
@@ -92,15 +97,19 @@ async def query_grouped_report_rows(work: UnitOfWork, caller: Caller, filters: R
         readable=readable,
         predicate=predicate.sql,
     )
-    async with work.store.pool.acquire() as connection, connection.transaction():
+    kept_sql, kept_params = await build_kept_sums_query(work, caller, filters)
+    # An erasure moves a sum from one table to the other, so both are read from one snapshot.
+    async with work.store.pool.acquire() as connection, connection.transaction(isolation="repeatable_read"):
         await connection.execute(FORCE_CUSTOM_QUERY_PLAN_SQL)
-        rows = await connection.fetch(sql, *predicate.params)
+        rows, kept = await connection.fetch(sql, *predicate.params), await connection.fetch(kept_sql, *kept_params)
     complaints = (
         await count_complaints_by_edition_and_state(work, caller, filters)
         if filters.has_only_period_and_service_filters
         else None
     )
-    return GroupedReportRows([row for row in rows if row["edition"]], [row for row in rows if row["week"]], complaints)
+    return GroupedReportRows(
+        [row for row in rows if row["edition"]], [row for row in rows if row["week"]], complaints, kept
+    )
 
 
 async def query_yearly_decision_statistics(store: EventStore) -> list[EventRow]:

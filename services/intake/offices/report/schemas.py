@@ -19,7 +19,13 @@ class RegisterTotals(BaseModel):
     portal: int = Field(description="`channel=portal`")
     heard: int = Field(description="`hearing=ever`")
     anew: int = Field(description="`anew=true`")
+    revoked: int = Field(
+        description="`revoked=true`. These also count in `granted` or, if the contract was unsigned, in `withdrawn`"
+    )
     sum: str | None = Field(description="Tenge granted; null for an operator", examples=["81262.00"])
+    revoked_sum: str | None = Field(
+        description="The part of `sum` that is cancelled for false documents; null for an operator", examples=["0.00"]
+    )
     proposed: str | None = Field(
         description="Tenge that a body has supported and the head has yet to decide on; null for an operator",
         examples=["0.00"],
@@ -65,6 +71,11 @@ class RegisterReportResponse(BaseModel):
     """
 
     totals: RegisterTotals
+    erased_sum: str | None = Field(
+        description="The part of `totals.sum` that was granted to erased applicants; null for an operator. It is kept by"
+        " provider, procedure and whole month, so `by_unit`, `by_executor`, `by_week` and narrower filters leave it out",
+        examples=["0.00"],
+    )
     by_provider: list[RegisterReportLine]
     by_procedure: list[RegisterReportLine]
     by_unit: list[RegisterReportLine]

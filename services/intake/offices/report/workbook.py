@@ -3,6 +3,7 @@
 from collections.abc import Mapping, Sequence
 from datetime import datetime
 from decimal import Decimal
+from typing import Any
 
 from openpyxl.styles import Alignment, Font, PatternFill
 from openpyxl.worksheet.properties import PageSetupProperties
@@ -14,7 +15,7 @@ from services.intake.offices.report.lines import (
     COMPLAINT_COUNT_FIELD_NAMES,
     MONEY_TOTAL_FIELD_NAMES,
 )
-from services.intake.offices.report.schemas import ComplaintReport, RegisterReportResponse, RegisterTotals
+from services.intake.offices.report.schemas import ComplaintReport, RegisterReportResponse
 from shared.calendar.today import DEFAULT_TIME_ZONE
 from shared.tables.xlsx import new_workbook, set_column_widths, workbook_to_bytes, write_row
 from shared.texts.languages import Language
@@ -22,6 +23,11 @@ from shared.texts.texts import format_value_in_language, get_display_name_for_co
 
 FILTERABLE_REPORT_GROUPINGS = ("provider", "procedure", "unit", "executor", "step")
 REPORT_GROUPINGS = (*FILTERABLE_REPORT_GROUPINGS, "month", "week")
+CASE_COLUMNS = (
+    *(name for name in CASE_COUNT_FIELD_NAMES if name != "revoked"),
+    *("sum", "proposed", "revoked", "revoked_sum"),
+)
+"""A new column goes last, because programs read the others by their position."""
 TITLE_COLUMN_WIDTH = 52
 COUNT_COLUMN_WIDTH = 13
 MONEY_COLUMN_WIDTH = 20
@@ -38,20 +44,17 @@ def render_report_workbook(
     notes = (*_describe_filters(report, filters, language), f"{texts['as-of']} {counted_at}")
     book = new_workbook()
     sheet = book.create_sheet(texts["sheet"])
-    _write_worksheet_header(
-        sheet, texts["title"], notes, [texts[name] for name in (*CASE_COUNT_FIELD_NAMES, *MONEY_TOTAL_FIELD_NAMES)]
-    )
-    set_column_widths(
-        sheet,
-        TITLE_COLUMN_WIDTH,
-        *[COUNT_COLUMN_WIDTH] * len(CASE_COUNT_FIELD_NAMES),
-        *[MONEY_COLUMN_WIDTH] * len(MONEY_TOTAL_FIELD_NAMES),
-    )
-    _write_report_line(sheet, texts["total"], report.totals, bold=True)
+    _write_worksheet_header(sheet, texts["title"], notes, [texts[name] for name in CASE_COLUMNS])
+    widths = (MONEY_COLUMN_WIDTH if name in MONEY_TOTAL_FIELD_NAMES else COUNT_COLUMN_WIDTH for name in CASE_COLUMNS)
+    set_column_widths(sheet, TITLE_COLUMN_WIDTH, *widths)
+    _write_report_line(sheet, texts["total"], report.totals.model_dump(), bold=True)
     for name in REPORT_GROUPINGS if report.totals.all else ():
         _write_section_heading(sheet, texts[f"by-{name}"])
         for line in getattr(report, f"by_{name}"):
-            _write_report_line(sheet, _capitalise_first_letter(line.title), line)
+            _write_report_line(sheet, _capitalise_first_letter(line.title), line.model_dump())
+    if Decimal(report.erased_sum or 0):
+        _write_section_heading(sheet, texts["erased-sum"])
+        _write_report_line(sheet, texts["erased"], {"sum": report.erased_sum})
     if report.complaints:
         _write_complaint_statistics(book.create_sheet(texts["complaints-sheet"]), report.complaints, notes, texts)
     return workbook_to_bytes(book)
@@ -95,11 +98,12 @@ def _capitalise_first_letter(title: str) -> str:
     return title[:1].upper() + title[1:]
 
 
-def _write_report_line(sheet: Worksheet, title: str, totals: RegisterTotals, bold: bool = False) -> None:
+def _write_report_line(sheet: Worksheet, title: str, totals: Mapping[str, Any], bold: bool = False) -> None:
     row = sheet.max_row + 1
-    write_row(sheet, row, [title, *(getattr(totals, name) for name in CASE_COUNT_FIELD_NAMES)], bold)
-    for column, name in enumerate(MONEY_TOTAL_FIELD_NAMES, len(CASE_COUNT_FIELD_NAMES) + 2):
-        if (amount := getattr(totals, name)) is not None:
+    counts = ("" if name in MONEY_TOTAL_FIELD_NAMES else totals.get(name, "") for name in CASE_COLUMNS)
+    write_row(sheet, row, [title, *counts], bold)
+    for column, name in enumerate(CASE_COLUMNS, 2):
+        if name in MONEY_TOTAL_FIELD_NAMES and (amount := totals.get(name)) is not None:
             cell = sheet.cell(row, column, Decimal(amount))
             cell.number_format, cell.font, cell.alignment = (
                 TENGE_CELL_FORMAT,
@@ -131,6 +135,7 @@ def _describe_filters(report: RegisterReportResponse, filters: RegisterFilters, 
         filters.channel,
         {"now": "in-hearing", "ever": "heard", None: None}[filters.hearing],
         {True: "anew", False: "not-anew", None: None}[filters.anew],
+        {True: "revoked", False: "not-revoked", None: None}[filters.revoked],
     ]
     chosen += [translate(state) for state in states if state]
     return [*notes, f"{translate('only')} {'; '.join(chosen)}"] if chosen else notes

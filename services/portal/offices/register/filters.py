@@ -11,7 +11,7 @@ from services.portal.formatting import PageFormatter
 
 DROP_DOWN_FILTER_NAMES = ("provider", "procedure", "unit", "step", "executor")
 TAB_FILTER_NAMES = ("outcome", "late", "unanswered", "hearing")
-FILTER_NAMES = ("from", "to", "by", *DROP_DOWN_FILTER_NAMES, *TAB_FILTER_NAMES, "channel", "anew", "sort")
+FILTER_NAMES = ("from", "to", "by", *DROP_DOWN_FILTER_NAMES, *TAB_FILTER_NAMES, "channel", "anew", "revoked", "sort")
 FILTER_BY_TAB: Mapping[str, Mapping[str, str]] = {
     "all": {},
     "running": {"outcome": "running"},
@@ -24,7 +24,13 @@ FILTER_BY_TAB: Mapping[str, Mapping[str, str]] = {
     "late": {"late": "ever"},
 }
 """The filter that each tab of the register applies. A tab has the same name as its count in the API's response."""
-FILTERS_WITHOUT_TAB = (("channel", "paper"), ("channel", "portal"), ("hearing", "ever"), ("anew", "true"))
+FILTERS_WITHOUT_TAB = (
+    ("channel", "paper"),
+    ("channel", "portal"),
+    ("hearing", "ever"),
+    ("anew", "true"),
+    ("revoked", "true"),
+)
 """The register's filters, as (name, value), that have no tab. Only links on the overview page set them."""
 
 

@@ -1,0 +1,33 @@
+"""Build the download links for the documents that revoked a case's grant."""
+
+from datetime import datetime
+
+from services.intake.access import INTAKE_API_PREFIX
+from shared.case.case import Case
+from shared.case.disputes.revocation import REVOCATION_DOCUMENT_KIND, list_revocations
+from shared.case.people.read_access import CaseAccessScope, CasePart, can_read_case_part
+from shared.case.people.representation import can_act_for_applicant
+from shared.identity.tokens import Caller
+from shared.texts.languages import Language
+from shared.web.documents import PrintableDocumentListItem, build_document_list_item
+
+
+def list_revocation_links(
+    case: Case, caller: Caller, now: datetime, language: Language
+) -> list[PrintableDocumentListItem]:
+    """Return a link for each revocation, oldest first, if the caller may read the case's decisions."""
+    revocations = [] if case.is_erased else list_revocations(case)
+    if not revocations or not (
+        can_act_for_applicant(case, caller, now)
+        or can_read_case_part(caller, CasePart.DECISION, CaseAccessScope.from_case(case))
+    ):
+        return []
+    return [
+        build_document_list_item(
+            REVOCATION_DOCUMENT_KIND,
+            f"{INTAKE_API_PREFIX}/applications/{case.subject}/revocation/paper?ordinal={ordinal}",
+            language,
+            f"{case.calendar.to_local_date(event.at):%d.%m.%Y}" if len(revocations) > 1 else "",
+        )
+        for ordinal, event in enumerate(revocations, 1)
+    ]
