@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from shared.case.case import Case
 from shared.case.disputes.complaint_period import find_contestable_decision, find_decision_event
-from shared.case.disputes.complaints import list_complaints
+from shared.case.disputes.complaints import is_money_revoked, list_complaints
 from shared.case.disputes.hearing import AnyHearing, HearingState, Objection
 from shared.case.events import CaseEvent
 from shared.case.loading import load_case
@@ -45,6 +45,11 @@ def list_revocations(case: Case) -> list[CaseEvent]:
     """Return the case's `GrantRevoked` events, oldest first. A grant can be revoked again after a satisfied complaint."""
     revocations = (event for event in case.events.values() if isinstance(event.body, GrantRevoked))
     return sorted(revocations, key=lambda event: event.version)
+
+
+def is_grant_revoked(case: Case) -> bool:
+    """Return whether a revocation in this case or a later one has cancelled what this case granted."""
+    return find_standing_revocation(case) is not None or is_money_revoked(case)
 
 
 def find_standing_revocation(case: Case) -> CaseEvent | None:

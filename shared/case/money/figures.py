@@ -6,6 +6,7 @@ They are stored apart from the editions of the regulation, so they also apply to
 from collections.abc import Iterable
 from datetime import date
 
+from shared.contracts.commission import ApplicationDecided
 from shared.contracts.intake import FigureSet
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
@@ -34,3 +35,11 @@ def collect_reference_amounts(rows: Iterable[EventRow]) -> OperatorEnteredRefere
         entry = FigureSet.model_validate_json(row.data)
         figures.setdefault(entry.figure, {})[entry.since] = ReferenceAmount.model_validate(entry, from_attributes=True)
     return figures
+
+
+def collect_reference_amounts_known_at_vote(
+    rows: Iterable[EventRow], case_rows: Iterable[EventRow]
+) -> OperatorEnteredReferenceAmounts:
+    """Return the amounts that had been entered when the case's last vote was recorded, which its members saw."""
+    recorded_at = max(row.at for row in case_rows if row.type == ApplicationDecided.name())
+    return collect_reference_amounts(row for row in rows if row.at <= recorded_at)

@@ -9,6 +9,8 @@ import pytest
 from openpyxl import load_workbook
 from pypdf import PdfReader
 
+from services.intake.agencies.disclosure.grants import get_benefit_granted_to_applicant
+from services.intake.offices.history.queries import _build_history_entry_for_application
 from tests.journeys.competitions import Call, replace_call_money
 from tests.journeys.erasure import open_path
 from tests.journeys.installation import Installation, Json
@@ -96,6 +98,7 @@ async def test_paid_contract_becomes_a_debt_until_a_complaint_restores_it(instal
     await chain.send("executor", f"{path}/payments", order=1, on="2026-03-20", reference="PP-1")
     assert (await revoke(chain))["grant_payment"]["owed"] == "1000000.00"
     assert await count_revoked(chain) == (1, "1000000.00", [("Granted; Cancelled for false documents", 10**6, 10**6)])
+    assert get_benefit_granted_to_applicant(await installation.load_case("intake", chain.application)) is None
     text, shown = await read_document(chain, INTAKE, "revocation")
     last_day = "09.07.2026"  # three months
     assert all(part in text for part in (REASONS, "статья 84", "Анықтама шынайы.", "орган растамады", last_day)), text
@@ -155,6 +158,10 @@ async def test_only_a_complaint_resumes_a_revoked_benefit(installation: Installa
     old = f"{path}/complaints/{(await send_as_applicant(chain, 'complaints', about='decision', text='Аз.'))['id']}"
     await chain.send("clerk", f"{old}/withdrawal")
     assert (await revoke(chain))["given"]["owed"] == "173000.00"
+    earlier = _build_history_entry_for_application(
+        await installation.load_case("intake", chain.application), 2026, "en"
+    )
+    assert (earlier.is_revoked, earlier.this_year) == (True, False)
     await chain.send("clerk", f"{old}/decisions/1/retraction", reason="Басқа шағым.")
     assert await chain.send_refused("head", f"{old}/satisfaction", reasons="Сома аз.") == "revocation-stands"
     resumption = f"{COMMISSION}/entitlements/{chain.application}/resumption"

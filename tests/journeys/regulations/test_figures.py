@@ -2,6 +2,8 @@
 
 import pytest
 
+from services.intake.offices.register.projections import REGISTER_PROJECTION
+from shared.kernel.projections.projection import Projector
 from tests.journeys.installation import Installation
 from tests.support.law_today import HARDSHIP_ACTS, build_hardship, prepare_case
 
@@ -26,3 +28,17 @@ async def test_running_case_uses_figures_entered_after_it_began(installation: In
     assert sitting["items"][0]["proposed"].endswith("15 MCI")
     assert state["given"]["gives"]["sum"].startswith("75\N{NO-BREAK SPACE}000 tenge")
     assert state["reports"][-1]["income"]["at_most"] == "18000.00"
+
+
+@pytest.mark.usefixtures("paper_sittings")
+async def test_register_keeps_the_sum_that_was_voted(installation: Installation) -> None:
+    """15 MCI of 4 325 is 64 875."""
+    case = await prepare_case(installation, build_hardship("corrected"), HARDSHIP_ACTS)
+    await case.play_all_actions()
+    request = {"figure": "mci", "tenge": "4400", "since": "2026-03-03", "source": "an invented law"}
+    await installation.operator.command("/api/intake/v1/acts/sozak-corrected/figures", request)
+    await installation.wait_until_consistent(case.application)
+    intake = installation.system.nodes["intake"]
+    source = await Projector(REGISTER_PROJECTION, intake.store, intake.vault).load_projection_input([case.application])
+    [row] = REGISTER_PROJECTION.fold(case.application, source.events_by_subject[case.application], source.context)
+    assert row["proposed"] == "64875.00"

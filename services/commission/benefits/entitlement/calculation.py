@@ -13,8 +13,12 @@ from shared.calendar.deadline import compute_applicant_deadline
 from shared.case.award import find_day_of_vote
 from shared.case.case import Case
 from shared.case.money.benefit_calculation import calculate_benefit
-from shared.case.money.figures import build_subject_id_for_reference_amounts, collect_reference_amounts
-from shared.contracts.commission import ApplicationDecided, Giving, Proposed
+from shared.case.money.figures import (
+    build_subject_id_for_reference_amounts,
+    collect_reference_amounts,
+    collect_reference_amounts_known_at_vote,
+)
+from shared.contracts.commission import Giving, Proposed
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import (
     LIFE_EVENT_DATE_FIELD,
@@ -83,8 +87,7 @@ async def _load_amounts_known_at_vote(work: UnitOfWork, case: Case, day: date) -
     rows = await work.load_events(build_subject_id_for_reference_amounts(case.edition.act.code))
     if not rows:
         return {}
-    recorded_at = max(row.at for row in await work.load_events(case.subject) if row.type == ApplicationDecided.name())
-    known = collect_reference_amounts(row for row in rows if row.at <= recorded_at)
+    known = collect_reference_amounts_known_at_vote(rows, await work.load_events(case.subject))
     return (
         known if find_reference_amount(MONTHLY_CALCULATION_INDEX_CODE, day, known) else collect_reference_amounts(rows)
     )

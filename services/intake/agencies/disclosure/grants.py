@@ -9,6 +9,7 @@ from services.intake.offices.register.rows import get_case_status_for_register
 from shared.calendar.deadline import add_months
 from shared.case.annulment import is_annulment_pending_or_done
 from shared.case.case import Case
+from shared.case.disputes.revocation import is_grant_revoked
 from shared.case.money.payment_status import (
     calculate_payment_status,
     get_granted_benefit,
@@ -60,8 +61,9 @@ class Grant:
 def get_benefit_granted_to_applicant(case: Case) -> Grant | None:
     """Return what the applicant was granted, or None if the case has not ended with a grant.
 
-    The period of a business grant is the single day on which the case ended. If the decision was made again in a new
-    case that replaced the benefit, return None, because the new case covers the same months.
+    The period of a business grant is the single day on which the case ended, and a revoked one does not count. If the
+    decision was made again in a new case that replaced the benefit, return None, because the new case covers the same
+    months.
     """
     ended = case.progress.ended
     if (
@@ -77,7 +79,7 @@ def get_benefit_granted_to_applicant(case: Case) -> Grant | None:
         gives = get_granted_benefit(case)
         return Grant.from_benefit(gives, calculate_payment_status(case, gives)) if gives else None
     day = case.calendar.to_local_date(ended.at)
-    return Grant(day, day)
+    return None if is_grant_revoked(case) else Grant(day, day)
 
 
 async def load_benefits_granted_to_recipient_batch(

@@ -9,6 +9,7 @@ from services.intake.offices.history.schemas import EarlierCaseResponse, PersonH
 from services.intake.offices.register.rows import get_case_status_for_register
 from shared.case.annulment import is_annulment_pending_or_done
 from shared.case.case import Case
+from shared.case.disputes.revocation import is_grant_revoked
 from shared.case.loading import load_case
 from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.granted_sum import get_granted_sum
@@ -81,6 +82,7 @@ def _build_history_entry_for_application(case: Case, year: int, language: Langua
     is_granted = outcome == "granted"
     determination = case.get_latest_event(ApplicationDetermined) if is_granted else None
     decided_at = determination.happened_at if determination else ended.at if ended and is_granted else None
+    is_revoked = is_grant_revoked(case)
     return EarlierCaseResponse(
         **_build_common_earlier_case_fields(case, language),
         about=case.corrected_fields.get("project.title") or case.registered.project.title,
@@ -90,7 +92,10 @@ def _build_history_entry_for_application(case: Case, year: int, language: Langua
         sum=calculate_increase_over_earlier_grants(case, granted)
         if is_granted and (granted := get_granted_sum(case))
         else None,
-        this_year=decided_at is not None and get_year_that_grant_counts_for(case, decided_at) == year,
+        is_revoked=is_revoked,
+        this_year=decided_at is not None
+        and not is_revoked
+        and get_year_that_grant_counts_for(case, decided_at) == year,
         anew_of=case.registered.predecessors[-1].number if case.registered.predecessors else None,
         successor=cancellation.number if (cancellation := find_decision_cancelled_event(case)) else None,
     )

@@ -23,7 +23,8 @@ class EarlierCaseResponse(BaseModel):
     sum: str | None = Field(
         description="Tenge granted to this person in all. For a successor, only what it added", examples=["29730.00"]
     )
-    this_year: bool = Field(description="Whether it was granted in the current year")
+    this_year: bool = Field(description="Whether it was granted in the current year, and is not revoked")
+    is_revoked: bool = Field(False, description="Whether the grant is cancelled for false documents")
     anew_of: str | None = Field(
         None, description="The number of the case whose cancelled decision this one makes again"
     )

@@ -87,7 +87,7 @@ REGISTER_PROJECTION = Projection(
     load_register_projection_context,
     build_case_register_rows,
     person_column="person",
-    fold_version=2,
+    fold_version=3,
     inputs_version=get_all_calendar_data_versions,
 )
 

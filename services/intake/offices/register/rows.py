@@ -192,7 +192,7 @@ def _calculate_sum_proposed_by_commission(case: Case, context: RegisterProjectio
         return None
     received_on, voted_on = case.calendar.to_local_date(case.applied_at), find_day_of_vote(case)
     assert voted_on
-    entered = context.reference_amounts_by_act.get(case.edition.act.code)
+    entered = context.reference_amounts_at_vote.get((case.subject, case.edition.act.code))
     try:
         benefit = calculate_benefit(case.procedure.gives, vote.body.gives, received_on, voted_on, entered=entered)
     except ReferenceAmountNotSet:

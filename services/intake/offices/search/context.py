@@ -11,7 +11,7 @@ from uuid import UUID
 from pydantic_core import from_json
 
 from shared.case.case import Case
-from shared.case.money.figures import build_subject_id_for_reference_amounts, collect_reference_amounts
+from shared.case.money.figures import build_subject_id_for_reference_amounts, collect_reference_amounts_known_at_vote
 from shared.case.projections import ProjectionContext, load_projection_context
 from shared.contracts.commission import ApplicationDecided
 from shared.contracts.intake import AnyRegistered
@@ -27,12 +27,14 @@ from shared.procedure.figures import OperatorEnteredReferenceAmounts
 class RegisterProjectionContext(ProjectionContext):
     """The data, other than a case's own events, that is needed to build the case's row in the register.
 
-    - `reference_amounts_by_act`: the amounts that the operator entered, which convert a proposed benefit to tenge.
+    - `reference_amounts_at_vote`: the amounts that convert a proposed benefit to tenge, by case id and act.
     - `earlier_events`: the events of the same application's earlier cases, whose decisions were cancelled, by case id.
     - `granted_by_last_batch`: the number of people whom a list granted its benefit, by the subject of its last batch.
     """
 
-    reference_amounts_by_act: Mapping[str, OperatorEnteredReferenceAmounts] = field(default_factory=dict)
+    reference_amounts_at_vote: Mapping[tuple[str | None, str], OperatorEnteredReferenceAmounts] = field(
+        default_factory=dict
+    )
     earlier_events: Mapping[str, Sequence[EventRow]] = field(default_factory=dict)
     granted_by_last_batch: Mapping[str, int] = field(default_factory=dict)
 
@@ -60,7 +62,7 @@ async def load_register_projection_context(
     return RegisterProjectionContext(
         context.keys,
         context.editions,
-        reference_amounts_by_act=amounts,
+        reference_amounts_at_vote=amounts,
         earlier_events=earlier,
         granted_by_last_batch=await _count_people_granted_by_lists(store, all_rows),
     )
@@ -87,10 +89,18 @@ async def _load_events_of_replaced_cases(store: EventStore, rows: Sequence[Event
 
 async def _load_reference_amounts(
     store: EventStore, rows: Sequence[EventRow], context: ProjectionContext
-) -> dict[str, OperatorEnteredReferenceAmounts]:
+) -> dict[tuple[str | None, str], OperatorEnteredReferenceAmounts]:
+    """A later entry is left out, because it does not recompute the rows of the cases."""
     acts = {p.edition.act.code for p in context.editions.values() if p.edition.procedure.gives}
-    if not acts or all(row.type != ApplicationDecided.name() for row in rows):
+    votes = sorted((row for row in rows if row.type == ApplicationDecided.name()), key=lambda row: row.at)
+    if not (acts and votes):
         return {}
     subjects = {act: build_subject_id_for_reference_amounts(act) for act in acts}
     entries = await store.read_integration_events_for_subjects(subjects.values())
-    return {act: collect_reference_amounts(e for e in entries if e.subject == subjects[act]) for act in acts}
+    return {
+        (vote.subject, act): collect_reference_amounts_known_at_vote(
+            [e for e in entries if e.subject == subject], [vote]
+        )
+        for vote in votes
+        for act, subject in subjects.items()
+    }
