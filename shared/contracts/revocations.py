@@ -28,6 +28,18 @@ class RevocationIntended(CaseFact, SensitiveModel):
     revoke_from: Instant
 
 
+class RevocationNoticeDelivered(CaseFact):
+    """An official recorded when the paper notice of an intended revocation reached the applicant.
+
+    `announcement` is the id of the RevocationIntended event. The instants replace that event's, and are never earlier.
+    """
+
+    announcement: UUID
+    told_at: Instant
+    object_until: Instant
+    revoke_from: Instant
+
+
 class RevocationDropped(CaseFact):
     """The head ended the hearing and left the grant in force. `announcement` is the id of the RevocationIntended event."""
 

@@ -65,6 +65,7 @@ OWNED: dict[str, tuple[type[PublicFact], ...]] = {
         intake.RepresentativeNamed,
         successors.DecisionCancelled,
         revocations.RevocationIntended,
+        revocations.RevocationNoticeDelivered,
         revocations.RevocationDropped,
         revocations.GrantRevoked,
         intake.PasswordCodeGiven,

@@ -46,6 +46,9 @@ NonEmptyInputText = Annotated[
 ]
 ShortInputLine = Annotated[str, StringConstraints(max_length=200, pattern=STORABLE_TEXT_PATTERN), JOIN_INTO_LINE]
 """A reference or a remark from another agency's program. It may be empty."""
+NonEmptyInputLine = Annotated[
+    str, StringConstraints(min_length=1, max_length=200, pattern=STORABLE_TEXT_PATTERN), JOIN_INTO_LINE
+]
 Sha256HexDigest = Annotated[
     str, Field(pattern="^[0-9a-f]{64}$", description="SHA-256 (hex) of the text that is signed")
 ]

@@ -16,12 +16,13 @@ from shared.case.case import Case
 from shared.case.disputes.hearing import MAX_OBJECTIONS_TO_REFUSAL, list_refusal_announcements
 from shared.case.disputes.hearing_guard import (
     build_intended_refusal_event,
-    build_refusal_announcement_delivered_event,
+    build_notice_delivered_event,
     load_policies_and_check_if_hearing_required,
-    require_open_hearing,
+    require_any_open_hearing,
 )
 from shared.case.disputes.hearing_refusals import HearingNotRequired
 from shared.case.disputes.refusal_grounds import require_applicable_refusal_ground
+from shared.case.disputes.revocation import RevocationHearing
 from shared.case.events import CaseEvent
 from shared.case.loading import load_case
 from shared.case.money.held_grant import forbid_refusal_if_granted_before_complaint
@@ -95,7 +96,7 @@ class AnnounceRefusal(Command):
 
 
 class RecordAnnouncementDelivery(Command):
-    """Record when the applicant received the paper notice of an intended refusal.
+    """Record when the applicant received the paper notice of an intended refusal or revocation.
 
     This can extend the hearing's deadlines, but never shortens them.
     """
@@ -142,13 +143,14 @@ async def _record_delivery(
         (office for office in iter_offices_that_may_read_case(case) if office in held_at), case.registered.provider
     )
     work.actor = build_event_actor(acting.caller, *ROLES_THAT_RECORD_NOTICE_DELIVERY, provider=office)
-    hearing = require_open_hearing(case)
-    if not case.is_this_service_responsible:
-        raise CaseHandledByAnotherService(custodian=case.progress.custodian)
+    hearing = require_any_open_hearing(case)
+    custodian = hearing.announcement.source if isinstance(hearing, RevocationHearing) else case.progress.custodian
+    if custodian != case.service:
+        raise CaseHandledByAnotherService(custodian=custodian)
     if command.told_at > work.now:
         stated, now = case.format_local_time(command.told_at), case.format_local_time(work.now)
         raise StatedTimeInFuture(stated=stated, now=now).attach_to_field("/told_at")
-    delivered = build_refusal_announcement_delivered_event(case, command.told_at, work.now)
+    delivered = build_notice_delivered_event(case, hearing, command.told_at, work.now)
     if not (hearing.is_delivery_stated and delivered.told_at == hearing.told_at):
         work.record_integration_event(case.subject, delivered)
     return case.subject

@@ -9,6 +9,7 @@ from eventsourcing.domain import event
 from pydantic import BaseModel, ConfigDict
 
 from services.commission.body.refusals import (
+    AppointmentEndsEarlier,
     CommissionSeatAlreadyTaken,
     PersonAlreadyAppointed,
     PersonDoesNotHoldPosition,
@@ -176,12 +177,14 @@ class DecidingBody(Aggregate):
     def remove_from_seat(self, account: UUID, seat: DecidingBodySeat, until: date) -> None:
         """Remove a person from a position in the commission or council. `until` is their first day without it.
 
-        An end that is already set can be brought forward. Raises PersonDoesNotHoldPosition or
+        An end that is already set can be brought forward. Raises PersonDoesNotHoldPosition, AppointmentEndsEarlier or
         RemovalDateBeforeAppointment.
         """
         tenure = self.find_latest_tenure(account, seat)
-        if tenure is None or (tenure.until is not None and tenure.until < until):
+        if tenure is None:
             raise PersonDoesNotHoldPosition
+        if tenure.until is not None and tenure.until < until:
+            raise AppointmentEndsEarlier(until=tenure.until)
         if until < tenure.since:
             raise RemovalDateBeforeAppointment(since=tenure.since)
         if tenure.until != until:

@@ -20,6 +20,12 @@ class PersonDoesNotHoldPosition(Refused, code="not-seated"):
     """The person cannot be removed from this position in the commission or council, because they do not hold it."""
 
 
+class AppointmentEndsEarlier(Refused):
+    """The appointment already ends on the day `until`, and its end can only be brought forward."""
+
+    param_names = ("until",)
+
+
 class RemovalDateBeforeAppointment(Refused, code="relieved-before-appointed"):
     """The person cannot be removed from the commission or council on a date before their appointment began."""
 

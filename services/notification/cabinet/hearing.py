@@ -15,7 +15,7 @@ from shared.case.disputes.remedies import describe_how_to_complain_in_document
 from shared.case.disputes.revocation import RevocationHearing, find_revocation_hearing, find_standing_revocation
 from shared.contracts.common import CaseFact
 from shared.contracts.hearing import AnnouncementDelivered, ApplicantObjected, HearingWaived, RefusalIntended
-from shared.contracts.revocations import GrantRevoked, RevocationDropped, RevocationIntended
+from shared.contracts.revocations import GrantRevoked, RevocationDropped, RevocationIntended, RevocationNoticeDelivered
 from shared.procedure.general_law import find_revocation_rule
 from shared.texts.languages import LANGUAGES
 from shared.texts.paragraphs import format_paragraph_reference
@@ -129,7 +129,7 @@ def select_hearing_message(case: Case, body: CaseFact) -> tuple[str, Mapping[str
             return "revocation-dropped", {}
         case GrantRevoked():
             return "grant-revoked", _build_revocation_params(case, body)
-        case AnnouncementDelivered():
+        case AnnouncementDelivered() | RevocationNoticeDelivered():
             told_at, until = case.format_local_time(body.told_at), case.format_local_time(body.object_until)
             return "announcement-delivered", {"told_at": told_at, "until": until}
         case ApplicantObjected():

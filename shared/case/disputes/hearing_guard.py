@@ -6,11 +6,13 @@ from uuid import UUID
 
 from shared.case.case import Case
 from shared.case.disputes import hearing_refusals as refusals
-from shared.case.disputes.hearing import Hearing, Objection, find_latest_hearing
+from shared.case.disputes.hearing import AnyHearing, Hearing, Objection, find_latest_hearing
 from shared.case.disputes.hearing_periods import calculate_hearing_periods, find_applicable_hearing_rule
+from shared.case.disputes.revocation import RevocationHearing, find_revocation_hearing
 from shared.case.policies import Policy, PolicySettings, load_policies
 from shared.contracts.hearing import AnnouncementDelivered, ObjectionAnswer, RefusalIntended
 from shared.contracts.personal import Personal
+from shared.contracts.revocations import RevocationNoticeDelivered
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.general_law import HearingRule, find_hearing_time_limits
 
@@ -75,24 +77,34 @@ def build_intended_refusal_event(
     )
 
 
-def build_refusal_announcement_delivered_event(case: Case, told_at: datetime, now: datetime) -> AnnouncementDelivered:
-    """Build the event that records when the applicant received notice of an intended refusal.
+def build_notice_delivered_event(
+    case: Case, hearing: AnyHearing, told_at: datetime, now: datetime
+) -> AnnouncementDelivered | RevocationNoticeDelivered:
+    """Build the event that records when the applicant received notice of an intended refusal or revocation.
 
     The period for objections is counted again from that time.
     """
-    hearing = require_open_hearing(case)
-    announced_at = hearing.intent.happened_at
+    announced_at = hearing.announcement.body.happened_at
     told_at = resolve_announcement_delivery_time(case, announced_at, told_at)
     if case.calendar.to_local_date(told_at) < case.calendar.to_local_date(hearing.told_at):
         raise refusals.DeliveryTooEarly(earliest=case.format_local_time(hearing.told_at))
     periods = calculate_hearing_periods(_get_hearing_rule_at_announcement(case, announced_at), case.calendar, told_at)
+    until, decide_from = max(periods.object_until, hearing.object_until), max(periods.refuse_from, hearing.refuse_from)
+    if isinstance(hearing, RevocationHearing):
+        return RevocationNoticeDelivered(
+            happened_at=now,
+            announcement=hearing.announcement.id,
+            told_at=told_at,
+            object_until=until,
+            revoke_from=decide_from,
+        )
     return AnnouncementDelivered(
         happened_at=now,
         rests_on=case.handover_dependency_ids,
         announcement=hearing.announcement.id,
         told_at=told_at,
-        object_until=max(periods.object_until, hearing.object_until),
-        refuse_from=max(periods.refuse_from, hearing.refuse_from),
+        object_until=until,
+        refuse_from=decide_from,
     )
 
 
@@ -125,6 +137,16 @@ def require_open_hearing(case: Case) -> Hearing:
     if not hearing.is_open:
         raise refusals.HearingOver
     return hearing
+
+
+def require_any_open_hearing(case: Case) -> AnyHearing:
+    """Return the open hearing before a revocation or a refusal. Raises CaseEnded, NoRefusalAnnounced or HearingOver."""
+    if (revocation := find_revocation_hearing(case)) is None:
+        return require_open_hearing(case)
+    for hearing in (revocation, find_latest_hearing(case)):
+        if hearing and hearing.is_open:
+            return hearing
+    raise refusals.HearingOver
 
 
 async def require_no_open_hearing_on_decision(work: UnitOfWork, case: Case, step: str) -> None:

@@ -15,7 +15,7 @@ from shared.case.money.payment_status import get_granted_benefit
 from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.commission import ContractSigned
 from shared.contracts.hearing import ApplicantObjected, HearingWaived
-from shared.contracts.revocations import GrantRevoked, RevocationDropped, RevocationIntended
+from shared.contracts.revocations import GrantRevoked, RevocationDropped, RevocationIntended, RevocationNoticeDelivered
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
@@ -68,6 +68,7 @@ def find_revocation_hearing(case: Case) -> RevocationHearing | None:
     events = sorted(case.events.values(), key=lambda event: event.version)
     replies = [event for event in events if getattr(event.body, "announcement", None) == announcement.id]
     revoked = next((event.body for event in replies if isinstance(event.body, GrantRevoked)), None)
+    periods = next((e.body for e in reversed(replies) if isinstance(e.body, RevocationNoticeDelivered)), intent)
     answers = {answer.objection: answer for answer in revoked.answers} if revoked else {}
     state: HearingState = "open" if has_revocable_grant(case) and not find_decision_cancelled_event(case) else "lapsed"
     if any(isinstance(event.body, RevocationDropped) for event in replies):
@@ -75,10 +76,10 @@ def find_revocation_hearing(case: Case) -> RevocationHearing | None:
     return RevocationHearing(
         announcement=announcement,
         intent=intent,
-        told_at=intent.told_at,
-        is_delivery_stated=intent.told_at > intent.happened_at,
-        object_until=intent.object_until,
-        refuse_from=intent.revoke_from,
+        told_at=periods.told_at,
+        is_delivery_stated=periods is not intent or intent.told_at > intent.happened_at,
+        object_until=periods.object_until,
+        refuse_from=periods.revoke_from,
         objections=tuple(
             Objection(e.id, e.body, answers.get(e.id)) for e in replies if isinstance(e.body, ApplicantObjected)
         ),

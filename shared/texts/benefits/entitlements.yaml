@@ -245,9 +245,36 @@ problems:
   bank-date-in-future:
     title: {kk: "Бұл күн әлі келген жоқ", ru: "Этот день ещё не наступил", en: "This day is in the future"}
     fix: {kk: "Күнін банк құжатымен салыстырыңыз.", ru: "Сверьте дату с документом банка.", en: "Compare the date with the bank's paper."}
+  bank-date-before-payment:
+    title: {kk: "Бұл күні ақша әлі жіберілмеген еді", ru: "В этот день деньги ещё не были отправлены", en: "The money had not been sent by this day"}
+    detail: {kk: "Ең ерте күн: {earliest}.", ru: "Самая ранняя дата: {earliest}.", en: "The earliest day is {earliest}."}
+    fix: {kk: "Күнін банк құжатымен салыстырыңыз.", ru: "Сверьте дату с документом банка.", en: "Compare the date with the bank's document."}
+  sending-date-too-late:
+    title: {kk: "Жіберілген күн тым кеш", ru: "Дата отправки слишком поздняя", en: "The day of sending is too late"}
+    detail:
+      kk: "Төлем қайтқан күнінен кейін жіберілуі мүмкін емес. Ең кеш күн: {latest}."
+      ru: "Выплата не могла быть отправлена позже, чем вернулась. Самая поздняя дата: {latest}."
+      en: "A payment cannot be sent after it came back. The latest day is {latest}."
+    fix: {kk: "Күнін банк құжатымен салыстырыңыз.", ru: "Сверьте дату с документом банка.", en: "Compare the date with the bank's document."}
+  sending-date-of-other-payment:
+    title: {kk: "Бұл күн басқа төлемге қатысты", ru: "Эта дата относится к другой выплате", en: "This day belongs to another payment"}
+    detail: {kk: "Осы нөмірлі төлем жіберілген күн: {sent}.", ru: "День отправки выплаты с этим номером: {sent}.", en: "The payment with this number was sent on {sent}."}
+    fix: {kk: "Нөмірі мен күнін банк құжатымен салыстырыңыз.", ru: "Сверьте номер и дату с документом банка.", en: "Compare the number and the day with the bank's document."}
+  unknown-payment-of-month:
+    title: {kk: "Бұл айда мұндай нөмірлі төлем жоқ", ru: "За этот месяц нет выплаты с таким номером", en: "This month has no payment with this number"}
+    fix: {kk: "Нөмірін алушының бетінен қараңыз.", ru: "Посмотрите номер на странице получателя.", en: "Look up the number on the recipient's page."}
+  unknown-repayment:
+    title: {kk: "Мұндай нөмірлі қайтару жоқ немесе оның күші жойылған", ru: "Возврата с таким номером нет, или он уже отменён", en: "No repayment has this number, or it is already cancelled"}
+    fix: {kk: "Нөмірін алушының бетінен қараңыз.", ru: "Посмотрите номер на странице получателя.", en: "Look up the number on the recipient's page."}
   never-paid:
     title: {kk: Бұл ай үшін төлем жасалмаған, ru: За этот месяц не платили, en: Nothing was paid for this month}
     fix: {kk: Басқа айды таңдаңыз., ru: Выберите другой месяц., en: Choose another month.}
+  month-already-returned:
+    title: {kk: "Бұл айдың қайтаруы бұрын жазылған", ru: "Возврат за этот месяц уже записан", en: "This month's return is already recorded"}
+    fix:
+      kk: Алушының бетіндегі төлемдерді банк құжатымен салыстырыңыз. Бір қайтаруды екінші рет жазбаңыз.
+      ru: Сверьте выплаты на странице получателя с документом банка. Не записывайте один возврат дважды.
+      en: Compare the payments on the recipient's page with the bank's document. Do not record one return twice.
   stopped-already:
     title: {kk: Бұл тоқтатылған, ru: Это уже прекращено, en: It is stopped already}
     detail: {kk: "Тоқтатылған күні: {since}.", ru: "Прекращено с этого дня: {since}.", en: "Since: {since}."}

@@ -48,6 +48,7 @@ VoteReopened: {kk: Қайта дауыс беру тағайындалды, ru: 
 ApplicationSentBack: {kk: Қайта қарауға қайтарылды, ru: Возвращено на повторное рассмотрение, en: The application was sent back to be heard again}
 RevocationIntended: {kk: "Берілгеннің күшін жою ниеті хабарланды", ru: "Объявлено о намерении отменить назначенное", en: "A cancellation of the grant was announced"}
 DebtDisputeChanged: {kk: "Басқа істегі шағымға байланысты қарыздың мәртебесі өзгерді", ru: "Статус долга изменился из-за жалобы в другом деле", en: "A complaint in another case changed the status of the debt"}
+RevocationNoticeDelivered: {kk: "Күшін жою туралы хабарламаның табыс етілген күні жазылды", ru: "Записан день вручения извещения об отмене", en: "The delivery of the notice of revocation was recorded"}
 RevocationDropped: {kk: "Берілгені күшінде қалдырылды", ru: "Назначенное оставлено в силе", en: "The grant was left in force"}
 GrantRevoked: {kk: "Берілгеннің күші жойылды", ru: "Назначенное отменено", en: "The grant was cancelled"}
 DecisionCancelled: {kk: Шешімнің күші жойылды, ru: Решение отменено, en: The decision was cancelled}

@@ -77,6 +77,13 @@ problems:
       kk: Басқа күн қажет болса, алдымен қазіргі тағайындауды аяқтаңыз.
       ru: Если нужен другой день, сначала завершите действующее назначение.
       en: If another day is needed, end the current appointment first.
+  appointment-ends-earlier:
+    title: {kk: "Тағайындаудың аяқталуын тек ертерек күнге ауыстыруға болады", ru: "Окончание назначения можно перенести только на более ранний день", en: "An appointment's end can only be brought forward"}
+    detail: {kk: "Жазылған аяқталу күні: {until}.", ru: "Записанный день окончания: {until}.", en: "Its recorded end is {until}."}
+    fix:
+      kk: Ұзарту үшін адамды сол күннен бастап қайта тағайындаңыз.
+      ru: Чтобы продлить назначение, назначьте человека заново с этого дня.
+      en: To extend it, appoint the person again from that day.
   not-seated:
     title: {kk: "Бұл адам бұл орында емес", ru: "Этот человек не занимает этого места", en: "The person doesn't hold this seat"}
     fix:

@@ -7,6 +7,7 @@ import pytest
 
 from services.commission.body.domain import DecidingBody, DecidingBodySeat
 from services.commission.body.refusals import (
+    AppointmentEndsEarlier,
     CommissionSeatAlreadyTaken,
     PersonAlreadyAppointed,
     PersonDoesNotHoldPosition,
@@ -138,7 +139,7 @@ class TestRelievedMember:
         assert [body.get_membership_on_day(date(2019, 3, day)).chair for day in (9, 10)] == [ASEL, None]
 
     def test_end_cannot_be_put_off(self, body: DecidingBody) -> None:
-        with pytest.raises(PersonDoesNotHoldPosition):
+        with pytest.raises(AppointmentEndsEarlier):
             body.remove_from_seat(ASEL, DecidingBodySeat.CHAIR, APRIL_1)
 
     def test_person_without_the_seat_cannot_be_relieved(self, body: DecidingBody) -> None:

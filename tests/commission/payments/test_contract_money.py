@@ -1,6 +1,6 @@
 """A contract's money has the same safeguards as a benefit's."""
 
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from uuid import UUID
 
 import pytest
@@ -96,6 +96,29 @@ class TestAccount:
         assert await signed.get_money("sent", "due", "task") == (SUM, ZERO, None)
         [finding] = (await signed.office.get_json(HEAD, f"{signed.payments_path}/review"))["repeated_payments"]
         assert [payment["sum"] for payment in finding["payments"]] == [SUM, SUM]
+
+
+class TestRepayments:
+    @pytest.fixture
+    async def owing(self, signed: Grant) -> Grant:
+        signed.office.clock.at += timedelta(days=2)
+        await signed.record("payments", order=1)
+        await revoke(signed.office, signed.application)
+        return signed
+
+    async def test_repayment_cannot_precede_the_payment(self, owing: Grant) -> None:
+        yesterday = str(owing.office.clock.at.date() - timedelta(days=1))
+        assert await owing.record("repayments", sum="100", on=yesterday) == "contract-entry-date-impossible"
+
+    async def test_only_an_equal_sum_repeats_a_repayment(self, owing: Grant) -> None:
+        codes = [await owing.record("repayments", sum=amount) for amount in ("100", "200", "100")]
+        assert codes == [None, None, "contract-entry-repeated"]
+
+    async def test_equal_repayment_replaces_the_waiting_one(self, owing: Grant) -> None:
+        await owing.switch_on("four-eyes")
+        for amount in ("100", "200", "100"):
+            assert await owing.record("repayments", sum=amount) is None
+        assert len((await owing.office.get_json(HEAD, f"{owing.payments_path}/confirmations"))["waiting"]) == 2
 
 
 class TestEntries:

@@ -364,6 +364,10 @@ class TestStatement:
         assert [entry["sum"] for entry in first["items"] + second["items"]] == ["1.00", "2.00", "3.00"]
         assert (second["total"], second["next"]) == ("6.00", None)
 
+    async def test_filter_by_benefit_needs_its_procedure(self, district: District) -> None:
+        path = f"{district.payments_path}/statement/entries?benefit=once"
+        assert await district.office.get_refused(HEAD, path) == "invalid-input"
+
     async def test_reading_names_is_logged(self, district: District) -> None:
         grant = await district.create_grant(0, "once", count="1")
         await list_entries(district, "due")

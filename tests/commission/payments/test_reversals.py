@@ -102,6 +102,35 @@ class TestReturnNamesItsPayment:
         [choice] = form["properties"]["payment"]["oneOf"]  # both were sent on one day
         assert await record_return(district, paid, payment=choice["const"]) is None
 
+    async def test_return_with_impossible_days_is_refused(self, district: District, paid: UUID) -> None:
+        await record_return(district, paid)
+        district.set_date(4, 22)
+        await pay_again(district, paid)
+        district.set_date(4, 29)
+        for fields, code in (
+            ({"sent_on": "2017-04-20"}, "sending-date-too-late"),
+            ({"sent_on": "2016-04-22", "on": "2016-04-20"}, "sending-date-too-late"),
+            ({"sent_on": "2016-04-20", "payment": 2}, "sending-date-of-other-payment"),
+            ({"payment": 2, "on": "2016-04-21"}, "bank-date-before-payment"),
+            ({"payment": 3}, "unknown-payment-of-month"),
+            ({"payment": 2, "sent_on": "2016-04-23", "on": "2016-04-23"}, None),
+        ):
+            assert await record_return(district, paid, **fields) == code
+
+    async def test_repeated_return_keeps_its_code_but_names_the_cause(self, district: District, paid: UUID) -> None:
+        await record_return(district, paid)
+        path = f"/entitlements/{paid}/sent-back"
+        repeated, unpaid = [
+            (await district.office.post(EXECUTOR, path, month=month, reason="-")).json()
+            for month in (APRIL, "2016-05-01")
+        ]
+        assert repeated["code"] == unpaid["code"] == "never-paid"
+        assert repeated["title"] != unpaid["title"]
+
+    async def test_invisible_reason_undoes_no_return(self, district: District, paid: UUID) -> None:
+        await record_return(district, paid)
+        assert await send(district, paid, "sent-back/undone", payment=1, reason="\u200b") is not None
+
     async def test_old_return_cannot_be_repeated_in_the_successor(self, district: District) -> None:
         old = await district.create_grant(0, "monthly", count="100")
         await district.issue_pay_list()
@@ -316,19 +345,29 @@ class TestRepayments:
         ]
 
     async def test_repayment_is_recorded_once_and_never_ahead(self, district: District, owing: UUID) -> None:
-        paper = {"sum": "200", "on": "2016-04-19", "reference": "A"}
+        paper = {"sum": "200", "on": "2016-04-20", "reference": "A"}
         assert await send(district, owing, "returns", **paper | {"on": "2016-04-21"}) == "bank-date-in-future"
         assert [await send(district, owing, "returns", **paper) for _ in range(2)] == [
             None,
             "repayment-already-recorded",
         ]
+        assert (
+            await send(district, owing, "returns", **paper | {"reference": "A\u200b"}) == "repayment-already-recorded"
+        )
+
+    async def test_impossible_repayment_is_refused(self, district: District, owing: UUID) -> None:
+        assert await send(district, owing, "returns", sum="1", on="2016-04-19") == "bank-date-before-payment"
+        assert (await get_offers(district, owing))["record-return"]["form"]["properties"]["reference"]["send_blank"]
+        response = await district.office.post(EXECUTOR, f"/entitlements/{owing}/returns", sum="-1", reference="\u200b")
+        assert [error["pointer"] for error in response.json()["errors"]] == ["/sum", "/reference"]
+        assert not any(words in response.text for words in ("smallest", "Наименьшее", "Ең кіші"))
 
     async def test_cancelled_repayment_is_no_new_stop(self, district: District, owing: UUID) -> None:
         for amount in ("200", "300"):
             await send(district, owing, "returns", sum=amount)
         assert "repayment" in (await get_offers(district, owing))["take-return-back"]["form"]["required"]
         assert await send(district, owing, "returns/undone", reason="-", repayment=1) is None
-        assert await send(district, owing, "returns/undone", reason="-", repayment=1) == "nothing-returned"
+        assert await send(district, owing, "returns/undone", reason="-", repayment=1) == "unknown-repayment"
         names = [event.name for event in (await load_current_case(district, owing)).events.values()]
         assert (names.count("GrantStopped"), names.count("RepaymentCancelled")) == (1, 1)
         assert await read_cabinet(district, owing) == ("1000.00", "300.00", "700.00")

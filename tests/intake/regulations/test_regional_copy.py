@@ -125,6 +125,12 @@ async def test_form_shows_the_previous_figure_and_has_a_large_change_confirmed(c
     assert (await enter("3156.25", False), await enter("25250", True)) == (None, None)
 
 
+async def test_figure_before_the_first_known_one_is_compared_with_it(counter: IntakeClient) -> None:
+    body = {"figure": "mci", "since": "2000-01-01", "tenge": "999999", "source": "-", "change_confirmed": False}
+    response = await counter.post("/acts/sozak-2015/figures", body, Role.OPERATOR, provider=None)
+    assert response.json()["code"] == "large-change-of-figure"
+
+
 async def test_figure_needs_a_plausible_year_and_a_source(counter: IntakeClient) -> None:
     for since, source, expected_word in (("0026-01-01", " ", "early"), ("2206-01-01", "x" * 301, "late")):
         body = {"figure": "mci", "since": since, "tenge": "4325", "source": source}

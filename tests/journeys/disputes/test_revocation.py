@@ -95,6 +95,24 @@ async def test_closed_contract_is_restored_by_a_successor(installation: Installa
     assert (await chain.move_to_successor())["succession"]["least"] == "1000000.00"
 
 
+async def test_late_letter_extends_the_time_to_object(installation: Installation) -> None:
+    """The letter arrives on Wednesday 8 April, so the third working day after it is Monday the 13th."""
+    chain = await win_million(installation, "revoked-late")
+    path, clock = f"{INTAKE}/applications/{chain.application}", chain.driver.stage.move_demo_clock
+    await clock(local_time("2026-04-06 10:00"))
+    await chain.send("head", f"{path}/revocation/announcement", reasons=REASONS)
+    await clock(local_time("2026-04-10 10:00"))
+    assert "record-delivery" in {command["name"] for command in await chain.get("clerk", f"{path}/commands")}
+    letter = {"told_at": "2026-04-08T11:00:00+05:00"}
+    await chain.send("clerk", f"{path}/hearing/delivery", **letter)
+    assert "announcement-delivered" in [message["template"] for message in (await get_state(chain))["messages"]]
+    assert await chain.send_refused("head", f"{path}/revocation", reasons=REASONS) == "revocation-not-heard-yet"
+    await clock(local_time("2026-04-13 09:00"))
+    await chain.send("head", f"{path}/revocation", reasons=REASONS)
+    await get_state(chain)
+    assert await chain.send_refused("clerk", f"{path}/hearing/objections", text="Келіспеймін.") == "hearing-over"
+
+
 async def test_only_a_complaint_resumes_a_revoked_benefit(installation: Installation) -> None:
     chain = await begin_hardship(installation, "revoked-benefit", "hardship", "40")
     await chain.decide("2026-03-11")

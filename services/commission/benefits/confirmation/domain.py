@@ -36,7 +36,7 @@ ConfirmationKind = Literal[
     "contract-restoration",
 ]
 ConfirmationState = Literal["waiting", "confirmed", "rejected", "replaced"]
-COMMAND_KINDS_DEDUPLICATED_BY_PAYLOAD = ("repayment", "lifting")
+COMMAND_KINDS_DEDUPLICATED_BY_PAYLOAD = ("repayment", "contract-repayment", "lifting")
 """The kinds of queued command that count as duplicates only if their request bodies are equal too.
 
 One recipient may have several of these waiting. They share one `target`, because the target is stored unencrypted and

@@ -8,7 +8,8 @@ from pydantic import AfterValidator, BeforeValidator, Field
 from shared.contracts.schema_names import published_as
 from shared.identity.number import TWELVE_DIGITS_PATTERN, parse_iin
 from shared.texts.amounts import reject_currency_sign
-from shared.web.commands import PARSE_TENGE, Command, NonEmptyInputText, PlausibleDate
+from shared.web.commands import PARSE_TENGE, Command, NonEmptyInputLine, NonEmptyInputText, PlausibleDate
+from shared.web.printed_text import VisibleText
 
 BenefitQuantity = Annotated[
     Decimal,
@@ -17,6 +18,7 @@ BenefitQuantity = Annotated[
     Field(gt=0, max_digits=12, decimal_places=2, examples=["60"]),
 ]
 TengeAmount = Annotated[Decimal, Field(ge=0, max_digits=17, decimal_places=2, examples=["4000000.00"]), PARSE_TENGE]
+RepaidSum = Annotated[Decimal, Field(gt=0, max_digits=17, decimal_places=2, examples=["4000000.00"]), PARSE_TENGE]
 GrantSum = Annotated[Decimal, Field(gt=0, max_digits=17, decimal_places=2, examples=["3000000.00"]), PARSE_TENGE]
 
 
@@ -42,7 +44,7 @@ PaymentSentOn = Annotated[
     ),
 ]
 PaymentNumber = Annotated[int, Field(ge=0, lt=2**31, description="The `number` in the entitlement's `payments`")]
-BankReference = Annotated[NonEmptyInputText, Field(max_length=200, description="The number of the bank's document")]
+BankReference = Annotated[NonEmptyInputLine, Field(description="The number of the bank's document")]
 DayMoneyCame = Annotated[PlausibleDate | None, Field(description="The day on which the money came. Defaults to today")]
 
 
@@ -69,7 +71,7 @@ class CancelPaymentReturn(Command):
 
     payment: PaymentNumber
     month: PlausibleDate | None = None
-    reason: NonEmptyInputText
+    reason: VisibleText
 
 
 class ConfirmPaymentReturn(Command):
@@ -112,7 +114,7 @@ class ChooseCashPayment(Command):
 class RecordOverpaymentRepayment(Command):
     """Records that the recipient repaid all or part of an overpayment."""
 
-    sum: Annotated[TengeAmount, Field(gt=0)]
+    sum: RepaidSum
     on: DayMoneyCame = None
     reference: BankReference | None = None
 

@@ -21,6 +21,7 @@ from services.commission.benefits.entitlement.refusals import (
     RepaymentAlreadyRecorded,
     RepaymentExceedsDebt,
     ReturnNotContradicted,
+    UnknownRepayment,
 )
 from services.commission.benefits.entitlement.values import (
     BLANK_BENEFIT,
@@ -400,9 +401,9 @@ class Entitlement(EntitlementBalance, Aggregate):
         self._record_overpayment_repaid(f"{amount:.2f}", by, at, on, reference)
 
     def undo_repayment(self, reason: Personal, by: UUID, at: datetime, ordinal: int | None = None) -> None:
-        """Cancel the repayment with this number, or else the latest. Raises NoRepaymentToCancel."""
+        """Cancel the repayment with this number, or else the latest. Raises NoRepaymentToCancel or UnknownRepayment."""
         if (repayment := self.find_repayment(ordinal)) is None:
-            raise NoRepaymentToCancel
+            raise UnknownRepayment if self.recorded_repayments else NoRepaymentToCancel
         self._record_repayment_cancelled(reason, by, at, repayment.ordinal)
 
     def find_repayment(self, ordinal: int | None) -> Repayment | None:

@@ -1,6 +1,6 @@
 """Command handlers for one entitlement: payments, the bank account and repayments."""
 
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Iterable
 from contextlib import asynccontextmanager
 from datetime import date
 from uuid import UUID
@@ -18,15 +18,17 @@ from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import get_payee
 from services.commission.benefits.entitlement.refusals import (
     ApplicantNotNotifiedYet,
+    BankDateBeforePayment,
     BankDateInFuture,
     BenefitReplaced,
 )
+from services.commission.benefits.entitlement.succession import iter_earlier_entitlements
 from services.commission.benefits.entitlement.updates import (
     change_payment_details,
     prepare_for_payment,
     save_entitlement_and_budget_on_exit,
 )
-from services.commission.benefits.entitlement.values import PaymentDetailsChange
+from services.commission.benefits.entitlement.values import PaymentDetailsChange, SentPayment
 from services.commission.duties import require_not_barred_from_paying_case
 from shared.case.case import Case
 from shared.case.loading import load_case
@@ -92,10 +94,10 @@ async def record_repayment(
     work: UnitOfWork, acting: ActorContext, key: UUID, command: RecordOverpaymentRepayment
 ) -> str:
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
-        on, reference = (
-            resolve_day_money_came(work, case, command.on),
-            wrap_reference(case, entitlement, command.reference),
-        )
+        on = resolve_day_money_came(work, case, command.on)
+        chain = [entitlement, *[earlier async for _, earlier in iter_earlier_entitlements(work, case)]]
+        require_money_sent_by(case, on, (payment for member in chain for payment in member.unreturned_payments))
+        reference = wrap_reference(case, entitlement, command.reference)
         entitlement.record_repayment(command.sum, acting.account, work.now, on, reference)
     return str(key)
 
@@ -118,6 +120,13 @@ def resolve_day_money_came(work: UnitOfWork, case: Case, on: date | None) -> dat
     if on and on > today:
         raise BankDateInFuture
     return on or today
+
+
+def require_money_sent_by(case: Case, day: date, payments: Iterable[SentPayment]) -> None:
+    """Raise BankDateBeforePayment if the first of these payments was sent after this day."""
+    earliest = min((case.calendar.to_local_date(payment.at) for payment in payments), default=day)
+    if day < earliest:
+        raise BankDateBeforePayment(earliest=earliest)
 
 
 def wrap_reference(case: Case, entitlement: Entitlement, reference: str | None) -> Personal | None:

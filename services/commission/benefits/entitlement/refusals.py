@@ -154,6 +154,37 @@ class BankDateInFuture(Refused):
     field = "/on"
 
 
+class BankDateBeforePayment(Refused):
+    """The money cannot have come back before it was sent, on the day `earliest`."""
+
+    status = 422
+    field = "/on"
+    param_names = ("earliest",)
+
+
+class SendingDateTooLate(Refused):
+    """The payment cannot have been sent after `latest`, which is today or the day on which it came back."""
+
+    status = 422
+    field = "/sent_on"
+    param_names = ("latest",)
+
+
+class SendingDateOfOtherPayment(Refused):
+    """`sent_on` means another payment than `payment`, which was sent on the day `sent`."""
+
+    status = 422
+    field = "/sent_on"
+    param_names = ("sent",)
+
+
+class UnknownPaymentOfMonth(Refused):
+    """No payment with this number was sent for this month."""
+
+    status = 422
+    field = "/payment"
+
+
 class PaymentSentInEarlierCase(Refused):
     """The returned payment was sent under the earlier case with this `number`, so its return must be recorded in that
     case.
@@ -167,6 +198,14 @@ class NoPaymentMadeForMonth(Refused, code="never-paid"):
 
     status = 422
     field = "/month"
+
+
+class MonthAlreadyReturned(NoPaymentMadeForMonth, code="never-paid"):
+    """The return of every payment for this month is already recorded."""
+
+    @classmethod
+    def text_key(cls) -> str:
+        return "month-already-returned"
 
 
 class BenefitAlreadyStopped(Refused, code="stopped-already"):
@@ -230,6 +269,13 @@ class DateTooLongBeforeApplication(Refused, code="before-applying"):
 
 class NoRepaymentToCancel(Refused, code="nothing-returned"):
     """There is no recorded repayment that could be cancelled."""
+
+
+class UnknownRepayment(Refused):
+    """The benefit has no repayment with this number, or that repayment is already cancelled."""
+
+    status = 422
+    field = "/repayment"
 
 
 class BenefitReplaced(Refused):

@@ -15,13 +15,18 @@ from services.commission.benefits.entitlement.payee import get_payee
 from services.commission.benefits.entitlement.payment_handlers import (
     load_entitlement_for_executor,
     open_entitlement_for_update,
+    require_money_sent_by,
     resolve_day_money_came,
     wrap_reference,
 )
 from services.commission.benefits.entitlement.refusals import (
+    MonthAlreadyReturned,
     NoPaymentMadeForMonth,
     ReturnAlreadyRecorded,
     ReturnedPaymentUnclear,
+    SendingDateOfOtherPayment,
+    SendingDateTooLate,
+    UnknownPaymentOfMonth,
 )
 from services.commission.benefits.entitlement.succession import (
     hold_payments_if_failed_account_is_reused,
@@ -56,16 +61,17 @@ async def record_payment_returned_by_bank(
 async def identify_returned_payment(
     work: UnitOfWork, case: Case, entitlement: Entitlement, command: RecordPaymentReturnedByBank
 ) -> SentPayment:
-    """Return the one payment that a return can mean.
-
-    Raises NoPaymentMadeForMonth, PaymentSentInEarlierCase, ReturnAlreadyRecorded or ReturnedPaymentUnclear.
-    """
+    """Return the one payment that a return can mean. Refuse a return that is impossible, unclear or already recorded."""
     month, zone = command.month.replace(day=1), case.calendar.zone
+    came_on = resolve_day_money_came(work, case, command.on)
     if command.sent_on:
+        if command.sent_on > came_on:
+            raise SendingDateTooLate(latest=came_on)
         await require_payment_not_sent_in_earlier_case(work, case, command.sent_on)
     of_month = [payment for payment in entitlement.sent_payments if payment.month == month]
-    if command.payment is not None:
-        sent, is_unclear = next((payment for payment in of_month if payment.ordinal == command.payment), None), False
+    sent: SentPayment | None
+    if of_month and command.payment is not None:
+        sent, is_unclear = _get_numbered_payment(case, entitlement, of_month, command), False
     elif command.sent_on:
         sent = entitlement.find_payment_sent_on(month, command.sent_on, zone)
         is_unclear = sent is not None and entitlement.was_sent_twice_in_one_day(sent, zone)
@@ -74,11 +80,24 @@ async def identify_returned_payment(
         earlier_returns = [earlier.return_times async for _, earlier in iter_earlier_entitlements(work, case)]
         is_unclear = len(of_month) > 1 or any(earlier_returns)
     if sent is None:
-        raise NoPaymentMadeForMonth
+        raise MonthAlreadyReturned if of_month else NoPaymentMadeForMonth
     if sent not in entitlement.unreturned_payments:
         raise ReturnAlreadyRecorded(sent=case.calendar.to_local_date(sent.at))
     if is_unclear:
         raise ReturnedPaymentUnclear
+    require_money_sent_by(case, came_on, [sent])
+    return sent
+
+
+def _get_numbered_payment(
+    case: Case, entitlement: Entitlement, of_month: list[SentPayment], command: RecordPaymentReturnedByBank
+) -> SentPayment:
+    if (sent := next((payment for payment in of_month if payment.ordinal == command.payment), None)) is None:
+        raise UnknownPaymentOfMonth
+    day = case.calendar.to_local_date(sent.at)
+    dated = command.sent_on and entitlement.find_payment_sent_on(sent.month, command.sent_on, case.calendar.zone)
+    if dated and case.calendar.to_local_date(dated.at) != day:
+        raise SendingDateOfOtherPayment(sent=day)
     return sent
 
 

@@ -4,15 +4,16 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.commission.benefits.entitlement.commands import TengeAmount
-from shared.web.commands import Command, NonEmptyInputText, PlausibleDate, ShortInputLine
+from services.commission.benefits.entitlement.commands import RepaidSum
+from shared.web.commands import Command, NonEmptyInputLine, PlausibleDate
+from shared.web.printed_text import VisibleText
 
 OrderNumber = Annotated[int, Field(ge=1, le=10_000, description="The number of the contract's payment order")]
 
 
 class BankDocument(Command):
     on: PlausibleDate = Field(description="The day on which the money moved")
-    reference: ShortInputLine = Field(min_length=1, description="The number of the bank's document", examples=["PP-17"])
+    reference: NonEmptyInputLine = Field(description="The number of the bank's document", examples=["PP-17"])
 
 
 class RecordContractPayment(BankDocument):
@@ -25,20 +26,20 @@ class RecordContractReturn(BankDocument):
     """Records that the money of one payment order came back, or was never sent."""
 
     order: OrderNumber
-    reason: NonEmptyInputText
+    reason: VisibleText
 
 
 class RecordContractRepayment(BankDocument):
     """Records that the payee repaid all or part of what they owe."""
 
-    sum: Annotated[TengeAmount, Field(gt=0)]
+    sum: RepaidSum
 
 
 class ReverseContractEntry(Command):
     """Reverses a payment, a return or a repayment that an official recorded by mistake."""
 
     entry: int = Field(ge=1, le=10_000, description="The entry's number")
-    reason: NonEmptyInputText
+    reason: VisibleText
 
 
 class RestoreContract(Command):

@@ -69,9 +69,9 @@ async def _pin_order(work: UnitOfWork, application: UUID, command: Command) -> d
 def build_request_to_confirm_command(
     work: UnitOfWork, case: Case, command: Command, author: UUID, pinned: dict[UUID, int] | None = None
 ) -> ConfirmationRequest:
-    """Build the request. It replaces a waiting one of the same kind about the same order or entry, but no repayment."""
+    """Build the request. It replaces a waiting one of its kind about the same order or entry, or an equal repayment."""
     (kind, _), request, fields = KIND_AND_HANDLER_BY_COMMAND_TYPE[type(command)], uuid4(), dict(command)
-    about = request if kind == "contract-repayment" else fields.get("order") or fields.get("entry") or ""
+    about = fields.get("order") or fields.get("entry") or ""
     target = f"{kind}:{case.application}:{about}"
     proposal = Proposal(
         provider=case.registered.provider,

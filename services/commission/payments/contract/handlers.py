@@ -40,7 +40,7 @@ async def record_repayment(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: commands.RecordContractRepayment
 ) -> str:
     money = await _load_money_for_executor(work, acting, application)
-    _require_new_entry(money, "repaid", None, command)
+    _require_new_entry(money, "repaid", None, command.sum, command)
     if command.sum > (owed := money.balance.owed):
         raise refusals.ContractRepaymentExceedsDebt(owed=f"{owed:.2f}")
     return await _record_entry(work, acting, money, "repaid", None, command.sum, command)
@@ -91,15 +91,16 @@ def _get_order_to_record(
     if not state.is_in_conflict:
         if state.outcome == kind:
             raise refusals.ContractEntryRepeated
-        _require_new_entry(money, kind, number, document)
+        _require_new_entry(money, kind, number, state.order.sum, document)
     return state
 
 
 def _require_new_entry(
-    money: ContractMoney, kind: EntryKind, order: int | None, document: commands.BankDocument
+    money: ContractMoney, kind: EntryKind, order: int | None, amount: Decimal, document: commands.BankDocument
 ) -> None:
     standing = (entry for entry in money.contract.entries.values() if entry.reversal is None)
-    if (kind, order, document.on, document.reference) in {(e.kind, e.order, e.on, e.reference) for e in standing}:
+    recorded = {(entry.kind, entry.order, entry.sum, entry.on, entry.reference) for entry in standing}
+    if (kind, order, amount, document.on, document.reference) in recorded:
         raise refusals.ContractEntryRepeated
 
 
@@ -137,7 +138,10 @@ async def _record_entry(
 def _get_earliest_day_of_entry(money: ContractMoney, state: OrderState | None) -> date:
     order = state.order if state else money.contract.orders[1]
     ordered_on = money.case.calendar.to_local_date(order.at)
-    return state.on if state and state.on and not state.is_in_conflict else ordered_on
+    if state is None:
+        paid_days = (paid.on for paid in money.balance.orders.values() if paid.outcome == "paid" and paid.on)
+        return max(ordered_on, min(paid_days, default=ordered_on))
+    return state.on if state.on and not state.is_in_conflict else ordered_on
 
 
 def _require_repayments_covered_by_payments(money: ContractMoney) -> None:

@@ -6,6 +6,7 @@ from typing import Annotated
 from uuid import UUID
 
 from fastapi import APIRouter, Depends, Query, Request, Response
+from fastapi.exceptions import RequestValidationError
 from pydantic import Field
 from starlette.responses import StreamingResponse
 
@@ -70,12 +71,14 @@ async def list_statement_entries(
     figure: FigureName = "committed",
     year: Year = None,
     procedure: Annotated[str | None, Query(pattern=CODE_PATTERN, description="Only one line of `benefits`")] = None,
-    benefit: Annotated[str, Query(pattern=CODE_PATTERN, description="Used with `procedure`")] = "",
+    benefit: Annotated[str, Query(pattern=CODE_PATTERN, description="Needs `procedure`")] = "",
     month: Annotated[date | None, Query(lt=date(2200, 1, 1), description="Any day of the wanted month")] = None,
     cursor: Cursor = None,
     limit: PageSize = 50,
 ) -> JournalEntriesPage:
     scope = await _open_statement(request, response, caller, provider, year)
+    if benefit and not procedure:
+        raise RequestValidationError([{"type": "missing", "loc": ("query", "procedure"), "msg": "Field required"}])
     line = (procedure, benefit) if procedure else None
     wanted = EntryFilter(provider, scope.year, FIGURES[figure], line, month and month.replace(day=1))
     after = decode_cursor(cursor, tuple[date, CursorPosition, UUID]) if cursor else None

@@ -17,7 +17,7 @@ from shared.texts.amounts import format_money
 from shared.texts.languages import Language
 from shared.web.available_commands.offer import CandidateCommand
 
-NUMBER_CHOICE_SCHEMA = {"type": "string"}
+NUMBER_CHOICE_SCHEMA = {"type": "string", "send_blank": True}
 """A form's options are texts, even if they are numbers."""
 
 
@@ -77,7 +77,7 @@ def _offer_to_record_returned_payment(
     needs_number = any(entitlement.was_sent_twice_in_one_day(payment, case.calendar.zone) for payment in returnable)
     is_repeated = bool(case.registered.held) or any(months.count(payment.month) > 1 for payment in returnable)
     needs_day = is_repeated and not needs_number
-    schema = {"sent_on": {"type": "string", "format": "date"}} if needs_day else {}
+    schema = {"sent_on": {"type": "string", "format": "date", "send_blank": True}} if needs_day else {}
     numbers = {"payment": _list_payment_choices(case, returnable)} if needs_number else {}
     return CandidateCommand(
         "record-sent-back",
@@ -120,7 +120,7 @@ def _offer_repayment_commands(case: Case, entitlement: Entitlement) -> Iterator[
     """Yield the commands to record the repayment of an overpaid amount, and to cancel a repayment."""
     path_params, repayments = {"entitlement": entitlement.key}, entitlement.recorded_repayments
     if entitlement.overpaid_amount:
-        reference = {"reference": {"type": "string", "minLength": 1, "maxLength": 200}}
+        reference = {"reference": {"type": "string", "minLength": 1, "maxLength": 200, "send_blank": True}}
         yield CandidateCommand(
             "record-return", api.record_repayment, path_params, example={"sum": "0.01"}, schema=reference
         )

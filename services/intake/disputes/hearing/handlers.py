@@ -18,10 +18,9 @@ from shared.case.disputes.hearing import MAX_OBJECTIONS_TO_REFUSAL, AnyHearing
 from shared.case.disputes.hearing_guard import (
     build_intended_refusal_event,
     find_hearing_of_refusal,
-    require_open_hearing,
+    require_any_open_hearing,
 )
 from shared.case.disputes.hearing_refusals import AnnouncementReplaced
-from shared.case.disputes.revocation import find_open_revocation_hearing
 from shared.case.refusals import StepTimeBeforePrerequisite
 from shared.contracts.hearing import ApplicantObjected, HearingChannel, HearingWaived
 from shared.contracts.personal import Personal
@@ -121,7 +120,7 @@ def _authorize_reply_to_announced_refusal(
     """
     is_online = authorize_message_sender(work, acting.caller, case, [Role.CHANCELLERY]) == "applicant"
     require_no_annulment_request(case)
-    hearing = find_open_revocation_hearing(case) or require_open_hearing(case)
+    hearing = require_any_open_hearing(case)
     announced_at = hearing.announcement.body.happened_at
     if is_online or command.at is None:  # the announcing service's clock may be a little ahead
         return hearing, "cabinet" if is_online else "chancellery", max(work.now, announced_at)

@@ -51,10 +51,13 @@ def find_missing_reference_amount_date(
 
 
 def find_previous_value(code: str, day: date, entered: OperatorEnteredReferenceAmounts) -> Decimal | None:
-    """Return the value in tenge that a new one from this day would follow or replace, even if it has expired."""
+    """Return the value in tenge that a new one from this day would follow or replace, even if it has expired.
+
+    For a day before the first known value, return that value.
+    """
     history = load_reference_amounts().get(code)
     values = {**(history.since if history else {}), **entered.get(code, {})}
-    since = max((first for first in values if first <= day), default=None)
+    since = max((first for first in values if first <= day), default=min(values, default=None))
     return values[since].tenge if since else None
 
 
