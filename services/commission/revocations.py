@@ -2,7 +2,6 @@
 
 from uuid import UUID
 
-from services.commission.benefits.confirmation.rulings import carry_out_or_queue_ruling, was_ruling_handled
 from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.commands import ResumePayments
 from services.commission.benefits.entitlement.four_eyes import build_entitlement_confirmation_request
@@ -10,6 +9,7 @@ from services.commission.benefits.entitlement.payment_handlers import load_entit
 from services.commission.benefits.entitlement.updates import save_entitlement_and_budget_on_exit
 from services.commission.benefits.grant_budget.budget import release_money_if_no_longer_granted
 from services.commission.benefits.stop.manual_stops import resume_stopped_benefit
+from services.commission.benefits.stop.rulings import carry_out_or_queue_ruling, was_ruling_handled
 from services.commission.contract.account import load_case_with_predecessors
 from services.commission.contract.domain import GrantContract, contract_stream_id
 from services.commission.payments.contract.commands import RestoreContract

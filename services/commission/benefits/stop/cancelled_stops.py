@@ -7,7 +7,6 @@ from uuid import UUID
 from services.commission.benefits.confirmation.handlers import (
     run_command_without_commit,
 )
-from services.commission.benefits.confirmation.rulings import OBSTACLES, carry_out_or_queue_ruling, was_ruling_handled
 from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.commands import ResumePayments
 from services.commission.benefits.entitlement.four_eyes import build_entitlement_confirmation_request
@@ -15,6 +14,7 @@ from services.commission.benefits.entitlement.payment_handlers import load_entit
 from services.commission.benefits.entitlement.recipient import ReasonToStopBenefits
 from services.commission.benefits.stop.handlers import resume_chain
 from services.commission.benefits.stop.manual_stops import resume_stopped_benefit
+from services.commission.benefits.stop.rulings import OBSTACLES, carry_out_or_queue_ruling, was_ruling_handled
 from shared.case.disputes.complaints import (
     CaseComplaint,
     find_complaint,
