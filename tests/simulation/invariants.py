@@ -1,7 +1,9 @@
 """What must hold whenever all events have been delivered."""
 
 from collections import Counter
+from collections.abc import Iterator
 from dataclasses import dataclass
+from datetime import datetime
 from decimal import Decimal
 
 from services.intake.agencies.feed.projections import FEED_NAME
@@ -14,6 +16,7 @@ from shared.case.disputes.complaints import (
 )
 from shared.case.money.payment_status import get_granted_benefit
 from shared.contracts.commission import GrantStopped
+from shared.contracts.money import GrantResumed
 from shared.contracts.topics import SERVICES
 from tests.simulation.office import COMMISSION, EXPERTS, INTAKE, Json
 from tests.simulation.player import Player, SentCommand
@@ -156,16 +159,22 @@ def _check_no_quashed_ground_applies(player: Player, chain: Chain) -> None:
     stops = [e for e in events if isinstance(e.body, GrantStopped) and not e.body.standing.is_revoked]
     busy_times = {event.at for event in events}
     for audited in chain:
-        for complaint in list_complaints(audited.case):
-            quashed = find_contested_decision_to_stop_benefit(audited.case, complaint)
-            if not (quashed and complaint.outcome == "cancelled"):
-                continue
-            again = [s for s in stops if (s.body.ground, s.body.since) == (quashed.ground, quashed.since)]
-            again = [s for s in again if s.at > complaint.ended_at]
-            if again and not is_benefit_resumption_awaited(audited.case, complaint):
+        for quashed, ruled_at in _iter_undone_quashed_stops(audited.case):
+            alike = (s for s in stops if (s.body.ground, s.body.since) == (quashed.ground, quashed.since))
+            if again := next((stop for stop in alike if stop.at > ruled_at), None):
                 reports = [s.at for s in player.sent if _reports(player.world, s, quashed.ground, audited)]
-                is_new = any(at <= again[0].at and (at > complaint.ended_at or at not in busy_times) for at in reports)
+                is_new = any(at <= again.at and (at > ruled_at or at not in busy_times) for at in reports)
                 require(is_new, "quashed-stop-is-back", f"{audited.known.chain} is stopped again for {quashed.ground}")
+
+
+def _iter_undone_quashed_stops(case: Case) -> Iterator[tuple[GrantStopped, datetime]]:
+    """Leave out a stop that was taken back before the ruling, and one whose undoing is an official's open task."""
+    resumptions = [event.at for event in case.events.values() if isinstance(event.body, GrantResumed)]
+    for complaint in list_complaints(case):
+        stop, ruled_at = find_contested_decision_to_stop_benefit(case, complaint), complaint.ended_at
+        is_undone = stop and complaint.outcome == "cancelled" and not is_benefit_resumption_awaited(case, complaint)
+        if is_undone and not any(stop.happened_at < at < ruled_at for at in resumptions):
+            yield stop, ruled_at
 
 
 def _reports(world: World, sent: SentCommand, ground: str, about: AuditedCase) -> bool:

@@ -89,6 +89,7 @@ async def test_returned_payment_is_held_unless_another_account_was_entered_since
 
 
 async def get_confirmation_values(office: CommissionDriver, path: str, name: str) -> list[str]:
+    await office.wait_until_processed()  # The values come from a read model.
     [command] = [offer for offer in await office.get_json(EXECUTOR, f"{path}/commands") if offer["name"] == name]
     return [line["value"] for line in command["says"]]
 
