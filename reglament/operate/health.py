@@ -26,7 +26,8 @@ def verify(
     """Check the consistency of all stored data. Exit code 1 if a difference is found.
 
     Checks that event streams and documents are intact, that the services' copies of events agree, that each event
-    handler (reaction) ran once, and that read models match their events.
+    handler (reaction) ran once, and that read models match their events. Reconciles the journal of money, and counts
+    the cases that an official must settle. Those are not differences.
     """
     from reglament.client.verify import Verification
     from shared.kernel.checks.finding import CONSISTENCY_CHECK_TIMEOUT_SECONDS
@@ -36,7 +37,10 @@ def verify(
             typer.echo("{service}  {check}  {subject}  {what}".format(**difference))
 
     async def run_verification(client: "Client") -> dict[str, Any]:
-        return await Verification(client, print_difference, patience).run()
+        report = await Verification(client, print_difference, patience).run()
+        unsettled = await client.get("/api/commission/v1/checks/unsettled")
+        is_reconciled = not any(map(_is_about_journal, report["differences"]))
+        return {**report, "journal": {"reconciled": is_reconciled, "unsettled": unsettled["count"]}}
 
     report = call_api(run_verification, "Checking every event store", CONSISTENCY_CHECK_TIMEOUT_SECONDS)
     print_result(report, as_json, _format_verification_summary)
@@ -82,6 +86,15 @@ def _get_requirement_status_symbol(requirement: "ServerRequirement") -> str:
     return "!" if requirement.warning else "✓"
 
 
+def _is_about_journal(difference: dict[str, str]) -> bool:
+    return "journal" in (difference["check"], difference["subject"].partition("/")[0])
+
+
 def _format_verification_summary(report: dict[str, Any]) -> str:
     events = ", ".join(f"{count} of {service}" for service, count in report["facts"].items())
-    return f"{len(report['differences'])} differences; public events compared: {events}"
+    journal = report["journal"]
+    return (
+        f"The journal of money {'is' if journal['reconciled'] else 'is not'} reconciled; "
+        f"cases that an official must settle (see the yearly statement): {journal['unsettled']}\n"
+        f"{len(report['differences'])} differences; public events compared: {events}"
+    )

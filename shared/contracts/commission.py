@@ -201,13 +201,16 @@ class PaymentSentBack(BenefitEvent):
     """The bank returned the payment for `month`, so the payment is due again.
 
     `owed` is the overpaid amount that the recipient has not yet repaid. `payment` is the payment's number. Events of
-    earlier releases lack it, and mean the month's latest payment.
+    earlier releases lack it, and mean the month's latest payment. They also lack `on`, the day on which the money came
+    back, and the bank's `reference`.
     """
 
     month: date
     sum: SensitiveText
     owed: SensitiveText
     payment: int | None = None
+    on: date | None = None
+    reference: SensitiveText = ""
 
 
 class GrantStopped(BenefitEvent):

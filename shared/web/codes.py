@@ -7,7 +7,7 @@ from pydantic import WithJsonSchema
 
 from shared.contracts.open_schemas import KNOWN_VALUES_KEY
 from shared.identity.roles import Role
-from shared.procedure.kinds import CODES_OF_DEADLINES_WITHOUT_STEP, STEP_KINDS
+from shared.procedure.kinds import CODES_OF_DEADLINES_WITHOUT_STEP, DECIDE_REVOCATION_TASK_CODE, STEP_KINDS
 from shared.texts.texts import load_display_names
 
 
@@ -45,8 +45,10 @@ StepOutcomeCode = Annotated[
 """The outcome of a step. If several offices can register an application, it is the code of the office that did."""
 
 StepKindCode = Annotated[str, build_enum_schema(STEP_KINDS)]
-TaskKindCode = Annotated[str, build_enum_schema([*STEP_KINDS, *CODES_OF_DEADLINES_WITHOUT_STEP])]
-"""The kind of a task's step, or the code of its deadline if it belongs to no step."""
+TaskKindCode = Annotated[
+    str, build_enum_schema([*STEP_KINDS, *CODES_OF_DEADLINES_WITHOUT_STEP, DECIDE_REVOCATION_TASK_CODE])
+]
+"""The kind of a task's step, or the task's own code if it belongs to no step."""
 RoleCode = Annotated[str, build_enum_schema(Role)]
 CommissionSittingState = Annotated[str, build_enum_schema(load_display_names("sitting-states"))]
 AgendaItemStateCode = Annotated[str, build_enum_schema(load_display_names("item-states"))]

@@ -397,6 +397,7 @@ commission:
   GET /payments/{provider}/confirmations: account-readers
   GET /payments/{provider}/contracts: payment-readers
   GET /payments/{provider}/review: head auditor
+  GET /checks/unsettled: overseers
   GET /payments/{provider}/statement: head auditor
   GET /payments/{provider}/statement/entries: head auditor
   GET /payments/{provider}/statement.xlsx: head auditor

@@ -16,8 +16,10 @@ from shared.case.money.carry_out import find_payment_deadline
 from shared.contracts.canonical import canonical
 from shared.contracts.commission import GrantStopped, PaymentMade, PaymentSentBack
 from shared.contracts.complaints import ComplaintDecided, ComplaintExtended, ComplaintPassedOn
+from shared.contracts.hearing import ApplicantObjected
 from shared.contracts.money import GrantResumed
 from shared.contracts.payment_details import PaymentDetails, PaymentDetailsChanged, PaymentHeld
+from shared.contracts.revocations import RevocationDropped, RevocationIntended
 from shared.contracts.successors import DecisionCancelled
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.procedure.editions import parse_edition
@@ -221,3 +223,22 @@ def test_cancelled_stop_is_the_executors_task_until_the_benefit_is_resumed(grant
     assert name_events(granted.run_background_work("2026-05-20 09:00")) == [("ActionEscalated", "resume_benefit")]
     granted.add(GrantResumed(happened_at=local_time("2026-05-20 10:00")))
     assert list_tasks(granted) == granted.run_background_work("2026-05-20 11:00") == []
+
+
+def test_announced_revocation_is_the_heads_task_until_it_is_decided(granted):
+    granted.add(pay("2026-03-11 10:00"))
+    at, until = local_time("2026-04-06 10:00"), local_time("2026-04-08 18:30")
+    periods = {"told_at": at, "object_until": until, "revoke_from": local_time("2026-04-09 00:00")}
+    intent = RevocationIntended(happened_at=at, ground="unreliable-data", reasons=personal("–"), **periods)
+    announcement = granted.add(intent, "intake").id
+    [announced] = granted.build_queue_rows()
+    assert (announced["step"], announced["role"], announced["shown"]["due"]) == ("decide_revocation", "head", None)
+
+    granted.add(ApplicantObjected(happened_at=until, announcement=announcement, handed_in_through="cabinet"), "intake")
+    [objected] = granted.build_queue_rows()
+    assert objected["shown"]["revocation_schedule"]["objections"] == 1
+    assert objected["came"] > announced["came"]
+    assert granted.run_background_work("2026-05-20 09:00") == []
+
+    granted.add(RevocationDropped(happened_at=until, announcement=announcement), "intake")
+    assert granted.build_queue_rows() == []

@@ -150,6 +150,7 @@ class TestDiagnosticCommands:
     async def test_verify_finds_no_differences_in_a_healthy_installation(self, demo: RunningDemo) -> None:
         report = demo.run_json("verify")
         assert (report["clean"], report["differences"]) == (True, [])
+        assert report["journal"] == {"reconciled": True, "unsettled": 0}
         # Intake: the calendar, 12 editions, the registration and the refusal; a name and a notice of the new password
         # for each of thirteen officials; the applicant's password and opened cabinet. Notification: the notice.
         assert (report["facts"]["intake"], report["facts"]["notification"]) == (43, 1)

@@ -3,6 +3,7 @@
 from services.commission.payments.contract import api as contract_api
 from services.commission.payments.contract.projections import CONTRACT_TASKS_PROJECTION
 from services.commission.payments.journal import api as journal_api
+from services.commission.payments.journal import checks_api as journal_checks_api
 from services.commission.payments.journal import domain as journal_domain
 from services.commission.payments.order import api as order_api
 from services.commission.payments.order import bank_table_api
@@ -27,6 +28,7 @@ AREA = Area(
         contract_api.router,
         oversight_api.router,
         journal_api.router,
+        journal_checks_api.router,
     ),
     event_classes=(
         payment_domain.EVENT_CLASSES_BY_STORED_NAME,

@@ -10,6 +10,7 @@ from services.notification.cabinet.placeholders import build_display_name_placeh
 from services.notification.cabinet.titles import get_refusal_ground_title
 from shared.case.case import Case
 from shared.case.corrections import list_digests_of_removed_files
+from shared.case.disputes.complaints import is_money_revoked
 from shared.case.disputes.hearing import HearingState, Objection, find_latest_hearing
 from shared.case.disputes.remedies import describe_how_to_complain_in_document
 from shared.case.disputes.revocation import RevocationHearing, find_revocation_hearing, find_standing_revocation
@@ -81,6 +82,11 @@ def _describe_revocation(case: Case, hearing: RevocationHearing) -> dict[str, An
     revoked = case.get_latest_event(GrantRevoked) if hearing.state == "refused" else None
     outcome = {"reasons": revoked.reasons.text, "is_quashed": not find_standing_revocation(case)} if revoked else {}
     return {"about": "revocation", **outcome}
+
+
+def is_grant_revoked(case: Case) -> bool:
+    """Return whether a revocation stands in this case. Of one in a later case, only the stopped money tells."""
+    return bool(find_standing_revocation(case)) if case.get_latest_event(GrantRevoked) else is_money_revoked(case)
 
 
 def find_pending_objection_deadline(hearing: Mapping[str, Any] | None) -> str | None:

@@ -50,6 +50,7 @@ def list_benefit_payments(case: Case) -> list[dict[str, Any]]:
                 sent |= dict.fromkeys((count, *body.months), entries[-1])
             case PaymentSentBack() if any(body is returned for returned in returns):
                 fields = {"back": True, "to": None, "months": [str(body.month)]}
+                fields |= {"returned_on": body.on and str(body.on), "reference": body.reference or None}
                 entries.append({"at": case.format_local_time(event.at), "sum": body.sum, **fields})
                 sent.get(body.payment or body.month, {}).update(paid_on=None, reference=None)
             case PaymentConfirmed() if body.months:

@@ -172,7 +172,8 @@ class BenefitPaymentListItem(BaseModel):
     to: PaymentDestinationResponse | None = Field(description="Where it was sent, if that is known")
     months: list[date]
     paid_on: date | None = Field(None, description="The day on which the treasury paid it, unless it came back later")
-    reference: str | None = Field(None, description="The treasury's number of that transfer", examples=["TR-1"])
+    returned_on: date | None = Field(None, description="The day on which the money came back, if that was recorded")
+    reference: str | None = Field(None, description="The bank's number of that transfer or return", examples=["TR-1"])
 
 
 @published_as("Stopped")
@@ -399,6 +400,7 @@ class ApplicationStateResponse(BaseModel):
         description="The fields of `project` with their titles, except the project title"
     )
     status: ApplicationStatusResponse
+    is_revoked: bool | None = Field(False, description="The grant was revoked, which leaves `status` as it was")
     withdrawal: PendingWithdrawalResponse | None
     corrections_asked: RequestedCorrectionsResponse | None
     hearing: HearingResponse | None = None
@@ -449,6 +451,8 @@ class MyApplicationListItem(BaseModel):
     number: str
     procedure: PublicServiceTitleResponse
     status: ApplicationStatusResponse
+    is_revoked: bool = Field(False, description="The grant was revoked, which leaves `status` as it was")
+    grant_payment: GrantPaymentResponse | None = None
     about: str | None = Field(description="The title of the project", examples=["Наубайхана"])
     registered_at: AwareDatetime
     total_due: AwareDatetime | None

@@ -11,7 +11,7 @@ from functools import partial
 from typing import Any
 
 from services.notification.cabinet.complaints import describe_open_complaint
-from services.notification.cabinet.hearing import describe_hearing
+from services.notification.cabinet.hearing import describe_hearing, is_grant_revoked
 from services.notification.cabinet.payment_details import describe_payment_details
 from services.notification.cabinet.payments import describe_grant_payment, list_benefit_payments
 from services.notification.cabinet.placeholders import (
@@ -77,6 +77,7 @@ def build_application_state(case: Case) -> JsonObject:
     return {
         **_build_registration_fields(case),
         "status": build_application_status(case),
+        "is_revoked": is_grant_revoked(case),
         "withdrawal": build_pending_withdrawal_request_json(case),
         "corrections_asked": build_pending_correction_request(case),
         "hearing": describe_hearing(case),

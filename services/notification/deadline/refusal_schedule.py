@@ -11,7 +11,7 @@ from pydantic import AwareDatetime, BaseModel, Field
 
 from shared.case.case import Case
 from shared.case.deadlines.limits import OVERALL_TIME_LIMIT_CODE, find_deadline_for_step_outcome, list_time_limits
-from shared.case.disputes.hearing import find_latest_hearing
+from shared.case.disputes.hearing import AnyHearing, find_latest_hearing
 from shared.case.disputes.hearing_periods import calculate_last_day_to_announce_refusal
 from shared.case.events import CaseEvent
 from shared.case.policies import Policy, PolicySettings
@@ -46,12 +46,7 @@ def build_refusal_hearing_schedule(case: Case) -> dict[str, Any] | None:
     if case.progress.ended:
         return None
     if (hearing := find_latest_hearing(case)) and hearing.is_open:
-        return {
-            "object_until": case.format_local_time(hearing.object_until),
-            "refuse_from": case.format_local_time(hearing.earliest_refusal_time),
-            "objections": len(hearing.objections),
-            "waived": hearing.waiver is not None,
-        }
+        return describe_open_hearing(case, hearing)
     # Skip a case that was registered long before the law began to require hearings.
     if (
         find_hearing_time_limits(case.calendar.to_local_date(case.registered.happened_at) + MAX_EXPECTED_CASE_DURATION)
@@ -63,6 +58,15 @@ def build_refusal_hearing_schedule(case: Case) -> dict[str, Any] | None:
     if due is None or (last_day := calculate_last_day_to_announce_refusal(case.procedure, case.calendar, due)) is None:
         return None
     return {"announce_by": last_day.isoformat(), "refusal_due": case.format_local_time(due)}
+
+
+def describe_open_hearing(case: Case, hearing: AnyHearing) -> dict[str, Any]:
+    return {
+        "object_until": case.format_local_time(hearing.object_until),
+        "refuse_from": case.format_local_time(hearing.earliest_refusal_time),
+        "objections": len(hearing.objections),
+        "waived": hearing.waiver is not None,
+    }
 
 
 def _find_next_step_that_can_refuse(case: Case) -> ProcedureStep | None:

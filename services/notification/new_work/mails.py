@@ -127,7 +127,7 @@ def _build_email_body(tasks: list[WorkQueueTaskResponse], count: int, language: 
 
 
 def _format_task(task: WorkQueueTaskResponse, language: Language) -> str:
-    texts, schedule = load_new_tasks_email_settings(), task.refusal_schedule
+    texts, schedule = load_new_tasks_email_settings(), task.refusal_schedule or task.revocation_schedule
     parts = [texts.line.render(language, {"title": task.title, "number": task.number})]
     if task.due and not task.held:
         parts.append(texts.due.render(language, {"due": f"{format_day(task.due.date(), language)}, {task.due:%H:%M}"}))

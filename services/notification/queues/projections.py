@@ -1,7 +1,8 @@
 """The read model of the work queues: one row per open step of a case, and per open deadline of a complaint or payment.
 
-If several participants must act in a step, each has a row. The column `person`, by which rows are erased, is set only
-for complaints and payments. Those rows can outlast the case, and nobody's data is erased while their case is open.
+An announced revocation has a row too. If several participants must act in a step, each has a row. The column `person`, by
+which rows are erased, is set only in the rows without a step. Those can outlast the case, and nobody's data is erased
+while their case is open.
 
 The deadline columns:
 
@@ -124,7 +125,7 @@ WORK_QUEUE_PROJECTION = Projection(
     load_projection_context,
     build_task_read_model_rows,
     person_column="person",
-    fold_version=14,
+    fold_version=15,
     inputs_version=get_calendar_and_display_names_version,
 )
 

@@ -45,7 +45,7 @@ class WorkQueueTaskResponse(BaseModel):
 
     If several participants must act in the step, each has their own task. For the deadline of a complaint or of a payment,
     `action`, `step` and `kind` are all `pass_on_complaint`, `answer_complaint`, `resume_benefit` or `carry_out`, and
-    the case may have ended.
+    the case may have ended. For an announced revocation they are `decide_revocation`, and there is no deadline.
     """
 
     application: UUID
@@ -73,10 +73,11 @@ class WorkQueueTaskResponse(BaseModel):
     escalated: bool
     reminded: bool = Field(description="The deadline is near and a reminder was sent")
     holder: Official | None = Field(description="The official to whom the task is assigned, if any")
-    why: list[str] = Field(default_factory=list, description="Explains a deadline that belongs to no step")
+    why: list[str] = Field(default_factory=list, description="Explains a task or a deadline that belongs to no step")
     complaint: TaskComplaintReference | None = None
     held: bool = Field(False, description="The payment waits for the recipient's account, so it cannot be overdue")
     refusal_schedule: RefusalScheduleResponse | None = Field(None, description="Only under the policy `hearing`")
+    revocation_schedule: RefusalScheduleResponse | None = Field(None, description="Set for `decide_revocation`")
 
 
 class Term(BaseModel):

@@ -19,7 +19,11 @@ from services.notification.deadline.non_step_deadlines import (
     ComplaintOrPaymentDeadline,
     list_complaint_and_payment_deadlines,
 )
-from services.notification.deadline.refusal_schedule import build_refusal_hearing_schedule, list_hearing_replies
+from services.notification.deadline.refusal_schedule import (
+    build_refusal_hearing_schedule,
+    describe_open_hearing,
+    list_hearing_replies,
+)
 from services.notification.deadline.reminders import (
     get_non_step_deadline_reminder_time,
     get_step_reminder_time,
@@ -36,6 +40,7 @@ from shared.case.deadlines.limits import (
 )
 from shared.case.deadlines.outcome_deadlines import serialize_deadline_reasons, serialize_outcome_deadlines
 from shared.case.deadlines.overdue import get_earliest_deadline, get_time_when_step_becomes_overdue
+from shared.case.disputes.revocation import find_open_revocation_hearing
 from shared.case.events import CaseEvent
 from shared.case.people.assignees import get_assigned_executor, get_assigned_experts
 from shared.case.people.parties import (
@@ -56,9 +61,11 @@ from shared.procedure.format import ProcedureStep
 from shared.procedure.kinds import (
     APPLICANT_PARTY_CODE,
     CODES_OF_DEADLINES_WITHOUT_STEP,
+    DECIDE_REVOCATION_TASK_CODE,
     SIGNER_ROLE_BY_CONTRACT_PARTY,
     STEP_KINDS,
 )
+from shared.texts.texts import load_display_names
 
 EXAMINE_STEP_KIND = "examine"
 COMMISSION_SITTING_ROLES = {Role.SECRETARY, Role.MEMBER, Role.CHAIR}
@@ -77,7 +84,11 @@ def build_task_read_model_rows(subject: str, rows: list[EventRow], context: Proj
         for o in case.progress.open_steps
         for part in list_task_participants(case, o)
     ]
-    return [*step_rows, *_iter_complaint_and_payment_task_rows(case, recorded)]
+    return [
+        *step_rows,
+        *_iter_complaint_and_payment_task_rows(case, recorded),
+        *_iter_revocation_task_rows(case, recorded),
+    ]
 
 
 def _build_task_row(
@@ -270,6 +281,37 @@ def _build_complaint_or_payment_task_json(
         ),
         "complaint": task.complaint and {"id": str(task.complaint.id), "number": task.complaint.number},
         "held": task.is_held,
+    }
+
+
+def _iter_revocation_task_rows(case: Case, recorded: Mapping[UUID, datetime]) -> Iterator[dict[str, object]]:
+    """Yield the head's task while the hearing before a revocation is open. No rule gives it a deadline."""
+    if case.is_erased or (hearing := find_open_revocation_hearing(case)) is None:
+        return
+    announcement, texts = hearing.announcement, load_display_names("hearing")
+    replies = (event for event in case.events.values() if getattr(event.body, "announcement", None) == announcement.id)
+    performer = {"role": Role.HEAD, "office": case.registered.provider}
+    yield {
+        **_build_task_columns_from_case(case),
+        **performer,
+        "step": DECIDE_REVOCATION_TASK_CODE,
+        "part": "",
+        "holder": UNASSIGNED_ACCOUNT_ID,
+        **dict.fromkeys(("first", "earliest"), FAR_FUTURE_DEADLINE),
+        **dict.fromkeys(("escalated", "reminded", "at_sitting"), False),
+        "came": _get_latest_event_recording_time(recorded, [announcement, *replies]),
+        "person": case.person,
+        "shown": {
+            **_build_case_summary_json(case),
+            **performer,
+            **dict.fromkeys(("action", "step", "kind"), DECIDE_REVOCATION_TASK_CODE),
+            **dict.fromkeys(("title", "step_title"), texts["decide-revocation"].model_dump()),
+            **dict.fromkeys(("part", "paragraph", "since", "due", "case_deadline")),
+            "role_name": get_participant_title(case.edition, Role.HEAD).text_by_language,
+            "why": [texts["payments-go-on"].model_dump()],
+            "by_outcome": [],
+            "revocation_schedule": describe_open_hearing(case, hearing),
+        },
     }
 
 

@@ -51,6 +51,21 @@ revocation-state-refused: {kk: "Тыңдаудан кейін берілгенн
 revocation-from: {kk: "Күшін жоюға болатын уақыт", ru: "Отмена возможна с", en: "Cancellation possible from"}
 revocation-tell-in-person: {kk: "Өтініш берушіде кабинет те, электрондық пошта да жоқ. Себептері мен мерзімін оған жазбаша тапсырыңыз.", ru: "У заявителя нет ни кабинета, ни электронной почты. Вручите ему причины и срок в письменном виде.", en: "The applicant has neither a cabinet nor an e-mail address. Give them the reasons and the deadline in writing."}
 revocation-made: {kk: "Жалған құжаттарға байланысты берілгеннің күші жойылды", ru: "Назначенное отменено из-за ложных документов", en: "The grant is cancelled for false documents"}
+revocation-tag: {kk: "Берілгеннің күші жойылды", ru: "Назначенное отменено", en: "Grant cancelled"}
+revocation-sum: {kk: "Күші жойылған сома", ru: "Отменённая сумма", en: "Cancelled sum"}
+revocation-ground: {kk: "Күшін жою негізі", ru: "Основание отмены", en: "The ground for the cancellation"}
+revocation-warning:
+  kk: Күші жойылса, төлемдер тоқтайды, ал төленгеннің бәрін қайтаруға тура келеді.
+  ru: Если назначенное отменят, выплаты прекратятся, а всё уже выплаченное придётся вернуть.
+  en: If the grant is cancelled, the payments stop, and you must repay all that was paid.
+revocation-schedule:
+  kk: "Қарсылық мерзімі: {0}. Күшін жоюға болатын ең ерте уақыт: {1}."
+  ru: "Срок возражений: {0}. Отмена возможна не раньше: {1}."
+  en: "Objections until {0}; cancellation possible from {1}."
+revocation-schedule-over:
+  kk: "Қарсылық мерзімі өтті: шешімді қазір қабылдауға болады."
+  ru: "Срок возражений прошёл: решение можно принять сейчас."
+  en: "The time to object has passed: the decision can be made now."
 revocation-quashed: {kk: "Шағым қанағаттандырылып, күшін жою туралы шешім алынып тасталды.", ru: "Жалоба удовлетворена, решение об отмене снято.", en: "A satisfied complaint has undone the cancellation."}
 hearing-announced: {kk: "Алдын ала шешім", ru: "Предварительное решение", en: "Announced"}
 hearing-delivered: {kk: "Табыс етілді", ru: "Вручено", en: "Delivered"}
@@ -65,9 +80,9 @@ hearing-objection: {kk: "Қарсылық: {}", ru: "Возражение: {}", 
 hearing-objection-at-counter: {kk: "Кеңседе берілген қарсылық: {}", ru: "Возражение, поданное в канцелярию: {}", en: "Objection at the counter: {}"}
 hearing-answer: {kk: "Мекеменің жауабы", ru: "Ответ учреждения", en: "The office's answer"}
 hearing-crossed:
-  kk: Бұл қарсылық қызметкерге шешім қабылданғаннан кейін жетті, сондықтан бас тартуда оған жауап жоқ.
-  ru: Это возражение дошло до сотрудника уже после решения, поэтому в отказе на него нет ответа.
-  en: This objection reached the official after the decision, so the refusal does not answer it.
+  kk: Бұл қарсылық қызметкерге шешім қабылданғаннан кейін жетті, сондықтан шешімде оған жауап жоқ.
+  ru: Это возражение дошло до сотрудника уже после решения, поэтому в решении на него нет ответа.
+  en: This objection reached the official after the decision, so the decision does not answer it.
 hearing-crossed-correct:
   kk: Өтініш берушіге хабарланғанша шешімді түзетуге болады.
   ru: Пока заявитель не уведомлён, решение можно исправить.
@@ -152,6 +167,14 @@ complaint-resume-by-hand:
   kk: Көмек әлі қайта жалғасқан жоқ. Ол екінші қызметкердің растауын күтпесе, оны орындаушы жалғастырады; кедергі болса, жүйе көрсетеді.
   ru: Помощь ещё не возобновлена. Если возобновление не ждёт подтверждения второго сотрудника, его проводит исполнитель; система покажет, что мешает.
   en: The benefit has not been resumed yet. Unless that waits for a second official, an executor resumes it and is told what stands in the way.
+restoration-awaited:
+  kk: Шағым қанағаттандырылды, бірақ берілгені әлі қалпына келтірілген жоқ. Мұны мекеме жасайды, Сізден ештеңе талап етілмейді.
+  ru: Жалоба удовлетворена, но назначенное ещё не восстановлено. Это сделает учреждение, от вас ничего не требуется.
+  en: The complaint was satisfied, but the grant has not been restored yet. The office does that; you do not have to do anything.
+restoration-by-hand:
+  kk: Шағым қанағаттандырылды, бірақ берілгені әлі қалпына келтірілген жоқ. Ол екінші қызметкердің растауын күтпесе, оны орындаушы қалпына келтіреді.
+  ru: Жалоба удовлетворена, но назначенное ещё не восстановлено. Если восстановление не ждёт подтверждения второго сотрудника, его проводит исполнитель.
+  en: The complaint was satisfied, but the grant has not been restored yet. Unless that waits for a second official, an executor restores it.
 complaint-open-payments: {kk: "Төлемдерді ашу", ru: "Открыть выплаты", en: "Open the payments"}
 complaint-offer-decision: {kk: "Шешіммен келіспейсіз бе?", ru: "Не согласны с решением?", en: "Do you disagree with the decision?"}
 complaint-stop-ground: {kk: "Тоқтатудың негізі", ru: "Основание прекращения", en: "The ground for the stop"}

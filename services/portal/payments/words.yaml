@@ -94,9 +94,9 @@ statement-no-entries: {kk: "Жазбалар жоқ.", ru: "Проводок н�
 statement-whole-list: {kk: "Алушылар тізімі", ru: "Список получателей", en: "A list of recipients"}
 statement-reversal: {kk: "азайту", ru: "сторно", en: "reversal"}
 statement-how:
-  kk: Сома қай жылдың бюджетінен бөлінсе, сол жылға жатады, кейін төленсе де. Айлар бойынша төленуге тиіс сома мен қарыздың сол айдағы өзгерісі көрсетілген. Төлемді қазынашылық растайды, ал шарт бойынша – орындаушы да растай алады.
-  ru: Сумма относится к году, из бюджета которого она выделена, даже если выплачена позже. По месяцам показано, как изменились сумма к выплате и долг. Выплату подтверждает казначейство, а по договору – также исполнитель.
-  en: A sum belongs to the year whose budget pays it, even if it is sent later. A month shows how much the due and owed sums changed. A treasury confirms a payment, and for a contract an executor can too.
+  kk: Сома қай жылдың бюджетінен бөлінсе, сол жылға жатады, кейін төленсе де. Төлемді қазынашылық растайды, ал шарт бойынша – орындаушы да растай алады.
+  ru: Сумма относится к году, из бюджета которого она выделена, даже если выплачена позже. Выплату подтверждает казначейство, а по договору – также исполнитель.
+  en: A sum belongs to the year whose budget pays it, even if it is sent later. A treasury confirms a payment, and for a contract an executor can too.
 statement-unsettled: {kk: "Реттеуді қажет етеді", ru: "Требует разбора", en: "To be settled"}
 unsettled-stopped-in-part:
   kk: Төлем өтініштің бір ісінде тоқтатылған, ал екіншісінде тоқтатылмаған. Екіншісінде де тоқтатыңыз немесе төлемді қайта бастаңыз.

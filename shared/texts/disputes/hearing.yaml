@@ -57,9 +57,9 @@ commands:
   record-objection:
     title: {kk: "Қарсылықты тіркеу", ru: "Зарегистрировать возражение", en: "Record an objection"}
     effect:
-      kk: Жазбаша қарсылықтың немесе ауызша тыңдау хаттамасының сканын тіркеңіз. Оған жауап бермей бас тартуға болмайды.
-      ru: Приложите скан письменного возражения или протокола устного заслушивания. Отказать без ответа на него будет нельзя.
-      en: Attach a scan of the written objection, or of the protocol of a spoken hearing. A refusal will have to answer it.
+      kk: Жазбаша қарсылықтың немесе ауызша тыңдау хаттамасының сканын тіркеңіз. Оған жауап бермей өтініш берушіге қарсы шешім қабылдауға болмайды.
+      ru: Приложите скан письменного возражения или протокола устного заслушивания. Решить не в пользу заявителя без ответа на него будет нельзя.
+      en: Attach a scan of the written objection, or of the protocol of a spoken hearing. A decision against the applicant will have to answer it.
     done: {kk: "Қарсылық тіркелді", ru: "Возражение зарегистрировано", en: "The objection is recorded"}
     fields:
       text: {title: {kk: "Қарсылықтың мәні, қысқаша", ru: "Суть возражения, кратко", en: "The objection in short"}}
@@ -67,9 +67,9 @@ commands:
   record-waiver:
     title: {kk: "Тыңдаудан бас тартуды тіркеу", ru: "Зарегистрировать отказ от заслушивания", en: "Record a waiver of the hearing"}
     effect:
-      kk: Өтініш беруші күтпей шешуді жазбаша сұрады. Осыдан кейін бірден бас тартуға болады.
-      ru: Заявитель письменно попросил решить, не дожидаясь срока. После этого отказать можно сразу.
-      en: The applicant has asked in writing for a decision without waiting. The refusal is then possible at once.
+      kk: Өтініш беруші күтпей шешуді жазбаша сұрады. Осыдан кейін шешімді бірден қабылдауға болады.
+      ru: Заявитель письменно попросил решить, не дожидаясь срока. После этого решение можно принять сразу.
+      en: The applicant has asked in writing for a decision without waiting. The decision is then possible at once.
     done: {kk: "Тыңдаудан бас тарту тіркелді", ru: "Отказ от заслушивания зарегистрирован", en: "The waiver is recorded"}
     fields:
       scans: {title: {kk: "Тыңдаудан бас тарту туралы өтініш", ru: "Заявление об отказе от заслушивания", en: "The applicant's request"}}
@@ -78,9 +78,9 @@ fields:
   answers:
     title: {kk: "Қарсылықтарға жауаптар", ru: "Ответы на возражения", en: "Answers to the objections"}
     hint:
-      kk: Қарсылық шешімді неге өзгертпейтінін түсіндіріңіз. Жауап бас тарту құжатында басылады
-      ru: Объясните, почему возражение не меняет решения. Ответ будет напечатан в отказе
-      en: Explain why the objection does not change the decision. The refusal prints the answer
+      kk: Қарсылық шешімді неге өзгертпейтінін түсіндіріңіз. Өтініш беруші жауапты шешіммен бірге алады
+      ru: Объясните, почему возражение не меняет решения. Заявитель получит ответ вместе с решением
+      en: Explain why the objection does not change the decision. The applicant gets the answer with the decision
 
 problems:
   not-heard-yet:

@@ -22,9 +22,9 @@ after-cancelled-stop:
   ru: Прекращение отменено. Помощь возобновляется, возвращать из-за этого прекращения ничего не нужно.
   en: The stop is cancelled. The benefit is resumed, and you do not have to repay anything because of this stop.
 after-cancelled-revocation:
-  kk: "Берілгені қалпына келтіріледі, ештеңе қайтарудың қажеті жоқ. Қол қойылмаған шарт жабылған болса, өтінім жаңа істе қаралады және сома азаймайды."
-  ru: "Назначенное восстанавливается, возвращать ничего не нужно. Если неподписанный договор был закрыт, заявку рассмотрят в новом деле, и сумма не уменьшится."
-  en: "The grant is restored, and you do not have to repay it. If an unsigned contract was closed, a new case grants at least the same sum."
+  kk: "Күшін жою туралы шешім алынып тасталды. Мекеме берілгенді қалпына келтіруге міндетті, осы шешім бойынша ештеңе қайтарудың қажеті жоқ. Қол қойылмаған шарт жабылған болса, өтінім жаңа істе қаралады және сома азаймайды."
+  ru: "Решение об отмене снято. Учреждение обязано восстановить назначенное, возвращать из-за этой отмены ничего не нужно. Если неподписанный договор был закрыт, заявку рассмотрят в новом деле, и сумма не уменьшится."
+  en: "The cancellation is undone. The office must restore the grant, and you do not have to repay anything because of the cancellation. If an unsigned contract was closed, a new case grants at least the same sum."
 after-cancelled-silence:
   kk: Жауаптың кешіккені танылды. Шешім әлі шықпаса, мекеме оны шығаруға міндетті. Қайта жүгінудің қажеті жоқ.
   ru: Задержка ответа признана. Если решения ещё нет, учреждение обязано его принять. Обращаться заново не нужно.

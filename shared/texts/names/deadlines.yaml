@@ -5,9 +5,9 @@ pass_on_complaint:
   en: Satisfying the complaint or passing it to the higher body
 answer_complaint: {kk: Шағымға жауап беру, ru: Ответ на жалобу, en: Answering the complaint}
 resume_benefit:
-  kk: Шағым қанағаттандырылғаннан кейін көмекті қайта бастау
-  ru: Возобновление помощи после удовлетворённой жалобы
-  en: Resuming the benefit after a complaint has succeeded
+  kk: Шағым қанағаттандырылғаннан кейін көмекті немесе грантты қалпына келтіру
+  ru: Возобновление помощи или гранта после удовлетворённой жалобы
+  en: Resuming the benefit or grant after a complaint has succeeded
 carry_out:
   kk: Тағайындалған көмекті төлеу немесе беру
   ru: Выплата или выдача назначенной помощи

@@ -5,6 +5,8 @@ files: {kk: "Фотосуреттер немесе скандар", ru: "Фот�
 signed-paper: {kk: "Өтініш беруші қол қойған қағаз", ru: "Бумага с подписью заявителя", en: "The paper that the applicant signed"}
 file: {kk: "Тыңдау материалы, {number}-файл", ru: "Материал заслушивания, файл {number}", en: "File {number} of the hearing"}
 replaced: {kk: "{day}, ауыстырылған", ru: "{day}, заменено", en: "{day}, replaced"}
+decide-revocation: {kk: "Берілгеннің күшін жою туралы шешім", ru: "Решение об отмене назначенного", en: "Deciding whether to cancel the grant"}
+payments-go-on: {kk: "Шешімге дейін төлемдер жалғасады.", ru: "До решения выплаты продолжаются.", en: "Payments go on until the decision."}
 our-answer:
   kk: "Қарсылығыңызға ({day}) жауабымыз: {answer}"
   ru: "Ответ на Ваше возражение от {day}: {answer}"

@@ -8,7 +8,10 @@ committed: {kk: Тағайындалды, ru: Назначено, en: Committed}
 sent: {kk: Жіберілді, ru: Отправлено, en: Sent}
 paid: {kk: Төленгені расталды, ru: Выплата подтверждена, en: Confirmed as paid}
 returned: {kk: Банк қайтарды, ru: Вернул банк, en: Returned}
-due: {kk: Төленуге тиіс, ru: К выплате, en: Due}
+due: {kk: Әлі жіберілмеген, ru: Ещё не отправлено, en: Not sent yet}
+earmarked-change: {kk: Хаттаманы күтіп тұрған соманың өзгерісі, ru: Изменение ждущего протокола, en: Change in the earmarked sum}
+due-change: {kk: Жіберілмеген соманың өзгерісі, ru: Изменение неотправленного, en: Change in the unsent sum}
+owed-change: {kk: Қарыздың өзгерісі, ru: Изменение долга, en: Change in the debt}
 claimed: {kk: Қайтару талап етілді, ru: Предъявлено к возврату, en: Claimed back}
 owed: {kk: Алушылардың қарызы, ru: Долг получателей, en: Owed}
 repaid: {kk: Алушылар қайтарды, ru: Вернули получатели, en: Repaid}
@@ -32,6 +35,17 @@ order: {kk: Төлем тапсырмасы, ru: Платёжное поруче
 reference: {kk: Құжат нөмірі, ru: Номер документа, en: Reference}
 reason: {kk: Себебі, ru: Причина, en: Reason}
 id: {kk: Жазбаның идентификаторы, ru: Идентификатор проводки, en: Id of the entry}
+pay-list-order: {kk: "№ {number} төлем тізімі", ru: "Платёжный список № {number}", en: "Pay list no. {number}"}
+contract-order: {kk: "Шарт бойынша № {number} тапсырма", ru: "Поручение № {number} по договору", en: "Order {number} of the contract"}
+list-order: {kk: Тізім бойынша төлемдер, ru: Выплаты по списку, en: Payments to the list}
+due-how:
+  kk: «Әлі жіберілмеген» сомаға алдағы айлар да кіреді, ал «Төлемдер» бетінде бүгінге дейін төленуге тиісі ғана көрсетілген.
+  ru: «Ещё не отправлено» включает и будущие месяцы, а страница «Выплаты» показывает только то, что пора выплатить на сегодня.
+  en: “Not sent yet” includes the months to come. The page “Payments” shows only what is due by today.
+change-how:
+  kk: Айдағы минус қалдықтың азайғанын білдіреді, мысалы, бұрын тағайындалған ақша жіберілді немесе қарыз қайтарылды.
+  ru: Минус в месяце означает, что остаток уменьшился, например отправили назначенное раньше или вернули долг.
+  en: A minus in a month means that the sum fell, for example because an earlier grant was sent or a debt was repaid.
 treasury: {kk: Қазынашылық, ru: Казначейство, en: The treasury}
 unknown-benefit: {kk: "Түрі белгісіз: деректер жойылған", ru: "Вид неизвестен: данные удалены", en: "Unknown benefit: the data was erased"}
 behind:

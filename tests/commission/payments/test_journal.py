@@ -20,6 +20,7 @@ from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.payments.contract.money import load_contract_money, save_contract_money
 from services.commission.payments.journal import fold
 from services.commission.payments.journal.subscription import get_journal
+from services.notification.cabinet.payments import list_benefit_payments
 from shared.case.loading import load_case
 from shared.contracts.intake import ApplicantErased, WithdrawalRequested
 from shared.contracts.payment_details import PaymentDetails, PaymentDetailsChanged
@@ -121,6 +122,16 @@ async def create_debt(district: District, **repayment: Any) -> UUID:
 
 
 class TestBenefits:
+    async def test_return_is_shown_with_the_banks_day(self, district: District) -> None:
+        grant = await district.create_grant(0, "monthly", count="100")
+        await district.issue_pay_list()
+        district.set_date(4, 28)
+        await send(district, grant, "sent-back", month=APRIL, reason="AC04", on="2016-04-22", reference="PP-9")
+        [payment] = (await district.office.get_json(HEAD, f"/entitlements/{grant}"))["payments"]
+        assert payment["returns"] == [{"on": "2016-04-22", "reference": "PP-9"}]
+        returned = list_benefit_payments(await district.office.load_case(grant))[-1]
+        assert (returned["returned_on"], returned["reference"]) == ("2016-04-22", "PP-9")
+
     async def test_stop_and_repayment_are_posted_in_their_months(self, district: District) -> None:
         await create_debt(district, sum="150", on="2016-06-30", reference="PP-7")
         statement = await get_statement(district)
@@ -129,6 +140,7 @@ class TestBenefits:
             "2016-06-01": {"sent": 300, "due": -300, "owed": -150, "repaid": 150},
             "2016-07-01": {"committed": -600, "due": -600, "owed": 200},
         }
+        assert await list_entries(district, "sent", "order_title") == [("№ 1 төлем тізімі",)]
         [line] = statement["benefits"]
         assert select_sums(line) == {"committed": 300, "sent": 300, "owed": 50, "repaid": 150}
         assert (line["benefit"], statement["budget"], statement["available"]) == ("monthly", "1000000.00", "999850.00")
@@ -220,6 +232,7 @@ class TestBenefits:
         statement = await get_statement(district)
         assert select_sums(statement["total"]) == {"committed": 2000, "sent": 2000, "owed": 1000}
         assert [found["finding"] for found in statement["unsettled"]] == ["sent-too-much"]
+        assert await district.office.get_json(OPERATOR, "/checks/unsettled") == {"count": 1}
 
     async def test_successor_that_an_earlier_release_left_apart_is_listed(self, district: District) -> None:
         """It has another account than the benefit that is still paid, and then it is annulled."""
@@ -280,6 +293,8 @@ class TestContracts:
         thousands = {"committed": 600, "sent": 1200, "paid": 600, "returned": 600, "owed": 500, "repaid": 100}
         assert select_sums(statement["total"]) == {name: amount * 1000 for name, amount in thousands.items()}
         assert (statement["available"], statement["unbudgeted"]) == ("500000.00", "0.00")
+        orders = [entry["order_title"] for entry in (await read(office, f"{path}/entries?figure=sent"))["items"]]
+        assert orders == ["Шарт бойынша № 1 тапсырма", "Шарт бойынша № 2 тапсырма"]
         for figure, sums in (("earmarked", ["600000.00", "-600000.00"]), ("committed", ["600000.00"])):
             assert [entry["sum"] for entry in (await read(office, f"{path}/entries?figure={figure}"))["items"]] == sums
 

@@ -35,11 +35,15 @@ async def revoke(chain: Chain) -> Json:
     assert await chain.send_refused("head", f"{path}/revocation", reasons=REASONS) == "revocation-not-heard-yet"
     await chain.driver.stage.move_demo_clock(local_time("2026-04-09 09:00"))
     assert await chain.send_refused("head", f"{path}/revocation", reasons=REASONS) == "objection-not-answered"
+    assert not (await get_state(chain))["is_revoked"]
+    queue = await chain.get("head", "/api/notification/v1/work")
+    assert (chain.application, "decide_revocation") in [(task["application"], task["kind"]) for task in queue["items"]]
     [offer] = [command for command in await chain.get("head", f"{path}/commands") if command["name"] == "revoke-grant"]
     answers = dict.fromkeys(offer["form"]["properties"]["answers"]["required"], "Оны берген орган растамады.")
     await chain.send("head", f"{path}/revocation", reasons=REASONS, answers=answers)
     state = await get_state(chain)
     assert "grant-revoked" in [message["template"] for message in state["messages"]]
+    assert state["is_revoked"]
     return state
 
 
@@ -74,8 +78,12 @@ async def test_paid_contract_becomes_a_debt_until_a_complaint_restores_it(instal
     assert await chain.send_refused("executor", f"{path}/restoration") == "contract-not-awaiting-restoration"
 
     await chain.set_budget(Decimal(600_000))
-    assert (await quash(chain))["grant_payment"]["disputed"]
+    state = await quash(chain)
+    assert (state["is_revoked"], state["grant_payment"]["disputed"]) == (False, True)
     queue = await chain.get("head", f"{COMMISSION}/payments/{chain.driver.stage.provider_code}/confirmations")
+    money = await chain.get("head", f"{path}/money")
+    assert (money["disputed"], money["awaits_restoration"]) == (True, True)
+    assert money["unconfirmed"] == [queue["waiting"][0]["id"]]
     approval = f"{COMMISSION}/confirmations/{queue['waiting'][0]['id']}/approval"
     assert await chain.send_refused("executor", approval) == "budget-spent"
     await chain.set_budget(Decimal(1_000_000))

@@ -26,3 +26,15 @@ def test_list_tells_of_an_announced_refusal(object_until: str | None, expected: 
     template = TEMPLATES.from_string('{% import "parts.html" as parts %}{{ parts.applications(say, found) }}')
     text = " ".join(template.render(say=say, found=[LISTED | {"object_until": object_until}]).split())
     assert expected in text if expected else "refuse" not in text
+
+
+def test_list_tells_of_a_revocation_and_its_debt() -> None:
+    say = PageFormatter("en", "2026-03-05T15:00:00+05:00", {name: texts["en"] for name, texts in TRANSLATIONS.items()})
+    template = TEMPLATES.from_string('{% import "parts.html" as parts %}{{ parts.applications(say, found) }}')
+    revoked = {
+        "status": {"code": "contract", "title": "Concluded"},
+        "is_revoked": True,
+        "grant_payment": {"owed": "500.00"},
+    }
+    text = template.render(say=say, found=[LISTED | revoked])
+    assert ("Grant cancelled" in text, "To be repaid: 500" in text, "Concluded" in text) == (True, True, False)

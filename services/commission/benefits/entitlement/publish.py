@@ -126,9 +126,12 @@ def _translate_movement(event: DomainEvent, entitlement: Entitlement, owed: str)
             return PaymentMade(
                 happened_at=at, months=months, sum=_format_total(parts), to=to, payment=parts[0].ordinal, order=order
             )
-        case Entitlement.PaymentReturnedByBank(month=month, at=at, ordinal=ordinal):
+        case Entitlement.PaymentReturnedByBank(month=month, at=at, ordinal=ordinal, report=report):
             total = f"{entitlement.last_returned_sum:.2f}"
-            return PaymentSentBack(happened_at=at, month=month, sum=total, owed=owed, payment=ordinal)
+            on, reference = (report.on, get_personal_text_or_empty(report.reference)) if report else (None, "")
+            return PaymentSentBack(
+                happened_at=at, month=month, sum=total, owed=owed, payment=ordinal, on=on, reference=reference
+            )
         case Entitlement.ReturnCancelled(ordinal=payment, months=months, at=at):
             restored = (p for p in entitlement.list_unreturned_monthly_parts_of_payment(payment) if p.month in months)
             return PaymentReturnCancelled(happened_at=at, payment=payment, months=months, sum=_format_total(restored))

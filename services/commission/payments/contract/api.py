@@ -39,7 +39,7 @@ async def get_contract_money(
     require_may_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(case.registered.provider))
     money = await load_contract_money(work, application)
     await log_data_access(request, caller, [application])
-    return build_contract_money_response(money, caller)
+    return await build_contract_money_response(work, money, caller)
 
 
 @router.get(
@@ -59,7 +59,7 @@ async def list_contract_tasks(
     found = [await find_contract_money(work, case) for case in cases if not case.is_erased]
     await log_data_access(request, caller, applications[:limit])
     return Page(
-        items=[build_contract_money_response(money, caller) for money in found if money],
+        items=[await build_contract_money_response(work, money, caller) for money in found if money],
         next=encode_cursor(skip + limit) if len(applications) > limit else None,
     )
 

@@ -5,14 +5,17 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
+from services.commission.benefits.confirmation.handlers import load_confirmation_queue
 from services.commission.benefits.entitlement.payee import get_applicant_name
 from services.commission.contract.values import EntryKind
 from services.commission.payments.contract.money import ContractMoney
 from services.commission.payments.outcome.commands import PaymentOutcome
 from services.commission.payments.outcome.schemas import ReportedOutcomeResponse, build_payment_outcome_responses
+from shared.case.disputes.complaints import is_benefit_resumption_awaited, is_overpayment_debt_disputed, list_complaints
 from shared.case.people.read_access import CaseAccessScope, CasePart, can_read_case_part
 from shared.contracts.payment_orders import ContractTask
 from shared.identity.tokens import Caller
+from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 class ContractOrderResponse(BaseModel):
@@ -51,6 +54,11 @@ class ContractMoneyResponse(BaseModel):
     name: str
     task: ContractTask | None
     is_revoked: bool
+    awaits_restoration: bool = Field(
+        description="A complaint has undone the revocation, but the money is still stopped"
+    )
+    disputed: bool = Field(description="A complaint suspends the debt, so `owed` is not collected")
+    unconfirmed: list[UUID] = Field(description="The requests about this contract that wait for a second official")
     granted: str
     sent: str
     paid: str
@@ -61,8 +69,11 @@ class ContractMoneyResponse(BaseModel):
     entries: list[ContractEntryResponse]
 
 
-def build_contract_money_response(money: ContractMoney, reader: Caller) -> ContractMoneyResponse:
+async def build_contract_money_response(
+    work: UnitOfWork, money: ContractMoney, reader: Caller
+) -> ContractMoneyResponse:
     case, balance = money.case, money.balance
+    queue = await load_confirmation_queue(work, case.registered.provider)
     sums = {name: f"{getattr(balance, name):.2f}" for name in ("granted", "sent", "paid", "due", "owed", "repaid")}
     return ContractMoneyResponse(
         application=case.application,
@@ -71,6 +82,9 @@ def build_contract_money_response(money: ContractMoney, reader: Caller) -> Contr
         name=get_applicant_name(case),
         task=money.task,
         is_revoked=money.contract.is_revoked,
+        awaits_restoration=any(is_benefit_resumption_awaited(case, complaint) for complaint in list_complaints(case)),
+        disputed=is_overpayment_debt_disputed(case),
+        unconfirmed=[entry.request for entry in queue.waiting.values() if entry.application == case.application],
         orders=_build_order_responses(money, reader),
         entries=[
             ContractEntryResponse(

@@ -14,9 +14,10 @@ from services.commission.payments.journal.statement import get_benefit_title, lo
 from services.commission.payments.order.recipient_lists import load_payment_order_for_recipient_list
 from shared.case.loading import load_case
 from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER, load_names_of_officials
+from shared.contracts.payment_orders import ORDERS_PATH
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
-from shared.texts.texts import get_display_name_for_code
+from shared.texts.texts import get_display_name_for_code, load_display_names
 
 
 async def describe_entries(
@@ -67,10 +68,22 @@ async def _describe_origin(
         "number": case.registered.number,
         "payee": payee,
         "order": entry.order_path,
+        "order_title": _name_order(entry.order_path, language) if entry.order_path else None,
         "payment": entry.payment,
         "reference": entry.reference,
         "reason": entry.reason or (getattr(stop.title, language) if stop else None),
     }
+
+
+def _name_order(path: str, language: Language) -> str:
+    match path.removeprefix(f"{ORDERS_PATH}/").split("/"):
+        case ["pay-lists", *_, number]:
+            code = "pay-list-order"
+        case ["contracts", _, *repeat]:
+            code, number = "contract-order", repeat[-1] if repeat else "1"
+        case _:
+            return get_display_name_for_code("statement", "list-order", language)
+    return load_display_names("statement")[code].render(language, {"number": number})
 
 
 async def _load_names_of_listed_people(work: UnitOfWork, entries: Sequence[Entry]) -> dict[UUID, str]:

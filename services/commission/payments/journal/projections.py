@@ -73,6 +73,7 @@ UNSETTLED_SQL = """select finding, application, number from views.journal_findin
   order by number, finding limit 50"""
 
 # For `reglament verify`.
+COUNT_UNSETTLED_SQL = "select count(distinct application) from views.journal_findings"
 LOCK_TABLES_SQL = "lock table views.journal, views.journal_totals in access share mode"
 STORED_SUBJECTS_SQL = "select distinct subject from views.journal where subject > $1 order by subject limit $2"
 KNOWN_SUBJECTS_SQL = "select distinct subject from views.journal where subject = any($1::text[])"

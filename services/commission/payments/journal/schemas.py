@@ -18,7 +18,7 @@ class StatementFigures(BaseModel):
     sent: str = Field(description="Ordered from a bank or paid otherwise. A payment that was sent again counts again")
     paid: str = Field(description="Confirmed by a treasury, or recorded as paid under a contract")
     returned: str = Field(description="Sent back by a bank")
-    due: str = Field(description="committed − sent + returned")
+    due: str = Field(description="committed − sent + returned. It includes months that are not payable yet")
     owed: str = Field(description="What recipients still have to repay")
     repaid: str
 
@@ -85,6 +85,7 @@ class JournalEntry(BaseModel):
     payee: str | None = Field(None, description="Null for a whole list of recipients; empty for an erased business")
     author: str | None = None
     order: str | None = Field(None, description="The path of the payment order")
+    order_title: str | None = Field(None, examples=["Pay list no. 1"])
     payment: int | None = Field(None, description="The number of the payee's payment; 0 is that of a whole list")
     reference: str | None = None
     reason: str | None = None

@@ -19,7 +19,7 @@ from shared.texts.texts import get_display_name_for_code
 
 ENTRY_COLUMN_WIDTHS = {
     **{"day": 12, "kind": 24, "sum": 18, "from-account": 22, "to-account": 22, "benefit": 45, "case": 22},
-    **{"payee": 36, "author": 30, "order": 24, "reference": 22, "reason": 36, "id": 38},
+    **{"payee": 36, "author": 30, "order": 30, "reference": 22, "reason": 36, "id": 38},
 }
 FIGURE_COLUMN_WIDTH = 18
 TITLE_COLUMN_WIDTH = 60
@@ -51,8 +51,7 @@ async def stream_workbook(
 
 def _list_cells(entry: JournalEntry, language: Language) -> tuple[StreamedCellValue, ...]:
     name = partial(get_display_name_for_code, "statement", language=language)
-    order = entry.order and entry.order.partition("/orders/")[2]
-    texts = (entry.title, entry.number, entry.payee, entry.author, order, entry.reference, entry.reason)
+    texts = (entry.title, entry.number, entry.payee, entry.author, entry.order_title, entry.reference, entry.reason)
     return (
         entry.day or f"{entry.month:%m.%Y}",
         name(entry.kind),
@@ -76,7 +75,9 @@ def _write_figures(
     write_row(sheet, 1, [f"{name('title')}, {statement.year}: {statement.title}"], bold=True)
     if statement.is_behind:
         write_row(sheet, 2, [name("behind")])
-    write_row(sheet, 3, [name(heading), *map(name, COLUMN_FIGURES)], bold=True)
+    changing = ("earmarked", "due", "owed") if heading == "month" else ()
+    columns = (name(f"{figure}-change" if figure in changing else figure) for figure in COLUMN_FIGURES)
+    write_row(sheet, 3, [name(heading), *columns], bold=True)
     for row, (title, figures) in enumerate([*lines, (name("total"), statement.total)], 4):
         amounts = [getattr(figures, figure) for figure in COLUMN_FIGURES]
         _write_sums(sheet, row, title, amounts, bold=figures is statement.total)
@@ -85,6 +86,7 @@ def _write_figures(
     ]
     for row, (code, amount) in enumerate(of_budget, len(lines) + 6):
         _write_sums(sheet, row, name(code), [amount], bold=False)
+    write_row(sheet, len(lines) + len(of_budget) + 7, [name("change-how" if changing else "due-how")])
 
 
 def _write_sums(sheet: Worksheet, row: int, title: str, amounts: Iterable[str], *, bold: bool) -> None:

@@ -122,9 +122,10 @@ async def build_confirmation_response(
     elif request.state == "waiting" and proposal.kind == "list-payment" and proposal.application:
         lines, pages = await _build_payee_lines_for_recipient_list(work, proposal.application, page, language)
     item = await build_confirmation_list_item(work, request, (await load_payer(work, proposal.provider)).zone, language)
-    says = format_confirmation_values(
-        "confirm-request", await describe_queued_command(work, request, language), language
-    )
+    values = await describe_queued_command(work, request, language)
+    if request.state == "confirmed" and "new_account" in values:  # The replaced details are not kept in the request.
+        values.pop("account", None)
+    says = format_confirmation_values("confirm-request", values, language)
     return ConfirmationResponse(**dict(item), says=says, lines=lines, page=page, pages=pages)
 
 

@@ -25,6 +25,7 @@ from shared.case.money.payment_status import (
     describe_debt,
     get_titles_of_reasons_to_stop_benefit,
     is_granted_in_kind,
+    list_uncancelled_returns,
 )
 from shared.case.people.read_access import CaseAccessScope, CasePart, can_read_case_part
 from shared.contracts.schema_names import published_as
@@ -83,6 +84,13 @@ class PaymentsOverviewResponse(PayerTotalsResponse):
     )
 
 
+class BankReturnResponse(BaseModel):
+    """The day on which a payment, or some of its months, came back."""
+
+    on: date
+    reference: str | None
+
+
 class BenefitPaymentResponse(BaseModel):
     """One payment of a benefit. `number` counts from 1, and is 0 for the payment of a whole list of recipients."""
 
@@ -93,6 +101,7 @@ class BenefitPaymentResponse(BaseModel):
     order: str | None = Field(description="The path of its pay list, if that is known")
     reference: str | None = Field(description="The bank's document of a payment outside the pay lists")
     returned: list[date] = Field(description="The months that came back")
+    returns: list[BankReturnResponse] = Field(description="Empty for a person on a list, or if no day was recorded")
     contradicted: bool = Field(description="The treasury reports it as paid, although its return is recorded")
 
 
@@ -248,10 +257,16 @@ def _list_payments(case: Case, entitlement: Entitlement) -> list[BenefitPaymentR
             order=entitlement.payment_orders.get(number),
             reference=entitlement.payment_references.get(number),
             returned=[part.month for part in entitlement.list_returned_parts_of_payment(number)],
+            returns=_list_returns(case, number) if entitlement.share is None else [],
             contradicted=number in entitlement.contradicted_returns,
         )
         for number, parts in parts_by_number.items()
     ]
+
+
+def _list_returns(case: Case, payment: int) -> list[BankReturnResponse]:
+    reports = {(one.on, one.reference) for one in list_uncancelled_returns(case) if one.payment == payment and one.on}
+    return [BankReturnResponse(on=on, reference=reference or None) for on, reference in sorted(reports)]
 
 
 def _describe_repayment(case: Case, repayment: Repayment) -> RepaymentResponse:
