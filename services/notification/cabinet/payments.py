@@ -40,7 +40,7 @@ def list_benefit_payments(case: Case) -> list[dict[str, Any]]:
     for event in sorted(case.events.values(), key=lambda event: event.version):
         match body := event.body:
             case PaymentMade():
-                fields = {
+                fields: dict[str, Any] = {
                     "back": False,
                     "to": describe_payment_destination(body.to),
                     "months": [*map(str, body.months)],

@@ -1,20 +1,14 @@
 """The route from which `reglament verify` learns what the journal leaves to officials."""
 
 from fastapi import APIRouter, Request
-from pydantic import BaseModel, Field
 
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.payments.journal.projections import COUNT_UNSETTLED_SQL, JOURNAL_TABLES
+from services.commission.payments.journal.schemas import UnsettledCasesResponse
 from shared.web.command_execution import get_service_node
 from shared.web.operations.access import OperatorOrAuditorCaller
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["payments"])
-
-
-class UnsettledCasesResponse(BaseModel):
-    """What the yearly statements of all providers list as to be settled."""
-
-    count: int = Field(description="The number of applications")
 
 
 @router.get("/checks/unsettled", summary="Count the applications whose money an official has to settle")

@@ -46,6 +46,12 @@ class UnsettledChain(BaseModel):
     number: str
 
 
+class UnsettledCasesResponse(BaseModel):
+    """What the yearly statements of all providers list as to be settled."""
+
+    count: int = Field(description="The number of applications")
+
+
 class YearlyStatement(BaseModel):
     """Where the money of one provider's budget year went."""
 
