@@ -42,6 +42,7 @@ from shared.case.deadlines.step_states import describe_case_step_states_and_endi
 from shared.case.deadlines.timeline import build_action_timeline, list_case_deadlines, list_filed_application_documents
 from shared.case.deadlines.total_deadline import get_overall_case_deadline
 from shared.case.disputes.complaints import is_overpayment_debt_disputed
+from shared.case.disputes.revocation import is_grant_revoked
 from shared.case.events import CaseEvent
 from shared.case.money.carry_out import build_payment_deadline_response_fields
 from shared.case.money.payment_details import find_payment_hold_reason
@@ -77,6 +78,7 @@ def build_application_state(case: Case) -> JsonObject:
     return {
         **_build_registration_fields(case),
         "status": build_application_status(case),
+        "is_revoked": is_grant_revoked(case),
         "withdrawal": build_pending_withdrawal_request_json(case),
         "corrections_asked": build_pending_correction_request(case),
         "hearing": describe_hearing(case),

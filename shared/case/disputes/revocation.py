@@ -48,8 +48,8 @@ def list_revocations(case: Case) -> list[CaseEvent]:
 
 
 def is_grant_revoked(case: Case) -> bool:
-    """Return whether a revocation in this case or a later one has cancelled what this case granted."""
-    return find_standing_revocation(case) is not None or is_money_revoked(case)
+    """Return whether a revocation stands in this case. Of one in a later case, only the stopped money tells."""
+    return bool(find_standing_revocation(case)) if case.get_latest_event(GrantRevoked) else is_money_revoked(case)
 
 
 def find_standing_revocation(case: Case) -> CaseEvent | None:
