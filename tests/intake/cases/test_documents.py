@@ -60,6 +60,8 @@ class TestReceiptDocument:
         lookup = await counter.client.get(f"{PREFIX}/papers/codes/{code.lower()}", headers={"Accept-Language": "ru"})
         assert lookup.json() == {
             "cancelled": None,
+            "is_revoked": False,
+            "is_quashed": False,
             "kind": "receipt",
             "title": "расписка",
             "number": "KRG/2019/000001",
