@@ -9,6 +9,7 @@ from tests.benchmarks.framework import Goal
 from tests.benchmarks.postgres import temporary_folder
 
 CHECKOUT = Path(__file__).parents[2]
+PRODUCT_PACKAGES = ("reglament", "services", "shared", "deploy")
 GOALS_RELEASE_COMMIT = "dd443b40"
 """The release against which the goals for protocols and lists were set."""
 
@@ -24,4 +25,6 @@ def extract_release(commit: str) -> Iterator[Path]:
     packed = subprocess.run(["git", "archive", commit], cwd=CHECKOUT, check=True, capture_output=True).stdout
     with temporary_folder() as folder:
         subprocess.run(["tar", "x", "-C", folder], input=packed, check=True)
+        for package in PRODUCT_PACKAGES:  # As namespace packages, they would be merged with those of the checkout.
+            (folder / package / "__init__.py").touch()
         yield folder

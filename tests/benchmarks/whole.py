@@ -43,6 +43,7 @@ PROVIDER = "benchmarks-region"
 INTAKE_API = "/api/intake/v1"
 COMMISSION_API = "/api/commission/v1"
 NOTIFICATION_API = "/api/notification/v1"
+GOAL_BY_RELEASE = {"dd443b40": Goal(1, 0.7, lower_is_better=True), "6d8ba1e1": Goal(1.05, 1, lower_is_better=True)}
 SEATS = {"chair": "chair", "deputy": "deputy", "member-1": "member", "secretary": "secretary"}
 
 
@@ -177,7 +178,7 @@ async def measure(scale: RunOptions) -> Report:
         DEFAULT_BASELINE_NAME,
         Goal(5, 3, lower_is_better=True),
         Goal(3, 2, lower_is_better=True),
-        earlier=Goal(1, 0.7, lower_is_better=True) if scale.beside == "dd443b40" else None,
+        earlier=GOAL_BY_RELEASE.get(scale.beside),
     )
     count, bodies = scale.pick_int(100, 16), scale.pick_int(BODIES, 8)
     async with AsyncExitStack() as stack:
