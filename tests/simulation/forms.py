@@ -10,6 +10,7 @@ from tests.simulation.office import Json
 
 PEOPLE = ("person-1", "person-2", "person-3")
 SUMS = ("1000", "20000", "200000", "600000", "1000000")
+SMALLEST_SUM = "0.01"
 COUNTS = ("10", "40", "70", "100")
 NEVER_FILLED = {"signature", "at", "same_person", "same_people", "happened_on", "cash"}
 UUID_PATTERN = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
@@ -146,9 +147,11 @@ class Variations:
             return choose(PEOPLE)
         if name in ("iban", "account"):
             return f"account-{self.random.randint(2, 9)}"
+        if name == "reference":
+            return f"PP-{self.random.randint(1, 9)}"
         if name == "count":
             return choose(COUNTS)
-        return choose(SUMS) if name == "amount" or schema.get("format") == "money" else None
+        return choose((SMALLEST_SUM, *SUMS)) if name == "amount" or schema.get("format") == "money" else None
 
 
 def _name_choices(schema: Json) -> list[Any]:
