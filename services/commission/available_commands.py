@@ -6,6 +6,7 @@ from decimal import Decimal
 from typing import Any
 from uuid import UUID
 
+from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.body.access import load_deciding_body
 from services.commission.contract.access import is_contract_visible
@@ -83,7 +84,7 @@ async def _offer_decision_and_benefit_commands(
     offers = await offer_grant_or_refuse_commands(work, case, language)
     entitlement = await work.find_aggregate(Entitlement, Entitlement.create_id(case.application)) if gives else None
     if entitlement:
-        offers += offer_entitlement_commands(case, entitlement, today, language)
+        offers += offer_entitlement_commands(await load_chain(work, case, entitlement), entitlement, today, language)
     return offers
 
 

@@ -2,7 +2,7 @@
 
 from services.commission.contract.account import load_cases_of_application
 from shared.case.case import Case
-from shared.case.disputes.complaints import has_complaint_that_suspends_debt, is_money_revoked
+from shared.case.disputes.complaints import is_money_revoked, list_complaints_that_suspend_debt
 from shared.case.disputes.revocation import find_standing_revocation
 from shared.case.loading import load_case
 from shared.case.money.payment_details import get_payment_details
@@ -39,7 +39,10 @@ def _publish_disputes(work: UnitOfWork, chain: list[Case]) -> None:
         if not ((decision and decision.gives) or case.get_latest_event(ContractSigned)):
             continue
         others, told = [other for other in chain if other is not case], case.get_latest_event(DebtDisputeChanged)
-        is_disputed = any(map(has_complaint_that_suspends_debt, others)) or _awaits_restoration(case, chain)
+        complaints = (complaint for other in others for complaint in list_complaints_that_suspend_debt(other))
+        is_disputed = any(complaint.registered.covers_chain for complaint in complaints) or _awaits_restoration(
+            case, chain
+        )
         if is_disputed != bool(told and told.is_disputed):
             work.record_integration_event(
                 case.subject, DebtDisputeChanged(happened_at=work.now, is_disputed=is_disputed)

@@ -25,6 +25,7 @@ class ComplaintRegistered(CaseFact):
     - `complain_by`: the end of the time to complain, if it is known. A `late` complaint came after it.
     - `pass_on_by`: by when the provider must satisfy the complaint or pass it to the higher body.
     - `answer_by`: by when the complaint must be answered.
+    - `covers_chain`: false in the complaints of earlier releases, which concerned only this case's debt and the stop in force.
     """
 
     complaint: UUID
@@ -41,6 +42,7 @@ class ComplaintRegistered(CaseFact):
     pass_on_because: tuple[Because, ...] = ()
     answer_by: Instant
     answer_because: tuple[Because, ...] = ()
+    covers_chain: bool = False
 
 
 class ComplaintPassedOn(CaseFact):

@@ -30,7 +30,7 @@ async def complain(office: CommissionDriver, application: UUID, about: Complaint
     kind = GrantStopped if about == "stop" else GrantRevoked
     contested = max((event for event in events if isinstance(event.body, kind)), key=lambda event: event.version)
     times = dict.fromkeys(("happened_at", "received_at", "pass_on_by", "answer_by"), AT)
-    fields = {"complaint": uuid4(), "number": "1", "about": about, "contested": contested.id}
+    fields = {"complaint": uuid4(), "number": "1", "about": about, "contested": contested.id, "covers_chain": True}
     registered = ComplaintRegistered.model_validate({"handed_in_through": "cabinet", **fields, **times})
     await _deliver(office, application, registered)
     return registered

@@ -135,7 +135,7 @@ class Player:
         problem = response.json()
         code = "/".join([problem["code"], *(error.get("code", "") for error in problem.get("errors") or ())])
         self.refusals[move.do, code] += 1
-        needs_backdating = any(error.get("pointer") == "/at" for error in problem.get("errors") or ())
+        needs_backdating = any(error.get("pointer") in ("/at", "/told_at") for error in problem.get("errors") or ())
         must_fit = was_settled and not needs_backdating and move.do not in COMMANDS_FOR_WHICH_NO_INPUT_MAY_FIT
         if (
             must_fit

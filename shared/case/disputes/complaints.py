@@ -187,19 +187,15 @@ def find_contested_decision_to_stop_benefit(case: Case, complaint: CaseComplaint
 def is_benefit_resumption_awaited(case: Case, complaint: CaseComplaint) -> bool:
     """Return whether a complaint against stopping a benefit was upheld, but the benefit has not been resumed yet.
 
-    Return False if a different stop was in force at the ruling, or came into force since. A revocation only postpones the
-    resumption until it is undone. A complaint against a revocation counts too.
+    Return False while a different stop is in force. A revocation, too, only postpones the resumption until it is undone.
+    A complaint against a revocation counts too.
     """
     if complaint.about == "revocation":
         return complaint.outcome == "cancelled" and _is_still_revoked(case, complaint)
     if (stop := find_stop_quashed_before_resumption(case, complaint)) is None or is_money_revoked(case):
         return False
-    later, ruled_at = _list_changes_since_contested_stop(case, complaint), complaint.decisions[-1].happened_at
-    in_force = [change for change in later if change.happened_at <= ruled_at][-1:]
-    in_force += [change for change in later if change.happened_at > ruled_at]
-    return all(
-        isinstance(one, GrantStopped) and (one.ground, one.since) == (stop.ground, stop.since) for one in in_force
-    )
+    *_, in_force = stop, *_list_changes_since_contested_stop(case, complaint)
+    return isinstance(in_force, GrantStopped) and (in_force.ground, in_force.since) == (stop.ground, stop.since)
 
 
 def find_stop_quashed_before_resumption(case: Case, complaint: CaseComplaint) -> GrantStopped | None:
@@ -252,9 +248,9 @@ def is_overpayment_debt_disputed(case: Case) -> bool:
     96). The complaint may be in another case of the application.
     """
     elsewhere = case.get_latest_event(DebtDisputeChanged)
-    return has_complaint_that_suspends_debt(case) or bool(elsewhere and elsewhere.is_disputed)
+    return bool(list_complaints_that_suspend_debt(case) or (elsewhere and elsewhere.is_disputed))
 
 
-def has_complaint_that_suspends_debt(case: Case) -> bool:
+def list_complaints_that_suspend_debt(case: Case) -> list[CaseComplaint]:
     stop_complaints = (complaint for complaint in list_complaints(case) if complaint.about in ("stop", "revocation"))
-    return any(complaint.is_open or is_benefit_resumption_awaited(case, complaint) for complaint in stop_complaints)
+    return [c for c in stop_complaints if c.is_open or is_benefit_resumption_awaited(case, c)]

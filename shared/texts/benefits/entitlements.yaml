@@ -289,6 +289,10 @@ problems:
     title: {kk: Артық төленгені бұдан аз, ru: Излишне выплачено меньше, en: The repayment is larger than the amount owed}
     detail: {kk: "Қайтарылуға тиісі: {owed:money} теңге.", ru: "Осталось вернуть: {owed:money} тенге.", en: "Still owed: {owed:money} tenge."}
     fix: {kk: Соманы тексеріңіз., ru: Проверьте сумму., en: Check the sum.}
+  payment-already-repaid:
+    title: {kk: "Бұл төлемді алушы өзі қайтарған", ru: "Эту выплату получатель уже вернул сам", en: "The recipient has already repaid this payment"}
+    detail: {kk: "Қайтарылуға тиісі: {owed:money} теңге.", ru: "Осталось вернуть: {owed:money} тенге.", en: "Still owed: {owed:money} tenge."}
+    fix: {kk: "Алушының қайтаруы қате жазылса, алдымен сол жазбаның күшін жойыңыз. Ол осы өтініштің кейінгі ісінде болуы мүмкін.", ru: "Если возврат от получателя записан по ошибке, сначала отмените его. Он может быть в более позднем деле по этому заявлению.", en: "If that repayment was recorded by mistake, cancel it first. It may be in a later case of this application."}
   not-stopped:
     title: {kk: "Бұл негіз жазылмаған", ru: "Такое основание не записано", en: "No such ground is recorded"}
     fix: {kk: "Адамды және негізді тексеріңіз.", ru: "Проверьте, тот ли это человек и то ли основание.", en: "Check the person and the ground."}

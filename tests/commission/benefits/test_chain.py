@@ -14,14 +14,16 @@ import pytest
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.updates import save_entitlement_and_budget_on_exit
+from services.commission.benefits.stop.rulings import was_ruling_handled
 from services.notification.cabinet.payment_messages import select_payment_message
 from shared.case.disputes.complaints import is_overpayment_debt_disputed, list_quashed_stops_awaiting_resumption
 from shared.case.disputes.grievances import list_contestable_decisions
+from shared.case.events import CaseEvent
 from shared.case.money.payment_details import get_payment_details
 from shared.contracts.commission import GrantStopped
 from shared.contracts.complaints import ComplaintDecided, ComplaintRegistered, ComplaintSubject
 from shared.contracts.money import StandingChanged
-from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails, PaymentDetailsChanged
+from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails, PaymentDetailsChanged, PaymentHeld
 from shared.contracts.personal import Personal
 from shared.contracts.successors import DecisionCancelled
 from shared.kernel.checks.reaction_effects import find_missing_event_handler_results
@@ -205,6 +207,48 @@ class TestStops:
             await step()
         assert await district.get_reserved_and_owed() == ("900.00", "0.00")
         assert await stop(district, grant, "moved-away", "2016-06-15") == "stop-was-quashed"
+
+    async def test_death_quashed_behind_another_stop_is_retracted_on_the_person(self, district: District) -> None:
+        office, grant = district.office, await district.create_grant(0, "monthly", count="100")
+        other = await district.create_grant(0, "index")
+        district.set_date(6, 20)
+        await stop(district, grant, "death", "2016-06-15")
+        filed = await complain(office, grant, "stop")
+        await stop(district, grant, "institution", "2016-05-15")
+        await decide(office, grant, filed)
+        assert await list_stopped(district, grant, other) == [True, False]
+
+    async def test_blocked_resumption_is_awaited_again_after_another_stop(self, district: District) -> None:
+        office, grant = district.office, await district.create_grant(0, "monthly", count="100")
+        await set_policy(district, "four-eyes", on=True)
+        await stop(district, grant, "moved-away", "2016-04-15")
+        await decide(office, grant, await complain(office, grant, "stop"))
+        await set_policy(district, "four-eyes", on=False)
+        await stop(district, grant, "institution", "2016-03-15")
+        await office.post_ok(EXECUTOR, f"/entitlements/{grant}/resumption", ground="institution", reason="-")
+        assert list_quashed_stops_awaiting_resumption(await load_current_case(district, grant))
+
+    async def test_return_is_not_offered_once_a_successor_has_its_repayment(self, district: District) -> None:
+        office, old = district.office, await district.create_grant(0, "once", count="1000")
+        await district.issue_pay_list()
+        await office.post_ok(EXECUTOR, f"/entitlements/{old}/sent-back", month="2016-04-01", reason="-")
+        new = await replace_grant(district, old, "once", count="1000")
+        await office.put(EXECUTOR, f"/entitlements/{new}/account", iban=IBAN)
+        await district.issue_pay_list()
+        await office.post_ok(EXECUTOR, f"/entitlements/{old}/sent-back/undone", payment=1, reason="-")
+        for is_offered in (True, False):
+            offers = await office.get_json(EXECUTOR, f"/entitlements/{old}/commands")
+            assert ("record-sent-back" in [offer["name"] for offer in offers]) == is_offered
+            await office.post_ok(EXECUTOR, f"/entitlements/{new}/returns", sum="100")
+
+    async def test_another_services_reaction_to_a_ruling_does_not_carry_it_out(self, district: District) -> None:
+        case, ruling = await load_current_case(district, await district.create_grant(0)), uuid4()
+        work, handled = await district.office.node.begin_unit_of_work(), {}
+        for source in ("notification", "commission"):
+            caused = CaseEvent(uuid4(), source, 99, "", PaymentHeld(happened_at=work.now), f'{{"cause": "{ruling}"}}')
+            changed = case.copy_with_events([*case.events.values(), caused])
+            handled[source] = await was_ruling_handled(work, [changed], ruling)
+        assert handled == {"notification": False, "commission": True}
 
     async def test_resumption_that_waits_is_no_missing_effect(self, district: District) -> None:
         office, grant = district.office, await district.create_grant(0, "monthly", count="100")

@@ -1,8 +1,10 @@
 """Read-only calculations for an entitlement (a granted benefit): the sums paid, due, owed and reserved."""
 
 from collections.abc import Collection, Iterable, Mapping
+from copy import copy
 from datetime import date, datetime, tzinfo
 from decimal import Decimal
+from itertools import pairwise
 from uuid import UUID
 
 from services.commission.benefits.entitlement.values import (
@@ -138,10 +140,17 @@ class EntitlementBalance:
     def returned_payments(self) -> list[SentPayment]:
         return [payment for payment in self.sent_payments if payment not in self.unreturned_payments]
 
-    def can_be_returned(self, payment: SentPayment) -> bool:
-        """Return whether the bank can have returned this payment, which it cannot once the recipient has repaid it."""
-        others = [other for other in self.unreturned_payments if other != payment]
-        return self._calculate_overpayment(others, self.stops, self.earlier_sums) >= self.repaid_amount
+    def can_be_returned(self, payment: SentPayment, successors: Iterable["EntitlementBalance"] = ()) -> bool:
+        """Return whether the bank can have returned this payment, which it cannot once the recipient has repaid it.
+
+        A repayment to one of the `successors` counts too.
+        """
+        balances = [copy(self), *map(copy, successors)]
+        balances[0].unreturned_payments = [other for other in self.unreturned_payments if other != payment]
+        for earlier, later in pairwise(balances):
+            received = earlier.net_received_sum_by_month
+            later.earlier_sums = spread_received_sums_over_months(received, later.months, Decimal(later.gives.sum))
+        return all(balance.overpaid_amount >= 0 for balance in balances)
 
     def is_payment_claimed_back(self, ordinal: int) -> bool:
         """Return whether any part of a payment is for a stopped month, or pays a month for the second time."""

@@ -11,7 +11,7 @@ from uuid import UUID
 
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import get_payee, list_payment_details_changes
-from services.commission.benefits.entitlement.values import PaymentDetailsChange, PaymentStop
+from services.commission.benefits.entitlement.values import PaymentDetailsChange, PaymentStop, SentPayment
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.refusals import UnknownApplication
@@ -70,6 +70,11 @@ class BenefitChain:
 
     def find_case_with_contradicted_return(self) -> Case | None:
         return next((case for case, entitlement in self.grants if entitlement.contradicted_returns), None)
+
+    def list_returnable_payments(self, entitlement: Entitlement) -> list[SentPayment]:
+        """Return the payments that the bank can have returned. The recipient has repaid the others, here or later."""
+        later = self.entitlements[self.entitlements.index(entitlement) + 1 :] if entitlement.replaced_by else []
+        return [payment for payment in entitlement.unreturned_payments if entitlement.can_be_returned(payment, later)]
 
     def lags_behind(self, case: Case, entitlement: Entitlement) -> bool:
         """Return whether an entitlement lacks one of the chain's stops, or its latest account."""

@@ -17,6 +17,7 @@ from services.commission.benefits.entitlement.refusals import (
     NoRepaymentToCancel,
     NoReturnToCancel,
     OverpaymentAlreadyRepaid,
+    PaymentAlreadyRepaid,
     PaymentCameBackFromAccount,
     RepaymentAlreadyRecorded,
     RepaymentExceedsDebt,
@@ -320,11 +321,11 @@ class Entitlement(EntitlementBalance, Aggregate):
     def recount_earlier_payments(self, received: Mapping[date, Decimal], at: datetime) -> None:
         """Update the sums already received under a cancelled decision, after one of those payments was returned or repaid.
 
-        Raises RepaymentExceedsDebt if the recipient has repaid money here that would then not have been overpaid.
+        Raises PaymentAlreadyRepaid if the recipient has repaid money here that would then not have been overpaid.
         """
         sums = spread_received_sums_over_months(received, self.months, Decimal(self.gives.sum))
         if self.repaid_amount > self._calculate_overpayment(self.unreturned_payments, self.stops, sums):
-            raise RepaymentExceedsDebt(owed=f"{self.overpaid_amount:.2f}")
+            raise PaymentAlreadyRepaid(owed=f"{self.overpaid_amount:.2f}")
         if sums != self.earlier_sums:
             self._record_earlier_payments_counted(sums, at)
 
@@ -339,12 +340,12 @@ class Entitlement(EntitlementBalance, Aggregate):
     ) -> None:
         """Record that the bank sent back a month's payment: the one with this sequence number, or else the latest.
 
-        Raises NoPaymentMadeForMonth, or RepaymentExceedsDebt if the recipient has already repaid it.
+        Raises NoPaymentMadeForMonth, or PaymentAlreadyRepaid if the recipient has already repaid it.
         """
         if (sent := self.find_payment_not_returned_by_bank(month, ordinal)) is None:
             raise NoPaymentMadeForMonth
         if not self.can_be_returned(sent):
-            raise RepaymentExceedsDebt(owed=f"{self.overpaid_amount:.2f}")
+            raise PaymentAlreadyRepaid(owed=f"{self.overpaid_amount:.2f}")
         details_changed = month in self.months_paid_before_change and sent.to != self.payment_details
         self._record_payment_returned_by_bank(month, reason, by, at, details_changed, sent.ordinal, report)
 

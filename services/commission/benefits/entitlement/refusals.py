@@ -229,6 +229,14 @@ class RepaymentExceedsDebt(Refused, code="returned-too-much"):
     param_names = ("owed",)
 
 
+class PaymentAlreadyRepaid(RepaymentExceedsDebt, code="returned-too-much"):
+    """The bank cannot have returned this payment, because the recipient has repaid it."""
+
+    @classmethod
+    def text_key(cls) -> str:
+        return "payment-already-repaid"
+
+
 class BenefitStopDateInFuture(Refused, code="not-arisen-yet"):
     """The day on which the reason to stop payments arose cannot be in the future."""
 

@@ -1,20 +1,17 @@
 """Resumes a stopped benefit after a successful complaint has cancelled the decision to stop it."""
 
-from contextlib import suppress
 from functools import partial
 from uuid import UUID
 
-from services.commission.benefits.confirmation.handlers import (
-    run_command_without_commit,
-)
+from services.commission.benefits.confirmation.handlers import is_confirmation_required
 from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.commands import ResumePayments
 from services.commission.benefits.entitlement.four_eyes import build_entitlement_confirmation_request
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.recipient import ReasonToStopBenefits
 from services.commission.benefits.stop.handlers import resume_chain
-from services.commission.benefits.stop.manual_stops import resume_stopped_benefit
-from services.commission.benefits.stop.rulings import OBSTACLES, carry_out_or_queue_ruling, was_ruling_handled
+from services.commission.benefits.stop.manual_stops import resume_stopped_benefit, retract_ground_if_permanent
+from services.commission.benefits.stop.rulings import carry_out_or_queue_ruling, has_obstacle, was_ruling_handled
 from shared.case.disputes.complaints import (
     CaseComplaint,
     find_complaint,
@@ -42,13 +39,13 @@ async def when_stop_is_cancelled_then_resume_benefit(work: UnitOfWork, row: Even
     if is_benefit_resumption_awaited(case, complaint):
         command = ResumePayments(ground=stop.ground, reason=complaint.number)
         resume = partial(_load_and_resume_benefit, application=case.application, command=command, by=author)
-        _, entitlement = await load_entitlement_with_case(work, case.application)
-        request = build_entitlement_confirmation_request(work, author, case, entitlement, command)
-        await carry_out_or_queue_ruling(work, resume, [request], row.id)
-    else:
+        if complaint.registered.covers_chain or not await has_obstacle(work, resume):
+            _, entitlement = await load_entitlement_with_case(work, case.application)
+            request = build_entitlement_confirmation_request(work, author, case, entitlement, command)
+            await carry_out_or_queue_ruling(work, resume, [request], row.id)
+    elif complaint.registered.covers_chain:
         undo = partial(_undo_replaced_stop, application=case.application, quashed=stop, complaint=complaint, by=author)
-        with suppress(*OBSTACLES):
-            await run_command_without_commit(work, undo)
+        if not await has_obstacle(work, undo):
             await undo(work)
 
 
@@ -62,15 +59,18 @@ async def _undo_replaced_stop(
 ) -> str:
     """Undo a quashed stop behind the one in force, so that it cannot come back when that one is undone.
 
-    The benefit stays stopped, so no second official is asked.
+    This benefit stays stopped, so no second official is asked. The person's other benefits would resume, so under the
+    policy `four-eyes` they are left to an executor.
     """
     case, entitlement = await load_entitlement_with_case(work, application)
+    is_only_for_chain = await is_confirmation_required(work, case.registered.provider)
     for stop in sorted(other for other in entitlement.stops if other != entitlement.revocation_stop)[1:]:
         is_contested = (stop.ground, stop.since) == (quashed.ground, quashed.since)
         if is_contested and entitlement.stop_times[stop] <= complaint.decisions[-1].happened_at:
-            chain, mistake = (
-                await load_chain(work, case, entitlement),
-                ReasonToStopBenefits(stop.ground, stop.arose, by),
+            mistake = ReasonToStopBenefits(stop.ground, stop.arose, by)
+            await resume_chain(
+                work, await load_chain(work, case, entitlement), mistake, complaint.number, is_quashed=True
             )
-            await resume_chain(work, chain, mistake, complaint.number, is_quashed=True)
+            if not is_only_for_chain:
+                await retract_ground_if_permanent(work, case, entitlement, mistake, complaint.number)
     return str(application)

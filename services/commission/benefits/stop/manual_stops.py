@@ -92,7 +92,9 @@ async def resume_stopped_benefit(
     if stop is None:
         raise BenefitStopReasonNotRecorded
     for undone in (stop, *_list_stops_quashed_with(case, entitlement, stop)):
-        await _undo_stop(work, case, entitlement, ReasonToStopBenefits(undone.ground, undone.arose, by), command.reason)
+        mistake = ReasonToStopBenefits(undone.ground, undone.arose, by)
+        await resume_chain(work, await load_chain(work, case, entitlement), mistake, command.reason)
+        await retract_ground_if_permanent(work, case, entitlement, mistake, command.reason)
 
 
 def _list_stops_quashed_with(case: Case, entitlement: Entitlement, stop: PaymentStop) -> list[PaymentStop]:
@@ -102,10 +104,10 @@ def _list_stops_quashed_with(case: Case, entitlement: Entitlement, stop: Payment
     return [other for other in others if other.ground == stop.ground and (other.ground, other.since) in quashed]
 
 
-async def _undo_stop(
+async def retract_ground_if_permanent(
     work: UnitOfWork, case: Case, entitlement: Entitlement, mistake: ReasonToStopBenefits, reason: str
 ) -> None:
-    await resume_chain(work, await load_chain(work, case, entitlement), mistake, reason)
+    """Retract it on the person, and resume their other benefits."""
     if recipient := await _load_recipient_if_stop_is_permanent(work, case, entitlement, mistake.ground):
         recipient.retract_mistaken_benefit_stop_reason(*mistake, work.now)
         await save_recipient_with_changed_stop_reasons(work, recipient)

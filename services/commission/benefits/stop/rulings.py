@@ -26,7 +26,8 @@ OBSTACLES = (InsufficientBudget, CallMoneyExceeded, MonthsAlreadyCoveredByLaterG
 
 async def was_ruling_handled(work: UnitOfWork, cases: list[Case], ruling: UUID) -> bool:
     """Return whether the ruling was carried out or queued, even if the request was rejected or a new stop followed."""
-    causes = {from_json(event.meta).get("cause") for case in cases for event in case.events.values()}
+    own_events = (event for case in cases for event in case.events.values() if event.source == case.service)
+    causes = {from_json(event.meta).get("cause") for event in own_events}
     requests = [ConfirmationRequest.create_id(uuid5(ruling, case.subject)) for case in cases]
     return str(ruling) in causes or await work.store.find_existing_stream(requests) is not None
 
@@ -38,14 +39,9 @@ async def carry_out_or_queue_ruling(
     ruling: UUID,
 ) -> None:
     """Queue the `requests` instead under the policy `four-eyes`, or if there is an obstacle."""
-    if not await is_confirmation_required(work, requests[0].proposal.provider):
-        try:
-            await run_command_without_commit(work, carry_out)  # a refusal comes halfway, and must leave nothing behind
-        except OBSTACLES:
-            pass
-        else:
-            await carry_out(work)
-            return
+    if not (await is_confirmation_required(work, requests[0].proposal.provider) or await has_obstacle(work, carry_out)):
+        await carry_out(work)
+        return
     for request in requests:
         request_id, proposal = uuid5(ruling, str(request.proposal.application)), request.proposal
         await queue_for_confirmation(
@@ -54,3 +50,12 @@ async def carry_out_or_queue_ruling(
                 request_id, proposal, request.command, request.recipient, request.requested_by, work.now
             ),
         )
+
+
+async def has_obstacle(work: UnitOfWork, carry_out: Callable[[UnitOfWork], Awaitable[str]]) -> bool:
+    """Rehearse the ruling, because a refusal comes halfway and must leave nothing behind."""
+    try:
+        await run_command_without_commit(work, carry_out)
+    except OBSTACLES:
+        return True
+    return False

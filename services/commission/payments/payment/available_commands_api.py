@@ -9,6 +9,7 @@ from fastapi import APIRouter, Request
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.confirmation.handlers import load_confirmation_request
 from services.commission.benefits.entitlement.api import EntitlementId, OfficialOrAuditorCaller
+from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.payer import load_payer
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.payments.payment.api import AWAIT_ENTITLEMENTS_PROJECTION
@@ -60,7 +61,8 @@ async def list_entitlement_commands(
     work = await begin_unit_of_work_for_reading(request, caller)
     case, loaded_entitlement = await load_entitlement_with_case(work, entitlement)
     require_may_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(case.registered.provider))
-    offers = offer_entitlement_commands(case, loaded_entitlement, case.calendar.to_local_date(work.now), language)
+    chain = await load_chain(work, case, loaded_entitlement)
+    offers = offer_entitlement_commands(chain, loaded_entitlement, case.calendar.to_local_date(work.now), language)
     commands = await add_confirmation_commands(
         work, caller, case.registered.provider, offers, lambda queued: queued.entitlement == entitlement, language
     )

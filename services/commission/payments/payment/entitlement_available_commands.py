@@ -6,6 +6,7 @@ from decimal import Decimal
 from typing import Any
 
 from services.commission.benefits.entitlement import api
+from services.commission.benefits.entitlement.chain import BenefitChain
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import get_payee
 from services.commission.benefits.entitlement.refusals import BenefitAlreadyStopped, ReturnAlreadyRecorded
@@ -22,8 +23,9 @@ NUMBER_CHOICE_SCHEMA = {"type": "string", "send_blank": True}
 
 
 def offer_entitlement_commands(
-    case: Case, entitlement: Entitlement, today: date, language: Language
+    chain: BenefitChain, entitlement: Entitlement, today: date, language: Language
 ) -> Iterator[CandidateCommand]:
+    case = chain.case
     if entitlement.annulled or get_payee(case, entitlement).is_personal_data_erased:
         return
     path_params, grounds = {"entitlement": entitlement.key}, get_titles_of_reasons_to_stop_benefit(case, language)
@@ -35,7 +37,7 @@ def offer_entitlement_commands(
         yield CandidateCommand("name-account", api.set_bank_account, path_params, example={"iban": "KZ"})
         yield CandidateCommand("record-payment", api.record_benefit_payment, path_params, summary_values=due)
         yield CandidateCommand("choose-cash", api.choose_cash_payment, path_params)
-    returnable = list(filter(entitlement.can_be_returned, entitlement.unreturned_payments))
+    returnable = chain.list_returnable_payments(entitlement)
     if returnable and not is_granted_in_kind(case):
         yield _offer_to_record_returned_payment(case, entitlement, returnable, today)
     yield from _offer_to_settle_returns(case, entitlement)

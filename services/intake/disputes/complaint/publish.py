@@ -26,7 +26,9 @@ def _translate(event: DomainEvent, aggregate: Complaint) -> Iterator[PublicFact]
     match event:
         case Complaint.ComplaintFiled(filing=filing, deadlines=deadlines, at=at):
             late = filing.complain_by is not None and filing.received_at > filing.complain_by
-            yield ComplaintRegistered(happened_at=at, complaint=complaint, late=late, **dict(filing), **dict(deadlines))
+            yield ComplaintRegistered(
+                happened_at=at, complaint=complaint, late=late, covers_chain=True, **dict(filing), **dict(deadlines)
+            )
         case Complaint.SentToHigherBody(to=to, at=at):
             yield ComplaintPassedOn(happened_at=at, complaint=complaint, to=to)
         case Complaint.AnswerTimeExtended(reason=reason, answer_by=answer_by, because=because, at=at):
