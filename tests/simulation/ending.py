@@ -75,8 +75,9 @@ class Ending:
         for names in (FORWARD_COMMANDS, LAST_RESORT_COMMANDS):
             if await self._do(await self.progress.find_next_step(case, names)):
                 return True
-        if await self._do(await self.progress.find_command("official", f"commission {case.name}", CORRECTIONS)):
-            return True
+        for official in OFFICIALS:
+            if await self._do(await self.progress.find_command(official, f"commission {case.name}", CORRECTIONS)):
+                return True
         for other in others:
             if await self._do(await self.progress.find_next_step(other, ("admit", "send-materials"))):
                 return True

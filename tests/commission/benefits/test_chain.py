@@ -242,7 +242,7 @@ class TestStops:
             await office.post_ok(EXECUTOR, f"/entitlements/{new}/returns", sum="100")
 
     async def test_another_services_reaction_to_a_ruling_does_not_carry_it_out(self, district: District) -> None:
-        case, ruling = await load_current_case(district, await district.create_grant(0)), uuid4()
+        case, ruling = await load_current_case(district, await district.create_grant(0, "index")), uuid4()
         work, handled = await district.office.node.begin_unit_of_work(), {}
         for source in ("notification", "commission"):
             caused = CaseEvent(uuid4(), source, 99, "", PaymentHeld(happened_at=work.now), f'{{"cause": "{ruling}"}}')
