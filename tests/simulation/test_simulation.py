@@ -15,6 +15,7 @@ from tests.support.variations import variations
 
 HISTORIES = Path(__file__).with_name("histories")
 ENDING_WITH_A_REFUSED_MOVE = {"successor-stays-in-the-register"}
+FOUND_BY_THE_INSPECTION = {"annulled-grant-leaves-the-received-benefits"}
 
 pytestmark = pytest.mark.server
 
@@ -40,7 +41,7 @@ def assert_invariants_held(history: History) -> None:
 @pytest.mark.parametrize("name", sorted(path.stem for path in HISTORIES.glob("*.yaml")))
 async def test_shrunk_history_keeps_the_invariants(office: Office, name: str) -> None:
     moves = load_history(name)
-    history = await replay(office, moves, "ending")
+    history = await replay(office, moves, "inspection" if name in FOUND_BY_THE_INSPECTION else "ending")
     assert_invariants_held(history)
     assert history.moves == (moves[:-1] if name in ENDING_WITH_A_REFUSED_MOVE else moves)
 

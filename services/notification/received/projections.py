@@ -7,7 +7,9 @@ from uuid import UUID
 from shared.case.annulment import is_annulment_pending_or_done
 from shared.case.money.payment_status import get_latest_payment_change_per_recipient
 from shared.case.projections import ProjectionContext, load_projection_context
+from shared.contracts.case import WithdrawalDeclined
 from shared.contracts.commission import ApplicationDetermined
+from shared.contracts.intake import WithdrawalRequested
 from shared.contracts.money import ShareChanged
 from shared.contracts.people import PeopleGranted, PeopleListed
 from shared.kernel.projections.projection import Projection, ReadModelRows
@@ -24,15 +26,20 @@ create table {table}(
 create index on {table}(person, day desc);
 """
 SELECT_BENEFITS_BY_PERSON_SQL = "select * from views.received where person = $1 order by day desc limit 100"
+BATCH_EVENT_NAMES = {PeopleGranted.name(), ShareChanged.name()}
+CASE_EVENT_NAMES = {ApplicationDetermined.name(), WithdrawalRequested.name(), WithdrawalDeclined.name()}
+"""An annulment is a request to withdraw the application."""
 
 
 def affects_received_benefits(row: EventRow) -> bool:
-    return row.type in (PeopleGranted.name(), ShareChanged.name(), ApplicationDetermined.name())
+    return row.type in BATCH_EVENT_NAMES or row.type in CASE_EVENT_NAMES
 
 
 def build_benefit_read_model_rows(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
-    if not any(row.type == ApplicationDetermined.name() for row in rows):
+    if any(row.type in BATCH_EVENT_NAMES for row in rows):
         return _build_rows_for_recipient_batch(subject, rows, context)
+    if not any(row.type == ApplicationDetermined.name() for row in rows):
+        return []
     case = context.get_case("notification", subject, rows)
     determination = case.get_latest_event(ApplicationDetermined)
     if (
@@ -83,7 +90,7 @@ RECEIVED_BENEFITS_PROJECTION = Projection(
     load_projection_context,
     build_benefit_read_model_rows,
     person_column="person",
-    fold_version=4,
+    fold_version=5,
 )
 
 

@@ -1,0 +1,3 @@
+- {do: register, at: counter direct, enter: {applicant.number: person-1, project.happened_on: printed-today, project.title: A}, name: A}
+- {do: grant-service, at: commission A}
+- {do: annul-registration, at: intake A}
