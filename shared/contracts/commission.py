@@ -217,12 +217,14 @@ class GrantStopped(BenefitEvent):
     """A granted benefit was stopped: from the day `since`, no money is paid and a granted right is no longer valid.
 
     `ground` is the code of the legal reason for stopping, as defined in the procedure. `owed` is the overpaid amount.
+    `entered_at` is before `happened_at` if the stop comes into force because another was undone. Earlier releases lack it.
     """
 
     ground: SensitiveText
     since: date
     owed: SensitiveText
     explains_complaint: ExplainsComplaint = False
+    entered_at: Instant | None = None
 
 
 class MoneyReturned(BenefitEvent):

@@ -37,10 +37,14 @@ async def complain(office: CommissionDriver, application: UUID, about: Complaint
 
 
 async def decide(
-    office: CommissionDriver, application: UUID, filed: ComplaintRegistered, outcome: ComplaintOutcome = "cancelled"
+    office: CommissionDriver,
+    application: UUID,
+    filed: ComplaintRegistered,
+    outcome: ComplaintOutcome = "cancelled",
+    at: datetime = AT,
 ) -> None:
     decided = ComplaintDecided(
-        happened_at=AT, complaint=filed.complaint, about=filed.about, outcome=outcome, decided_by="court"
+        happened_at=at, complaint=filed.complaint, about=filed.about, outcome=outcome, decided_by="court"
     )
     await _deliver(office, application, decided)
 

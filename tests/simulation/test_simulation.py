@@ -15,7 +15,7 @@ from tests.support.variations import variations
 
 HISTORIES = Path(__file__).with_name("histories")
 ENDING_WITH_A_REFUSED_MOVE = {"successor-stays-in-the-register"}
-FOUND_BY_THE_INSPECTION = {"annulled-grant-leaves-the-received-benefits"}
+FOUND_BY_THE_INSPECTION = {"annulled-grant-leaves-the-received-benefits", "return-that-stops-a-chain-is-reconciled"}
 
 pytestmark = pytest.mark.server
 

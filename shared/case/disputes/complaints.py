@@ -187,15 +187,19 @@ def find_contested_decision_to_stop_benefit(case: Case, complaint: CaseComplaint
 def is_benefit_resumption_awaited(case: Case, complaint: CaseComplaint) -> bool:
     """Return whether a complaint against stopping a benefit was upheld, but the benefit has not been resumed yet.
 
-    Return False while a different stop is in force. A revocation, too, only postpones the resumption until it is undone.
-    A complaint against a revocation counts too.
+    Return False while a different stop is in force, or one that was entered after the ruling. A revocation only postpones
+    the resumption until it is undone. A complaint against a revocation counts too.
     """
     if complaint.about == "revocation":
         return complaint.outcome == "cancelled" and _is_still_revoked(case, complaint)
     if (stop := find_stop_quashed_before_resumption(case, complaint)) is None or is_money_revoked(case):
         return False
-    *_, in_force = stop, *_list_changes_since_contested_stop(case, complaint)
-    return isinstance(in_force, GrantStopped) and (in_force.ground, in_force.since) == (stop.ground, stop.since)
+    later = [one for one in _list_changes_since_contested_stop(case, complaint) if isinstance(one, GrantStopped)]
+    if later and (entered_at := later[-1].entered_at):
+        if entered_at > complaint.decisions[-1].happened_at:
+            return False
+        later = later[-1:]  # The contested stop may be in force again, after one that had replaced it.
+    return all((one.ground, one.since) == (stop.ground, stop.since) for one in later)
 
 
 def find_stop_quashed_before_resumption(case: Case, complaint: CaseComplaint) -> GrantStopped | None:

@@ -228,6 +228,18 @@ class TestStops:
         await office.post_ok(EXECUTOR, f"/entitlements/{grant}/resumption", ground="institution", reason="-")
         assert list_quashed_stops_awaiting_resumption(await load_current_case(district, grant))
 
+    async def test_new_report_after_a_ruling_is_not_quashed(self, district: District) -> None:
+        office, grant = district.office, await district.create_grant(0, "monthly", count="100")
+        district.set_date(6, 20)
+        await stop(district, grant, "moved-away", "2016-05-15")
+        filed = await complain(office, grant, "stop")
+        await stop(district, grant, "institution", "2016-06-15")
+        await office.post_ok(EXECUTOR, f"/entitlements/{grant}/resumption", ground="moved-away", reason="-")
+        await decide(office, grant, filed, at=office.clock.at)
+        district.set_date(6, 21)
+        await stop(district, grant, "moved-away", "2016-05-16")
+        assert not list_quashed_stops_awaiting_resumption(await load_current_case(district, grant))
+
     async def test_return_is_not_offered_once_a_successor_has_its_repayment(self, district: District) -> None:
         office, old = district.office, await district.create_grant(0, "once", count="1000")
         await district.issue_pay_list()

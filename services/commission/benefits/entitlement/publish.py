@@ -152,7 +152,8 @@ def _translate_change(event: DomainEvent, entitlement: Entitlement, now: datetim
         case Entitlement.BenefitResumed(at=at, stop=undone) if ground and since and (since, ground) <= undone[:2]:
             return StandingChanged(happened_at=at)
         case Entitlement.BenefitStopped(at=at) | Entitlement.BenefitResumed(at=at) if ground and since:
-            return GrantStopped(happened_at=at, ground=ground, since=since, owed=standing.owed)
+            entered_at = entitlement.stop_times[min(entitlement.stops)]
+            return GrantStopped(happened_at=at, ground=ground, since=since, owed=standing.owed, entered_at=entered_at)
         case Entitlement.BenefitResumed(at=at):
             return GrantResumed(happened_at=at)
         case Entitlement.BenefitGrantedAgain():

@@ -137,6 +137,8 @@ def _iter_states_with_whole_grant(
     if not (second_payments or standing or (stops and any(entry.kind == "repaid" for entry in entries))):
         yield entries
     first_change = min([*second_payments, *(row.position for row in stops)], default=None)
+    if changing := next((row for row in rows if row.position == first_change), None):  # A commit is posted whole.
+        first_change = min(row.position for row in rows if row.tx == changing.tx)
     if first_change and _find_position_of_last_decision(sources, subject, cases) < first_change:
         yield [entry for entry in entries if entry.position < first_change]
 

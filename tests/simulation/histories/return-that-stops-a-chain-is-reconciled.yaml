@@ -1,0 +1,12 @@
+- {do: register, at: counter direct, enter: {applicant.number: person-1, project.happened_on: printed-today, project.title: A}, name: A}
+- {do: grant-service, at: commission A, enter: {what: living-alone, count: '40'}}
+- {do: notify, at: notification A}
+- {do: draw-pay-list, at: payments}
+- {do: complain, by: applicant, at: intake A}
+- {do: satisfy-complaint, at: intake A}
+- {do: grant-service, at: commission A2, enter: {what: living-alone, count: '70'}}
+- {do: notify, at: notification A2}
+- {do: record-payment, at: benefit A2}
+- {do: wait, enter: {days: 1}}
+- {do: tell-circumstance, at: payments, enter: {ground: unreliable-data}}
+- {do: bank, enter: {outcome: returned}}
