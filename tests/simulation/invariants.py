@@ -10,6 +10,7 @@ from services.intake.agencies.feed.projections import FEED_NAME
 from shared.case.annulment import is_annulled
 from shared.case.case import Case
 from shared.case.disputes.complaints import (
+    CaseComplaint,
     find_contested_decision_to_stop_benefit,
     is_benefit_resumption_awaited,
     list_complaints,
@@ -159,22 +160,31 @@ def _check_no_quashed_ground_applies(player: Player, chain: Chain) -> None:
     stops = [e for e in events if isinstance(e.body, GrantStopped) and not e.body.standing.is_revoked]
     busy_times = {event.at for event in events}
     for audited in chain:
-        for quashed, ruled_at in _iter_undone_quashed_stops(audited.case):
-            alike = (s for s in stops if (s.body.ground, s.body.since) == (quashed.ground, quashed.since))
-            if again := next((stop for stop in alike if stop.at > ruled_at), None):
-                reports = [s.at for s in player.sent if _reports(player.world, s, quashed.ground, audited)]
-                is_new = any(at <= again.at and (at > ruled_at or at not in busy_times) for at in reports)
-                require(is_new, "quashed-stop-is-back", f"{audited.known.chain} is stopped again for {quashed.ground}")
+        for complaint, quashed in _iter_quashed_stops(audited.case):
+            ruled_at = complaint.ended_at
+            for again in stops:
+                is_alike = (again.body.ground, again.body.since) == (quashed.ground, quashed.since)
+                if is_alike and again.at > ruled_at and not _awaited_resumption(audited.case, complaint, again.at):
+                    reports = [s.at for s in player.sent if _reports(player.world, s, quashed.ground, audited)]
+                    is_new = any(at <= again.at and (at > ruled_at or at not in busy_times) for at in reports)
+                    message = f"{audited.known.chain} is stopped again for {quashed.ground}"
+                    require(is_new, "quashed-stop-is-back", message)
 
 
-def _iter_undone_quashed_stops(case: Case) -> Iterator[tuple[GrantStopped, datetime]]:
-    """Leave out a stop that was taken back before the ruling, and one whose undoing is an official's open task."""
+def _iter_quashed_stops(case: Case) -> Iterator[tuple[CaseComplaint, GrantStopped]]:
+    """Leave out a stop that was taken back before the ruling."""
     resumptions = [event.at for event in case.events.values() if isinstance(event.body, GrantResumed)]
     for complaint in list_complaints(case):
-        stop, ruled_at = find_contested_decision_to_stop_benefit(case, complaint), complaint.ended_at
-        is_undone = stop and complaint.outcome == "cancelled" and not is_benefit_resumption_awaited(case, complaint)
-        if is_undone and not any(stop.happened_at < at < ruled_at for at in resumptions):
-            yield stop, ruled_at
+        stop = find_contested_decision_to_stop_benefit(case, complaint) if complaint.outcome == "cancelled" else None
+        if stop and not any(stop.happened_at < at < complaint.ended_at for at in resumptions):
+            yield complaint, stop
+
+
+def _awaited_resumption(case: Case, complaint: CaseComplaint, at: datetime) -> bool:
+    """Return whether undoing the quashed stop was an official's open task at that time."""
+    return is_benefit_resumption_awaited(
+        case.copy_with_events([e for e in case.events.values() if e.at <= at]), complaint
+    )
 
 
 def _reports(world: World, sent: SentCommand, ground: str, about: AuditedCase) -> bool:
