@@ -2,15 +2,17 @@
 
 import fcntl
 import os
+import signal
 import time
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import IO
 
 from deploy.postgres.folders import make_private_folder
 
 LOCK_FILE = "postgres/lock"
+CLEAN_SHUTDOWN_SECONDS = 10
 
 
 class PostgresAlreadyRunning(RuntimeError):
@@ -34,9 +36,11 @@ def lock_data_folder(home: Path) -> Iterator[IO[str]]:
             lock.seek(0)
             owner = int(lock.read() or 0)
             # If the owner was killed, its children are shutting down, so it is worth waiting.
-            timeout_seconds = 1 if owner and Path(f"/proc/{owner}").exists() else 20
-            if time.monotonic() - started_at > timeout_seconds:
+            is_owner_alive, waited = owner and Path(f"/proc/{owner}").exists(), time.monotonic() - started_at
+            if waited > (1 if is_owner_alive else 20):
                 raise PostgresAlreadyRunning(home, owner)
+            if not is_owner_alive and waited > CLEAN_SHUTDOWN_SECONDS:
+                _end_orphaned_server((home / LOCK_FILE).with_name("data"))
             time.sleep(0.02)
         lock.truncate(0)
         lock.write(str(os.getpid()))
@@ -51,6 +55,14 @@ def find_pid_holding_data_folder_lock(home: Path) -> int | None:
     with (home / LOCK_FILE).open() as lock:
         owner = 0 if _try_lock(lock) else int(lock.read() or 0)
     return owner if owner and Path(f"/proc/{owner}").exists() else None
+
+
+def _end_orphaned_server(data: Path) -> None:
+    """Shut PostgreSQL down immediately. Its clean shutdown can hang if it begins during the recovery from a crash."""
+    with suppress(OSError, ValueError):
+        pid = int((data / "postmaster.pid").read_text().partition("\n")[0])
+        if Path(f"/proc/{pid}/cwd").samefile(data):
+            os.kill(pid, signal.SIGQUIT)
 
 
 def _try_lock(lock: IO[str]) -> bool:
