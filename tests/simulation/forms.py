@@ -16,6 +16,8 @@ NEVER_FILLED = {"signature", "at", "same_person", "same_people", "happened_on", 
 UUID_PATTERN = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 PLAIN_VALUE_BY_FIELD = {"project.amount": "600000", "amount": "20000000", "count": "40", "starts_at": "soon"}
 MAX_INTEGER = 10
+MAX_NAMED_EXPERTS = 2
+"""The others can replace those who declare a conflict of interest. Nobody is hired during a history."""
 VARIATION_CHANCE = 0.75
 OPTIONAL_FIELD_CHANCE = 0.3
 
@@ -81,8 +83,8 @@ def _fill_documents(schema: Json) -> Any:
 def _fill_list(schema: Json, path: str) -> list[Any]:
     if schema.get("format") == "people":
         return []
-    if path == "experts":  # The others can replace one who declares a conflict of interest.
-        return list_choices(schema["items"])[:2]
+    if path == "experts":
+        return list_choices(schema["items"])[:MAX_NAMED_EXPERTS]
     return list_choices(schema["items"]) or [fill_plainly(schema["items"], {}, path)]
 
 
@@ -136,7 +138,8 @@ class Variations:
             return choose(choices)
         if schema.get("type") == "array":
             choices = _name_choices(schema["items"])
-            return self.random.sample(choices, self.random.randint(1, len(choices))) if choices else None
+            most = MAX_NAMED_EXPERTS if name == "experts" else len(choices)
+            return self.random.sample(choices, self.random.randint(1, most)) if choices else None
         if schema.get("type") == "boolean":
             return choose((True, False))
         if schema.get("type") == "integer":

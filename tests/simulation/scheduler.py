@@ -9,9 +9,9 @@ from string import ascii_uppercase
 
 from shared.case.disputes.complaints import list_complaints
 from shared.case.disputes.revocation import find_open_revocation_hearing
-from tests.simulation.forms import PEOPLE, SUMS
+from tests.simulation.forms import MAX_NAMED_EXPERTS, PEOPLE, SUMS
 from tests.simulation.moves import Move
-from tests.simulation.office import Json
+from tests.simulation.office import EXPERTS, Json
 from tests.simulation.player import COMMANDS_THAT_CHOOSE_A_BENEFIT, Player, needs_confirmation
 from tests.simulation.progress import ACTORS_BY_STEP_KIND, FORWARD_COMMANDS, OFFICIALS, Progress
 from tests.simulation.system import FAILPOINTS
@@ -196,6 +196,8 @@ class Scheduler:
         return WEIGHT_BY_COMMAND.get(command, 1) / (1 + self.tried[command])
 
     def _is_switched_off(self, command: str) -> bool:
+        if command == "declare-conflict" and self.tried[command] >= len(EXPERTS) - MAX_NAMED_EXPERTS:
+            return True
         return command not in FORWARD_COMMANDS and Random(f"{self.seed} {command}").random() < SWITCHED_OFF_SHARE
 
     async def _choose_place(self, case: KnownCase) -> tuple[str, str]:
