@@ -156,6 +156,9 @@ class Case:
             self.__dict__.pop("progress", None)
             self.cached_time_limits = None
 
+    def copy(self) -> "Case":
+        return self.copy_with_events(self.events.values())
+
     def copy_with_events(self, events: Iterable[CaseEvent]) -> "Case":
         """Return a copy of the case that contains only these events."""
         return Case(self.service, self.subject, events, self.registered, self.published)

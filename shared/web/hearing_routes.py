@@ -156,6 +156,17 @@ async def _record_delivery(
     return case.subject
 
 
+async def open_case_to_read_decision(request: Request, caller: Caller, application: UUID) -> tuple[UnitOfWork, Case]:
+    """Load a case for its applicant, or for an official who may read its decision. Log the official's access."""
+    work = await begin_unit_of_work_for_reading(request, caller)
+    case = await load_case(work, application)
+    if not can_act_for_applicant(case, caller, work.now):
+        require_may_read_case_part(caller, CasePart.DECISION, CaseAccessScope.from_case(case))
+        await log_data_access(request, caller, [application])
+    case.require_not_erased()
+    return work, case
+
+
 async def download_preliminary_decision(
     application: UUID,
     request: Request,
@@ -164,12 +175,7 @@ async def download_preliminary_decision(
         int | None, Query(ge=1, description="Counts this service's announcements. Default: the latest")
     ] = None,
 ) -> Response:
-    work = await begin_unit_of_work_for_reading(request, caller)
-    case = await load_case(work, application)
-    if not can_act_for_applicant(case, caller, work.now):
-        require_may_read_case_part(caller, CasePart.DECISION, CaseAccessScope.from_case(case))
-        await log_data_access(request, caller, [application])
-    case.require_not_erased()
+    work, case = await open_case_to_read_decision(request, caller, application)
     announcements = _list_refusals_announced_by_this_service(case)[:ordinal]
     if len(announcements) < (ordinal or 1):
         raise NotFound

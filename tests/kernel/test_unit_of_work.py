@@ -54,6 +54,17 @@ class TestUnitOfWorkCommit:
         await work.commit()
         assert (await begin_loan_work(store, vault).load_aggregate(Loan, "loan:abai")).days == 21  # 14 at first, and 7
 
+    async def test_rehearsal_sees_saved_changes_and_leaves_none(self, store: EventStore, vault: KeyVault) -> None:
+        await commit_new_loan(store, vault)
+        work = begin_loan_work(store, vault)
+        await renew_loan(work, "abai", 7)
+        rehearsal = work.begin_rehearsal()
+        await renew_loan(rehearsal, "abai", 2)
+        assert (await rehearsal.load_aggregate(Loan, "loan:abai")).days == 14 + 7 + 2
+        await renew_loan(work, "abai", 1)
+        await work.commit()
+        assert (await begin_loan_work(store, vault).load_aggregate(Loan, "loan:abai")).days == 14 + 7 + 1
+
     async def test_second_commit_on_the_same_version_conflicts(self, store: EventStore, vault: KeyVault) -> None:
         await commit_new_loan(store, vault)
         first, second = begin_loan_work(store, vault), begin_loan_work(store, vault)

@@ -6,6 +6,7 @@ integration events, which are written in the same transaction.
 
 import json
 from collections.abc import Callable, Iterable, Sequence, Set
+from copy import deepcopy
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from functools import partial
@@ -71,6 +72,8 @@ class EventObserver(Protocol):
     """
 
     def add_event(self, event_id: UUID, version: int, event: PublicFact) -> None: ...
+
+    def copy(self) -> "EventObserver": ...
 
 
 EventTranslator = Callable[[DomainEvent, Any, "UnitOfWork"], Iterable[tuple[str, PublicFact]]]
@@ -241,6 +244,25 @@ class UnitOfWork:
     @property
     def key_ring(self) -> KeyRing:
         return self._keys
+
+    def begin_rehearsal(self) -> "UnitOfWork":
+        """Return a unit of work for trying a handler. It sees what this one has saved, and must not be committed."""
+        changed = {row.stream for row in self.pending_rows}
+        return UnitOfWork(
+            self.store,
+            self.service,
+            self.vault,
+            self.now,
+            self.actor,
+            loaded_subjects={
+                subject: cast("EventObserver", loaded).copy()
+                for subject, loaded in self.loaded_subjects.items()
+                if self._get_integration_event_stream_name(subject) in changed
+            },
+            _aggregates={stream: deepcopy(loaded) for stream, loaded in self._aggregates.items() if stream in changed},
+            _stream_heads={stream: self._stream_heads[stream] for stream in changed},
+            _keys=self._keys,
+        )
 
     # -- writing
 

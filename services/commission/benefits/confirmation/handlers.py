@@ -48,7 +48,7 @@ async def run_command_without_commit(
     This raises a command's errors before the command is queued, so that its author sees them instead of the second
     official.
     """
-    rehearsal = UnitOfWork(work.store, work.service, work.vault, work.now, work.actor)
+    rehearsal = work.begin_rehearsal()
     result = await handler(rehearsal)
     work.actor = rehearsal.actor
     return result, bool(rehearsal.pending_rows)
