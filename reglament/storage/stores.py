@@ -147,5 +147,5 @@ async def _prepare_demo_clock_database(cluster: PostgresCluster) -> None:
         await connection.execute(f"grant select, update on clock to {cluster.database_name_prefix}demonstration")
         await connection.execute(CREATE_FILLING_TABLE_SQL)
         await connection.execute(
-            f"grant select, insert, update on filling to {cluster.database_name_prefix}demonstration"
+            f"grant select, insert, update on filling, periods to {cluster.database_name_prefix}demonstration"
         )

@@ -9,7 +9,7 @@ import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from shared.calendar.clock import SystemClock
-from shared.kernel.runtime.demonstration_clock import DemonstrationClock
+from shared.kernel.runtime.demonstration_clock import CURRENT_ACCOUNT, DemonstrationClock
 
 START_TIME = datetime(2019, 11, 25, 3, tzinfo=UTC)
 MARCH_2019 = datetime(2019, 3, 20, 4, tzinfo=UTC)
@@ -78,6 +78,27 @@ class TestDemonstrationClock:
         again = DemonstrationClock(pool)
         await again.initialize(START_TIME)
         assert START_TIME - 14 * DAY < await again.now() < START_TIME - 13 * DAY
+
+    async def test_period_keeps_the_latest_time_for_its_own_people(self, clock: DemonstrationClock, pool: Pool) -> None:
+        account, later = uuid4(), START_TIME + 1000 * DAY
+        await clock.save_period(MARCH_2019 - DAY, START_TIME, [account])
+        await clock.set_period_time(MARCH_2019)
+        for moment in (MARCH_2019 + 3 * DAY, MARCH_2019 + DAY, later):
+            await clock.set_time(moment)
+        reader = DemonstrationClock(pool)
+        assert later <= await reader.now() < later + DAY
+        assert (reader.find_end_of_past_periods(later), reader.find_end_of_past_periods(MARCH_2019)) == (
+            START_TIME,
+            None,
+        )
+        token = CURRENT_ACCOUNT.set(account)
+        try:
+            assert MARCH_2019 + 3 * DAY <= await reader.now() < MARCH_2019 + 4 * DAY
+            await pool.execute("update clock set last_read = last_read - interval '14 days'")
+            await reader.initialize(START_TIME)
+            assert MARCH_2019 - 11 * DAY < await reader.now() < MARCH_2019 - 10 * DAY
+        finally:
+            CURRENT_ACCOUNT.reset(token)
 
     async def test_concurrent_starts_create_one_demo_clock(self, pool: Pool) -> None:
         await asyncio.gather(*(DemonstrationClock(pool).initialize(START_TIME) for _ in range(4)))

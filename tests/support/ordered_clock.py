@@ -18,7 +18,7 @@ class OrderedClock(DemonstrationClock):
         super().__init__(pool)
         self._moment, self._readings = moment, count(1)
 
-    async def now(self) -> datetime:
+    async def read_shared_time(self) -> datetime:
         return self._moment.astimezone(UTC).replace(microsecond=0) + timedelta(microseconds=next(self._readings))
 
     async def set_time(self, moment: datetime) -> None:

@@ -16,6 +16,7 @@ from shared.case.loading import load_case
 from shared.contracts.topics import READERS
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
+from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.kernel.store.event_store import OWN_INTEGRATION_EVENTS_FILTER, START_POSITION, Conflict, EventStorePosition
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, find_checkpoint
 from shared.telemetry.log import log_failure
@@ -53,7 +54,10 @@ async def escalate_overdue_actions(node: ServiceNode) -> int:
     """
     if not await have_other_services_events_arrived(node, load_escalation_rules().grace_period):
         return 0
-    before, written, last = await node.clock.now() - load_escalation_rules().grace_period, 0, FIRST_PAGE_KEY[:2]
+    now, written, last = await node.clock.now(), 0, FIRST_PAGE_KEY[:2]
+    if isinstance(node.clock, DemonstrationClock) and (since := node.clock.find_end_of_past_periods(now)):
+        last = since, ""
+    before = now - load_escalation_rules().grace_period
     while page := await fetch_missed_deadlines_to_escalate(node.store, before, last):
         applications = sorted({application for _, application in page})
         with start_span("escalate", subjects=applications):

@@ -9,6 +9,7 @@ import json
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
+from datetime import datetime
 from uuid import UUID
 
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -62,13 +63,15 @@ class _EventHandlerBatchOutcome:
 class EventHandlerRunner:
     """Runs all of one service's event handlers (reactions) under one checkpoint.
 
-    `reactions` maps event names to handlers.
+    `reactions` maps event names to handlers. `choose_time` returns the legal time of a reaction, given that of its
+    batch and the event's data. They differ only in a demo.
     """
 
     name: str
     store: EventStore
     begin_work: UnitOfWorkFactory
     reactions: Mapping[str, Reaction]
+    choose_time: Callable[[datetime, str], datetime] = lambda now, _: now
 
     async def run(self) -> None:
         await run_subscription(self.store, self.name, self.handle_events, event_filter=INTEGRATION_EVENTS_FILTER)
@@ -146,8 +149,9 @@ class EventHandlerRunner:
     ) -> _EventHandlerBatchOutcome:
         outcome, blocked = _EventHandlerBatchOutcome(await self.begin_work()), set(dead_subjects)
         await outcome.work.prefetch_events({row.subject for row in pending_rows if row.subject} - blocked)
+        batch_time = outcome.work.now
         for row in pending_rows:
-            subject = row.subject or ""
+            subject, outcome.work.now = row.subject or "", self.choose_time(batch_time, row.data)
             if subject in blocked:
                 if row.global_position not in held_positions:
                     outcome.holds.append(EventHoldBackRequest(subject, row.global_position, row.id))
