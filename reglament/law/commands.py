@@ -93,6 +93,7 @@ def draw(
     output: Annotated[
         Path | None, typer.Option("--output", "-o", metavar="FILE", help="Default: standard output.")
     ] = None,
+    contradictions: Annotated[bool, typer.Option(help="Mark and list the act's contradictions.")] = True,
 ) -> None:
     """Draw a procedure's diagram from the data that the services run. The PDF is an annex that is ready to print.
 
@@ -104,7 +105,7 @@ def draw(
         from reglament.law.draw import write_diagram
         from reglament.law.input import load_input_or_exit
 
-    load_input_or_exit(lambda: write_diagram(code, kind, file_format, lang, output), as_json=False)
+    load_input_or_exit(lambda: write_diagram(code, kind, file_format, lang, output, contradictions), as_json=False)
 
 
 @app.command("score")

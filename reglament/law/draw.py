@@ -25,7 +25,12 @@ CUSTOM_PROCEDURE_HINT_MESSAGE = "To draw your own procedure, give the path of it
 
 
 def write_diagram(
-    code: str, kind: DiagramKind, file_format: DiagramFormat | None, language: str, output: Path | None
+    code: str,
+    kind: DiagramKind,
+    file_format: DiagramFormat | None,
+    language: str,
+    output: Path | None,
+    with_contradictions: bool,
 ) -> None:
     """Write the diagram to the file, or else to standard output. Raises InvalidArgument or InvalidRegulation.
 
@@ -37,7 +42,7 @@ def write_diagram(
     extension = file_format or (_infer_format(output) if output else "svg")
     if extension == "pdf" and output is None and sys.stdout.isatty():
         raise InvalidArgument("a terminal cannot show a PDF; add -o FILE, or redirect the output")
-    content = _render_diagram(code, kind, extension, parse_language(language))
+    content = _render_diagram(code, kind, extension, parse_language(language), with_contradictions)
     try:
         if output is None:
             _print_bytes(content)
@@ -97,21 +102,27 @@ def _load_edition(code: str) -> RegulationEdition:
 
 
 @track_progress("Drawing the diagram")
-def _render_diagram(code: str, kind: DiagramKind, extension: DiagramFormat, language: Language) -> bytes:
+def _render_diagram(
+    code: str, kind: DiagramKind, extension: DiagramFormat, language: Language, with_contradictions: bool
+) -> bytes:
     """Render a procedure's diagram from its YAML files. If there are none locally, download it from the running installation."""
     try:
         edition = _load_edition(code)
     except InvalidArgument as unknown:
         is_code = PROCEDURE_CODE_PATTERN.fullmatch(code)
-        if is_code and (content := asyncio.run(_download_diagram(code, kind, extension, language))):
+        if is_code and (
+            content := asyncio.run(_download_diagram(code, kind, extension, language, with_contradictions))
+        ):
             return content
         raise InvalidArgument(f"{unknown}\n{CUSTOM_PROCEDURE_HINT_MESSAGE}") from None
     if kind not in list_diagram_kinds(edition):
         raise InvalidArgument(NO_PORTAL_STEPS_MESSAGE.format(code=edition.code))
-    return render_diagram_file(edition, kind, extension, language)
+    return render_diagram_file(edition, kind, extension, language, with_contradictions)
 
 
-async def _download_diagram(code: str, kind: DiagramKind, extension: str, language: Language) -> bytes | None:
+async def _download_diagram(
+    code: str, kind: DiagramKind, extension: str, language: Language, with_contradictions: bool
+) -> bytes | None:
     """Download a procedure's diagram from the running installation. Raises InvalidArgument.
 
     Return None if no installation is running, or if it does not have the procedure.
@@ -131,7 +142,8 @@ async def _download_diagram(code: str, kind: DiagramKind, extension: str, langua
         async with connected() as client:
             if all(diagram["kind"] != kind for diagram in (await client.get(path))["diagrams"]):
                 raise InvalidArgument(NO_PORTAL_STEPS_MESSAGE.format(code=code))
-            return (await client.file(f"{path}/{kind}?format={extension}&lang={language}"))[1]
+            query = f"format={extension}&lang={language}&contradictions={with_contradictions}"
+            return (await client.file(f"{path}/{kind}?{query}"))[1]
     except (Answered, NotServing, httpx.HTTPError) as error:
         if isinstance(error, Answered) and error.status == 404:
             return None

@@ -19,9 +19,14 @@ MEDIA_TYPE_BY_FORMAT: dict[DiagramFormat, str] = {
 
 
 def render_diagram_file(
-    edition: RegulationEdition, kind: DiagramKind, file_format: DiagramFormat, language: Language
+    edition: RegulationEdition,
+    kind: DiagramKind,
+    file_format: DiagramFormat,
+    language: Language,
+    with_contradictions: bool = True,
 ) -> bytes:
     diagram = build_diagram(edition, kind, language)
+    diagram = diagram if with_contradictions else diagram.without_contradictions()
     if file_format == "pdf":
         return render_diagram_as_pdf_annex(diagram, edition.act.adopted)
     return (render_bpmn if file_format == "bpmn" else render_svg_with_heading_and_legend)(diagram).encode()

@@ -1,7 +1,7 @@
 """The data model of a diagram, in one language and without coordinates: its lanes, nodes, edges and notes."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Literal, get_args
 
 from shared.texts.languages import Language
@@ -118,6 +118,9 @@ class Diagram:
 
     def get_lane_title(self, node: Node) -> str:
         return next((lane.title for lane in self.lanes if lane.code == node.lane), "")
+
+    def without_contradictions(self) -> "Diagram":
+        return replace(self, nodes=tuple(replace(node, contradictions=()) for node in self.nodes), contradictions=())
 
 
 def translate(key: str, language: Language, **params: object) -> str:

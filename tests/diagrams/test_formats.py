@@ -16,6 +16,7 @@ from typer.testing import CliRunner, Result
 from reglament.cli import app
 from shared.diagrams.bpmn import render_bpmn
 from shared.diagrams.build import build_diagram
+from shared.diagrams.formats import render_diagram_file
 from shared.diagrams.layout import lay_out_diagram
 from shared.diagrams.marks import NODE_MARK_STATES
 from shared.diagrams.model import DIAGRAM_KINDS, Diagram, DiagramKind, Edge, Lane, Node
@@ -208,3 +209,12 @@ class TestCommand:
         result = draw(*arguments)
         assert (result.exit_code, result.stdout) == (2, "")
         assert message in result.stderr
+
+
+def test_annex_can_leave_out_the_contradictions() -> None:
+    edition = get_editions()[GRANT]
+    note = " ".join(build_diagram(edition, "directory", "en").contradictions[0].text.split()[:4])
+    printed = [
+        " ".join(read_pages(render_diagram_file(edition, "directory", "pdf", "en", flag))) for flag in (True, False)
+    ]
+    assert [note in " ".join(text.split()) for text in printed] == [True, False]

@@ -67,12 +67,13 @@ async def download_procedure_diagram(
     language: RequestLanguage,
     file_format: Annotated[DiagramFormat, Query(alias="format")] = "svg",
     lang: Annotated[Language | None, Query(description="Replaces Accept-Language, which a link cannot set")] = None,
+    contradictions: Annotated[bool, Query(description="Whether to mark and list the act's contradictions")] = True,
 ) -> Response:
     """Download one diagram of a procedure. The interaction diagram returns 404 if the procedure has no portal steps."""
     if diagram not in list_diagram_kinds(published.edition):
         raise NotFound
     language = lang or language
-    content = await request.app.state.diagram_files.load(published, diagram, file_format, language)
+    content = await request.app.state.diagram_files.load(published, diagram, file_format, language, contradictions)
     name = f"{published.edition.code.replace('/', '_')}_{diagram}_{language}.{file_format}"
     headers = {
         "Content-Disposition": f'attachment; filename="{name}"',
