@@ -41,6 +41,12 @@ CHECK_MARKUP_JS = f"""async ([markup, axeOptions]) => {{
   document.body.replaceChildren();  // This saves painting the page.
   return faults;
 }}"""
+MEASURE_CASE_JS = f"""markup => {{
+  ({SHOW_MARKUP_JS})(markup);
+  const status = document.querySelector('section.now .next-step')
+    ?? document.querySelector(':is(.complaint, section.now) h2');
+  return [status.getBoundingClientRect().bottom, document.documentElement.scrollHeight];
+}}"""
 
 
 class LayoutChecker:
@@ -62,6 +68,13 @@ class LayoutChecker:
     async def assert_variation_fits(self, page: PlainPage, width: int = 360) -> None:
         """Check a page whose template another test audits. Only an exhaustive run repeats the audit."""
         await self._check(page, width, is_audited=self._is_exhaustive)
+
+    async def assert_status_is_on_the_first_of_four_screens(self, page: PlainPage) -> None:
+        """Check an applicant's case on a phone, before anything is expanded."""
+        status, height = await (await self._get_tab(360)).evaluate(MEASURE_CASE_JS, page.response.text)
+        screen = VIEWPORT_HEIGHT_BY_WIDTH[360]
+        assert status <= screen, (page.response.url, status)
+        assert height <= 4 * screen, (page.response.url, height)
 
     async def _check(self, page: PlainPage, width: int, is_audited: bool) -> None:
         tab = await self._get_tab(width)

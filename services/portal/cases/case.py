@@ -18,7 +18,6 @@ from services.portal.cases.person import fetch_applicant_and_office
 from services.portal.disputes.complaint import COMPLAINT_COMMANDS, fetch_complaints
 from services.portal.disputes.hearing import HEARING_COMMANDS
 from services.portal.payments.contracts import fetch_contract_money
-from services.portal.regulations.diagrams.progress import render_case_progress_diagram
 from services.portal.visit import PortalRequestContext
 
 CONTRACTS_PATH = "/api/commission/v1/contracts"
@@ -61,7 +60,6 @@ async def case_page(visit: PortalRequestContext) -> Response:
         papers=papers,
         channels=channels,
         person=person,
-        figure=await render_case_progress_diagram(visit, state),
     )
 
 

@@ -171,3 +171,7 @@ result-mail-asked: {kk: "Іс аяқталғанда нәтиже эл. пошт
 result-mail-sending: {kk: "Нәтиже эл. поштаға жіберіліп жатыр.", ru: "Результат отправляется на эл. почту.", en: "The result is being sent by e-mail."}
 result-mail-sent: {kk: "Нәтиже туралы хат эл. поштаға жіберілді.", ru: "Письмо о результате отправлено на эл. почту.", en: "The e-mail about the result has been sent."}
 result-mail-failed: {kk: "Нәтижені эл. поштаға жеткізу мүмкін болмады. Мекенжайды тексеріңіз.", ru: "Результат не удалось доставить на эл. почту. Проверьте адрес.", en: "The result could not be delivered by e-mail. Check the address."}
+case-my-application: {kk: "Өтініш және құжаттар", ru: "Заявление и документы", en: "Application and documents"}
+way-done: {kk: "Орындалған қадамдар: {0}", ru: "Пройдено шагов: {0}", en: "Steps done: {0}"}
+way-ahead: {kk: "Алдағы қадамдар: {0}", ru: "Шагов впереди: {0}", en: "Steps ahead: {0}"}
+case-next-step: {kk: "Келесі қадам", ru: "Следующий шаг", en: "Next step"}

@@ -10,7 +10,6 @@ from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH
 from services.portal.formatting import PageFormatter
-from services.portal.regulations.diagrams.pages import render_public_service_diagrams
 from services.portal.visit import PortalRequestContext
 
 
@@ -67,7 +66,6 @@ async def public_service_page(visit: PortalRequestContext) -> Response:
         commands=commands,
         begin=begin,
         drafts=[draft for draft in drafts if draft["procedure"] == service["code"]],
-        figures=await render_public_service_diagrams(visit, service),
     )
 
 

@@ -134,6 +134,7 @@ diagram-contradictions: {kk: Сызбада белгіленген қайшыл�
 diagram-download: {kk: "Жүктеп алу:", ru: "Скачать:", en: "Download:"}
 diagram-see: {kk: Сызбадан қарау, ru: Посмотреть на схеме, en: See it in the diagram}
 
+diagrams-of-service: {kk: "Қызметтің схемалары", ru: "Схемы услуги", en: "Diagrams of the service"}
 diagram-of-case: {kk: Іс регламент сызбасында, ru: Дело на схеме регламента, en: The case in the regulation's diagram}
 diagram-of-case-how:
   kk: Сызба регламенттің осы іс қаралатын редакциясы бойынша салынған.

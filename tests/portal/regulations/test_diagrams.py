@@ -101,14 +101,14 @@ class TestProgressOfCase:
 
 
 class TestPictureOfCase:
-    def stub_case(self, *, is_intake_down: bool = False):
+    def stub_case(self):
         diagrams = [d.model_dump() for d in list_diagram_responses(EDITIONS[HARDSHIP].edition, "en")]
         state = build_state(History().build_case(), procedure=HARDSHIP, edition="old", number="SZK/1", way=[])
         state |= {"project": {"title": "Fire"}, "applicant": {}}
-        return stub_api(**{CASE_ID: JSONResponse(state), "diagrams": 503 if is_intake_down else {"diagrams": diagrams}})
+        return stub_api(**{CASE_ID: JSONResponse(state), "diagrams": {"diagrams": diagrams}})
 
     async def list_images(self, browser) -> list[tuple[str, str, str]]:
-        page = (await browser.get(f"/cases/{CASE_ID}?lang=en")).raise_for_status().text
+        page = (await browser.get(f"/cases/{CASE_ID}/diagram?lang=en")).raise_for_status().text
         return re.findall(r'<img src="(/diagrams/[^"]+)" width="(\d+)" height="(\d+)"', page)
 
     async def test_images_show_the_progress_at_the_size_that_the_page_reserved(self) -> None:
@@ -138,10 +138,6 @@ class TestPictureOfCase:
             "/diagrams/wide.svg?picture=ә",
         ):
             assert (await browser.get(wrong)).status_code == 404
-
-    async def test_page_opens_without_the_diagram_while_intake_is_down(self) -> None:
-        api, _ = self.stub_case(is_intake_down=True)
-        assert await self.list_images(portal_browser(api, session=fake_token(role="member"))) == []
 
 
 @pytest.mark.parametrize(("api_status", "status"), [(200, 200), (422, 404)])

@@ -1,29 +1,33 @@
-"""The diagrams on a service's public page, and their downloads."""
+"""The pages with a service's diagrams and with a case's progress on them, and their downloads."""
 
-from collections.abc import Mapping
-from typing import Any
-
-from markupsafe import Markup
 from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, ApiError
+from services.portal.cases.case import fetch_case_state
 from services.portal.regulations.diagrams.editions import fetch_diagrams
 from services.portal.regulations.diagrams.figure import render_published_diagram_html
 from services.portal.regulations.diagrams.pictures import Picture, serve_picture
+from services.portal.regulations.diagrams.progress import render_case_progress_diagram
 from services.portal.visit import PageRoute, PortalRequestContext
-from shared.diagrams.model import Diagram
 
 
-async def render_public_service_diagrams(
-    visit: PortalRequestContext, service: Mapping[str, Any]
-) -> list[tuple[Diagram, Markup]]:
-    procedure, edition, figures = service["code"], service["edition"], []
+async def service_diagrams_page(visit: PortalRequestContext) -> Response:
+    params, figures = visit.request.path_params, []
+    service = await visit.api.get(f"{INTAKE_API_PATH}/procedures/{params['act']}/{params['procedure']}")
+    procedure, edition = service["code"], service["edition"]
     for diagram in await fetch_diagrams(visit, procedure, edition):
         picture = Picture(
             procedure=procedure, edition=edition, kind=diagram.kind, language=visit.language, with_contradictions=True
         )
         figures.append((diagram, await render_published_diagram_html(visit, diagram, picture)))
-    return figures
+    return visit.render_page("regulations/diagrams/service.html", service=service, figures=figures)
+
+
+async def case_diagram_page(visit: PortalRequestContext) -> Response:
+    state = await fetch_case_state(visit, visit.request.path_params["application"])
+    if (figure := await render_case_progress_diagram(visit, state)) is None:
+        raise ApiError(404, {})
+    return visit.render_page("regulations/diagrams/case.html", state=state, figure=figure)
 
 
 async def download_diagram(visit: PortalRequestContext) -> Response:
@@ -38,6 +42,8 @@ async def download_diagram(visit: PortalRequestContext) -> Response:
 
 
 ROUTES: tuple[PageRoute, ...] = (
+    ("/cases/{application:uuid}/diagram", case_diagram_page, ()),
+    ("/services/{act}/{procedure}/diagrams", service_diagrams_page, ()),
     ("/services/{act}/{procedure}/diagrams/{diagram}.{format}", download_diagram, ()),
     ("/diagrams/{layout}.svg", serve_picture, ()),
 )

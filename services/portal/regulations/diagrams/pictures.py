@@ -34,10 +34,7 @@ class Picture(BaseModel):
 
     def remove_contradiction_notes_unless_requested(self, diagram: Diagram) -> Diagram:
         """Return the diagram without its notes on contradictions in the legal act, unless `with_contradictions` is set."""
-        if self.with_contradictions:
-            return diagram
-        nodes = tuple(replace(node, contradictions=()) for node in diagram.nodes)
-        return replace(diagram, nodes=nodes, contradictions=())
+        return diagram if self.with_contradictions else diagram.without_contradictions()
 
 
 def build_diagram_image_urls(visit: PortalRequestContext, picture: Picture) -> dict[str, str]:

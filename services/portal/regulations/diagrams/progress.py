@@ -1,4 +1,4 @@
-"""Shows a case's progress on the diagram of its procedure. It uses the state that the case page has already fetched."""
+"""Shows a case's progress on the diagram of its procedure."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
