@@ -19,13 +19,17 @@ from shared.texts.bundled_yaml import load_bundled_yaml
 from shared.texts.languages import Language
 from shared.texts.texts import TrilingualText
 
-DEMO_USER_BY_OPTIONAL_ACTION = {
+DEMO_USER_BY_ACTION_WITHOUT_STEP = {
     **dict.fromkeys(("withdraw", "decline", "correct-package", "bring"), "applicant"),
     "close": "head",
+    "name-experts": "institute-head",
+    "conclude": EXPERT_USERNAMES[0],
+    "pay-contract": "executor",
 }
-"""Which demo user performs each optional action, such as withdrawing. The procedure names no role for these actions."""
+"""Which demo user performs each action for which the procedure names no role, such as withdrawing."""
 DEMO_USERS_BY_GROUP_ACTION = {
     "examine": EXPERT_USERNAMES,
+    "give-opinions": EXPERT_USERNAMES,
     "decide": COMMISSION_MEMBER_USERNAMES,
     "score": COMMISSION_MEMBER_USERNAMES,
     "sign-protocol": COMMISSION_MEMBER_USERNAMES,
@@ -96,4 +100,4 @@ def _find_demo_user_for_action(act: ScriptedCaseAction, procedure: Procedure) ->
         return "executor"
     kinds = ("determine", "check", "decide") if act.do == "intend-refusal" else (act.do,)
     steps = (step for kind in kinds for _, step in procedure.steps.values() if step.kind == kind and not step.automatic)
-    return DEMO_USER_BY_OPTIONAL_ACTION.get(act.do) or DEMO_USERNAME_BY_ROLE[next(steps).role]
+    return DEMO_USER_BY_ACTION_WITHOUT_STEP.get(act.do) or DEMO_USERNAME_BY_ROLE[next(steps).role]

@@ -7,6 +7,10 @@ correct-package: {kk: "Түзетілген құжат тапсырылады", 
 send: {kk: "Материалдар сараптамаға жіберіледі", ru: "Материалы уходят на экспертизу", en: "The materials are sent for expert review"}
 bring: {kk: "Өтініш беруші сұралған құжатты әкеледі", ru: "Заявитель приносит документ, о котором просили", en: "The applicant brings the requested documents"}
 examine: {kk: "Сарапшылар жобаны бағалайды", ru: "Эксперты оценивают проект", en: "Experts assess the project"}
+name-experts: {kk: "Институт сарапшыларды тағайындайды", ru: "Институт назначает экспертов", en: "The institute names its experts"}
+give-opinions: {kk: "Әр сарапшы өз пікірін береді", ru: "Каждый эксперт даёт своё мнение", en: "Each expert gives an opinion"}
+conclude: {kk: "Жетекші сарапшы қорытындыға қол қояды", ru: "Ведущий эксперт подписывает заключение", en: "The lead expert signs the conclusion"}
+pay-contract: {kk: "Грант төленеді", ru: "Грант выплачивают", en: "The grant is paid"}
 pass-on: {kk: "Құжаттар келесі лауазымды адамға жіберіледі", ru: "Документы передают дальше", en: "The documents are forwarded to the next office"}
 inquire: {kk: "Құжаттардың толықтығы қаралады", ru: "Смотрят, все ли документы на месте", en: "An official checks whether a document is missing"}
 compute-income: {kk: "Отбасының орташа табысы есептеледі", ru: "Считают среднедушевой доход семьи", en: "The household's income per person is calculated"}

@@ -1,35 +1,38 @@
-"""Demo API at `/api/demonstration/v1`: log in with one click, move the simulated clock, play example cases,
-and fill an office with cases.
+"""Demo API at `/api/demonstration/v1`: open a story, log in with one click, move the simulated clock, play example
+cases, and fill an office with cases.
 
 Only a demo installation has these routes. They need no authentication, because all demo users are fictional.
 """
 
-from typing import Annotated
 from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request, Response
 from pydantic import BaseModel, Field
 
 from reglament.demo import legal_clock
+from reglament.demo.delivered_events import DeliveredEventResponse, fetch_delivered_events
 from reglament.demo.demonstration import DemoSession
-from reglament.demo.filling.example_office import choose_sample_cases_and_competitions, load_example_office
-from reglament.demo.filling.office import load_demo_office
+from reglament.demo.filling.example_office import choose_sample_cases_and_competitions
 from reglament.demo.filling.schemas import DemoOfficeResponse, FillingResponse, FillOffice
-from reglament.demo.filling.staff import find_office_by_username
+from reglament.demo.filling.story_staff import find_story_by_username, load_staff_by_story
 from reglament.demo.login import request_certificate_session, request_demo_session
 from reglament.demo.people import DEMO_USERS
+from reglament.demo.periods import StoryWithOffice
 from reglament.demo.playback import ExampleCasePlayback
+from reglament.demo.request_values import RequestLanguage, ServerUrl
 from reglament.demo.schemas import (
     DemoUserResponse,
     ExampleCasePlaybackResponse,
+    PlaybackCabinetResponse,
     ProcedureExampleCasesResponse,
     list_example_cases,
 )
 from reglament.demo.seed_data import create_accounts
+from reglament.demo.stories.api import add_story_routes
+from reglament.demo.stories.opening import StoryOpener
 from reglament.examples.loading import UnknownExampleCase, load_example_case
 from shared.contracts.schema_names import published_as
 from shared.refusal import NotFound
-from shared.texts.languages import Language, choose_locale
 from shared.web.access import allow_anyone
 from shared.web.idempotency import allow_without_idempotency_key
 
@@ -46,20 +49,6 @@ class StartExampleCasePlayback(BaseModel):
     by_itself: bool = True
 
 
-def _get_request_language(request: Request) -> Language:
-    return choose_locale(request.headers.get("accept-language"))
-
-
-def _get_server_url(request: Request) -> str:
-    """Return the base URL at which this request arrived. All service APIs are reachable there."""
-    host, port = request.scope["server"]
-    return f"http://{host}:{port}"
-
-
-RequestLanguage = Annotated[Language, Depends(_get_request_language)]
-ServerUrl = Annotated[str, Depends(_get_server_url)]
-
-
 def build_demo_router(prefix: str, demonstration: DemoSession) -> APIRouter:
     """Build the router of the demo API."""
     router = APIRouter(prefix=prefix, dependencies=[Depends(allow_anyone), Depends(allow_without_idempotency_key)])
@@ -67,7 +56,9 @@ def build_demo_router(prefix: str, demonstration: DemoSession) -> APIRouter:
     _add_clock_routes(router, demonstration)
     _add_case_playback_routes(router, demonstration)
     _add_playback_control_routes(router, demonstration)
+    _add_playback_view_routes(router, demonstration)
     _add_sample_case_creation_routes(router, demonstration)
+    add_story_routes(router, StoryOpener(demonstration))
     return router
 
 
@@ -83,9 +74,10 @@ def _add_demo_user_routes(router: APIRouter, demonstration: DemoSession) -> None
     ) -> Response:
         """Log in as a demo user without a password. The response is the same as for a normal login."""
         headers = {"Accept-Language": language, "User-Agent": request.headers.get("user-agent", "")}
-        if office := find_office_by_username(handle):
-            async with demonstration.operator_client_with_office_accounts(address, language, [office]) as operator:
-                response = await request_certificate_session(operator.http, office.people[handle].iin, headers)
+        if story := find_story_by_username(handle):
+            async with demonstration.operator_client_for_story(address, language, story) as operator:
+                iin = load_staff_by_story()[story].people[handle].iin
+                response = await request_certificate_session(operator.http, iin, headers)
         elif user := DEMO_USERS.get(handle):
             async with demonstration.operator_client_with_demo_data(address, language) as operator:
                 response = await request_demo_session(operator.http, user.number, headers)
@@ -112,7 +104,7 @@ def _add_clock_routes(router: APIRouter, demonstration: DemoSession) -> None:
     async def advance_clock(
         by: legal_clock.AdvanceDemoClock, address: ServerUrl, language: RequestLanguage
     ) -> legal_clock.DemoClockTime:
-        demonstration.filler.require_no_sample_case_job_running()
+        demonstration.jobs.require_none_running()
         async with demonstration.operator_client(address, language) as operator:
             return await legal_clock.move_demo_clock(operator, by, language)
 
@@ -130,7 +122,7 @@ def _add_case_playback_routes(router: APIRouter, demonstration: DemoSession) -> 
     async def start_case_playback(
         what: StartExampleCasePlayback, address: ServerUrl, language: RequestLanguage
     ) -> ExampleCasePlaybackResponse:
-        demonstration.filler.require_no_sample_case_job_running()
+        demonstration.jobs.require_none_running()
         try:
             play = ExampleCasePlayback(
                 *load_example_case(what.procedure, what.case), autoplay=what.by_itself, language=language
@@ -153,6 +145,11 @@ def _add_playback_control_routes(router: APIRouter, demonstration: DemoSession) 
         (playback := demonstration.plays.find_playback(play)).play_next_action()
         return ExampleCasePlaybackResponse.from_playback(playback, language)
 
+    @router.post("/plays/{play}/pause", summary="Pause after the current action", tags=["cases"])
+    async def pause_case_playback(play: UUID, language: RequestLanguage) -> ExampleCasePlaybackResponse:
+        (playback := demonstration.plays.find_playback(play)).pause()
+        return ExampleCasePlaybackResponse.from_playback(playback, language)
+
     @router.post("/plays/{play}/resume", name="resume", summary="Resume automatic playback", tags=["cases"])
     async def resume_case_playback(play: UUID, language: RequestLanguage) -> ExampleCasePlaybackResponse:
         (playback := demonstration.plays.find_playback(play)).resume()
@@ -162,6 +159,24 @@ def _add_playback_control_routes(router: APIRouter, demonstration: DemoSession) 
     async def stop_case_playback(play: UUID, language: RequestLanguage) -> ExampleCasePlaybackResponse:
         await (playback := demonstration.plays.find_playback(play)).stop()
         return ExampleCasePlaybackResponse.from_playback(playback, language)
+
+
+def _add_playback_view_routes(router: APIRouter, demonstration: DemoSession) -> None:
+    @router.get("/plays/{play}/events", summary="List the case's events and their deliveries", tags=["cases"])
+    async def list_playback_events(
+        play: UUID, address: ServerUrl, language: RequestLanguage
+    ) -> list[DeliveredEventResponse]:
+        if (application := demonstration.plays.find_playback(play).application) is None:
+            return []
+        async with demonstration.operator_client(address, language) as operator:
+            return await fetch_delivered_events(operator, application)
+
+    @router.get("/plays/{play}/cabinet", summary="Get a token for the applicant's cabinet", tags=["cases"])
+    async def get_playback_cabinet(
+        play: UUID, address: ServerUrl, language: RequestLanguage
+    ) -> PlaybackCabinetResponse:
+        iin = demonstration.plays.find_playback(play).applicant
+        return PlaybackCabinetResponse(token=await demonstration.get_applicant_token(address, language, iin))
 
 
 def _add_sample_case_creation_routes(router: APIRouter, demonstration: DemoSession) -> None:
@@ -177,11 +192,9 @@ def _add_sample_case_creation_routes(router: APIRouter, demonstration: DemoSessi
         If the filling has ended, nothing is added, and the legal clock returns to the office's time.
         """
         demonstration.plays.require_no_example_case_playing()
-        offices = [
-            load_demo_office(),
-            *([load_example_office().office] if choose_sample_cases_and_competitions(command.cases) else ()),
-        ]
-        operator = demonstration.operator_client_with_office_accounts(address, language, offices)
+        stories: list[StoryWithOffice] = ["office"]
+        stories += ["complaint"] if choose_sample_cases_and_competitions(command.cases) else []
+        operator = demonstration.operator_client_for_story(address, language, *stories)
         filling = await demonstration.filler.start_filling(command.cases, operator, command.example_office)
         return FillingResponse.from_filling(filling)
 

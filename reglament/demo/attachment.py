@@ -9,7 +9,7 @@ from reglament.demo import ncalayer
 from reglament.demo.api import build_demo_router
 from reglament.demo.certificate_authority import DemoCertificateAuthority
 from reglament.demo.demonstration import DemoSession
-from reglament.demo.filling.runner import OfficeFiller
+from reglament.demo.filling.jobs import FillingJobs
 from reglament.demo.legal_clock import DemoClockTime
 from reglament.demo.register import add_simulated_state_register, when_question_is_asked_then_answer_as_demo_register
 from shared.contracts.questions import QuestionAsked
@@ -38,11 +38,11 @@ class DemoAttachment:
         await add_simulated_state_register(intake)
 
     def add_routes(self, app: FastAPI, prefix: str, get_operator_token: Callable[[], str] | None) -> None:
-        filler = OfficeFiller(self.clock)
-        app.include_router(_build_clock_router(prefix, self.clock, filler))
+        jobs = FillingJobs()
+        app.include_router(_build_clock_router(prefix, self.clock, jobs))
         app.include_router(_build_demo_signing_router(prefix, self.build_authority()))
         if get_operator_token:
-            app.include_router(build_demo_router(prefix, DemoSession(get_operator_token, filler)))
+            app.include_router(build_demo_router(prefix, DemoSession(get_operator_token, self.clock, jobs)))
 
 
 def _build_demo_signing_router(prefix: str, authority: DemoCertificateAuthority) -> APIRouter:
@@ -55,17 +55,17 @@ def _build_demo_signing_router(prefix: str, authority: DemoCertificateAuthority)
     return router
 
 
-def _build_clock_router(prefix: str, clock: DemonstrationClock, filler: OfficeFiller) -> APIRouter:
+def _build_clock_router(prefix: str, clock: DemonstrationClock, jobs: FillingJobs) -> APIRouter:
     router = APIRouter(prefix=prefix, tags=["clock"])
     operators = [Depends(allow_roles(Role.OPERATOR)), Depends(allow_without_idempotency_key)]
 
     @router.get("/clock", name="read", summary="Get the legal time", dependencies=[Depends(allow_anyone)])
     async def get_demo_clock_time() -> DemoClockTime:
-        return DemoClockTime(now=await clock.now())
+        return DemoClockTime(now=await clock.read_shared_time())
 
     @router.put("/clock", name="move", summary="Set the legal time, forwards or backwards", dependencies=operators)
     async def set_demo_clock_time(to: DemoClockTime) -> DemoClockTime:
-        await filler.prepare_for_clock_change()
+        jobs.allow_clock_change()
         await clock.set_time(to.now)
         return DemoClockTime(now=await clock.now())
 

@@ -9,7 +9,7 @@ from functools import cached_property, partial
 from asn1crypto import core
 
 from reglament.demo.certificates import CertificateWithKey, GostKey, create_root_certificate_authority
-from reglament.demo.filling.office import load_demo_office
+from reglament.demo.filling.story_staff import load_staff_by_story
 from reglament.demo.people import DEMO_APPLICANT, DEMO_USERS
 from shared.calendar.clock import Clock
 from shared.eds.trust import DEMO_EXTENSION_OID, SignatureTrustConfig
@@ -23,7 +23,7 @@ ORGANISATION_NAME = "«Көрсетілім» ЖШС"
 def _find_certificate_holder_name(iin: str) -> str:
     """Return the name of the demo user with this IIN. For an unknown IIN, return the demo applicant's name."""
     names = {person.number: person.name for person in DEMO_USERS.values()}
-    names |= {person.iin: person.name for person in load_demo_office().people.values()}
+    names |= {person.iin: person.name for staff in load_staff_by_story().values() for person in staff.people.values()}
     return names.get(iin, DEMO_APPLICANT.name)
 
 

@@ -1,19 +1,24 @@
 """In-memory state of the demo API. It creates the demo data by calling the public REST API as the operator."""
 
 import asyncio
-from collections.abc import AsyncIterator, Callable, Iterable
+from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass, field
 from functools import cache
 from ssl import SSLContext
+from time import monotonic
 
 import httpx
 
 from reglament.client.client import Answered, Client
-from reglament.demo.filling.office import DemoOffice
+from reglament.demo.environment import MAX_CACHED_LOGIN_AGE_SECONDS
+from reglament.demo.filling.jobs import FillingJobs
 from reglament.demo.filling.runner import OfficeFiller
 from reglament.demo.filling.staff import create_office_accounts
+from reglament.demo.filling.story_staff import load_staff_by_story
+from reglament.demo.login import log_in_with_certificate
 from reglament.demo.people import DEMO_USERS
+from reglament.demo.periods import StoryPeriod, StoryWithOffice
 from reglament.demo.playback import ExampleCasePlaybackRegistry
 from reglament.demo.seed_data import (
     create_accounts,
@@ -22,6 +27,7 @@ from reglament.demo.seed_data import (
     list_provider_codes,
 )
 from reglament.storage.demonstration_start import get_demo_start_time
+from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.procedure.editions import PublishedEdition, load_all_editions
 from shared.texts.languages import Language
 
@@ -38,20 +44,31 @@ def _get_ssl_context() -> SSLContext:
     return httpx.create_ssl_context(trust_env=False)
 
 
+STORIES_THAT_NEED_DEMO_DATA = ("office", "complaint")
+"""Their budgets, and one of their commissions, are those of the example cases."""
+
+
 @dataclass
 class DemoSession:
-    """State of the demo API: the example cases being played, the job that creates sample cases, and whether demo data exists.
+    """State of the demo API: the example cases being played, the jobs that fill it, and which demo data exists.
 
     `token` returns the operator's access token.
     """
 
     token: Callable[[], str]
-    filler: OfficeFiller
+    clock: DemonstrationClock
+    jobs: FillingJobs
+    filler: OfficeFiller = field(init=False)
     plays: ExampleCasePlaybackRegistry = field(default_factory=ExampleCasePlaybackRegistry)
     _is_seeded: bool = False
-    _offices_with_accounts: set[str] = field(default_factory=set)
+    _accounts_by_story: dict[StoryWithOffice, dict[str, str]] = field(default_factory=dict)
+    _tokens_by_iin: dict[str, tuple[str, float]] = field(default_factory=dict)
     _seeding_task: asyncio.Task[None] | None = None
     _seeding_lock: asyncio.Lock = field(default_factory=asyncio.Lock)
+    _accounts_lock: asyncio.Lock = field(default_factory=asyncio.Lock)
+
+    def __post_init__(self) -> None:
+        self.filler = OfficeFiller(self.clock, self.jobs)
 
     @asynccontextmanager
     async def operator_client(self, address: str, language: Language) -> AsyncIterator[Client]:
@@ -81,17 +98,34 @@ class DemoSession:
             yield operator
 
     @asynccontextmanager
-    async def operator_client_with_office_accounts(
-        self, address: str, language: Language, offices: Iterable[DemoOffice]
+    async def operator_client_for_story(
+        self, address: str, language: Language, *stories: StoryWithOffice
     ) -> AsyncIterator[Client]:
-        """Create accounts for the people of these demo offices, if not done yet, and yield the operator's API client."""
-        async with self.operator_client_with_demo_data(address, language) as operator:
-            async with self._seeding_lock:
-                for office in offices:
-                    if office.provider not in self._offices_with_accounts:
-                        await create_office_accounts(operator, office)
-                        self._offices_with_accounts.add(office.provider)
+        """Yield the operator's client once the people of these stories exist, and the demo data that they need."""
+        for story in stories:
+            await self.create_story_accounts(address, language, story)
+        needs_demo_data = any(story in STORIES_THAT_NEED_DEMO_DATA for story in stories)
+        open_client = self.operator_client_with_demo_data if needs_demo_data else self.operator_client
+        async with open_client(address, language) as operator:
             yield operator
+
+    async def create_story_accounts(self, address: str, language: Language, story: StoryWithOffice) -> dict[str, str]:
+        """Create the story's people once per process, and return their accounts by username."""
+        async with self._accounts_lock:
+            if story not in self._accounts_by_story:
+                async with self.operator_client(address, language) as operator:
+                    accounts = await create_office_accounts(operator, load_staff_by_story()[story])
+                await StoryPeriod(self.clock, story).add_accounts(accounts.values())
+                self._accounts_by_story[story] = accounts
+        return self._accounts_by_story[story]
+
+    async def get_applicant_token(self, address: str, language: Language, iin: str) -> str:
+        token, until = self._tokens_by_iin.get(iin, ("", 0.0))
+        if monotonic() > until:
+            async with self.operator_client(address, language) as operator:
+                token = (await log_in_with_certificate(operator.http, iin)).token or ""
+            self._tokens_by_iin[iin] = token, monotonic() + MAX_CACHED_LOGIN_AGE_SECONDS
+        return token
 
 
 async def _seed_demo_data(operator: Client, procedures: list[PublishedEdition]) -> None:

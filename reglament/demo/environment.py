@@ -99,9 +99,12 @@ class DemoEnvironment:
     async def get_client(self, handle: str) -> Client:
         caller, until = self._clients.get(handle, (None, 0.0))
         if caller is None or monotonic() > until:
-            caller = await log_in_demo_user(self.operator, self._numbers[handle])
+            caller = await log_in_demo_user(self.operator, self.get_iin(handle))
             self._clients[handle] = caller, monotonic() + MAX_CACHED_LOGIN_AGE_SECONDS
         return caller
+
+    def get_iin(self, handle: str) -> str:
+        return self._numbers[handle]
 
     async def add_user(self, handle: str, number: str, account: str) -> None:
         """Register a user whose account was created elsewhere, such as the applicant."""

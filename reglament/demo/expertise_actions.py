@@ -22,15 +22,27 @@ class ExpertiseActions:
         """Run the expert review of the application: appoint the experts, submit their opinions, and file the lead
         expert's conclusion.
         """
-        path = f"/api/expertise/v1/expertises/{self.case.application}"
-        experts = [self.case.stage.accounts[e] for e in EXPERT_USERNAMES]
-        await self.case.send_command("institute-head", f"{path}/experts", {"experts": experts, "lead": experts[0]})
-        expertise_rules = self.case.procedure.expertise
-        points = {c.code: c.most for c in (expertise_rules.criteria if expertise_rules else ())}
-        payload = {"points": points, "recommended": True, "words": "Жоба жаңа, орындалуға жарамды."}
-        for expert in EXPERT_USERNAMES:
-            await self.case.send_command(expert, f"{path}/opinions", payload)
-        return await self.case.send_signed_command(EXPERT_USERNAMES[0], f"{path}/conclusion", payload)
+        await self.name_experts(act)
+        await self.give_opinions(act)
+        return await self.file_conclusion(act)
+
+    async def name_experts(self, act: ScriptedCaseAction) -> str:
+        experts = [self.case.stage.accounts[expert] for expert in EXPERT_USERNAMES]
+        request = step_requests.name_experts(self.case.application, experts)
+        return await self.case.send_command("institute-head", *request)
+
+    async def give_opinions(self, act: ScriptedCaseAction) -> str:
+        path = f"{step_requests.get_expertise_path(self.case.application)}/opinions"
+        return [await self.case.send_command(expert, path, self._build_findings()) for expert in EXPERT_USERNAMES][-1]
+
+    async def file_conclusion(self, act: ScriptedCaseAction) -> str:
+        path = f"{step_requests.get_expertise_path(self.case.application)}/conclusion"
+        return await self.case.send_signed_command(EXPERT_USERNAMES[0], path, self._build_findings())
+
+    def _build_findings(self) -> dict[str, object]:
+        rules = self.case.procedure.expertise
+        points = {criterion.code: criterion.most for criterion in (rules.criteria if rules else ())}
+        return {"points": points, "recommended": True, "words": "Жоба жаңа, орындалуға жарамды."}
 
     async def submit_report(self, act: ScriptedCaseAction) -> str:
         """Submit a signed report on the application, with the outcome that the example case's script states."""

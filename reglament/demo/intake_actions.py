@@ -95,9 +95,7 @@ class IntakeActions:
     async def send_documents_for_review(self, act: ScriptedCaseAction) -> str:
         """Send the application's documents on for review, as the demo user responsible for the `send` step."""
         return await self.case.send_command(
-            self.case.find_username_for_step_kind("send"),
-            f"/api/intake/v1/applications/{self.case.application}/materials",
-            {},
+            self.case.find_username_for_step_kind("send"), *step_requests.send_materials(self.case.application)
         )
 
     async def ask_for_corrections(self, act: ScriptedCaseAction) -> str:

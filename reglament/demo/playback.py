@@ -10,7 +10,7 @@ from reglament.client.client import Answered, Client
 from reglament.demo.action_labels import get_action_title
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
-from reglament.demo.people import DEMO_APPLICANT
+from reglament.demo.people import DEMO_APPLICANT, DemoUser
 from reglament.demo.policies import disable_provider_policies, enable_provider_policies
 from reglament.examples.format import ExampleCase
 from shared.procedure.editions import PublishedEdition
@@ -62,6 +62,7 @@ class ExampleCasePlayback:
     `done` counts the completed actions. If an action fails, `problem` says why, in the `language` of the user who
     started the run. `applicant` is the IIN of the person who applies. `policies_on` holds the API paths of the policies
     that the run has switched on. A stopped run leaves them on for the visitor who takes over, until the next run starts.
+    `pause_factor` stretches the pauses.
     """
 
     published: PublishedEdition
@@ -77,6 +78,7 @@ class ExampleCasePlayback:
     problem: str | None = None
     applicant: str = DEMO_APPLICANT.number
     policies_on: list[str] = field(default_factory=list)
+    pause_factor: float = 1.0
     _wake_up: asyncio.Event = field(default_factory=asyncio.Event)
     _task: asyncio.Task[None] | None = None
 
@@ -84,6 +86,10 @@ class ExampleCasePlayback:
     def applicant_username(self) -> str:
         """The username with which a demo visitor logs in as the applicant of this example case."""
         return DEMO_APPLICANT.handle if self.applicant == DEMO_APPLICANT.number else f"applicant-{self.id}"
+
+    def identify_user(self, role: DemoUser) -> DemoUser:
+        """Return the person who has this demo user's part in the run."""
+        return replace(role, handle=self.applicant_username) if role == DEMO_APPLICANT else role
 
     def start(self, operator: OperatorClientContextManager) -> None:
         self._task = asyncio.create_task(self._play_example_case(operator))
@@ -93,6 +99,10 @@ class ExampleCasePlayback:
         self.autoplay = False
         if not self.is_performing:
             self._wake_up.set()
+
+    def pause(self) -> None:
+        """Pause after the current action."""
+        self.autoplay = False
 
     def resume(self) -> None:
         if not self.autoplay:
@@ -116,10 +126,12 @@ class ExampleCasePlayback:
 
     async def _play_with_required_policies_on(self, operator: Client) -> None:
         await disable_provider_policies(operator, self.policies_on)
-        stage = await DemoEnvironment(operator.http, operator, self.published).prepare_for_case(self.example_case)
-        self.policies_on = await enable_provider_policies(operator, stage.provider_code, self.example_case.policies)
+        driver = await self.create_driver(operator)
+        self.policies_on = await enable_provider_policies(
+            operator, driver.stage.provider_code, self.example_case.policies
+        )
         try:
-            await self._perform_scripted_actions(await self._create_driver(stage))
+            await self._perform_scripted_actions(driver)
         finally:
             if self.state != "stopped":
                 await disable_provider_policies(operator, self.policies_on)
@@ -127,12 +139,13 @@ class ExampleCasePlayback:
         if self.state == "playing":
             self.state = "ended"
 
-    async def _create_driver(self, stage: DemoEnvironment) -> ExampleCaseDriver:
+    async def create_driver(self, operator: Client) -> ExampleCaseDriver:
         """Return a driver that plays the example case with the standard demo applicant.
 
         If the benefit is given only once a year and that applicant has already applied, use a new applicant with the
         same name.
         """
+        stage = await DemoEnvironment(operator.http, operator, self.published).prepare_for_case(self.example_case)
         await stage.add_user(DEMO_APPLICANT.handle, DEMO_APPLICANT.number, "")
         driver, gives = ExampleCasePlaybackDriver(stage, self.example_case), self.published.edition.procedure.gives
         if gives and gives.once_a_year and not driver.procedure.people:
@@ -145,19 +158,27 @@ class ExampleCasePlayback:
 
     async def _perform_scripted_actions(self, driver: ExampleCaseDriver) -> None:
         for act in self.example_case.acts:
-            await self._wait_for_next_action()
+            is_first = self.done == 0 and self.autoplay  # A visitor who has just pressed the button should not wait.
+            if not is_first:
+                await self._wait_for_next_action()
             if self.state == "stopped":
                 return
             self.is_performing = True
-            await asyncio.sleep(PAUSE_BETWEEN_ACTIONS_SECONDS if self.autoplay else 0)
+            await asyncio.sleep(self._pause_seconds if self.autoplay and not is_first else 0)
             self.number = (await driver.perform_action(act)).get("number")
             self.application, self.is_performing, self.done = driver.application or None, False, self.done + 1
 
+    @property
+    def _pause_seconds(self) -> float:
+        return PAUSE_BETWEEN_ACTIONS_SECONDS * self.pause_factor
+
     async def _wait_for_next_action(self) -> None:
-        """Wait until the pause between actions is over or the user requests the next action."""
+        """Wait until the pause between actions is over or, if the run is paused, until the user asks for more."""
         with suppress(TimeoutError):
-            async with asyncio.timeout(PAUSE_BETWEEN_ACTIONS_SECONDS if self.autoplay else None):
+            async with asyncio.timeout(self._pause_seconds):
                 await self._wake_up.wait()
+        if not self.autoplay:
+            await self._wake_up.wait()
         self._wake_up.clear()
 
 
@@ -182,6 +203,10 @@ class ExampleCasePlaybackRegistry:
     def find_applicant_iin(self, handle: str) -> str | None:
         """Return the IIN of the applicant in a recent demo run whose login name is `handle`, or None."""
         return next((play.applicant for play in self.recent if play.applicant_username == handle), None)
+
+    async def stop_playing(self) -> None:
+        for play in self.recent:
+            await play.stop()
 
     def require_no_example_case_playing(self) -> None:
         if any(p.state == "playing" for p in self.recent):

@@ -111,6 +111,10 @@ class ScriptedDemoActionResponse(BaseModel):
     by: list[DemoActionActorResponse]
 
 
+class PlaybackCabinetResponse(BaseModel):
+    token: str = Field(description="An access token of the case's applicant")
+
+
 @published_as("PlayShown")
 class ExampleCasePlaybackResponse(BaseModel):
     """A running or finished demo run of an example case.
@@ -152,20 +156,19 @@ class ExampleCasePlaybackResponse(BaseModel):
 def _list_users_to_continue_case_manually(play: ExampleCasePlayback) -> list[DemoUser]:
     """Return the demo users whose accounts a visitor can use to continue an example case manually.
 
-    These are the applicant, a commission member if the procedure has a commission, the head, and the next user in the
-    script.
+    These are the next user in the script, the applicant, a member if the procedure has a commission, and the head.
     """
     procedure, example_case = play.published.edition.procedure, play.example_case
     upcoming = example_case.acts[play.done : play.done + 1]
     actors = [list_demo_users_for_action(act, procedure, example_case.channel)[:1] for act in upcoming]
     member = [DEMO_USERS["member-1"]] if procedure.body else []
-    return list(dict.fromkeys([DEMO_APPLICANT, *member, DEMO_USERS["head"], *(actors[0] if actors else ())]))
+    return list(dict.fromkeys([*(actors[0] if actors else ()), DEMO_APPLICANT, *member, DEMO_USERS["head"]]))
 
 
 def _build_actor_response(play: ExampleCasePlayback, person: DemoUser, language: Language) -> DemoActionActorResponse:
     return DemoActionActorResponse(
-        handle=play.applicant_username if person == DEMO_APPLICANT else person.handle,
-        name=person.name,
+        handle=play.identify_user(person).handle,
+        name=play.identify_user(person).name,
         role=get_display_name_for_code("roles", person.roles[-1], language),
     )
 

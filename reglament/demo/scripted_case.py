@@ -11,7 +11,7 @@ from reglament.client.client import PATIENCE, Client
 from reglament.demo import signing, step_requests
 from reglament.demo.environment import DemoEnvironment, FictionalApplicant
 from reglament.demo.login import log_in_with_certificate
-from reglament.demo.people import DEMO_PASSWORD, DEMO_USERNAME_BY_ROLE, DEMO_USERS
+from reglament.demo.people import DEMO_PASSWORD, DEMO_USERNAME_BY_ROLE
 from reglament.examples.format import (
     COMMISSION_MEMBER_USERNAMES,
     ExampleCase,
@@ -146,7 +146,7 @@ class ScriptedCase:
         """Sign and send a command as this demo user, and return the command's consistency token (`after`)."""
         if self.by_certificate or self.is_filed_online:
             body = await signing.add_signature(
-                await self.stage.get_client(handle), DEMO_USERS[handle].number, path, body
+                await self.stage.get_client(handle), self.stage.get_iin(handle), path, body
             )
         return await self.send_command(handle, path, body)
 

@@ -3,7 +3,7 @@
 The caller decides who sends a request, and whether it is signed. `fields` are optional fields of the body, such as `at`.
 """
 
-from datetime import datetime
+from datetime import date, datetime
 from typing import Any, NamedTuple
 
 from reglament.client.client import Client
@@ -25,6 +25,10 @@ def get_application_path(application: str) -> str:
 
 def get_complaints_path(application: str) -> str:
     return f"{get_application_path(application)}/complaints"
+
+
+def get_expertise_path(application: str) -> str:
+    return f"{EXPERTISE_PATH}/expertises/{application}"
 
 
 def get_sitting_path(sitting: str) -> str:
@@ -71,11 +75,20 @@ def assign_executor(application: str, executor: str) -> StepRequest:
     return StepRequest(f"{get_application_path(application)}/executor", {"executor": executor})
 
 
+def send_materials(application: str) -> StepRequest:
+    return StepRequest(f"{get_application_path(application)}/materials", {})
+
+
 def withdraw_application(application: str) -> StepRequest:
     return StepRequest(f"{get_application_path(application)}/withdrawal", {})
 
 
 # -- expertise
+
+
+def name_experts(application: str, experts: list[str]) -> StepRequest:
+    """The first expert leads."""
+    return StepRequest(f"{get_expertise_path(application)}/experts", {"experts": experts, "lead": experts[0]})
 
 
 def forward_documents(application: str, step: str) -> StepRequest:
@@ -153,6 +166,11 @@ def sign_contract_on_paper(application: str, digest: str) -> dict[str, Any]:
     """Return keyword arguments for `Client.command`, because this request is a form with a file."""
     file = {"scan": ("contract.pdf", make_sample_scan_pdf(digest), "application/pdf")}
     return {"path": f"{get_contract_path(application)}/paper-signature", "data": {"digest": digest}, "files": file}
+
+
+def record_contract_payment(application: str, on: date) -> StepRequest:
+    body = {"order": 1, "on": on.isoformat(), "reference": f"PP-{on:%m%d}-{application[:4].upper()}"}
+    return StepRequest(f"{get_contract_path(application)}/payments", body)
 
 
 # -- disputes

@@ -34,8 +34,8 @@ class FillingCheckpoint:
 
     - `done_until`: the simulated time up to which all planned actions have been sent.
     - `abandoned`: the indexes of the planned cases that the job gave up, because a user changed them meanwhile.
-    - `office_time`: the latest simulated time reached in the main office. It is None until the job ends.
-    - `example_office_time`: the same for the example office. It is None until that office is filled, which happens first.
+    - `office_time`: the legal time at which the job has left the main office. It is None until the job ends.
+    - `example_office_time`: the same for the example office, if an earlier release has filled it.
     """
 
     cases: int

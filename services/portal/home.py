@@ -10,7 +10,7 @@ from starlette.responses import Response
 from services.portal.api_client import INTAKE_API_PATH, none_if_forbidden_or_not_found
 from services.portal.cases.incomplete.pages import INCOMPLETE_APPLICATIONS_API_PATH
 from services.portal.codes import is_new_installation
-from services.portal.demonstration.pages import demonstration_page
+from services.portal.demonstration.stories import demonstration_page
 from services.portal.disputes.hearing_deadlines import add_hearing_deadlines_to_tasks
 from services.portal.evaluation.evaluations import evaluations_page
 from services.portal.formatting import PageFormatter

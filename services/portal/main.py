@@ -28,7 +28,8 @@ from services.portal.cases.incomplete import pages as incomplete
 from services.portal.cases.papers import document_by_verification_code_page, verify_document_page
 from services.portal.command import command_form_page, download_document_to_sign, download_table_template
 from services.portal.cookies import HostCookiesMiddleware
-from services.portal.demonstration import pages as demonstration
+from services.portal.demonstration import examples, playback, stories
+from services.portal.demonstration.access import detect_demo_installation
 from services.portal.evaluation import pages as evaluation
 from services.portal.form_limits import FormSizeLimit, get_form_size_limit, refuse_oversized_form
 from services.portal.form_signing import ForgedForm, FormSigner
@@ -93,7 +94,9 @@ ROUTES: tuple[PageRoute, ...] = (
     *live.ROUTES,
     *letters.ROUTES,
     *guides.ROUTES,
-    *demonstration.ROUTES,
+    *stories.ROUTES,
+    *playback.ROUTES,
+    *examples.ROUTES,
     *diagrams.ROUTES,
     ("/", home_page, ()),
     ("/work", work_queue_page, ()),
@@ -168,7 +171,7 @@ def _wrap_page_handler_as_endpoint(page: PageHandler, limit: FormSizeLimit) -> C
             if any(URL_SYNTAX_PATTERN.search(str(value)) for value in request.path_params.values()):
                 raise ApiError(404, {})
             await renew_session(visit)
-            await demonstration.detect_demo_installation(visit)
+            await detect_demo_installation(visit)
             response = await refuse_oversized_form(visit, limit) or await serve_page_with_current_token(visit, page)
         except ApiError as problem:
             if page is log_out:  # The API is down, but the next user of this browser must not inherit the session.

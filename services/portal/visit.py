@@ -71,6 +71,10 @@ PAGE_RESPONSE_HEADERS = {
     "Referrer-Policy": "same-origin",
     "X-Content-Type-Options": "nosniff",
 }
+FRAMED_PAGE_RESPONSE_HEADERS = {
+    name: value.replace("frame-ancestors 'none'", "frame-ancestors 'self'")
+    for name, value in PAGE_RESPONSE_HEADERS.items()
+}
 FILE_RESPONSE_HEADERS = PAGE_RESPONSE_HEADERS | {"Content-Security-Policy": "frame-ancestors 'self'"}
 
 
@@ -79,7 +83,8 @@ class PortalRequestContext:
     """One browser request to the portal, with its user and language.
 
     `api` calls the public API as this user. `cookies` holds the cookies to set, as (value, lifetime in seconds). A
-    lifetime of None makes a session cookie, and an entry of None deletes the cookie.
+    lifetime of None makes a session cookie, and an entry of None deletes the cookie. `is_framed` marks a page that
+    another page of the portal shows.
     """
 
     request: Request
@@ -88,6 +93,7 @@ class PortalRequestContext:
     cipher: TextCipher
     language: Language
     cookies: dict[str, tuple[str, int | None] | None] = field(default_factory=dict)
+    is_framed: bool = False
 
     @classmethod
     def from_request(cls, request: Request) -> "PortalRequestContext":
@@ -239,7 +245,8 @@ class PortalRequestContext:
             "ncalayer": "/api/demonstration/v1/ncalayer" if self.is_demonstration else NCALAYER_URL,
         }
         text = TEMPLATES.get_template(template).render(visit=self, path=path, **texts, **values)
-        return compress_long_page(self.request, HTMLResponse(text, status, PAGE_RESPONSE_HEADERS))
+        headers = FRAMED_PAGE_RESPONSE_HEADERS if self.is_framed else PAGE_RESPONSE_HEADERS
+        return compress_long_page(self.request, HTMLResponse(text, status, headers))
 
     def describe_error(self, problem: ApiError) -> Mapping[str, Any]:
         """Return the title and explanation to show to the user for an API error.

@@ -8,10 +8,11 @@ from dataclasses import dataclass
 
 from playwright.async_api import Page
 
+from reglament.demo.filling.command_line import fill_office_and_wait
+from reglament.demo.filling.schemas import DEFAULT_SAMPLE_CASE_COUNT
 from services.portal.help.loading import GUIDE_LANGUAGES, GUIDES_DIR
 from tests.browser.chromium import launch_chromium
 
-FILLING_TIMEOUT_MILLISECONDS = 3_600_000
 WEBP_QUALITY = 70
 # services/portal/static/help.css reserves places of these proportions.
 DESKTOP_SIZE = {"width": 1280, "height": 800}
@@ -50,10 +51,10 @@ async def require_russian_date_fields(page: Page) -> None:
 
 
 async def log_in(page: Page, person: str) -> None:
-    """Press the person's button in the demonstration. For a person of the office, wait until the office is filled."""
+    """Press the person's button in the demonstration."""
     await page.goto("/demonstration/examples" if person == "operator" else "/demonstration")
     await page.locator(f"button[name=person][value={person}]").first.dispatch_event("click")
-    await page.wait_for_url(lambda url: "/demonstration" not in url, timeout=FILLING_TIMEOUT_MILLISECONDS)
+    await page.wait_for_url(lambda url: "/demonstration" not in url)
 
 
 async def take_screenshot(page: Page, screenshot: Screenshot, language: str) -> bytes:
@@ -69,6 +70,7 @@ async def take_screenshot(page: Page, screenshot: Screenshot, language: str) -> 
 
 
 async def regenerate_screenshots(url: str) -> None:
+    await fill_office_and_wait(url, DEFAULT_SAMPLE_CASE_COUNT)
     os.environ["LANGUAGE"] = "ru"
     async with launch_chromium("--lang=ru") as browser:
         page = await browser.new_page(base_url=url)

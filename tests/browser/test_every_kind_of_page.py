@@ -11,6 +11,7 @@ import pytest
 from playwright.async_api import Page, Request
 
 from services.portal import main as portal
+from services.portal.demonstration.playback import CABINET_PATH
 from services.portal.static_files import SCRIPT
 from shared.texts.languages import LANGUAGES, Language
 from tests.browser.page_checks import (
@@ -28,7 +29,7 @@ from tests.support.whole_system import run_installation
 pytestmark = pytest.mark.own_installation
 
 KINDS = [page.name for page in SAMPLE_PAGES]
-KINDS_WITH_PICTURES = ("service", "help-guide", "case", "application")
+KINDS_WITH_PICTURES = ("service-diagrams", "help-guide", "case-diagram")
 AUDITED_KINDS = {
     *("services", "help-guide", "paper", "register", "selection-mixed", "scoring", "command", "incomplete-packages"),
     *("payments", "sitting-to-print", "application", "complaint-in-list", "second-factor", "policies"),
@@ -67,13 +68,17 @@ NON_PAGE_ROUTE_SUFFIXES = (
 )
 
 
+PAGES_OF_A_PLAYING_STORY = ("/demonstration/play", "/demonstration/operators", CABINET_PATH)
+"""`tests/browser/demo/test_stories.py` checks these, because a story moves the clock."""
+
+
 def test_sample_pages_cover_every_portal_page() -> None:
     pages = [r for r in portal.create_portal_app(httpx.AsyncClient(), b"").routes if "GET" in r.methods]
     pages = [page for page in pages if not page.path.endswith(NON_PAGE_ROUTE_SUFFIXES)]
     placeholders = defaultdict(lambda: str(uuid4()), pay_list="1")
     visited = [place.address.partition("?")[0].format_map(placeholders) for place in SAMPLE_PAGES]
     seen = {next(page.path for page in pages if page.path_regex.fullmatch(address)) for address in visited}
-    assert seen == {page.path for page in pages}
+    assert seen == {page.path for page in pages} - set(PAGES_OF_A_PLAYING_STORY)
     assert set(KINDS) >= AUDITED_KINDS
 
 
@@ -121,6 +126,8 @@ async def test_page_is_small_safe_and_readable(
             await layout.assert_fits_and_is_accessible(page, width)
         else:
             await layout.assert_fits(page, width)
+    if page.select("main.own"):
+        await layout.assert_status_is_on_the_first_of_four_screens(page)
     for language in other_languages if exhaustive else ():
         await layout.assert_fits(await open_and_check_markup(visitors, sample, language))
 

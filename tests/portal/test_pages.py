@@ -124,7 +124,6 @@ async def test_oversized_form_field_gets_an_error_page():
     "path", ["/login", "/cabinet", "/password", "/papers", "/account", "/demonstration", "/demonstration/examples"]
 )
 async def test_head_request_sends_no_command(path):
-    office = {"title": "", "cases": 300, "roles": [{"handle": "office-head"}], "filling": None}
     api, requests = stub_api(
         me={},
         sessions=[],
@@ -132,8 +131,7 @@ async def test_head_request_sends_no_command(path):
         clock={"now": "2019-12-12T06:00:00Z"},
         next=None,
         cases=[],
-        plays=[],
-        office=office,
+        stories=[],
     )
     response = await portal_browser(api, session=fake_token()).head(path)
     assert response.status_code == 200

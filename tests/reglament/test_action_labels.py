@@ -3,8 +3,10 @@
 import pytest
 
 from reglament.demo.action_labels import get_action_title, list_demo_users_for_action
+from reglament.demo.filling.story_staff import load_staff_by_story
 from reglament.demo.people import DEMO_USERS
-from reglament.examples.format import WAIT_FOR_ESCALATION_ACTION
+from reglament.demo.periods import PERIODS
+from reglament.examples.format import WAIT_FOR_ESCALATION_ACTION, parse_local_time
 from reglament.examples.loading import find_example_case_files, read_example_case
 from reglament.storage.demonstration_start import choose_initial_clock_time
 from shared.procedure.editions import load_all_editions
@@ -29,7 +31,17 @@ def test_paper_contract_is_signed_by_the_applicant_and_recorded_by_the_clerk() -
 
 
 def test_demo_users_have_distinct_iins() -> None:
-    assert len({person.number for person in DEMO_USERS.values()}) == len(DEMO_USERS)
+    numbers = [person.number for person in DEMO_USERS.values()]
+    numbers += [person.iin for staff in load_staff_by_story().values() for person in staff.people.values()]
+    assert len(set(numbers)) == len(numbers)
+
+
+@pytest.mark.parametrize("code", sorted(load_all_editions()))
+def test_no_example_case_crosses_the_end_of_a_story(code: str) -> None:
+    edition = load_all_editions()[code].edition
+    for path in find_example_case_files(code).values():
+        times = [parse_local_time(act.at, edition.act.zone) for act in read_example_case(path, edition.procedure).acts]
+        assert not [ends for _, ends in PERIODS.values() if min(times) < ends <= max(times)], path
 
 
 def test_demo_clock_starts_on_the_morning_shared_by_most_procedures() -> None:

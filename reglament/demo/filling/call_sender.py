@@ -52,7 +52,9 @@ class CompetitionActionSender:
 
     async def load_existing_records(self) -> None:
         """Look up the commission, and the applications and sittings that an interrupted run has already created."""
-        self._body = await ensure_commission_exists(self.office, self.logins, self._edition.procedure)
+        self._body = await ensure_commission_exists(
+            self.office, self.logins, self._edition.procedure, self.office.start_time
+        )
         head, to_date = await self._get_client(Role.HEAD), self._edition.provider_calendar.to_local_date
         async for page in head.pages(f"{INTAKE_PATH}/applications", procedure=self._edition.code, limit=200):
             self._ids_by_day |= {to_date(datetime.fromisoformat(r["received_at"])): r["id"] for r in page["items"]}

@@ -107,30 +107,14 @@ class Question(OfficeFileModel):
     answer: BilingualText
 
 
-class DemoOffice(OfficeFileModel):
-    """A demo office: its procedure, staff, timetable and typical cases. The comments in `office.yaml` explain the fields."""
+class OfficeStaff(OfficeFileModel):
+    """An office's procedure, contact details and people. `main_roles` and `commission` give usernames by role and seat."""
 
     procedure: str
-    first_day: date = Field(alias="from")
-    last_day: date = Field(alias="to")
-    ends_at: time
-    budget_per_case: int
     details: dict[str, Any]
     people: dict[str, OfficePerson]
     main_roles: dict[str, str]
     commission: dict[str, str]
-    settlements: dict[str, Settlement]
-    steps: dict[str, StepTiming]
-    counter_hours: tuple[tuple[time, time], ...]
-    sittings_every_days: int
-    sitting_place: str
-    decision_days: int
-    scenarios: tuple[CaseScenario, ...]
-    documents: tuple[str, ...]
-    income_per_head: dict[str, tuple[int, int]]
-    needs: tuple[Need, ...]
-    findings: dict[str, tuple[BilingualText, ...]]
-    questions: tuple[Question, ...]
 
     @cached_property
     def edition(self) -> RegulationEdition:
@@ -148,32 +132,50 @@ class DemoOffice(OfficeFileModel):
     def secretary_username(self) -> str:
         return self.commission["secretary"]
 
+    def get_person_name(self, handle: str) -> str:
+        return (self.people.get(handle) or DEMO_USERS[handle]).name
+
+    def find_official_username(self, role: Role, office: str | None = None) -> str:
+        """Return the username of the first person with this role at the given office, by default the provider's main office."""
+        return next(handle for handle, person in self.people.items() if (person.role, person.office) == (role, office))
+
+
+class DemoOffice(OfficeStaff):
+    """A demo office: its procedure, staff, timetable and typical cases. The comments in `office.yaml` explain the fields."""
+
+    first_day: date = Field(alias="from")
+    last_day: date = Field(alias="to")
+    ends_at: time
+    budget_per_case: int
+    settlements: dict[str, Settlement]
+    steps: dict[str, StepTiming]
+    counter_hours: tuple[tuple[time, time], ...]
+    sittings_every_days: int
+    sitting_place: str
+    decision_days: int
+    scenarios: tuple[CaseScenario, ...]
+    documents: tuple[str, ...]
+    income_per_head: dict[str, tuple[int, int]]
+    needs: tuple[Need, ...]
+    findings: dict[str, tuple[BilingualText, ...]]
+    questions: tuple[Question, ...]
+
     @cached_property
     def working_days(self) -> list[date]:
         days = (self.first_day + timedelta(days=n) for n in range((self.last_day - self.first_day).days + 1))
         return [day for day in days if self.edition.provider_calendar.is_working_day(day)]
 
     @property
+    def start_time(self) -> datetime:
+        return self.to_instant(0, self.ends_at)
+
+    @property
     def end_time(self) -> datetime:
         """The time that the simulated clock shows once all of this office's sample cases have been created."""
         return self.to_instant(len(self.working_days) - 1, self.ends_at)
 
-    def is_usable_at(self, now: datetime) -> bool:
-        """Return whether visitors can work in this demo office when the simulated clock shows `now`.
-
-        The period of the sample cases must be over, and the office's legal act must still be in force.
-        """
-        return now >= self.end_time and not self.edition.act.has_expired(now)
-
-    def get_person_name(self, handle: str) -> str:
-        return (self.people.get(handle) or DEMO_USERS[handle]).name
-
     def to_instant(self, working_day: int, at: time) -> datetime:
         return datetime.combine(self.working_days[working_day], at, ZoneInfo(self.edition.act.zone))
-
-    def find_official_username(self, role: Role, office: str | None = None) -> str:
-        """Return the username of the first person with this role at the given office, by default the provider's main office."""
-        return next(handle for handle, person in self.people.items() if (person.role, person.office) == (role, office))
 
 
 @cache

@@ -1,12 +1,9 @@
-"""Run the background job that fills the demo offices with sample cases. The code calls this job the filling.
-
-The job moves the simulated legal clock through past weeks, so nothing else may move that clock while it runs.
-"""
+"""Fills the two offices of social assistance with sample cases: the main office, and the small example office."""
 
 import asyncio
 from collections.abc import Sequence
 from dataclasses import dataclass, field
-from time import monotonic
+from functools import partial
 from typing import Literal
 
 from reglament.client.client import Client
@@ -17,27 +14,19 @@ from reglament.demo.filling.example_office import (
     load_example_office,
     plan_example_office,
 )
+from reglament.demo.filling.jobs import FillingJob, FillingJobs
 from reglament.demo.filling.office import load_demo_office
 from reglament.demo.filling.schedule import Action, build_schedule
 from reglament.demo.filling.sender import ActionSender
 from reglament.demo.filling.staff import LoggedInDemoClients
-from reglament.demo.playback import OperatorClientContextManager, describe_api_error
+from reglament.demo.periods import StoryPeriod
+from reglament.demo.playback import OperatorClientContextManager
 from reglament.storage.filling_checkpoint import FillingCheckpoint, load_filling_checkpoint, save_filling_checkpoint
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.refusal import Refused
-from shared.telemetry.log import log_failure
 
 FillingState = Literal["filling", "ended", "failed"]
 MAX_CONCURRENT_ACTIONS = 12
-CLOCK_IDLE_SECONDS_BEFORE_FILLING = 5.0
-"""The job that creates sample cases starts only after nobody has set the demo clock for this many seconds.
-
-This lets an example case that is being played from the command line, as on a first start, reach its end.
-"""
-
-
-class FillingUnderWay(Refused):
-    """The demo's clock cannot be moved, and no example case can be played, while sample cases are being created."""
 
 
 class OfficeAlreadyFilled(Refused):
@@ -48,66 +37,43 @@ class OfficeAlreadyFilled(Refused):
 
 @dataclass(frozen=True, slots=True)
 class OfficeFillingStatus:
-    """The status of the job that fills the demo offices with sample cases."""
+    """The status of the main office's filling. `has_example_office` says whether that office is filled, or will be."""
 
     checkpoint: FillingCheckpoint
     state: FillingState
     problem: str | None
-
-    @property
-    def has_example_office(self) -> bool:
-        """Whether this job also creates sample cases in the second, small demo office (the example office).
-
-        It does not if too few cases were requested, or if an earlier release of Reglament began the job.
-        """
-        checkpoint = self.checkpoint
-        return bool(
-            checkpoint.example_office_time
-            or (
-                choose_sample_cases_and_competitions(checkpoint.cases)
-                and not _has_filling_of_main_office_started(checkpoint)
-            )
-        )
+    has_example_office: bool
 
 
 def _has_filling_of_main_office_started(checkpoint: FillingCheckpoint) -> bool:
+    """Earlier releases also counted the example office's days in `done_until`."""
     return checkpoint.done_until is not None and checkpoint.done_until <= load_demo_office().end_time
 
 
 @dataclass
 class OfficeFiller:
-    """Starts, resumes and reports on the background job that creates the demo's sample cases.
-
-    The cases are created only once per installation.
-    """
+    """Starts, resumes and reports on the filling of the main office. An installation is filled once."""
 
     clock: DemonstrationClock
-    _task: asyncio.Task[None] | None = None
-    _problem: str | None = None
-    _has_clock: bool = False
+    jobs: FillingJobs
     _wants_example_office: bool = False
-    _clock_set_at: float = float("-inf")
     _lock: asyncio.Lock = field(default_factory=asyncio.Lock)
 
-    @property
-    def _is_filling(self) -> bool:
-        return self._task is not None and not self._task.done()
-
-    def require_no_sample_case_job_running(self) -> None:
-        if self._is_filling:
-            raise FillingUnderWay
-
     async def load_filling_status(self) -> OfficeFillingStatus | None:
-        """Return the status of the job that creates sample cases, or None if it was never started.
-
-        A job that was interrupted by a restart is reported as failed.
-        """
-        was_filling, checkpoint = self._is_filling, await load_filling_checkpoint(self.clock.pool)
+        """Return the status of the filling, or None if it was never started. After a restart it is reported as failed."""
+        was_filling, checkpoint = self.jobs.is_running("office"), await load_filling_checkpoint(self.clock.pool)
         if checkpoint is None:
             return None
-        if was_filling or self._is_filling:
-            return OfficeFillingStatus(checkpoint, "filling", None)
-        return OfficeFillingStatus(checkpoint, "ended" if checkpoint.office_time else "failed", self._problem)
+        await self._hand_times_to_clock(checkpoint)
+        has_example_office = await StoryPeriod(self.clock, "complaint").is_filled() or (
+            bool(choose_sample_cases_and_competitions(checkpoint.cases))
+            and not _has_filling_of_main_office_started(checkpoint)
+        )
+        if was_filling or self.jobs.is_running("office"):
+            return OfficeFillingStatus(checkpoint, "filling", None, has_example_office)
+        problem = job.problem if (job := self.jobs.latest.get("office")) else None
+        state: FillingState = "ended" if checkpoint.office_time else "failed"
+        return OfficeFillingStatus(checkpoint, state, problem, has_example_office)
 
     async def start_filling(
         self, cases: int, operator: OperatorClientContextManager, wants_example_office: bool = False
@@ -116,7 +82,7 @@ class OfficeFiller:
 
         If they are all created already, only move the clock back to the period of the main office, or of the example
         office if `wants_example_office` is set. Raises OfficeAlreadyFilled if the job was started with another number
-        of cases.
+        of cases, or FillingUnderWay if another story is being filled.
         """
         async with self._lock:
             filling = await self.load_filling_status()
@@ -124,100 +90,74 @@ class OfficeFiller:
             if checkpoint.cases != cases:
                 raise OfficeAlreadyFilled(cases=checkpoint.cases)
             self._wants_example_office = wants_example_office
-            if checkpoint.office_time:
-                await self._save_demo_clock_time_in_checkpoint(checkpoint)
-                await self._move_demo_clock_to_dates_of_chosen_office(checkpoint)
-                return OfficeFillingStatus(checkpoint, "ended", None)
-            if not (filling and filling.state == "filling"):
-                await save_filling_checkpoint(self.clock.pool, checkpoint)
-                self._problem, self._task = None, asyncio.create_task(self._fill_office(checkpoint, operator))
-            return OfficeFillingStatus(checkpoint, "filling", None)
+            if not self.jobs.is_running("office"):
+                self.jobs.require_none_running()
+                if checkpoint.office_time:
+                    await self._enter_chosen_office()
+                else:
+                    await save_filling_checkpoint(self.clock.pool, checkpoint)
+                    self.jobs.start("office", operator, partial(self._fill_offices, checkpoint))
+            status = await self.load_filling_status()
+            assert status
+            return status
 
-    async def prepare_for_clock_change(self) -> None:
-        """Save the current simulated time before the caller moves the demo clock, so that the clock can be moved back.
-
-        Work on the sample cases can later continue only from the saved time. Raises FillingUnderWay if sample cases are
-        being created.
-        """
-        if self._has_clock:
-            raise FillingUnderWay
-        self._clock_set_at = monotonic()
-        if checkpoint := await load_filling_checkpoint(self.clock.pool):
-            await self._save_demo_clock_time_in_checkpoint(checkpoint)
-
-    async def _save_demo_clock_time_in_checkpoint(self, checkpoint: FillingCheckpoint) -> None:
-        now = await self.clock.now()
-        if checkpoint.office_time and load_demo_office().is_usable_at(now):
-            checkpoint.office_time = max(checkpoint.office_time, now)
-        elif checkpoint.example_office_time and load_example_office().office.is_usable_at(now):
-            checkpoint.example_office_time = max(checkpoint.example_office_time, now)
-        else:
-            return
-        await save_filling_checkpoint(self.clock.pool, checkpoint)
-
-    async def _move_demo_clock_to_dates_of_chosen_office(self, checkpoint: FillingCheckpoint) -> None:
-        office, at = load_demo_office(), checkpoint.office_time
-        if self._wants_example_office and checkpoint.example_office_time:
-            office, at = load_example_office().office, checkpoint.example_office_time
-        if at and not office.is_usable_at(await self.clock.now()):
-            await self.clock.set_time(at)
-
-    async def _fill_office(self, checkpoint: FillingCheckpoint, operator: OperatorClientContextManager) -> None:
-        try:
-            async with operator as client:
-                while (remaining := self._clock_set_at + CLOCK_IDLE_SECONDS_BEFORE_FILLING - monotonic()) >= 0:  # noqa: ASYNC110
-                    await asyncio.sleep(remaining)
-                self._has_clock = True
-                await self._send_remaining_actions(checkpoint, client)
-        except Exception as error:
-            log_failure("filling-failed", error)
-            self._problem = describe_api_error(error) or None
-        finally:
-            self._has_clock = False
-
-    async def _send_remaining_actions(self, checkpoint: FillingCheckpoint, operator: Client) -> None:
-        """Create the sample cases that are still missing, first in the example office and then in the main office.
-
-        The example office works in a later year. If it came second, the main office's open cases would miss their
-        deadlines.
-        """
-        office, logins = load_demo_office(), LoggedInDemoClients(operator)
-        if not (checkpoint.example_office_time or _has_filling_of_main_office_started(checkpoint)):
-            await self._fill_example_office(checkpoint, logins)
-        schedule = build_schedule(office, await asyncio.to_thread(plan_sample_cases, office, checkpoint.cases))
-        await self._send_scheduled_actions_day_by_day(
-            checkpoint, ActionSender(office, logins, checkpoint.abandoned), schedule
-        )
-        checkpoint.office_time = office.end_time
-        await self._move_demo_clock_to_dates_of_chosen_office(checkpoint)
-        await save_filling_checkpoint(self.clock.pool, checkpoint)
-
-    async def _fill_example_office(self, checkpoint: FillingCheckpoint, logins: LoggedInDemoClients) -> None:
-        office, plan = load_example_office().office, plan_example_office(checkpoint.cases)
-        if plan.schedule:
-            await self._send_scheduled_actions_day_by_day(
-                checkpoint, ExampleOfficeActionSender(office, logins, checkpoint.abandoned, plan=plan), plan.schedule
-            )
-            checkpoint.example_office_time, checkpoint.done_until = office.end_time, None
-            await save_filling_checkpoint(self.clock.pool, checkpoint)
-
-    async def _send_scheduled_actions_day_by_day(
-        self, checkpoint: FillingCheckpoint, sender: ActionSender, schedule: list[list[Action]]
+    async def fill_example_office(
+        self, main_cases: int, abandoned: list[int], operator: Client, job: FillingJob
     ) -> None:
-        """Send one office's planned actions day by day, skipping finished days. Then set the clock to the office's `end_time`."""
+        """Fill the example office in proportion to `main_cases`. After an interruption, all its days are sent again."""
+        office, plan = load_example_office().office, plan_example_office(main_cases)
+        sender = ExampleOfficeActionSender(office, LoggedInDemoClients(operator), abandoned, plan=plan)
+        await self.clock.set_time(plan.schedule[0][0].at)
+        await sender.set_up_office(main_cases)
+        await sender.load_existing_records()
+        job.total = len(plan.schedule)
+        for job.done, actions in enumerate(plan.schedule):
+            await self.clock.set_time(actions[-1].at)
+            await _send_actions_of_one_day(sender, actions)
+        await self.clock.set_time(office.end_time)
+        await StoryPeriod(self.clock, "complaint").set_time(office.end_time)
+
+    async def _hand_times_to_clock(self, checkpoint: FillingCheckpoint) -> None:
+        """Give the clock the times of offices that an earlier release has filled."""
+        main, example = StoryPeriod(self.clock, "office"), StoryPeriod(self.clock, "complaint")
+        for period, moment in ((main, checkpoint.office_time), (example, checkpoint.example_office_time)):
+            if moment and not await period.is_filled():
+                await period.set_time(moment)
+
+    async def _enter_chosen_office(self) -> None:
+        example = StoryPeriod(self.clock, "complaint")
+        is_example_chosen = self._wants_example_office and await example.is_filled()
+        await (example if is_example_chosen else StoryPeriod(self.clock, "office")).enter()
+
+    async def _fill_offices(self, checkpoint: FillingCheckpoint, operator: Client, job: FillingJob) -> None:
+        if not _has_filling_of_main_office_started(checkpoint):
+            checkpoint.done_until, is_filled = None, await StoryPeriod(self.clock, "complaint").is_filled()
+            if choose_sample_cases_and_competitions(checkpoint.cases) and not is_filled:
+                await self.fill_example_office(checkpoint.cases, checkpoint.abandoned, operator, job)
+        await self._fill_main_office(checkpoint, operator, job)
+        await self._enter_chosen_office()
+
+    async def _fill_main_office(self, checkpoint: FillingCheckpoint, operator: Client, job: FillingJob) -> None:
+        """Send the planned actions day by day, skipping finished days."""
+        office = load_demo_office()
+        schedule = build_schedule(office, await asyncio.to_thread(plan_sample_cases, office, checkpoint.cases))
+        sender = ActionSender(office, LoggedInDemoClients(operator), checkpoint.abandoned)
         await self.clock.set_time(checkpoint.done_until or schedule[0][0].at)
         if checkpoint.done_until is None:
             await sender.set_up_office(checkpoint.cases)
         await sender.load_existing_records()
-        for actions in schedule:
+        job.total = len(schedule)
+        for job.done, actions in enumerate(schedule):
             if checkpoint.done_until is None or actions[-1].at > checkpoint.done_until:
                 await self.clock.set_time(actions[-1].at)
                 await _send_actions_of_one_day(sender, actions)
                 checkpoint.done_until = actions[-1].at
-                if _has_filling_of_main_office_started(checkpoint):
-                    checkpoint.registered += sum(action.kind == "register" for action in actions)
+                checkpoint.registered += sum(action.kind == "register" for action in actions)
                 await save_filling_checkpoint(self.clock.pool, checkpoint)
-        await self.clock.set_time(sender.office.end_time)
+        await self.clock.set_time(office.end_time)
+        await StoryPeriod(self.clock, "office").set_time(office.end_time)
+        checkpoint.office_time = office.end_time
+        await save_filling_checkpoint(self.clock.pool, checkpoint)
 
 
 async def _send_actions_of_one_day(sender: ActionSender, actions: Sequence[Action]) -> None:

@@ -7,7 +7,7 @@ from uuid import UUID
 from pydantic import BaseModel, ConfigDict, Field
 
 from reglament.demo.filling.example_office import choose_sample_cases_and_competitions, load_example_office
-from reglament.demo.filling.office import DemoOffice, load_demo_office
+from reglament.demo.filling.office import DemoOffice, OfficeStaff, load_demo_office
 from reglament.demo.filling.runner import FillingState, OfficeFillingStatus
 from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
@@ -104,8 +104,12 @@ def _describe_office(office: DemoOffice, language: Language) -> dict[str, Any]:
     return {
         "provider": office.provider,
         "title": getattr(get_display_names(office.edition).provider, language),
-        "roles": [
-            OfficeRoleResponse(role=role, handle=h, name=office.get_person_name(h))
-            for role, h in office.main_roles.items()
-        ],
+        "roles": list_main_roles(office),
     }
+
+
+def list_main_roles(staff: OfficeStaff) -> list[OfficeRoleResponse]:
+    return [
+        OfficeRoleResponse(role=role, handle=handle, name=staff.get_person_name(handle))
+        for role, handle in staff.main_roles.items()
+    ]

@@ -11,7 +11,7 @@ from reglament.client.client import Answered
 from reglament.demo import step_requests
 from reglament.demo.filling import payloads
 from reglament.demo.filling.cases import PlannedCase
-from reglament.demo.filling.office import DemoOffice
+from reglament.demo.filling.office import DemoOffice, OfficeStaff
 from reglament.demo.filling.schedule import Action
 from reglament.demo.filling.staff import LoggedInDemoClients
 from reglament.demo.seed_data import ensure_commission_or_council_exists
@@ -32,15 +32,22 @@ HTTP_STATUSES_MEANING_USER_CHANGED_CASE = (403, 409, 422)
 PlannedActionMethod = Callable[[Action], Awaitable[None]]
 
 
-async def ensure_commission_exists(office: DemoOffice, logins: LoggedInDemoClients, procedure: Procedure) -> str:
+async def enter_office_details(office: OfficeStaff, logins: LoggedInDemoClients) -> None:
+    head = await logins.get_official_client(office.find_official_username(Role.HEAD))
+    await head.command(f"{INTAKE_PATH}/offices/{office.provider}/details", office.details, method="PUT")
+
+
+async def ensure_commission_exists(
+    office: OfficeStaff, logins: LoggedInDemoClients, procedure: Procedure, day: datetime
+) -> str:
     """Return the id of the procedure's commission whose members are the office's people. Create it if it is missing."""
     accounts = {seat: await logins.get_account_id(handle) for seat, handle in office.commission.items()}
     names = {seat: office.get_person_name(handle) for seat, handle in office.commission.items()}
-    members, day = [seat for seat in accounts if seat != "secretary"], office.to_instant(0, office.ends_at)
+    members = [seat for seat in accounts if seat != "secretary"]
     return await ensure_commission_or_council_exists(logins.operator, accounts, procedure, day, members, names)
 
 
-async def sign_protocol(office: DemoOffice, logins: LoggedInDemoClients, sitting: str, **fields: str) -> None:
+async def sign_protocol(office: OfficeStaff, logins: LoggedInDemoClients, sitting: str, **fields: str) -> None:
     """Sign a protocol as each signer who has not done so yet."""
     secretary = await logins.get_official_client(office.secretary_username)
     protocol = await secretary.get(step_requests.get_protocol_path(sitting))
@@ -93,7 +100,7 @@ class ActionSender:
     async def set_up_office(self, cases: int) -> None:
         """Enter the office's contact details, and raise the year's budget if it is too small for this many cases."""
         office, head = self.office, await self.logins.get_official_client(self.office.find_official_username(Role.HEAD))
-        await head.command(f"{INTAKE_PATH}/offices/{office.provider}/details", office.details, method="PUT")
+        await enter_office_details(office, self.logins)
         path, needed = (
             f"{COMMISSION_PATH}/budgets/{office.provider}/{office.last_day.year}",
             cases * office.budget_per_case,
@@ -104,7 +111,7 @@ class ActionSender:
     async def load_existing_records(self) -> None:
         """Look up the commission, and the cases and sittings that an interrupted run has already created."""
         office = self.office
-        self._body = await ensure_commission_exists(office, self.logins, office.edition.procedure)
+        self._body = await ensure_commission_exists(office, self.logins, office.edition.procedure, office.start_time)
         head = await self.logins.get_official_client(office.find_official_username(Role.HEAD))
         async for page in head.pages(f"{INTAKE_PATH}/applications", procedure=office.procedure, limit=200):
             self._ids_by_receipt |= {datetime.fromisoformat(row["received_at"]): row["id"] for row in page["items"]}

@@ -10,8 +10,8 @@ from time import monotonic
 
 from reglament.client.client import Client
 from reglament.demo.environment import MAX_CACHED_LOGIN_AGE_SECONDS
-from reglament.demo.filling.example_office import load_example_office
-from reglament.demo.filling.office import DemoOffice, load_demo_office
+from reglament.demo.filling.office import OfficePerson, OfficeStaff
+from reglament.demo.filling.story_staff import find_story_person
 from reglament.demo.login import log_in_with_certificate
 from reglament.demo.people import DEMO_USERS
 from shared.identity.roles import Role
@@ -19,20 +19,16 @@ from shared.identity.roles import Role
 ACCOUNTS_PATH = "/api/intake/v1/accounts"
 
 
-def find_office_by_username(handle: str) -> DemoOffice | None:
-    """Return the demo office (main or example) that has a person with this username, or None."""
-    return next(
-        (office for office in (load_demo_office(), load_example_office().office) if handle in office.people), None
-    )
+async def create_office_accounts(operator: Client, office: OfficeStaff) -> dict[str, str]:
+    """Create the accounts of the office's people, or restore their names and roles. Return their ids by username."""
 
-
-async def create_office_accounts(operator: Client, office: DemoOffice) -> None:
-    """Create the accounts of the office's people, or restore their names and roles."""
-    for person in office.people.values():
+    async def create_account(person: OfficePerson) -> str:
         scope = {} if person.role == Role.APPLICANT else {"provider": person.office or office.provider}
         roles = (Role.MEMBER, Role.CHAIR) if person.role == Role.CHAIR else (person.role,)
         account = {"number": person.iin, "name": person.name, "grants": [{"role": role, **scope} for role in roles]}
-        await operator.command(ACCOUNTS_PATH, account)
+        return str((await operator.command(ACCOUNTS_PATH, account))["id"])
+
+    return {handle: await create_account(person) for handle, person in office.people.items()}
 
 
 @dataclass
@@ -46,8 +42,8 @@ class LoggedInDemoClients:
 
     async def get_official_client(self, handle: str) -> Client:
         """Return a logged-in API client for this username, which names a person of a demo office or a standard demo user."""
-        office = find_office_by_username(handle)
-        return await self.get_client(office.people[handle].iin if office else DEMO_USERS[handle].number)
+        person = find_story_person(handle)
+        return await self.get_client(person.iin if person else DEMO_USERS[handle].number)
 
     async def get_client(self, iin: str) -> Client:
         async with self._lock:

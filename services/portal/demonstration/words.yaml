@@ -1,83 +1,119 @@
-demo-heading: {kk: "Бөлімнің жұмысын ішінен көріңіз", ru: "Посмотрите на работу отдела изнутри", en: "See an office at work"}
-demo-lead:
-  kk: "Аудандық әлеуметтік көмек бөлімінің үш айы: өтініштер, отырыстар, төлемдер және өтіп кеткен мерзімдер. Адамдар ойдан шығарылған, қағида шын."
-  ru: "Три месяца районного отдела социальной помощи: заявления, заседания, выплаты и пропущенные сроки. Люди вымышлены, правила настоящие."
-  en: "Three months of a district's social assistance: applications, sittings, payments and missed deadlines. The people are invented, the rules are real."
-demo-open: {kk: "Басшының шолуын ашу", ru: "Открыть обзор руководителя", en: "Open the head's overview"}
-demo-not-filled:
-  kk: "Алғаш кіргенде бөлім {0} іспен толтырылады. Бұған бірнеше минут кетеді."
-  ru: "В первый раз придётся подождать несколько минут, пока в отдел поступят {0} дел."
-  en: "On the first visit, the office is filled with {0} cases. That takes a few minutes."
-demo-interrupted:
-  kk: "Толтыру үзіліп қалды. Тіркелген істер: {0} / {1}. Төмендегі батырма оны сол жерден жалғастырады."
-  ru: "Наполнение прервалось на {0} из {1}. Кнопка ниже продолжит его с того же места."
-  en: "The filling stopped at {0} of {1}. The button below continues it from there."
-demo-filling: {kk: "Бөлім істермен толып жатыр", ru: "Отдел наполняется делами", en: "The office is filling up"}
-demo-filling-how:
-  kk: "Қызметкерлер үш айлық жұмысты күн-күнімен істеп жатыр: өтініш қабылдайды, үйлерді аралайды, отырыс өткізеді. Олар бітірген соң бет өзі ашылады."
-  ru: "Сотрудники день за днём проживают три месяца: принимают заявления, обходят дома, заседают. Когда они закончат, страница откроется сама."
-  en: "The staff work through three months, day by day: they take applications, visit homes and hold sittings. Your page opens by itself when they finish."
-demo-registered: {kk: "Тіркелген өтініштер: {0} / {1}", ru: "Принято заявлений: {0} из {1}", en: "Applications registered: {0} of {1}"}
-demo-preparing: {kk: "Қызметкерлер мен үлгілер дайындалып жатыр", ru: "Готовим сотрудников и примеры", en: "Preparing the staff and the examples"}
-demo-look-now: {kk: "Күтпей, қазір қарау", ru: "Заглянуть, не дожидаясь конца", en: "Look in without waiting"}
-demo-other-people: {kk: "Немесе басқа рөлді таңдаңыз", ru: "Или выберите другую роль", en: "Or choose another role"}
+story-grant: {kk: "Грант: өтінімнен төлемге дейін", ru: "Грант: от заявки до выплаты", en: "A grant, from filing to payment"}
+story-grant-how:
+  kk: "Кәсіпкер өтінім береді, институт сараптама жасайды, комиссия дауыс береді. Әр қадамнан кейін кабинет қалай өзгеретінін және сервистер арасында қандай оқиғалар жүретінін көріңіз."
+  ru: "Предприниматель подаёт заявку, институт проводит экспертизу, комиссия голосует. Посмотрите, как после каждого шага меняется кабинет и какие события идут между сервисами."
+  en: "An entrepreneur applies, an institute examines the project, and a commission votes. Watch each step change the cabinet, and the events pass between the services."
+story-grant-open: {kk: "Бір минутта көру", ru: "Посмотреть за минуту", en: "Watch it in a minute"}
+story-grant-filing: {kk: "Өтінім", ru: "Заявка", en: "Application"}
+story-grant-expertise: {kk: "Институт сараптамасы", ru: "Экспертиза института", en: "The institute's expertise"}
+story-grant-sitting: {kk: "Комиссия отырысы", ru: "Заседание комиссии", en: "The commission's sitting"}
+story-grant-contract: {kk: "Шарт және төлем", ru: "Договор и выплата", en: "Contract and payment"}
+stories-others: {kk: "Өзіңіз жұмыс істеп көріңіз", ru: "Поработайте сами", en: "Do the work yourself"}
+stories-others-how:
+  kk: "Рөлді таңдаңыз. Адамдар ойдан шығарылған. Алғаш кіргенде істердің дайындалуын сәл күтесіз."
+  ru: "Выберите роль. Люди вымышлены. В первый раз придётся немного подождать, пока поступят дела."
+  en: "Choose a role. The people are invented. On the first visit, you wait a little while the cases come in."
+stories-all: {kk: "Барлық сценарийлер", ru: "Все сценарии", en: "All stories"}
+story-sitting: {kk: "Комиссия отырысы", ru: "Заседание комиссии", en: "A commission's sitting"}
+story-sitting-how:
+  kk: "Гранттар бөлімінде барлық кезеңдегі 30 жоба бар. Бесеуі бойынша отырыс басталды: дауыстарды енгізіңіз немесе жобаны сарапшы ретінде бағалаңыз."
+  ru: "В отделе грантов 30 проектов на всех этапах. По пяти началось заседание: запишите голоса или оцените проект как эксперт."
+  en: "The grant office has 30 projects at all stages. A sitting on five has begun: record the votes, or assess a project as an expert."
+story-evaluation:
+  kk: "Мемлекеттік мүлікті басқаруды бағалау"
+  ru: "Оценка управления госимуществом"
+  en: "A year's property evaluation"
+story-evaluation-how:
+  kk: "Он мемлекеттік орган, екі жыл. Бағалау парақтарын есептеңіз, жіберіңіз, бекітіңіз және жылдарды салыстырыңыз."
+  ru: "Десять госорганов за два года. Рассчитайте, направьте и утвердите листы оценки, сравните годы."
+  en: "Ten state bodies over two years. Compute, send and approve their sheets, and compare the years."
+story-office: {kk: "Әлеуметтік көмек бөлімінің бір айы", ru: "Месяц отдела социальной помощи", en: "A social office's month"}
+story-office-how:
+  kk: "Аудандық бөлімдегі өтініштер, үй тексерулері, төлемдер және өтіп кеткен мерзімдер. Басшының шолуынан бастаңыз."
+  ru: "Заявления, обследования, выплаты и пропущенные сроки в районном отделе. Начните с обзора руководителя."
+  en: "A district's applications, home visits, payments and missed deadlines. Begin with the head's overview."
+story-complaint: {kk: "Бас тарту және шағым", ru: "Отказ и жалоба", en: "A refusal and a complaint"}
+story-complaint-how:
+  kk: "Бүгінгі заң бойынша: бас тартуға қарсылық білдіріңіз, шағымды жіберіңіз немесе шешіңіз. Мұнда балл бойынша конкурс та бар. Акт ойдан шығарылған."
+  ru: "По сегодняшнему закону: возразите против отказа, передайте жалобу или решите её. Здесь же идёт конкурс по баллам. Акт вымышлен."
+  en: "Under today's law: object to a refusal, pass a complaint on, or decide it. A competition by points runs here too. The act is invented."
+story-operators:
+  kk: "Оператор мен басқа ұйымдар не көреді"
+  ru: "Что видят оператор и другие ведомства"
+  en: "What operators and agencies see"
+story-operators-how:
+  kk: "Сол грант ішінен: оның оқиғалар тізбегі, жүйенің күйі және басқа ұйым алатын деректер."
+  ru: "Тот же грант изнутри: цепочка его событий, состояние системы и данные, которые получает другое ведомство."
+  en: "The same grant from inside: its chain of events, the system's health, and what another agency receives."
+story-filling: {kk: "Істер дайындалып жатыр", ru: "Поступают дела", en: "The cases are coming in"}
+story-filling-how:
+  kk: "Қызметкерлер өткен апталардың жұмысын күн-күнімен істеп жатыр. Олар бітірген соң бет өзі ашылады."
+  ru: "Сотрудники день за днём выполняют работу прошлых недель. Когда они закончат, страница откроется сама."
+  en: "The staff are doing the work of the past weeks, day by day. Your page opens by itself when they finish."
+story-interrupted:
+  kk: "Дайындық үзіліп қалды. Жалғастыру үшін рөлді таңдаңыз."
+  ru: "Подготовка прервалась. Выберите роль, чтобы продолжить её."
+  en: "The filling has stopped. Choose a role to continue it."
 demo-as-secretary: {kk: "Комиссия хатшысы", ru: "Секретарь комиссии", en: "Commission's secretary"}
-demo-as-secretary-how:
-  kk: "Отырыс басталды. Дауыс беру нәтижелерін енгізіңіз."
-  ru: "Заседание началось. Запишите итоги голосования."
-  en: "A sitting has begun. Record how it votes."
 demo-as-site-commission: {kk: "Учаскелік комиссия", ru: "Участковая комиссия", en: "Site commission"}
-demo-as-site-commission-how:
-  kk: "Үйді тауып, тексеру актісін тапсырыңыз."
-  ru: "Найдите дом и сдайте акт обследования."
-  en: "Find the house and file your report."
 demo-as-clerk: {kk: "Кеңсе", ru: "Канцелярия", en: "Clerk"}
-demo-as-clerk-how:
-  kk: "Өтініш қабылдап, шешімдерді хабарлаңыз."
-  ru: "Примите заявление и сообщите о решениях."
-  en: "Take an application and send out decisions."
 demo-as-executor: {kk: "Орындаушы", ru: "Исполнитель", en: "Executor"}
-demo-as-executor-how:
-  kk: "Отбасының табысын есептеп, сұрақтарға жауап беріңіз."
-  ru: "Рассчитайте доход семьи и ответьте на вопросы."
-  en: "Work out a family's income and answer questions."
 demo-as-applicant: {kk: "Өтініш беруші", ru: "Заявитель", en: "Applicant"}
-demo-as-applicant-how:
-  kk: "Өтінішіңіз қай кезеңде екенін біліп, сұрақ қойыңыз."
-  ru: "Узнайте, что с вашим заявлением, и задайте вопрос."
-  en: "See how your application stands, and ask a question."
 demo-as-head: {kk: "Басшы", ru: "Руководитель", en: "Head"}
 demo-as-member: {kk: "Комиссия мүшесі", ru: "Член комиссии", en: "Member of the commission"}
-demo-today: {kk: "Тыңдаулар, шағымдар және конкурс", ru: "Заслушивания, жалобы и конкурс", en: "Hearings, complaints and a competition"}
-demo-today-how:
-  kk: "{0} бүгінгі заңмен жұмыс істейді. Бұл рөлдер сағатты 2026 жылғы қазанға ауыстырады."
-  ru: "{0} работает по сегодняшнему закону. Эти роли переводят часы на октябрь 2026 года."
-  en: "{0} works under today's law. These roles move the clock to October 2026."
-demo-today-as-head-how:
-  kk: "Қарсылықты оқып, шағым бойынша шешім қабылдаңыз."
-  ru: "Прочитайте возражение и примите решение по жалобе."
-  en: "Read an objection, and decide a complaint."
-demo-today-as-applicant-how:
-  kk: "Сізге бас тартпақшы. Қарсылығыңызды білдіріңіз."
-  ru: "Вам собираются отказать. Подайте возражение."
-  en: "You are about to be refused. Object to it."
-demo-today-as-clerk-how:
-  kk: "Шағымды жоғары тұрған органға жіберіңіз."
-  ru: "Передайте жалобу в вышестоящий орган."
-  en: "Pass a complaint on to the higher body."
-demo-today-as-member-how:
-  kk: "Төрт жобаға балл қойыңыз."
-  ru: "Поставьте баллы четырём проектам."
-  en: "Give points to four projects."
-demo-today-as-secretary-how:
-  kk: "Рейтингті және ақша қай жобаларға жететінін көріңіз."
-  ru: "Посмотрите рейтинг и на какие проекты хватает денег."
-  en: "See the ranking, and how far the money goes."
-demo-examples: {kk: "Басқа қызметтер мен рөлдер", ru: "Другие услуги и роли", en: "Other services and roles"}
+demo-as-expert: {kk: "Сарапшы", ru: "Эксперт", en: "Expert"}
+demo-as-institute-head: {kk: "Институт басшысы", ru: "Руководитель института", en: "Institute's head"}
+demo-as-entrepreneur: {kk: "Кәсіпкер", ru: "Предприниматель", en: "Entrepreneur"}
+demo-as-evaluator: {kk: "Бағалаушы", ru: "Оценщик", en: "Evaluator"}
+demo-as-evaluated-body: {kk: "Мемлекеттік орган", ru: "Госорган", en: "State body"}
+demo-as-operator: {kk: "Оператор", ru: "Оператор", en: "Operator"}
+stage-step: {kk: "Кім не істеді", ru: "Кто что сделал", en: "Who did what"}
+stage-step-number: {kk: "Қадам", ru: "Шаг", en: "Step"}
+stage-next: {kk: "Келесі", ru: "Дальше", en: "Next"}
+stage-step-on: {kk: "Бір қадам", ru: "Один шаг", en: "One step"}
+stage-pause: {kk: "Кідірту", ru: "Пауза", en: "Pause"}
+stage-resume: {kk: "Жалғастыру", ru: "Продолжить", en: "Play"}
+stage-ended: {kk: "Барлық қадам орындалды.", ru: "Все шаги пройдены.", en: "All steps are done."}
+stage-stopped:
+  kk: "Іс енді өзі жүрмейді. Кабинет пен оқиғалар сіздің әрекеттеріңізді көрсетеді."
+  ru: "Дело больше не идёт само. Кабинет и события покажут ваши действия."
+  en: "The case no longer plays. The cabinet and the events follow what you do."
+stage-cabinet: {kk: "Өтініш берушінің кабинеті", ru: "Кабинет заявителя", en: "The applicant's cabinet"}
+stage-cabinet-how:
+  kk: "Нақты бет. WebSocket арқылы жаңарады."
+  ru: "Настоящая страница с её WebSocket."
+  en: "The real page, updated over its WebSocket."
+stage-no-case-yet: {kk: "Өтінім әлі берілген жоқ.", ru: "Заявка ещё не подана.", en: "The application has not been filed yet."}
+stage-events: {kk: "Сервистер арасындағы оқиғалар", ru: "События между сервисами", en: "Events between the services"}
+stage-event: {kk: "Оқиға", ru: "Событие", en: "Event"}
+stage-published: {kk: "жариялады", ru: "опубликовал", en: "published it"}
+stage-received: {kk: "алып, сақтады", ru: "получил и сохранил", en: "received and stored it"}
+onlookers-operator: {kk: "Оператор", ru: "Оператор", en: "The operator"}
+onlookers-trace: {kk: "Гранттың оқиғалар тізбегі", ru: "Цепочка событий гранта", en: "The grant's trace"}
+onlookers-trace-how:
+  kk: "Қай оқиға қайсысын тудырды, қай сервисте және қанша уақытта."
+  ru: "Какое событие вызвало какое, в каком сервисе и за сколько времени."
+  en: "Which event caused which, in which service, and how long it took."
+onlookers-system-how:
+  kk: "Сервистердің күйі, кідірістер және сақтық көшірмелер."
+  ru: "Состояние сервисов, задержки и резервные копии."
+  en: "The services' health, delays and backups."
+onlookers-agency-how:
+  kk: "Ұйымға қандай деректер ашылған және қандай негізде."
+  ru: "Какие данные открыты ведомству и на каком основании."
+  en: "Which data the agency may read, and on what ground."
+onlookers-agency: {kk: "Басқа ұйым", ru: "Другое ведомство", en: "Another agency"}
+onlookers-feed-how:
+  kk: "Бұл оқиғалар жаңа ғана ұйымның өз кілтімен оның таспасынан оқылды. Оларда ешкімнің аты-жөні жоқ."
+  ru: "Эти события только что прочитаны из ленты ведомства с его собственным ключом. В них нет ничьих имён."
+  en: "These events were just read from the agency's feed, with its own key. They name nobody."
+demo-examples: {kk: "Басқа істер мен рөлдер", ru: "Другие дела и роли", en: "Other cases and roles"}
 demo-examples-how:
-  kk: "Кәсіпкерлерге грант, сарапшылар, оператор. Өзі жүретін істер және алға жылжытуға болатын сағат."
-  ru: "Гранты предпринимателям, эксперты, оператор. Дела, которые идут сами, и часы, которые можно перевести."
-  en: "Business grants, experts and the operator. Cases that play by themselves, and a clock that you can move."
+  kk: "Әр қызметтің үлгі істері, барлық өңірде жұмыс істейтін адамдар және алға жылжытуға болатын сағат."
+  ru: "Примеры дел по каждой услуге, сотрудники всех регионов и часы, которые можно перевести."
+  en: "Every service's example cases, people who work in all regions, and a clock that you can move."
+demo-example-case: {kk: "Іс", ru: "Дело", en: "Case"}
+demo-play: {kk: "Бастау", ru: "Запустить", en: "Play it"}
 demo-all-roles: {kk: "Барлық рөлдер", ru: "Все роли", en: "All roles"}
 demo-all-roles-how:
   kk: "Бұл адамдар көрсетілімнің барлық өңірінде жұмыс істейді."
@@ -85,8 +121,3 @@ demo-all-roles-how:
   en: "These people work in every region of the demonstration."
 demo-take-over: {kk: "Істі өзіңіз жалғастырыңыз:", ru: "Продолжите дело сами:", en: "Take the case over as:"}
 demo-look-as: {kk: "Істі кімнің көзімен көресіз:", ru: "Посмотрите на дело глазами участника:", en: "Look at the case as:"}
-demo-law-today:
-  kk: Бүгінгі заң бойынша бас тарту алдындағы тыңдау, шағым және балл бойынша конкурс. Акт ойдан шығарылған.
-  ru: Заслушивание перед отказом, жалоба и конкурс по баллам, как требует сегодняшний закон. Акт вымышлен.
-  en: A hearing before a refusal, a complaint and a competition by points, under today's law. The act is invented.
-demo-steps-done: {kk: "Орындалған әрекеттер", ru: "Выполнено действий", en: "Actions done"}

@@ -65,7 +65,7 @@ PeopleHeld: {kk: Тізімдегі шоты жоқ адамдардың төл�
 PaymentMade: {kk: Төлем жіберілді, ru: Выплата отправлена, en: A payment was sent}
 PaymentSentBack: {kk: Банк төлемді қайтарды, ru: Банк вернул выплату, en: The bank returned the payment}
 PayListDrawn: {kk: Төлем тізімі жасалды, ru: Составлен платёжный список, en: A pay list was drawn up}
-PaymentConfirmed: {kk: Қазынашылық төлемді растады, ru: Казначейство подтвердило выплату, en: The treasury confirmed the payment}
+PaymentConfirmed: {kk: Төлем расталды, ru: Выплата подтверждена, en: The payment is confirmed}
 ContractPaymentReturned: {kk: Шарт бойынша төлем қайтарылды, ru: Платёж по договору возвращён, en: The payment under the contract came back}
 ContractBalanceChanged: {kk: "Шарт бойынша есеп өзгерді", ru: "Расчёты по договору изменились", en: "The balance of the contract changed"}
 ShareConfirmed: {kk: Қазынашылық тізімдегі адамға төлемді растады, ru: Казначейство подтвердило выплату человеку из списка, en: The treasury confirmed the payment to somebody on the list}

@@ -17,12 +17,15 @@ from openpyxl import load_workbook
 
 from reglament.client.client import Answered, Client
 from reglament.demo.certificates import CertificateWithKey
-from reglament.demo.filling import runner, schemas
+from reglament.demo.filling import jobs
 from reglament.demo.filling.command_line import fill_office_and_wait
 from reglament.demo.filling.office import load_demo_office
 from reglament.demo.filling.schedule import Action
 from reglament.demo.filling.sender import ActionSender
+from reglament.demo.stories import opening
+from services.notification.queues.sweep import escalate_overdue_actions
 from shared.identity.roles import AccountRoleGrant, Role
+from tests.browser.demo.waiting import follow_refreshes
 from tests.browser.page_checks import (
     LayoutChecker,
     assert_page_is_small,
@@ -32,7 +35,6 @@ from tests.browser.visitors import Visitors
 from tests.journeys.filing import INTAKE
 from tests.journeys.installation import Installation, Json
 from tests.support.variations import exhaustive_case
-from tests.support.waiting import eventually
 from tests.support.whole_system import PROCEDURE, run_installation
 
 pytestmark = pytest.mark.own_installation
@@ -40,7 +42,7 @@ pytestmark = pytest.mark.own_installation
 COMMISSION = "/api/commission/v1"
 DEMONSTRATION = "/api/demonstration/v1"
 FILLING_TIMEOUT_SECONDS = 800
-OPEN_OVERVIEW = "Open the head's overview"
+HEAD_BUTTON = "button[value=office-head]"
 OFFICE_DAY = "2016-04-29"
 LISTS_BY_PERSON = {
     "office-head": (
@@ -79,8 +81,8 @@ class Interruption:
 @pytest.fixture(scope="module", params=[12, exhaustive_case(300)])
 def cases(request: pytest.FixtureRequest) -> Iterator[int]:
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(schemas, "DEFAULT_SAMPLE_CASE_COUNT", request.param)
-        patch.setattr(runner, "CLOCK_IDLE_SECONDS_BEFORE_FILLING", 0.0)
+        patch.setattr(opening, "OFFICE_STORY_CASE_COUNT", request.param)
+        patch.setattr(jobs, "CLOCK_IDLE_SECONDS_BEFORE_FILLING", 0.0)
         yield request.param
 
 
@@ -95,37 +97,29 @@ async def installation(cases: int, tmp_path_factory: pytest.TempPathFactory) -> 
 async def seen_pages(installation: Installation, module_visitors: Visitors) -> dict[str, PlainPage]:
     """Fill the office with the start page's button, pressed again after an interruption. Return the pages by stage."""
     page = await module_visitors.open_plain("", "/")
-    seen = {"start": copy(page)}
+    seen = {}
     with pytest.MonkeyPatch.context() as patch:
         (interruption := Interruption()).install(patch)
         async with asyncio.timeout(FILLING_TIMEOUT_SECONDS):
-            await page.submit(button=OPEN_OVERVIEW)
+            await page.press(page.find(HEAD_BUTTON), {})
             await interruption.is_reached.wait()
-            seen["progress"] = await module_visitors.open_plain("", page.response.url.path, "ru")
+            seen["progress"] = await module_visitors.open_plain("", page.response.url.raw_path.decode(), "ru")
             await assert_clock_is_taken(installation)
             interruption.may_fail.set()
             await follow_refreshes(page)
             seen["interrupted"] = copy(page)
-            await page.submit(button=OPEN_OVERVIEW)
+            await page.press(page.find(HEAD_BUTTON), {})
             await follow_refreshes(page)
     return seen | {"end": page}
 
 
-async def follow_refreshes(page: PlainPage) -> None:
-    """Reload the page for as long as it tells a browser without JavaScript to do so."""
-    while page.select("noscript meta[http-equiv=refresh]"):
-        await asyncio.sleep(0.2)
-        await page.reload()
-
-
 async def test_one_button_fills_the_office_even_after_an_interruption(
-    seen_pages: dict[str, PlainPage], layout: LayoutChecker, cases: int
+    seen_pages: dict[str, PlainPage], layout: LayoutChecker
 ) -> None:
-    assert len(seen_pages["start"].select("main button")) == {12: 6, 300: 11}[cases]
-    assert seen_pages["progress"].find("main progress").get("max") == str(cases)
+    assert int(seen_pages["progress"].find("main progress").get("value")) > 0
     await layout.assert_fits_and_is_accessible(seen_pages["progress"])
-    assert "The filling stopped at" in seen_pages["interrupted"].read("[role=alert]")
-    assert seen_pages["end"].response.url.path == "/overview"
+    assert "The filling has stopped" in seen_pages["interrupted"].read("[role=alert]")
+    assert seen_pages["end"].read("h1") == "Overview"
     assert "April 2016" in seen_pages["end"].read()
 
 
@@ -133,6 +127,7 @@ async def assert_clock_is_taken(installation: Installation) -> None:
     operator, play = installation.operator, {"procedure": PROCEDURE, "case": "refused"}
     for method, path, body in (
         ("POST", "plays", play),
+        ("POST", "stories/grant/openings", None),
         ("POST", "clock/moves", {"by": "day"}),
         ("PUT", "clock", {"now": "2019-11-25T09:00:00+06:00"}),
     ):
@@ -167,7 +162,6 @@ async def read_clock(installation: Installation) -> datetime:
 async def test_office_keeps_every_kind_of_work_through_visits_to_other_years(
     installation: Installation, filling: Json, head: Client, cases: int
 ) -> None:
-    """The checks are one test, because a visit to a later year makes the open cases miss their deadlines."""
     await assert_every_kind_of_work_exists(filling, head, cases)
     await assert_office_is_unchanged_by_another_year(installation, filling, head, cases)
     has_example_office = (await installation.operator.get(f"{DEMONSTRATION}/office"))["example_office"] is not None
@@ -193,24 +187,15 @@ async def assert_every_kind_of_work_exists(filling: Json, head: Client, cases: i
 async def assert_office_is_unchanged_by_another_year(
     installation: Installation, filling: Json, head: Client, cases: int
 ) -> None:
-    async def count_escalated_steps() -> int:
-        pool = installation.system.nodes["notification"].store.pool
-        return int(await pool.fetchval("select count(*) from views.queue where escalated"))
-
-    async def is_more_escalated() -> bool:
-        return await count_escalated_steps() > escalated
-
-    overdue = (await head.get(f"{INTAKE}/register/report", provider=filling["provider"]))["totals"]["overdue"]
     await installation.http.post(f"{DEMONSTRATION}/clock/moves", json={"by": "hour"})
-    left_at, escalated = await read_clock(installation), max(overdue, await count_escalated_steps())
-    work = (await head.get("/api/notification/v1/work"))["counts"]
+    left_at, work = await read_clock(installation), (await head.get("/api/notification/v1/work"))["counts"]
     await installation.operator.put(f"{DEMONSTRATION}/clock", {"now": "2019-11-25T09:00:00+06:00"})
-    await eventually(is_more_escalated)
+    assert await escalate_overdue_actions(installation.system.nodes["notification"]) == 0
+    assert (await head.get("/api/notification/v1/work"))["counts"]["overdue"] == work["overdue"]
     await installation.http.post(f"{DEMONSTRATION}/fillings", json={"cases": cases})
     returned_at = await read_clock(installation)
     assert left_at <= returned_at
     assert returned_at.date().isoformat() == OFFICE_DAY
-    assert (await head.get("/api/notification/v1/work"))["counts"] == work
 
 
 async def assert_example_office_has_every_stage(installation: Installation, filling: Json) -> None:

@@ -1,0 +1,21 @@
+"""What the demo's routes take from a request."""
+
+from typing import Annotated
+
+from fastapi import Depends, Request
+
+from shared.texts.languages import Language, choose_locale
+
+
+def _get_request_language(request: Request) -> Language:
+    return choose_locale(request.headers.get("accept-language"))
+
+
+def _get_server_url(request: Request) -> str:
+    """Return the base URL at which this request arrived. All service APIs are reachable there."""
+    host, port = request.scope["server"]
+    return f"http://{host}:{port}"
+
+
+RequestLanguage = Annotated[Language, Depends(_get_request_language)]
+ServerUrl = Annotated[str, Depends(_get_server_url)]

@@ -1,0 +1,81 @@
+"""The plan of the grant office's cases, from `grant_office.yaml`."""
+
+from dataclasses import dataclass
+from datetime import date, datetime, time, timedelta
+from functools import cache
+from pathlib import Path
+from typing import Literal, get_args
+
+from reglament.demo.filling.office import OfficeFileModel
+from shared.texts.bundled_yaml import load_bundled_yaml
+
+GrantStep = Literal[
+    "register", "check", "refuse", "withdraw", "send", "name-experts", "first-opinion", "second-opinion", "conclude",
+    "convene", "sit", "decide", "approve", "notify", "offer-contract", "accept-contract", "pay",
+]  # fmt: skip
+STEPS_IN_ORDER: tuple[GrantStep, ...] = get_args(GrantStep)
+MIN_RECOMMENDED_POINTS = 18
+HOURS_OF_WORK = (10, 11, 15, 16)
+"""The hours at which a day's steps are taken, in turns."""
+
+
+class GrantProject(OfficeFileModel):
+    """One application. `applicant` is a name, or the username of a person as whom visitors can log in."""
+
+    applicant: str
+    title: str
+    activity: str
+    amount: int
+    points: tuple[int, ...] = ()
+    stops_after: GrantStep = "pay"
+
+    @property
+    def is_recommended(self) -> bool:
+        return sum(self.points) >= MIN_RECOMMENDED_POINTS
+
+    def takes_step(self, step: GrantStep) -> bool:
+        last = "notify" if self.points and not self.is_recommended else self.stops_after
+        return STEPS_IN_ORDER.index(step) <= STEPS_IN_ORDER.index(last)
+
+
+class GrantRound(OfficeFileModel):
+    days: dict[GrantStep, date]
+    projects: tuple[GrantProject, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class GrantOfficeDay:
+    """The time of one day's work, and the steps that each round takes then."""
+
+    at: datetime
+    steps_by_round: list[tuple[GrantRound, list[GrantStep]]]
+
+
+class GrantOfficePlan(OfficeFileModel):
+    ends_at: datetime
+    sitting_place: str
+    opinions: dict[Literal["recommended", "not-recommended"], tuple[str, ...]]
+    refusals: dict[Literal["check", "vote"], str]
+    rounds: tuple[GrantRound, ...]
+
+    @property
+    def projects(self) -> list[GrantProject]:
+        return [project for round_ in self.rounds for project in round_.projects]
+
+    def get_time_of_work(self, day: date) -> datetime:
+        hour = HOURS_OF_WORK[day.toordinal() % len(HOURS_OF_WORK)]
+        return min(datetime.combine(day, time(hour, 20), self.ends_at.tzinfo), self.ends_at - timedelta(minutes=30))
+
+    def list_days(self) -> list[GrantOfficeDay]:
+        return [
+            GrantOfficeDay(
+                self.get_time_of_work(day),
+                [(round_, [step for step in STEPS_IN_ORDER if round_.days.get(step) == day]) for round_ in self.rounds],
+            )
+            for day in sorted({day for round_ in self.rounds for day in round_.days.values()})
+        ]
+
+
+@cache
+def load_grant_office_plan() -> GrantOfficePlan:
+    return GrantOfficePlan.model_validate(load_bundled_yaml(Path(__file__).with_name("grant_office.yaml")))

@@ -1,0 +1,163 @@
+"""A visitor opens the demo's stories, and each keeps its own time."""
+
+import asyncio
+from collections import Counter
+from collections.abc import AsyncIterator
+from datetime import datetime
+
+import pytest
+import pytest_asyncio
+
+from reglament.client.client import Client
+from reglament.demo import playback
+from reglament.demo.filling import jobs
+from reglament.demo.stories.grant_office import GrantOfficeSender
+from services.notification.queues.sweep import escalate_overdue_actions
+from tests.browser.demo.waiting import follow_refreshes
+from tests.browser.page_checks import LayoutChecker, assert_page_is_small
+from tests.browser.plain_page import PlainPage
+from tests.browser.visitors import DisplaySettings, Visitors
+from tests.journeys.filing import INTAKE
+from tests.journeys.installation import Installation, Json
+from tests.support.waiting import eventually
+from tests.support.whole_system import run_installation
+
+pytestmark = pytest.mark.own_installation
+
+DEMONSTRATION = "/api/demonstration/v1"
+
+
+@pytest_asyncio.fixture(scope="module", loop_scope="session")
+async def installation(
+    mode: str, bootstrap: str | None, tmp_path_factory: pytest.TempPathFactory
+) -> AsyncIterator[Installation]:
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(jobs, "CLOCK_IDLE_SECONDS_BEFORE_FILLING", 0.0)
+        async with run_installation(mode, bootstrap, tmp_path_factory.mktemp("stories")) as installation:
+            yield installation
+
+
+async def open_story(visitors: Visitors, person: str) -> PlainPage:
+    page = await visitors.open_plain("", "/demonstration")
+    await page.press(page.find(f"button[value={person}]"), {})
+    await follow_refreshes(page)
+    return page
+
+
+async def log_in(installation: Installation, handle: str) -> Client:
+    session = await installation.http.post(f"{DEMONSTRATION}/people/{handle}/sessions")
+    return Client(installation.http, session.json()["token"])
+
+
+async def get_play(installation: Installation) -> Json:
+    return (await installation.http.get(f"{DEMONSTRATION}/plays")).json()[0]
+
+
+async def wait_until_played(installation: Installation) -> None:
+    async with asyncio.timeout(120):
+        while (play := await get_play(installation))["state"] == "playing":
+            await asyncio.sleep(0.1)
+    assert play["state"] == "ended", play["problem"]
+
+
+@pytest.mark.parametrize("mode", ["embedded", pytest.param("kafka", marks=pytest.mark.exhaustive)], indirect=True)
+async def test_first_story_shows_the_cabinet_and_the_events_until_the_payment(
+    installation: Installation, module_visitors: Visitors, layout: LayoutChecker, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(playback, "PAUSE_BETWEEN_ACTIONS_SECONDS", 60.0)
+    async with module_visitors.page("", DisplaySettings("en")) as page:
+        await page.goto("/")
+        await page.get_by_role("button", name="Watch it").click()
+        await page.locator("iframe").wait_for()
+        await page.get_by_role("button", name="Pause").click()
+        await page.get_by_role("button", name="Play").wait_for()
+        cabinet = page.frame_locator("iframe")
+        await cabinet.get_by_text("Checking the documents").first.wait_for()
+        play = f"{DEMONSTRATION}/plays/{(await get_play(installation))['id']}"
+        await installation.http.post(f"{play}/step")  # The page does not reload, so only the socket can bring the news.
+        await cabinet.get_by_text("Steps done: 2").wait_for()
+        await page.locator(".flow", has_text="ApplicationAdmitted").wait_for()
+        assert not [cookie for cookie in await page.context.cookies() if cookie["name"] == "session"]
+    assert (await get_play(installation))["people"][0]["handle"] == "grant-executor"
+    monkeypatch.setattr(playback, "PAUSE_BETWEEN_ACTIONS_SECONDS", 0.0)
+    await installation.http.post(f"{play}/resume")
+    await wait_until_played(installation)
+    await installation.wait_until_consistent((await get_play(installation))["application"])
+
+    events = {event["type"]: event for event in (await installation.http.get(f"{play}/events")).json()}
+    named = [events[name] for name in ("ApplicationRegistered", "ProtocolApproved", "ContractSigned")]
+    assert [(event["source"], len(event["received_by"])) for event in named] == [
+        ("intake", 3),
+        ("commission", 3),
+        ("commission", 3),
+    ]
+    stage = await module_visitors.open_plain("", "/demonstration/play")
+    assert_page_is_small(stage)
+    await layout.assert_fits_and_is_accessible(stage)
+    await layout.assert_fits(stage, 1280)
+    await stage.press(stage.find("button[value=grant-applicant]"), {})
+    assert "12,000,000" in stage.read("section.now")
+    await layout.assert_status_is_on_the_first_of_four_screens(stage)
+
+    onlooker = await open_story(module_visitors, "operator")
+    assert "reglament.payment.confirmed.v1" in onlooker.read()
+    await layout.assert_fits_and_is_accessible(onlooker)
+    await onlooker.follow("a[href*=/traces/]")
+
+
+@pytest_asyncio.fixture(scope="module", loop_scope="session")
+async def grant_office(installation: Installation, module_visitors: Visitors) -> Client:
+    """Fill the grant office, with an interruption after its first cases, and return its head."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(GrantOfficeSender, "name_experts", fail)
+        assert "The filling has stopped" in (await open_story(module_visitors, "sitting-head")).read("[role=alert]")
+    assert "5 items" in (await open_story(module_visitors, "sitting-secretary")).read()
+    head = await log_in(installation, "sitting-head")
+    for row in await list_register(head):
+        await installation.wait_until_consistent(row["id"])
+    return head
+
+
+async def fail(*_: object) -> None:
+    raise ConnectionError
+
+
+async def list_register(head: Client, **filters: str) -> list[Json]:
+    return (await head.get(f"{INTAKE}/register", limit=200, **filters))["items"]
+
+
+async def test_grant_office_has_every_stage_and_keeps_its_time_in_a_later_year(
+    installation: Installation, grant_office: Client
+) -> None:
+    async def count_escalated() -> int:
+        pool = installation.system.nodes["notification"].store.pool
+        return int(await pool.fetchval("select count(distinct subject) from views.queue where escalated"))
+
+    rows = await list_register(grant_office)
+    report = await grant_office.get(f"{INTAKE}/register/report", provider="shymkent-entrepreneurship")
+    assert Counter(row["outcome"] for row in rows) == {"running": 24, "granted": 3, "refused": 2, "withdrawn": 1}
+    assert (report["totals"]["overdue"], report["totals"]["late"]) == (1, 1)
+    await eventually(count_escalated)
+
+    await installation.operator.put(f"{DEMONSTRATION}/clock", {"now": "2026-10-08T11:10:00+05:00"})
+    assert await escalate_overdue_actions(installation.system.nodes["notification"]) == 0
+    assert await count_escalated() == 1
+    assert await grant_office.get(f"{INTAKE}/register/report", provider="shymkent-entrepreneurship") == report
+
+    newest = max(rows, key=lambda row: row["received_at"])["id"]
+    executor, refusal = await log_in(installation, "sitting-executor"), {"ground": "court-ban", "reasons": "Сот шешімі"}
+    await executor.command(f"{INTAKE}/applications/{newest}/refusal", refusal)
+    await installation.wait_until_consistent(newest)
+    facts = await installation.operator.get(f"/api/notification/v1/facts/{newest}")
+    told = next(fact["data"]["happened_at"] for fact in facts if fact["type"] == "ApplicantNotified")
+    assert datetime.fromisoformat(told).date().isoformat() == "2020-11-12"
+
+
+@pytest.mark.exhaustive
+async def test_complaint_story_fills_without_the_main_office(
+    installation: Installation, module_visitors: Visitors
+) -> None:
+    page = await open_story(module_visitors, "example-head")
+    assert page.select("a[href*=/cases/]")
+    assert len(await list_register(await log_in(installation, "example-head"))) == 23
+    assert (await installation.http.get(f"{DEMONSTRATION}/office")).json()["filling"] is None

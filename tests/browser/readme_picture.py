@@ -1,0 +1,31 @@
+"""Regenerate the README's picture of the first story from a running demo: python -m tests.browser.readme_picture URL."""
+
+import argparse
+import asyncio
+from pathlib import Path
+
+from tests.browser.chromium import launch_chromium
+
+PICTURE = Path(__file__).parents[2] / "docs" / "first-story.png"
+SIZE = {"width": 1366, "height": 768}
+TIMEOUT_MILLISECONDS = 300_000
+
+
+async def regenerate_picture(url: str) -> None:
+    """Play the story until the contract is signed, when the events reach back to the protocol."""
+    async with launch_chromium() as browser:
+        page = await browser.new_page(base_url=url, viewport=SIZE, reduced_motion="reduce")
+        page.set_default_timeout(TIMEOUT_MILLISECONDS)
+        await page.goto("/demonstration?lang=en")
+        await page.click("button[value=grant]")
+        await page.frame_locator("iframe").locator(".tag.good").wait_for()
+        await page.locator(".flow", has_text="ContractSigned").wait_for()
+        await page.locator(".panes .now", has_text="16 of 17").wait_for()
+        await page.screenshot(path=PICTURE, animations="disabled")
+    print(PICTURE)
+
+
+if __name__ == "__main__":
+    parser = argparse.ArgumentParser(prog="python -m tests.browser.readme_picture", description=__doc__)
+    parser.add_argument("url", help="the address of the demo, such as http://127.0.0.1:8000")
+    asyncio.run(regenerate_picture(parser.parse_args().url))
