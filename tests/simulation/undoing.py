@@ -21,6 +21,8 @@ BALANCE_FIELDS = ("due", "months", "next", "paid", "stopped", "owed", "returned"
 
 async def play_and_undo(player: Player, move: Move, offer: Json | None) -> bool:
     """An undoing names no day, so it is checked only if the history has nothing else that it could mean."""
+    if not player.world.office.system.is_settled:
+        offer = None  # The pending events may withdraw it.
     await player.settle()
     is_first = not any(sent.move.do in (*UNDOING_COMMANDS, "send-registry") for sent in player.sent)
     before = await _read_balances(player.world)
