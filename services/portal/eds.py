@@ -27,7 +27,8 @@ With the API's status, the page's JavaScript would mistake the error for a lost 
 async def signing_request_for_command(visit: PortalRequestContext, refusal: Mapping[str, Any]) -> Response:
     """Return the JSON that tells the page's JavaScript which text to sign for a command, and with whose key.
 
-    `refusal` is the API's error response to the unsigned command. It contains the text to sign.
+    `refusal` is the API's error response to the unsigned command. It contains the text to sign. A bulk action
+    passes its texts by case id, and gets the signatures back in the same way.
     """
     number = (await visit.api.get(f"{INTAKE_API_PATH}/accounts/me"))["number"]
     return await _build_signing_request(visit, refusal["text"], number, refusal.get("bin"), stamp=True)
@@ -46,7 +47,7 @@ async def signing_request_for_login(visit: PortalRequestContext, number: str) ->
 
 
 async def _build_signing_request(
-    visit: PortalRequestContext, text: str, number: str, organisation: str | None, stamp: bool
+    visit: PortalRequestContext, text: str | Mapping[str, str], number: str, organisation: str | None, stamp: bool
 ) -> Response:
     """Return the JSON for the browser's signing script: the text, whose key must sign it, and whether to add a time stamp.
 

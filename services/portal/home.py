@@ -20,6 +20,7 @@ from services.portal.offices.operator.policies import fetch_recently_switched_of
 from services.portal.offices.operator.system import system_status_page
 from services.portal.offices.overview.pages import overview_page
 from services.portal.offices.register.pages import CASE_REGISTER_API_PATH
+from services.portal.offices.selection.actions import STEP_KINDS_WITH_BULK_ACTION
 from services.portal.outages import none_if_service_down
 from services.portal.payments.pages import PAYMENTS_PATH
 from services.portal.regulations.catalogue import catalogue_page
@@ -123,6 +124,7 @@ async def _render_work_queue(visit: PortalRequestContext) -> Response:
         selectable=_list_cases_selectable_for_bulk_action(visit, queue["items"]),
         next=queue["next"],
         sittings=coming,
+        has_sittings=bool(sittings and sittings["items"]),
         unanswered=unanswered,
         payers=payers or [],
         counter_requests=counter_requests,
@@ -152,9 +154,11 @@ def _get_urgency_sort_key(task: WorkQueueRow) -> datetime:
 def _list_cases_selectable_for_bulk_action(visit: PortalRequestContext, tasks: Iterable[WorkQueueRow]) -> list[str]:
     """Return the ids of the cases that get a checkbox for a bulk action. The list is empty if there is only one such case.
 
-    Bulk actions exist only for procedure steps. Tasks with a `why` field are not steps, so they are left out.
+    Bulk actions exist only for procedure steps. Tasks with a `why` field are not steps, so they are left out. A user who
+    manages no cases can tick only the steps that have a bulk action.
     """
-    cases = list(dict.fromkeys(task["application"] for task in tasks if not task.get("why")))
+    steps = (task for task in tasks if visit.oversees_cases or task["kind"] in STEP_KINDS_WITH_BULK_ACTION)
+    cases = list(dict.fromkeys(task["application"] for task in steps if not task.get("why")))
     return cases if visit.handles_cases and len(cases) > 1 else []
 
 

@@ -14,6 +14,7 @@ from services.portal.command import render_command_form
 from services.portal.form_signing import ForgedForm
 from services.portal.identity.second_factor import render_second_factor_step
 from services.portal.offices.contacts import OFFICE_CODE_INPUT_NAME, show_office_form_after_login
+from services.portal.offices.selection.pages import SELECTION_FORM_INPUT, show_selection_again
 from services.portal.regulations.region.pages import (
     SIGNED_FORM_STATE_INPUT_NAME,
     restore_regional_values_form_after_login,
@@ -102,6 +103,8 @@ async def _restore_interrupted_form(
             return await restore_agency_form(visit, saved_input)
         if OFFICE_CODE_INPUT_NAME in saved_input:
             return await show_office_form_after_login(visit, saved_input)
+        if SELECTION_FORM_INPUT in saved_input:
+            return await show_selection_again(visit, saved_input)
         if POINTS_FORM_INPUT in saved_input:
             return await restore_points_after_login(visit, saved_input)
         if "table" in saved_input and "command" not in saved_input:

@@ -220,12 +220,22 @@ protocol:
   presided: Бауыржан Әлімов
   secretary: Сәуле Нұр
   items:
-    - {number: KRG/2019/000001, decision: granted, count: [3, 0, 0]}
-    - {number: KRG/2019/000002, decision: refused, count: [1, 2, 0]}
+    - {number: KRG/2019/000001, position: 1, decision: granted, count: [3, 0, 0]}
+    - {number: KRG/2019/000002, position: 2, decision: refused, count: [1, 2, 0]}
   ranking: null
   taken_off: [KRG/2019/000004]
   signers: [{name: Айгүл Сейтқали, seat: deputy}, {name: Марат Жүнісов, seat: member}]
   approver: {name: Бауыржан Әлімов, seat: chair}
+protocol-list:
+  number: 2/2019
+  title: *body
+  begun: *hour
+  items:
+    - position: 1
+      number: KRG/2019/000001
+      row: {name: Айгүл Жұмабаева, project: Наубайхана, benefit: null, decision: granted, total: 3 000 000}
+    - {position: 2, number: KRG/2019/000002, row: null}
+  total: 3 000 000
 protocol-part:
   number: KRG/2019/000002
   application: KRG/2019/000002
@@ -251,6 +261,8 @@ correspondence:
 protocol-annex:
   number: 2/2019
   place_in_agenda: "1"
+  position: 1
+  total: 3 000 000
   application: KRG/2019/000001
   applicant: *applicant
   project: Киіз үй бұйымдарын шығаратын қолөнер шеберханасы

@@ -84,15 +84,22 @@ def build_document_list_item(
 async def serve_pdf_with_verification_code(request: Request, document: PdfDocument, location: str) -> Response:
     """Return the document as a PDF with a verification code printed on it. The code lets its holder look it up.
 
-    `location` is the path that identifies the document. The first call records which path the code stands for.
+    `location` is the path that identifies the document.
     """
+    return await serve_pdf(request, *await register_verification_code(request, document, location))
+
+
+async def register_verification_code(
+    request: Request, document: PdfDocument, location: str
+) -> tuple[PdfDocument, IssuedDocument | None]:
+    """Return the document with its code, and its earlier record. The first call records which path the code stands for."""
     secret, node = request.app.state.secret, get_service_node(request)
     code = derive_document_lookup_code(secret, location)
     digest = hash_document_lookup_code(secret, code)
     issued = await (await node.begin_unit_of_work()).find_aggregate(IssuedDocument, IssuedDocument.create_id(digest))
     if issued is None:
         await node.execute_command(partial(_record_document_issued, digest=digest, location=location), SYSTEM_ACTOR)
-    return await serve_pdf(request, replace(document, code=code), issued)
+    return replace(document, code=code), issued
 
 
 async def serve_pdf(request: Request, document: PdfDocument, issued: IssuedDocument | None) -> Response:
@@ -102,9 +109,14 @@ async def serve_pdf(request: Request, document: PdfDocument, issued: IssuedDocum
     Raises NotFound if the stored file belongs to a person whose data was erased.
     """
     name = build_pdf_file_name(document.kind, document.number or document.values["application"])
-    headers = {"Cache-Control": "private, no-store", "Content-Disposition": f'inline; filename="{name}"'}
     work = await get_service_node(request).begin_unit_of_work()
-    content = await build_signed_pdf_for_download(work, request.app.state.secret, document, issued)
+    return build_pdf_response(
+        await build_signed_pdf_for_download(work, request.app.state.secret, document, issued), name
+    )
+
+
+def build_pdf_response(content: bytes, name: str) -> Response:
+    headers = {"Cache-Control": "private, no-store", "Content-Disposition": f'inline; filename="{name}"'}
     return Response(content, media_type="application/pdf", headers=headers)
 
 

@@ -16,7 +16,7 @@ groups:
   file-readers: applicant officials member chair institute-head expert auditor
   summary-readers: officials agency institute-head auditor
   sitting-readers: provider-officials body auditor
-  contract-readers: applicant clerk head agency institute-head auditor
+  contract-readers: applicant clerk executor head agency institute-head auditor
   payment-readers: provider-officials auditor
   account-readers: executor head auditor
   workers: officials* member* chair* agency* institute-head* expert*
@@ -312,6 +312,7 @@ commission:
   GET /applications/{application}/sittings/{sitting}/annex/paper: applicant provider-officials auditor
   GET /sittings/{sitting}/protocol: sitting-readers
   GET /sittings/{sitting}/protocol/paper: sitting-readers
+  GET /sittings/{sitting}/protocol/packet: sitting-readers
   WEBSOCKET /sittings/{sitting}/live: sitting-readers
   POST /sittings/{sitting}/cancellation: provider-officials secretary
   POST /sittings/{sitting}/postponement: provider-officials secretary
@@ -450,6 +451,7 @@ notification:
   GET /applications/{application}/papers: summary-readers
   GET /applications/{application}/channels: summary-readers
   GET /applications/{application}/notices/{notice}/paper: summary-readers
+  GET /notices/packet: summary-readers
   POST /applications/{application}/notices: officials
   POST /applications/{application}/result-by-email: applicant clerk clerk@settlement
   GET /letters: body*

@@ -91,6 +91,7 @@ SAMPLE_PAGES = (
     SamplePage("statement", "head", "/payments/sozak-social/statement?year=2016"),
     SamplePage("statement-entries", "head", "/payments/sozak-social/statement/entries?year=2016&figure=due"),
     SamplePage("sitting", "secretary", "/sittings/{sitting}"),
+    SamplePage("sittings", "secretary", "/sittings"),
     SamplePage("sitting-to-print", "secretary", "/sittings/{sitting}?print=1"),
     SamplePage("sitting-letters", "member-1", "/letters"),
     SamplePage("sitting-vote", "member-1", "/sittings/{sitting}"),

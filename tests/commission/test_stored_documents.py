@@ -12,6 +12,7 @@ from pypdf import PdfReader
 from shared.documents import issuing
 from shared.documents.codes import derive_document_lookup_code
 from shared.kernel.checks.signed_documents import find_documents_with_missing_file
+from shared.web.documents import verify_document
 from tests.commission.office import FARIDA, HEAD, MEMBERS, PREFIX, SECRET, CommissionDriver
 from tests.documents.pdf_text import extract_pdf_text
 
@@ -93,6 +94,21 @@ async def test_erasing_an_applicant_keeps_other_peoples_documents(office, sittin
     assert await office.get_refused(HEAD, erased) == "not-found"
     assert [await sitting.get_pdf(path) for path in kept] == before
     assert (await sitting.get_protocol())["intact"]
+
+
+async def test_packet_lists_the_signed_sums_without_those_of_an_erased_applicant(office, sitting):
+    await office.sign_and_approve_protocol(sitting.id)
+    packet = await sitting.get_pdf(f"{sitting.path}/protocol/packet")
+    assert verify_document(packet, SECRET).found == "genuine"
+    text = extract_pdf_text(packet)
+    assert "Поддержано – 2, отказано – 0 6 000 000" in text
+    for part in ("protocol", f"items/{sitting.first}", f"items/{sitting.second}"):
+        assert extract_pdf_text(await sitting.get_pdf(f"{sitting.path}/{part}/paper")) in text
+    await office.vault.delete_key(sitting.first)
+    text = extract_pdf_text(await sitting.get_pdf(f"{sitting.path}/protocol/packet"))
+    assert "KRG/2019/000001 Деректері өшірілген" in text
+    assert "Поддержано – 1, отказано – 0 3 000 000" in text
+    assert ("Приложение 1 к" in text, "Приложение 2 к" in text) == (False, True)
 
 
 async def test_correction_replaces_the_document_and_its_old_code_says_so(office, sitting):

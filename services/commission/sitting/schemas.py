@@ -1,12 +1,13 @@
 """Response schemas for sittings, convocations and protocols."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from decimal import Decimal
 from typing import Any
 from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
+from services.commission.body.access import load_deciding_body
 from services.commission.body.domain import DecidingBody, DecidingBodyMembership
 from services.commission.projections import CommissionCaseEntry, query_commission_case_entries
 from services.commission.sitting.conclusions import list_expert_conclusion_versions
@@ -55,6 +56,8 @@ class SittingListItem(BaseModel):
     place: str
     agenda: list[UUID]
     state: CommissionSittingState = Field(examples=["scheduled"])
+    number: str = Field(examples=["3/2019"])
+    title: str | None = Field(description="The body's title", examples=["Конкурстық комиссия"])
 
 
 class AgendaItemFinding(BaseModel):
@@ -271,8 +274,22 @@ def build_sitting_response(
     )
 
 
-def build_sitting_list_entry(sitting: Sitting) -> SittingListItem:
+async def load_sitting_list_entries(
+    work: UnitOfWork, sittings: Sequence[Sitting], language: Language
+) -> list[SittingListItem]:
+    cases = await query_commission_case_entries(work.store, [next(iter(sitting.items)) for sitting in sittings])
+    entries = []
+    for sitting in sittings:
+        body, case = await load_deciding_body(work, sitting.body), cases.get(next(iter(sitting.items)))
+        title = case.summary["body"] if case else None
+        entries.append(_build_sitting_list_entry(sitting, body, title[language] if title else None))
+    return entries
+
+
+def _build_sitting_list_entry(sitting: Sitting, body: DecidingBody, title: str | None) -> SittingListItem:
     return SittingListItem(
+        number=body.sittings[sitting.sitting].number,
+        title=title,
         id=sitting.sitting,
         body=sitting.body,
         starts_at=sitting.terms.to_local_time(sitting.starts_at),

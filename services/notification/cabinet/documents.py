@@ -3,6 +3,7 @@
 It has the same text as the message on the applicant's personal account page.
 """
 
+from typing import Any
 from uuid import UUID
 
 from services.notification.cabinet.messages import build_applicant_messages
@@ -19,7 +20,7 @@ from shared.documents.codes import IssuedDocument, derive_document_lookup_code, 
 from shared.documents.hearing import attach_objection_answers
 from shared.documents.issuing import build_document_location
 from shared.documents.rendering import PdfDocument
-from shared.documents.values import build_applicant_template_values, format_date_in_case_time_zone
+from shared.documents.values import BilingualText, build_applicant_template_values, format_date_in_case_time_zone
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.kinds import DECISION_OUTCOMES
 from shared.refusal import NotFound
@@ -50,8 +51,13 @@ async def find_notice_document_location(work: UnitOfWork, secret: bytes, case: C
     return signed_location if issued else build_document_location("notice", case.application, event_id)
 
 
-def build_notice_document(case: Case, notice_or_event_id: str, specimen: bool) -> PdfDocument:
-    """Build the printable notice with this notice id or event id. Raise NotFound if there is none."""
+def build_notice_document(
+    case: Case, notice_or_event_id: str, specimen: bool, signature: dict[str, Any] | None = None
+) -> PdfDocument:
+    """Build the printable notice with this notice id or event id. Raise NotFound if there is none.
+
+    `signature` is the line of the official who is issuing it now. A notice that the system sends has none.
+    """
     event_id_by_notice = {
         str(f.body.notice): str(f.id) for f in case.events.values() if isinstance(f.body, ApplicantNotified)
     }
@@ -70,19 +76,39 @@ def build_notice_document(case: Case, notice_or_event_id: str, specimen: bool) -
     # The letter's heading has the number, and a refusal prints each answer below its objection.
     params = {name: value for name, value in notice_message["params"].items() if name not in ("number", "answers")}
     printed = {**notice_message, "params": params}
-    kk, ru = (LocalisedValueRenderer(language, case.calendar.zone).render(printed) for language in ("kk", "ru"))
     values = {
         "number": case.registered.number,
         "day": format_date_in_case_time_zone(case, at),
         "applicant": build_applicant_template_values(case),
-        "title": {"kk": kk["title"], "ru": ru["title"]},
-        "text": {"kk": kk["text"], "ru": ru["text"]},
+        **{part: _render_in_both_languages(case, printed, part) for part in ("title", "text")},
+        **(
+            {"signers": [signature], "signed": [signature], **_split_off_typed_reasons(case, printed)}
+            if signature
+            else {}
+        ),
         "given": [notice_message["params"][name] for name in ("sum", "months") if name in notice_message["params"]],
         "remedies": describe_how_to_complain_or_reapply(case, UUID(event_id)),
     }
     document = PdfDocument("notice", case.edition, at.astimezone(case.calendar.zone).date(), values, specimen)
     is_refusal = _find_outcome_announced_to_applicant(case.events[UUID(event_id)]) == "refused"
     return attach_objection_answers(document, case) if is_refusal else document
+
+
+def _render_in_both_languages(case: Case, message: dict[str, Any], part: str) -> BilingualText:
+    kk, ru = (LocalisedValueRenderer(language, case.calendar.zone).render(message)[part] for language in ("kk", "ru"))
+    return {"kk": kk, "ru": ru}
+
+
+def _split_off_typed_reasons(case: Case, message: dict[str, Any]) -> dict[str, Any]:
+    """Return the reasons that a person typed, and the text without them. They are in one language, so they are printed once.
+
+    An act's own text is left whole, because its sentence with the reasons may say more.
+    """
+    params = dict(message["params"])
+    reasons = params.pop("reasons", None)
+    text = _render_in_both_languages(case, {**message, "params": params}, "text")
+    is_quoted = isinstance(reasons, str) and text != _render_in_both_languages(case, message, "text")
+    return {"reasons": reasons, "text_without_reasons": text} if is_quoted and "says" not in message else {}
 
 
 def describe_how_to_complain_or_reapply(case: Case, event_id: UUID) -> dict[str, TextByLanguage] | None:

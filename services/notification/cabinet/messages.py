@@ -9,6 +9,7 @@ from decimal import Decimal
 from typing import Any
 from uuid import uuid5
 
+from services.notification.cabinet.coming_money import describe_coming_grant
 from services.notification.cabinet.complaints import select_complaint_message
 from services.notification.cabinet.hearing import select_hearing_message
 from services.notification.cabinet.notice_params import (
@@ -341,7 +342,7 @@ def _build_message_about_commission_event(
         case ContractDrawn():
             return "contract-drawn", {"digest": body.digest, **_build_contract_signing_params(case, body)}
         case ContractSigned():
-            return "contract-signed", {}
+            return "contract-signed", describe_coming_grant(case)
         case ContractDeclined():
             return "contract-declined", {}
         case CaseClosed() if body.complaint or body.revocation:

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from services.notification.cabinet.coming_money import describe_coming_benefit
 from services.notification.cabinet.titles import get_refusal_ground_title
 from shared.case.case import Case
 from shared.case.disputes.hearing import find_latest_hearing
@@ -19,6 +20,7 @@ from shared.contracts.intake import (
 )
 from shared.texts.amounts import format_money
 from shared.texts.languages import LANGUAGES
+from shared.texts.standard_reasons import translate_standard_reasons
 from shared.texts.texts import load_display_names
 
 
@@ -39,6 +41,7 @@ def build_decision_params(case: Case, notice: CaseFact) -> dict[str, Any]:
         params |= {**ground, **({"reasons": determined.reasons.text} if determined.reasons else {})}
         params |= describe_benefit(case.procedure, determined.gives) if determined.gives else {}
         params |= {"goods": determined.in_kind.text} if determined.in_kind else {}
+        params |= describe_coming_benefit(case, determined, notice.happened_at)
     if drawn := _find_latest_effective_case_event(case, ProtocolDrawn):
         params["protocol"] = drawn.number
     if decided := _find_latest_effective_case_event(case, ApplicationDecided):
@@ -57,6 +60,8 @@ def build_decision_params(case: Case, notice: CaseFact) -> dict[str, Any]:
             params |= {"awarded": format_money(decided.sum), "requested": format_money(case.requested_amount)}
     if notice.step and notice.step.outcome == "refused":
         params |= _build_objection_answers_params(case)
+    if standard := translate_standard_reasons(params.get("reasons")):
+        params["reasons"] = standard
     return params | {"ground": None, "what": None, "sum": None} if case.is_erased else params
 
 

@@ -15,6 +15,8 @@ from shared.texts.texts import get_display_name_for_code
 
 MISSING_PARAMETER_TEXT = "–"
 """Shown in a message title in place of a template parameter that the case's events do not provide."""
+APPENDED_PARAGRAPHS = ("answers", "coming_money")
+"""The parameters that follow a message's text as paragraphs, even if the regulation has its own text."""
 SENTENCE_BREAK_PATTERN = re.compile("(?<=[.!?}]) (?=[A-ZА-ЯЁӘІҢҒҮҰҚӨҺ])")
 """Matches the space between two sentences of a message."""
 
@@ -65,7 +67,7 @@ class LocalisedValueRenderer:
             **rest,
             "template": template,
             "title": " ".join(self._fill_sentence_placeholders(sentence, values) for sentence in title),
-            "text": f"{body}\n\n{values['answers']}" if "answers" in values else body,
+            "text": "\n\n".join([body, *(values[name] for name in APPENDED_PARAGRAPHS if name in values)]),
         }
 
     def _fill_sentence_placeholders(self, sentence: ParsedSentence, values: Mapping[str, Any]) -> str:

@@ -1,5 +1,6 @@
 """Routes to list the available commands about an application's notices."""
 
+from decimal import Decimal
 from typing import Annotated
 from uuid import UUID
 
@@ -8,14 +9,18 @@ from fastapi import APIRouter, Depends, Request
 from services.notification.notice import handlers
 from services.notification.notice.handlers import APPLICATION_URL_PREFIX
 from services.notification.result_mail.available_commands import build_choose_result_by_email_command
+from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.people.notice_channels import build_notice_channel_choices
+from shared.contracts.commission import ApplicationDetermined
 from shared.identity.roles import ACCOUNT_ROLES
 from shared.identity.tokens import Caller
+from shared.texts.languages import Language
+from shared.texts.texts import get_display_name_for_code
 from shared.web.access import allow_roles
 from shared.web.available_commands import filter_available_commands
 from shared.web.available_commands.offer import CandidateCommand
-from shared.web.available_commands.schemas import AvailableCommandResponse
+from shared.web.available_commands.schemas import AvailableCommandResponse, format_confirmation_values
 from shared.web.command_execution import get_service_node
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
@@ -40,4 +45,19 @@ async def list_application_commands(
     mailing = (
         [await build_choose_result_by_email_command(work, case)] if "mail" in get_service_node(request).loops else []
     )
-    return await filter_available_commands(request, [command_offer, *mailing], case)
+    commands = await filter_available_commands(request, [command_offer, *mailing], case)
+    for command in commands:
+        if (
+            command.name == "notify" and is_open and not command.blocked
+        ):  # A barred official must not learn the decision.
+            command.says.extend(format_confirmation_values(command.name, _summarize_notice(case, language), language))
+    return commands
+
+
+def _summarize_notice(case: Case, language: Language) -> dict[str, str]:
+    """Return the outcome that the next notice announces and, for a grant of money, its sum."""
+    _, outcome = handlers.get_reported_step_kind_and_outcome(case, handlers.find_manual_notice_step(case))
+    decision, vote = case.get_latest_event(ApplicationDetermined), case.standing_vote
+    total = decision.gives.total if decision and decision.gives else vote and vote.sum
+    summary = {"outcome": get_display_name_for_code("outcomes", outcome, language)}
+    return summary | {"total": total} if outcome == "granted" and total and Decimal(total) else summary

@@ -15,13 +15,16 @@ from shared.case.disputes.hearing_guard import require_no_open_hearing_on_decisi
 from shared.case.disputes.remedies import describe_how_to_complain_in_document
 from shared.case.events import CaseEvent
 from shared.case.loading import load_case
+from shared.case.people.officials import load_official_name
 from shared.case.progress import OpenStep
 from shared.contracts.notification import ApplicantNotified
 from shared.documents.complaint_notes import does_document_say_how_to_complain
 from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.documents.samples import build_sample_document
+from shared.documents.values import build_signature_line_values, to_bilingual_text
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.display_names import get_participant_title
 from shared.procedure.format import ProcedureStep
 from shared.procedure.kinds import DECISION_OUTCOMES, NOTIFIABLE_STEP_KINDS
 from shared.web.command_router import CommandRouter
@@ -70,7 +73,9 @@ async def notify_applicant(
     document_id = (
         new_id if press.pen.requires_certificate_signature(command.signature) else _get_notice_event_id(case, new_id)
     )
-    document = build_notice_document(case, document_id, press.specimens)
+    role = to_bilingual_text(get_participant_title(case.edition, case.get_step_performer(step)))
+    signature = build_signature_line_values(case, await load_official_name(work, acting.account), role, work.now)
+    document = build_notice_document(case, document_id, press.specimens, signature)
     await press.store_and_sign_document(
         work, case, document, build_document_location("notice", application, document_id), command.signature
     )

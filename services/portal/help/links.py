@@ -55,6 +55,8 @@ GUIDE_SECTIONS_BY_PATH: dict[str, dict[str, str]] = {
         "applicant": "applicant#follow",
         "representative": "applicant#follow",
     },
+    "/selection*": {"head": "head#decide", "chancellery": "clerk#forward"},
+    "/sittings": {ANY_ROLE: "commission#past"},
     "/sittings/*/ranking*": {ANY_ROLE: "commission#rank"},
     "/sittings/*/points*": {"secretary": "commission#rank", ANY_ROLE: "commission#score"},
     "/sittings/*/*-protocol": {ANY_ROLE: "commission#sign"},

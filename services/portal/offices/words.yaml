@@ -125,9 +125,30 @@ selection-other-actions: {kk: "Басқа әрекеттер", ru: "Другие
 selection-partial: {kk: "Істердің бір бөлігіне ғана", ru: "Только для части дел", en: "For some of the cases only"}
 selection-nothing-shared: {kk: "Бұл істерге ортақ әрекет жоқ", ru: "Для этих дел нет общего действия", en: "These cases have no action in common"}
 selection-nothing-shared-how:
-  kk: Бір қадамда тұрған істерді таңдаңыз. Қорытындылар, сомалар және қол қойылатын құжаттар әр істің өз бетінде ресімделеді.
-  ru: Выберите дела, которые стоят на одном шаге. Заключения, суммы и всё, что нужно подписать, оформляют на странице каждого дела.
-  en: Select cases that are at the same step. Findings, sums and anything that needs a signature are entered on each case's own page.
+  kk: Бір қадамда тұрған істерді таңдаңыз. Қорытындылар мен шарттар әр істің өз бетінде ресімделеді.
+  ru: Выберите дела, которые стоят на одном шаге. Заключения и договоры оформляют на странице каждого дела.
+  en: Select cases that are at the same step. Findings and contracts are handled on each case's own page.
+selection-decide: {kk: "Шешімдер қабылдау", ru: "Принять решения", en: "Decide the cases"}
+selection-decide-how:
+  kk: Белгіленген әр іс бойынша сіздің қолыңызбен жеке құжат жасалады. Кейінге қалдыратын істің белгісін алып тастаңыз. Бас тартуды және ескертуі бар істі өзіңіз белгілейсіз.
+  ru: По каждому отмеченному делу выйдет отдельный документ с вашей подписью. Чтобы отложить дело, снимите отметку. Отказы и дела с предупреждением отметьте сами.
+  en: Each ticked case gets its own document with your signature. Untick a case to leave it for later. Tick refusals and cases with a warning yourself.
+selection-decision: {kk: "Шешім", ru: "Решение", en: "Decision"}
+selection-commission-against: {kk: "Комиссия қолдамады", ru: "Комиссия не поддержала", en: "The commission voted against"}
+selection-total: {kk: "Кесте бойынша барлығы: {0}", ru: "Всего в таблице: {0}", en: "Total of the table: {0}"}
+selection-budget: {kk: "Жылдық бюджетте қазір қалғаны: {0}", ru: "Сейчас в бюджете года осталось {0}", en: "The year's budget now has {0} left"}
+selection-sign: {kk: "Белгіленгендерге қол қою", ru: "Подписать отмеченные", en: "Sign the ticked cases"}
+selection-left-out: {kk: "Кестеге кірмеген істер", ru: "Не вошли в таблицу", en: "Not in the table"}
+selection-own-page: {kk: "Бұл іс өз бетінде ресімделеді.", ru: "Это дело оформляют на его странице.", en: "This case is handled on its own page."}
+selection-other-step: {kk: "Іс қазір бұл әрекетті сізден күтпейді ({0}).", ru: "Дело сейчас не ждёт от вас этого действия ({0}).", en: "The case is not waiting for you to do this ({0})."}
+selection-changed: {kk: "Кестені ашқаныңыздан бері іс өзгерді", ru: "Дело изменилось после того, как вы открыли таблицу", en: "The case has changed since you opened the table"}
+selection-changed-how: {kk: "Оған қол қойылған жоқ. Қайта қарап шығыңыз.", ru: "По нему ничего не подписано. Посмотрите его ещё раз.", en: "Nothing was signed for it. Look at it again."}
+selection-some-done: {kk: "Орындалды: {0}, барлығы: {1}", ru: "Выполнено: {0} из {1}", en: "{0} of {1} done"}
+selection-unticked: {kk: "Белгіленбеген, әлі күтіп тұр", ru: "Не были отмечены и ещё ждут", en: "Not ticked, and still waiting"}
+selection-reopen: {kk: "Қалғандарын кестемен ашу", ru: "Открыть таблицу с оставшимися", en: "Open the rest as a table"}
+selection-as-table: {kk: "Бір кестемен ашу ({0})", ru: "Открыть одной таблицей ({0})", en: "Open as one table ({0})"}
+selection-print: {kk: "Хабарламаларды басып шығару ({0})", ru: "Распечатать уведомления ({0})", en: "Print the notices ({0})"}
+selection-print-how: {kk: "Бір PDF файл. Парақтың бір жағына ғана басыңыз.", ru: "Один файл PDF. Печатайте на одной стороне листа.", en: "One PDF. Print on one side of each sheet."}
 selection-ended: {kk: "Аяқталған, сондықтан кірмейді", ru: "Уже завершены и не войдут", en: "Already ended and left out"}
 selection-case-ended: {kk: "Іс аяқталған", ru: "Дело уже завершено", en: "The case has ended"}
 selection-result: {kk: "Орындалды: {0}, орындалмады: {1}", ru: "Выполнено: {0}, не выполнено: {1}", en: "{0} done, {1} failed"}

@@ -16,11 +16,19 @@ from services.portal.sittings.table_form import (
 from services.portal.visit import PortalRequestContext
 
 SITTINGS_API_PATH = "/api/commission/v1/sittings"
+SITTINGS_PER_PAGE = 30
 Json = dict[str, Any]
 
 
 async def commission_sitting_page(visit: PortalRequestContext) -> Response:
     return await render_sitting(visit, str(visit.request.path_params["sitting"]))
+
+
+async def sittings_page(visit: PortalRequestContext) -> Response:
+    """List the sittings that the user may open, the latest first."""
+    cursor = visit.request.query_params.get("from")
+    page = await visit.api.get(SITTINGS_API_PATH, mine="true", cursor=cursor, limit=SITTINGS_PER_PAGE)
+    return visit.render_page("sittings/list.html", sittings=page["items"], next=page["next"])
 
 
 def _select_commands_for_page(
@@ -98,7 +106,9 @@ async def _fetch_expert_conclusions(visit: PortalRequestContext, path: str, item
 
 
 async def download_protocol(visit: PortalRequestContext) -> Response:
-    return await visit.proxy_file_download(f"{SITTINGS_API_PATH}/{visit.request.path_params['sitting']}/protocol/paper")
+    return await visit.proxy_file_download(
+        f"{SITTINGS_API_PATH}/{visit.request.path_params['sitting']}/protocol/packet"
+    )
 
 
 async def download_signatures_scan(visit: PortalRequestContext) -> Response:

@@ -104,7 +104,9 @@ class SittingResultsInput:
         if not options:
             is_changed = self.get("sum", application) not in ("", _get_proposal_form_values(item).get("sum"))
             return {"sum": self.get("sum", application)} if is_changed else {}
-        what = self.get("what", application) or (self.get("rest-what") if self.get_vote(application) == "for" else "")
+        what = self.get("what", application) or (
+            self.get("rest-what") if self.get_vote(application) != "against" else ""
+        )
         is_fixed = any(option["what"] == what and not option["up_to"] for option in options)
         return {"what": what, "count": None if is_fixed else self.get("count", application) or None} if what else {}
 

@@ -1,6 +1,16 @@
 # The texts of a sitting's pages.
 sitting-number: {kk: "№ {0} отырыс", ru: "Заседание № {0}", en: "Sitting no. {0}"}
 agenda-to-print: {kk: "Басып шығаруға арналған күн тәртібі", ru: "Повестка для печати", en: "Agenda to print"}
+all-sittings: {kk: "Барлық отырыстар", ru: "Все заседания", en: "All sittings"}
+no-sittings: {kk: "Әзірге отырыс жоқ.", ru: "Заседаний пока нет.", en: "There are no sittings yet."}
+sitting-column: {kk: "Отырыс", ru: "Заседание", en: "Sitting"}
+sitting-when: {kk: "Уақыты мен орны", ru: "Время и место", en: "Time and place"}
+sitting-state: {kk: "Күйі", ru: "Состояние", en: "State"}
+protocol-number: {kk: "№ {0} хаттама", ru: "Протокол № {0}", en: "Protocol no. {0}"}
+sitting-cases: {kk: "Отырыстың істерімен әрекет ету ({0})", ru: "Действие с делами заседания ({0})", en: "Act on the sitting's cases ({0})"}
+draft-restored: {kk: "Әлі жазылмаған белгілеріңіз қалпына келтірілді.", ru: "Ваши отметки восстановлены. Они ещё не записаны.", en: "Your marks were restored. They are not recorded yet."}
+draft-discard: {kk: "Белгілерді өшіру", ru: "Стереть отметки", en: "Discard the marks"}
+draft-needs-script: {kk: "Бетті жаңартпаңыз: жазылмаған белгілер жоғалады.", ru: "Не обновляйте страницу: незаписанные отметки пропадут.", en: "Do not reload the page: unrecorded marks would be lost."}
 print-the-protocol: {kk: "Хаттаманы басып шығару", ru: "Распечатать протокол", en: "Print the protocol"}
 who-is-present: {kk: "Кім қатысып отыр", ru: "Кто присутствует", en: "Who is present"}
 seat-of-chair: {kk: "төраға", ru: "председатель", en: "chair"}

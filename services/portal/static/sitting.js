@@ -15,3 +15,28 @@ const updateSittingTable = () => {
 };
 document.addEventListener("input", updateSittingTable);
 addEventListener("pageshow", updateSittingTable);
+
+// Unrecorded marks survive a reload. They stay in this tab only, until they are recorded or the user logs out.
+const DRAFT_PREFIX = "sitting-draft ";
+const discardSittingDrafts = (address = "") => {
+  for (const key of Object.keys(sessionStorage)) if (key.startsWith(DRAFT_PREFIX + address)) sessionStorage.removeItem(key);
+};
+const keepSittingDraft = (form) => {
+  const key = `${DRAFT_PREFIX}${form.getAttribute("action")} ${form.dataset.account}`, notice = form.querySelector("[data-draft]");
+  const draft = JSON.parse(sessionStorage.getItem(key)) ?? {};
+  const property = (field) => (field.type === "checkbox" ? "checked" : "value");
+  for (const [name, value] of Object.entries(draft)) {
+    const field = form.elements[name];
+    if (!field) delete draft[name]; // its row was recorded meanwhile
+    else if (field[property(field)] !== value) [field[property(field)], notice.hidden] = [value, false];
+  }
+  const save = () => sessionStorage.setItem(key, JSON.stringify(draft));
+  save();
+  form.addEventListener("input", ({ target }) => { draft[target.name] = target[property(target)]; save(); });
+  notice.querySelector("button").onclick = () => { sessionStorage.removeItem(key); location.reload(); };
+};
+document.querySelectorAll("form.results[data-index]").forEach(keepSittingDraft);
+document.addEventListener("submit", ({ target, submitter }) => {
+  if (target.matches("form.who")) discardSittingDrafts();
+  else if (submitter?.matches("[data-ends-draft]")) discardSittingDrafts(target.getAttribute("action"));
+});

@@ -16,7 +16,7 @@ from shared.calendar.reason import DeadlineReason
 from shared.calendar.short_explanation import shorten_deadline_explanation
 from shared.case.case import Case
 from shared.case.events import CaseEvent
-from shared.case.money.payment_status import calculate_payment_status, get_granted_benefit
+from shared.case.money.payment_status import calculate_payment_status, get_granted_benefit, list_payment_months
 from shared.case.policies import Policy, load_policies
 from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.commission import ApplicationDetermined, Giving, GrantStopped, PaymentMade, PaymentSentBack
@@ -94,6 +94,15 @@ def _find_payment_time_limit_rule(case: Case, day: date) -> PaymentTimeLimit | C
     return (
         (gives.carry_out or find_time_limit_to_carry_out_decision(day)) if gives and not case.procedure.people else None
     )
+
+
+def calculate_first_payment_deadline(case: Case, decision: ApplicationDetermined) -> datetime | None:
+    """Return the deadline that the decision itself starts, or None if the law sets none or nothing is payable yet."""
+    day = case.calendar.to_local_date(decision.happened_at)
+    rule = _find_payment_time_limit_rule(case, day)
+    if rule is None or decision.gives is None or not any(month <= day for month in list_payment_months(decision.gives)):
+        return None
+    return compute_deadline(decision.happened_at, rule.term, case.calendar).at
 
 
 def find_payment_deadline(case: Case) -> PaymentDeadline | None:

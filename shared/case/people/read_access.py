@@ -119,7 +119,8 @@ READER_ROLES_BY_CASE_PART: Mapping[CasePart, Mapping[Role, RequiredRelationToCas
     },
     CasePart.CONTRACT: {
         **dict.fromkeys(
-            (Role.HEAD, Role.FINANCIAL_AGENCY, Role.INSTITUTE_HEAD, Role.CHANCELLERY), RequiredRelationToCase.PROVIDER
+            (Role.HEAD, Role.FINANCIAL_AGENCY, Role.INSTITUTE_HEAD, Role.CHANCELLERY, Role.EXECUTOR),
+            RequiredRelationToCase.PROVIDER,
         ),
         **_AUDITOR_READ_ACCESS,
     },

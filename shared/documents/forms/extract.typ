@@ -24,5 +24,4 @@
   }
 ]
 
-#remedies()
-#signers(said.signers)
+#closing()

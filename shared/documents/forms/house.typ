@@ -115,6 +115,9 @@
   show heading: set par(justify: false)
   show heading.where(level: 1): it => align(center, text(size: 12pt, it.body))
   show heading.where(level: 2): it => block(width: 100%, above: 1.2em, below: 0.7em, sticky: true, text(size: size, it.body))
+  for (name, content) in said.at("embedded", default: (:)) {
+    pdf.attach(name, bytes(json.encode(content)), relationship: "supplement", mime-type: "application/json", description: title)
+  }
   body
   if "objections" in said { context if query(<objections>).len() == 0 { objections(in-template: false) } }
   if said.signed.len() > 0 { context if query(<signed>).len() == 0 { signatures() } }

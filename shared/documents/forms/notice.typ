@@ -1,6 +1,6 @@
 // assumed: the texts ask for a notice; no act prints its form.
 #import "house.typ": *
-#show: paper.with("Хабарлама · Уведомление № " + said.number)
+#show: paper.with("Хабарлама · Уведомление № " + said.number, size: if "signers" in said { 10pt } else { 11pt })
 
 #letterhead()
 #addressed()
@@ -14,9 +14,15 @@
   })))
 }
 
-#said.text.kk
+#let paragraphs = said.at("text_without_reasons", default: said.text)
+#for (language, words) in (("kk", paragraphs.kk), ("ru", paragraphs.ru)) {
+  par(text(lang: language, words.replace("\n\n", "\n")))
+}
 
-#ru(said.text.ru)
+#if "reasons" in said {
+  caption([Негіздемесі], [Обоснование])
+  quoted(said.reasons)
+}
 
 #objections()
-#remedies()
+#if "signers" in said { closing() } else { remedies() }

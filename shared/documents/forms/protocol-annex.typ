@@ -5,11 +5,13 @@
 #align(right, both([№ #said.number хаттамаға #(said.place_in_agenda)-қосымша], [Приложение #said.place_in_agenda к протоколу № #said.number]))
 #titled([№ #said.application #claim.object-kk қарау], [Рассмотрение #claim.of-ru])
 #values(
+  (both([Күн тәртібіндегі нөмірі], [Номер в повестке]), str(said.position)),
   (both([Өтініш беруші], [Заявитель]), [#said.applicant.name, #said.applicant.number.kk]),
   (if said.proposed == none { both([Жоба], [Проект]) } else { subject-label }, said.project),
   ..(if said.sum != none { ((both([Сұралған сома], [Запрошенная сумма]), pair(said.sum)),) }),
   ..(if said.proposed_sum != none { ((if said.decision == "granted" { both([Бөлінген сома], [Выделенная сумма]) } else { both([Ұсынылған сома], [Предложенная сумма]) }, pair(said.proposed_sum)),) }),
   ..(if said.proposed != none { ((both([Ұсынылған көмек], [Предложенная помощь]), pair(said.proposed)),) }),
+  ..(if said.proposed != none and said.total != none { ((both([Барлығы, теңге], [Всего, тенге]), said.total),) }),
 )
 
 #if said.note != none {

@@ -2,10 +2,12 @@ commands:
   notify:
     title: {kk: "Өтініш берушіге хабарлау", ru: "Сообщить заявителю решение", en: "Notify the applicant of the decision"}
     effect:
-      kk: Өтініш беруші шешімді біледі, хабарланған күні іске жазылады.
-      ru: Заявитель узнает решение, день сообщения запишется в дело.
-      en: The applicant is notified of the decision, and the date is recorded in the case.
+      kk: Өтініш беруші шешімді біледі, хабарланған күні іске жазылады. Хабарламада сіздің аты-жөніңіз бен қолыңыз болады.
+      ru: Заявитель узнает решение, день сообщения запишется в дело. В уведомлении будут ваше имя и подпись.
+      en: The applicant is notified of the decision, and the date is recorded in the case. The notice carries your name and signature.
     done: {kk: "Шешім туралы хабарлау жазылды", ru: "Уведомление о решении записано", en: "The notice of the decision is recorded"}
+    fields:
+      outcome: {title: {kk: "Не хабарланады", ru: "О чём сообщаем", en: "What is announced"}}
   mail-result:
     title: {kk: "Нәтижені эл. поштаға жіберу", ru: "Прислать результат на эл. почту", en: "Send the result by e-mail"}
     effect:

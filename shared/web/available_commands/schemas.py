@@ -64,6 +64,7 @@ class CommandBlockedReason(BaseModel):
 class CommandConfirmationValue(BaseModel):
     """A labelled value, such as an amount, that the user is asked to confirm before submitting a command."""
 
+    name: str | None = Field(default=None, description="A stable identifier for programs", examples=["total"])
     title: str
     value: str
     format: str | None = Field(
@@ -156,6 +157,7 @@ def format_confirmation_values(
 def _format_confirmation_value(command: str, name: str, value: object, language: Language) -> CommandConfirmationValue:
     texts, values = get_command_field_texts(command, name, language), value if isinstance(value, tuple) else (value,)
     return CommandConfirmationValue(
+        name=name,
         title=texts["title"],
         value=", ".join(as_read(v, language, "roles" if isinstance(v, Role) else "") for v in values),
         format=texts.get("format"),

@@ -1,11 +1,19 @@
 """Officials do one action for the cases that they tick in the work queue or in the register."""
 
 from dataclasses import replace
+from io import BytesIO
 
 import pytest
+from playwright.async_api import expect
+from pypdf import PdfReader
 
 from reglament.demo.driver import ExampleCaseDriver
-from tests.browser.visitors import Visitors
+from reglament.demo.people import DEMO_USERS
+from tests.browser.page_checks import LayoutChecker
+from tests.browser.visitors import DisplaySettings, Visitors
+from tests.documents.pdf_text import extract_pdf_text
+from tests.journeys.filing import COMMISSION
+from tests.journeys.hardship_sitting import HardshipSitting, convene_unexamined_sitting
 from tests.journeys.installation import Installation
 from tests.journeys.officials import prepare_example_case
 
@@ -66,3 +74,55 @@ async def test_head_assigns_an_executor_to_cases_selected_in_the_register(
         f"/api/notification/v1/applications/{cases[0].application}"
     )
     assert state["executor"]["account"] == executor
+
+
+async def hold_signed_sitting(installation: Installation, size: int) -> HardshipSitting:
+    """Refuse the first case, and support each other with 10 MCI, which is 19,820 tenge."""
+    sitting = await convene_unexamined_sitting(installation, size)
+    supported = [{"what": "hardship", "count": "10", "votes": "for"}] * (size - 1)
+    await sitting.record({"votes": "against", "reasons": "Ущерб не подтверждён."}, *supported)
+    await sitting.sign(await sitting.draft_protocol())
+    await sitting.get_open_steps()
+    return sitting
+
+
+@pytest.mark.parametrize("size", [5, pytest.param(29, marks=pytest.mark.exhaustive)])
+async def test_sitting_is_decided_in_one_table_and_its_notices_are_one_pdf(
+    installation: Installation, visitors: Visitors, layout: LayoutChecker, size: int
+) -> None:
+    sitting = await hold_signed_sitting(installation, size)
+    refused, later, returned, *granted = (case.application for case in sitting.cases)
+    page = await visitors.open_plain("head", f"/sittings/{sitting.id}", "ru")
+    await page.follow(text="Действие с делами заседания")
+    assert f"Всего в таблице: {19_820 * (size - 1):,} ₸".replace(",", " ") in page.read()
+    assert [box.get("value") for box in page.select("[name=case][checked]")] == [later, returned, *granted]
+    await layout.assert_fits(page)
+    await layout.assert_fits_and_is_accessible(page, 1280)
+    await sitting.send("head", f"{COMMISSION}/determinations/{returned}/referral", {"reason": "Уточнить ущерб."})
+    await page.submit({"case": [refused, returned, *granted]}, "Подписать без ЭЦП")
+    for _ in range(2):
+        assert page.read("h1") == f"Выполнено: {size - 3}, не выполнено: 2"
+        assert "Основание отказа" in page.read(f"#failures a[href=/cases/{refused}]")
+        await page.reload()
+    await page.submit(button="Открыть таблицу с оставшимися")
+    assert [box.get("value") for box in page.select("[name=case]")] == [refused, later]
+    assert page.select(f"#left-out a[href=/cases/{returned}]")
+
+    async with visitors.page("head", DisplaySettings("ru")) as tab:
+        await tab.goto(f"/selection?all={refused},{later}")
+        await tab.get_by_label("Не проживает постоянно").check()
+        await tab.click("[data-eds]")
+        await expect(tab.locator("h1")).to_have_text("Выполнено по 2 делам")
+    head = await sitting.stage.get_client("head")
+    papers = [(await head.file(f"{COMMISSION}/determinations/{case}/paper"))[1] for case in (refused, later)]
+    assert len({PdfReader(BytesIO(paper)).attachments["1.p7s"][0] for paper in papers}) == 2
+    assert await sitting.get_open_steps() == [["notify"], ["notify"], ["convene"]] + [["notify"]] * (size - 3)
+
+    page = await visitors.open_plain("clerk", "/", "ru")
+    await page.follow(f".as-table a[href*={refused}]")
+    await page.submit({"case": [refused, later, *granted]}, "Подписать без ЭЦП")
+    notices = await page.download(text="Распечатать уведомления")
+    assert len(PdfReader(BytesIO(notices)).pages) == size - 1
+    text = extract_pdf_text(notices)
+    assert (text.count("Ущерб не подтверждён."), text.count("За это отвечает")) == (1, size - 2)
+    assert text.count(DEMO_USERS["clerk"].name) == text.count("Подписано:") == size - 1

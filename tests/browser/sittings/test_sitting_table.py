@@ -13,6 +13,7 @@ from tests.browser.page_checks import (
 )
 from tests.browser.plain_page import read_text
 from tests.browser.visitors import DisplaySettings, Visitors, end_session
+from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.hardship_sitting import (
     APPLICANT_NAMES,
     HELD_AT,
@@ -75,6 +76,9 @@ async def test_sitting_is_recorded_in_two_submissions_and_one_item_is_voted_on_a
     assert "Протокол подписали 5 из 5" in page.read()
     assert await page.download(text="Скан подписанного протокола") == SCAN
     assert await sitting.get_open_steps() == [["determine"]] * size
+    await page.goto("/")
+    await page.follow(text="Все заседания")
+    assert "Протокол №" in page.read_row(f"/sittings/{sitting.id}")
 
     page = await visitors.open_plain("head", f"/cases/{sitting.cases[0].application}", "ru")
     await page.follow(text="Вернуть в комиссию")
@@ -88,10 +92,15 @@ async def test_sitting_is_recorded_in_two_submissions_and_one_item_is_voted_on_a
 async def test_member_adds_a_dissenting_opinion_to_a_paper_signature(
     installation: Installation, visitors: Visitors
 ) -> None:
-    sitting = await convene_unexamined_sitting(installation, 1)
+    sitting = await convene_unexamined_sitting(installation, 2)
     page = await visitors.open_plain("secretary", f"/sittings/{sitting.id}", "ru")
-    await page.submit(fill_row(sitting, 0, what="hardship", count="10", vote="for"), CHECK)
+    by_name = fill_row(sitting, 1, vote="split") | {"rest": "yes", "rest-what": "low-income"}
+    await page.submit(fill_row(sitting, 0, vote="later") | by_name, CHECK)
+    assert page.read(f"#item-{sitting.cases[1].application} td") == "2"
     await page.submit(button=RECORD_AND_DRAW)
+    packet = extract_pdf_text(await page.download(text="Распечатать протокол"))
+    assert f"2 {sitting.cases[1].applicant.name}" in packet
+    assert "Поддержано – 1, отказано – 0 29 730" in packet
     await page.follow(text="Внести подписи с бумаги")
     await page.submit({"members": sitting.members[1:], "scan": ("a.pdf", SCAN)})
 
@@ -126,6 +135,11 @@ async def assert_table_reacts_to_input(visitors: Visitors, sitting: HardshipSitt
             await expect(row.get_by_label("Обоснование")).to_be_visible()
         await page.get_by_label("По вопросам без отметки").check()
         await expect(page.get_by_label("Какая помощь")).to_be_visible()
+        await page.reload()
+        await expect(row.locator("output")).to_have_text(re.compile(r"596\s582\s₸"))
+        await expect(row.locator(".hands select:visible")).to_have_count(4)
+        await page.get_by_text("Стереть отметки").click()
+        await expect(row.get_by_label("Поимённо")).not_to_be_checked()
 
 
 async def test_nothing_typed_is_lost_after_wrong_rows_a_change_of_mind_or_a_new_login(

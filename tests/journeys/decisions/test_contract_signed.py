@@ -51,6 +51,9 @@ class TestContractSigning:
         state = await filing.get_cabinet_state()
         assert (state["status"]["code"], state["result"]["event"]) == ("contract", "ContractSigned")
         assert [a["late"] for a in state["actions"] if a["code"] == "contract"] == [True]
+        assert "3 000 000" in state["messages"][-1]["text"].partition("\n\n")[2].replace("\u00a0", " ")
+        papers = await installation.get("executor", f"/api/commission/v1/applications/{filing.id}/papers")
+        assert "contract" in [paper["kind"] for paper in papers]
         contract = await filing.get_contract()
         assert (contract["state"], state["result"]["href"]) == ("in-force", filing.contract_path)
         assert (state["result"]["papers"], state["result"]["protocol"]) == (

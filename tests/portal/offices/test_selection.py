@@ -3,6 +3,7 @@
 import re
 from html import unescape
 from typing import Any
+from unittest.mock import AsyncMock, Mock
 from uuid import uuid4
 
 import pytest
@@ -13,13 +14,15 @@ from services.portal.offices.selection.actions import (
     list_bulk_actions_available_for_some_cases,
     select_commands_allowed_in_bulk,
 )
-from tests.portal.stubs import fake_token, portal_browser, stub_api
+from services.portal.offices.selection.sending import BulkRun
+from services.portal.offices.selection.signing_table import has_row_changed, list_signing_tables
+from tests.portal.stubs import CASE_ID, fake_token, portal_browser, stub_api
 
 
 def build_offer(name: str, **fields: Any) -> dict[str, Any]:
     texts = {"name": name, "title": name, "effect": "", "method": "POST", "href": f"/api/{name}", "zone": "Asia/Almaty"}
     form = {"required": list(fields), "properties": fields}
-    return {**texts, "form": form, "step": {"title": name}, "blocked": None, "papers": []}
+    return {**texts, "form": form, "step": {"title": name}, "blocked": None, "papers": [], "says": []}
 
 
 def build_case(*offers: dict[str, Any]) -> SelectedCase:
@@ -27,7 +30,9 @@ def build_case(*offers: dict[str, Any]) -> SelectedCase:
 
 
 def build_notice(*channels: str) -> dict[str, Any]:
-    return build_offer("notify", channel={"oneOf": [{"const": channel, "title": channel} for channel in channels]})
+    return build_offer(
+        "issue-result", channel={"oneOf": [{"const": channel, "title": channel} for channel in channels]}
+    )
 
 
 def test_common_form_has_only_the_options_that_every_case_allows() -> None:
@@ -84,7 +89,7 @@ async def test_outage_stops_the_run_and_a_retry_uses_the_same_key() -> None:
         async def fetch_commands(*_: object) -> list[dict[str, Any]]:
             return [build_offer("pass-on")]
 
-        patch.setattr("services.portal.offices.selection.pages.fetch_case_commands", fetch_commands)
+        patch.setattr("services.portal.offices.selection.fetching.fetch_case_commands", fetch_commands)
         page = (await browser.get("/selection", params={"case": ids, "lang": "en"})).text
     for _ in range(2):
         form = {name: unescape(value) for name, value in re.findall(r'name="(command|key)" value="([^"]+)"', page)}
@@ -92,3 +97,58 @@ async def test_outage_stops_the_run_and_a_retry_uses_the_same_key() -> None:
         assert "0 done, 3 failed" in page
     keys = [headers["idempotency-key"] for method, _, headers in requests if method == "POST"]
     assert keys == [f"{form['key']}:{ids[0]}"] * 2
+
+
+def build_grant(*fields: str, **says: str) -> SelectedCase:
+    """Build a case that waits for a grant of 19,820 tenge. Its form requires `fields`."""
+    offer = build_offer("grant-service", total={"const": "19820.00"}, at={}, difference_confirmed={"type": "boolean"})
+    offer["form"]["required"] = list(fields)
+    values = {"what": "10 МРП", "total": "19820.00", "left": "100000.00", **says}
+    offer["says"] = [{"name": name, "title": name, "value": value, "format": None} for name, value in values.items()]
+    return SelectedCase(CASE_ID, "SZK/2015/000001", "Күләш", "", False, {}, {"grant-service": offer})
+
+
+@pytest.mark.parametrize(
+    ("now", "has_changed"),
+    [
+        ({"left": "80180.00"}, False),
+        ({"what": "another benefit"}, True),
+        ({"total": "21210.00"}, True),
+        ({"recorded": "death"}, True),
+    ],
+)
+def test_row_has_changed_if_anything_but_the_budget_differs(now: dict[str, str], has_changed: bool) -> None:
+    [table] = list_signing_tables([build_grant()], str)
+    assert has_row_changed("decide", table["cases"][0], build_grant(**now)) is has_changed
+
+
+def test_grant_with_a_warning_is_not_ticked() -> None:
+    [table] = list_signing_tables([build_grant(recorded="death")], str)
+    assert not table["cases"][0]["is_ticked"]
+
+
+@pytest.mark.parametrize(("typed", "is_confirmed"), [({}, False), ({f"{CASE_ID}.difference_confirmed": ["yes"]}, True)])
+async def test_row_sends_its_sum_and_confirms_a_difference_only_when_ticked(
+    typed: dict[str, list[str]], is_confirmed: bool, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    case, visit = build_grant("difference_confirmed", voted_total="18520.00"), Mock(api=AsyncMock())
+    monkeypatch.setattr(
+        "services.portal.offices.selection.sending.fetch_selected_cases", AsyncMock(return_value=[case])
+    )
+    [table] = list_signing_tables([case], str)
+    await BulkRun(visit, table, {"case": [CASE_ID], "at": ["2015-12-01T10:00"], **typed}).send_commands()
+    assert visit.api.send_command.call_args.kwargs["json"] == {
+        "total": "19820.00",
+        "difference_confirmed": is_confirmed,
+    }
+
+
+async def test_row_without_its_eds_is_not_signed_with_the_account(monkeypatch: pytest.MonkeyPatch) -> None:
+    case, visit = build_grant(), Mock(api=AsyncMock())
+    case.offers["grant-service"]["form"]["properties"]["signature"] = {"format": "signature"}
+    monkeypatch.setattr(
+        "services.portal.offices.selection.sending.fetch_selected_cases", AsyncMock(return_value=[case])
+    )
+    [table] = list_signing_tables([case], str)
+    await BulkRun(visit, table, {"case": [CASE_ID], "signature": ["{}"]}).send_commands()
+    assert [call.args[3] for call in visit.api.send_command.call_args_list] == ["text"]

@@ -68,7 +68,11 @@ async def offer_grant_or_refuse_commands(work: UnitOfWork, case: Case, language:
         return []
     path_params, gives = {"application": case.application}, case.procedure.gives
     day = get_benefit_occasion_date(case) if case.procedure.people else case.calendar.to_local_date(work.now)
-    summary = await _build_summary_for_deciding_official(work, case, gives, day, language) if gives else {}
+    summary = (
+        await _build_summary_for_deciding_official(work, case, gives, day, language)
+        if gives
+        else _describe_voted_sum(case)
+    )
     form = _build_benefit_fields_of_grant_form(case.procedure, language)
     _add_sum_confirmation_fields(form, case.procedure, summary)
     rights = await find_renewable_non_cash_benefits(work, case)
@@ -97,6 +101,10 @@ async def offer_grant_or_refuse_commands(work: UnitOfWork, case: Case, language:
     if find_advisory_commission_sitting(case):
         offers.append(CandidateCommand("send-back", send_application_back, path_params, step_kind=grant.step_kind))
     return _add_set_budget_command(offers, case, day.year, summary) if gives and gives.budget else offers
+
+
+def _describe_voted_sum(case: Case) -> dict[str, object]:
+    return {"total": vote.sum} if (vote := case.standing_vote) and vote.sum else {}
 
 
 def build_announce_refusal_commands(case: Case) -> RefusalAnnouncementCommands:

@@ -83,8 +83,9 @@ async def grant_application(
     at, case, official = await _begin_official_decision(work, acting, application, command)
     late_payment_escalates = await should_escalate_late_payment(work, case, at)
     gives, in_kind = await _grant_benefit(work, case, command, at), _as_personal_data(case, command.in_kind)
-    if gives and command.at is None and command.total not in (None, Decimal(gives.total)):
-        raise BenefitAmountChanged(total=gives.total)
+    total = gives.total if gives else case.standing_vote and case.standing_vote.sum
+    if total and command.at is None and command.total not in (None, Decimal(total)):
+        raise BenefitAmountChanged(total=total)
     if gives and command.difference_confirmed is False:
         await _require_sum_as_voted(work, case, gives)
     document = build_grant_decision_document(

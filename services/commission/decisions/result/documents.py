@@ -22,6 +22,7 @@ from shared.case.disputes.remedies import (
     describe_remedies_against_refusal,
     find_refusal,
 )
+from shared.case.people.officials import load_official_name
 from shared.documents.hearing import attach_objection_answers
 from shared.documents.issuing import DocumentIssuer, StoredDocument, build_document_location
 from shared.documents.published import LegalActDocumentSettings, load_act_document_settings
@@ -40,6 +41,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.display_names import get_display_names, get_participant_title
 from shared.procedure.kinds import APPLICANT_PARTY_CODE
 from shared.refusal import NotFound
+from shared.texts.standard_reasons import translate_standard_reasons
 
 SERVICE_PROVIDER_PARTY_CODE = "provider"
 CONTRACT_PARTIES = (SERVICE_PROVIDER_PARTY_CODE, APPLICANT_PARTY_CODE)
@@ -72,16 +74,32 @@ async def store_result_documents(
     reasons: str | None,
     at: datetime,
     version_number: int,
+    signature: str | None,
 ) -> dict[str, StoredDocument]:
     """Render and store the result documents that are to be signed, and return them by kind."""
+    if standard := translate_standard_reasons(reasons):
+        reasons = f"{standard['kk']}\n{standard['ru']}"
     case, additions, stored = requisites.case, requisites.build_party_details_not_in_settings(), {}
     for kind in terms.papers:
         document = _build_result_document_of_kind(
             case, requisites.settings, kind, terms, reasons, at, issuer.specimens, additions=additions
         )
+        if kind in DOCUMENT_KINDS_THAT_STATE_DECISION and not case.get_steps_of_kind("sign-result"):
+            document = await _add_preparer_as_signer(
+                work, case, document, issuer.pen.requires_certificate_signature(signature)
+            )
         location = build_document_location("result", case.application, kind, version=version_number)
         stored[kind] = await issuer.store_document(work, case.person, document, location)
     return stored
+
+
+async def _add_preparer_as_signer(
+    work: UnitOfWork, case: Case, document: PdfDocument, is_by_certificate: bool
+) -> PdfDocument:
+    """Name the official who signs the document by preparing it. A certificate's signature gets a page of its own."""
+    name, role = await load_official_name(work, work.actor.account), document.values["signers"][0]["role"]
+    signed = [] if is_by_certificate else [build_signature_line_values(case, name, role, work.now)]
+    return replace(document, values={**document.values, "signers": [{"name": name, "role": role}], "signed": signed})
 
 
 async def does_result_explain_how_to_complain(

@@ -63,7 +63,9 @@ async def prepare_result_documents(
     entered = merge_party_details({}, command.requisites, documents.CONTRACT_PARTIES)
     requisites = await documents.load_contract_party_details(work, case, entered, is_specimen=issuer.specimens)
     await require_complete_party_details(work, case, requisites.list_parties_with_missing_details())
-    stored = await documents.store_result_documents(work, issuer, requisites, decided, reasons.text, at, version_number)
+    stored = await documents.store_result_documents(
+        work, issuer, requisites, decided, reasons.text, at, version_number, command.signature
+    )
     codes = {kind: document.code for kind, document in stored.items()}
     files = {kind: document.digest for kind, document in stored.items()}
     is_explained = await documents.does_result_explain_how_to_complain(

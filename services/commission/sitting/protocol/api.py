@@ -1,5 +1,6 @@
 """Routes to read a protocol, and to record signatures on paper with their scans."""
 
+import asyncio
 from dataclasses import replace
 from typing import Annotated
 from uuid import UUID
@@ -18,11 +19,19 @@ from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.model.protocol_text import build_protocol_json_to_sign
 from services.commission.sitting.protocol import documents
 from services.commission.sitting.protocol import paper as paper_protocol
+from services.commission.sitting.protocol.packet import build_protocol_packet
 from services.commission.sitting.schemas import SittingProtocolResponse, build_protocol_response
+from shared.case.loading import load_case
 from shared.contracts.personal import derive_provider_encryption_key_id
-from shared.documents.issuing import build_document_location
+from shared.documents.issuing import (
+    add_act_templates_and_office_details,
+    build_document_location,
+    build_pdf_file_name,
+    build_signed_pdf_for_download,
+)
 from shared.documents.rendering import PdfDocument
 from shared.documents.scans import SCAN_FILE_DESCRIPTION
+from shared.documents.seal import add_system_signature_to_pdf
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.documents import MEDIA_TYPE_BY_MAGIC_BYTES, load_document
 from shared.refusal import NotFound
@@ -31,7 +40,13 @@ from shared.web.body_limit import declare_upload_size_limit
 from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
 from shared.web.commands import PlausibleDatetime, Sha256HexDigest
-from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, serve_pdf_with_verification_code
+from shared.web.documents import (
+    PDF_ROUTE_OPTIONS,
+    build_pdf_response,
+    is_demo_installation,
+    register_verification_code,
+    serve_pdf_with_verification_code,
+)
 from shared.web.etag import format_etag
 from shared.web.openapi import describe_file_response
 
@@ -58,6 +73,35 @@ async def download_protocol(sitting: UUID, request: Request, caller: SittingView
     return await serve_pdf_with_verification_code(
         request, await build_printable_protocol_or_annex(request, work, loaded_sitting, body), location
     )
+
+
+@router.get(
+    "/protocol/packet", summary="The list of decisions, the protocol and its annexes as one PDF", **PDF_ROUTE_OPTIONS
+)
+async def download_protocol_packet(sitting: UUID, request: Request, caller: SittingViewerCaller) -> Response:
+    """The list gives each applicant's name, benefit and sum as the annex states them, and the total.
+
+    An erased applicant's annex, name and sum are left out. To check a digest, download that document by itself.
+    """
+    work, secret = await begin_unit_of_work_for_reading(request, caller), request.app.state.secret
+    loaded_sitting, body = await load_sitting_for_reader(work, sitting, caller)
+    await log_data_access(request, caller, loaded_sitting.items)
+
+    async def load_part(*application: UUID) -> tuple[PdfDocument, bytes]:
+        version = len(loaded_sitting.protocol_drafted_at)
+        location = build_document_location("protocol", sitting, *application, version=version)
+        document = await build_printable_protocol_or_annex(request, work, loaded_sitting, body, *application)
+        document, issued = await register_verification_code(request, document, location)
+        return document, await build_signed_pdf_for_download(work, secret, document, issued)
+
+    (protocol, file), annexes = await load_part(), {}
+    for item in loaded_sitting.active_agenda_items:
+        if not (await load_case(work, item.application)).is_erased:
+            _, annexes[item.application] = await load_part(item.application)
+    protocol = await add_act_templates_and_office_details(work, protocol)
+    packet = await asyncio.to_thread(build_protocol_packet, loaded_sitting, protocol, file, annexes)
+    name = build_pdf_file_name("protocol-packet", loaded_sitting.drafted_protocol.number)
+    return build_pdf_response(add_system_signature_to_pdf(packet, secret), name)
 
 
 @router.get(

@@ -1,6 +1,6 @@
 """Builds the printable protocol of a sitting and a separate annex for each application."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from decimal import Decimal
 from functools import partial
 from typing import Any
@@ -16,7 +16,11 @@ from services.commission.sitting.grounds import does_commission_make_final_decis
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.model.protocol_text import PROTOCOL_FILE_KEY
 from services.commission.sitting.model.state import AgendaItem, ProtocolSignatureOrRefusal, SittingProtocol
-from services.commission.sitting.tenge import convert_to_tenge, load_monthly_calculation_index_by_act
+from services.commission.sitting.tenge import (
+    calculate_total_granted_for_item,
+    convert_to_tenge,
+    load_monthly_calculation_index_by_act,
+)
 from shared.case.case import Case
 from shared.case.disputes.refusal_grounds import find_refusal_ground
 from shared.case.money.benefit_texts import describe_benefit_proposal, get_benefit_amount_unit, get_benefit_definition
@@ -36,6 +40,9 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.amounts import format_money
 from shared.texts.texts import load_display_names
 
+DECISION_FILE_NAME = "decision.json"
+"""The file inside an annex's PDF that holds its row of the list of decisions."""
+
 
 async def store_protocol_documents(
     work: UnitOfWork, issuer: DocumentIssuer, sitting: Sitting, draft: SittingProtocol, body: DecidingBody
@@ -46,7 +53,8 @@ async def store_protocol_documents(
     """
     cases, version = await load_cases(work, sitting.items.keys()), len(sitting.protocol_drafted_at) + 1
     acts = [case.edition.act.code for case in cases if case.procedure.gives]
-    index_by_act = await load_monthly_calculation_index_by_act(work, acts, sitting.to_local_date(sitting.starts_at))
+    day = sitting.to_local_date(sitting.starts_at)
+    index_by_act = await load_monthly_calculation_index_by_act(work, acts, day)
     documents = {
         PROTOCOL_FILE_KEY: DocumentToStore(
             derive_provider_encryption_key_id(body.provider),
@@ -55,12 +63,12 @@ async def store_protocol_documents(
         )
     }
     for case in cases:
-        if not sitting.items[case.application].removal_reason:
+        if not (item := sitting.items[case.application]).removal_reason:
+            index = index_by_act.get(case.edition.act.code)
+            total = await calculate_total_granted_for_item(work, case, item, day)
             documents[case.subject] = DocumentToStore(
                 case.person,
-                build_annex_document(
-                    sitting, draft, body, case, issuer.specimens, index_by_act.get(case.edition.act.code)
-                ),
+                build_annex_document(sitting, draft, body, case, issuer.specimens, index, total),
                 build_document_location(PROTOCOL_FILE_KEY, sitting.sitting, case.application, version=version),
             )
     stored = await issuer.store_documents(work, list(documents.values()))
@@ -84,7 +92,12 @@ def build_protocol_document(
         "presided": _get_member_name(body, sitting.get_presiding_member()),
         "secretary": _get_member_name(body, roll.composition.secretary),
         "items": [
-            {"number": numbers[item.application], **_describe_decision(item)} for item in sitting.active_agenda_items
+            {
+                "number": numbers[item.application],
+                "position": get_agenda_position(sitting, item),
+                **_describe_decision(item),
+            }
+            for item in sitting.active_agenda_items
         ],
         "ranking": build_ranking_table_for_protocol(sitting, cases),
         "taken_off": [
@@ -104,10 +117,12 @@ def build_annex_document(
     case: Case,
     specimen: bool,
     index: Decimal | None = None,
+    total: str | None = None,
 ) -> PdfDocument:
     """Build the protocol's annex with the discussion, votes and decision on one application.
 
     `index` is the monthly calculation index (MCI). If it is given, a benefit stated in MCI is also printed in tenge.
+    `total` is the sum of all payments that the vote grants.
     """
     item, project = sitting.get_agenda_item(case.application), case.registered.project
     ground = find_refusal_ground(case.procedure, item.ground)
@@ -128,9 +143,29 @@ def build_annex_document(
         "scoring": build_member_points_table_for_annex(sitting, case, partial(_get_member_name, body)),
         **({"ground": to_bilingual_text(ground.title)} if ground else {}),
         "reasons": item.reasons and item.reasons.text,
+        "position": get_agenda_position(sitting, item),
+        "total": total and format_money(total),
         **_describe_decision(item),
     }
+    values["embedded"] = {DECISION_FILE_NAME: _summarize_annex(case, item, values, total)}
     return PdfDocument("protocol-annex", case.edition, sitting.to_local_date(sitting.roll_call.at), values, specimen)
+
+
+def _summarize_annex(case: Case, item: AgendaItem, values: Mapping[str, Any], total: str | None) -> dict[str, Any]:
+    """Return the annex's row in the list of decisions. A citizen's own words stay out of it: they may name an illness."""
+    is_granted, project = values["decision"] == "granted", values["project"] if values["sum"] else None
+    return {
+        "name": values["applicant"]["name"],
+        "project": project,
+        "benefit": _describe_proposed_benefit(case, item.proposed, None) if is_granted and item.proposed else None,
+        "decision": values["decision"],
+        "total": total,
+    }
+
+
+def get_agenda_position(sitting: Sitting, item: AgendaItem) -> int:
+    """Return the item's number on the agenda, which stays the same when an earlier item is deferred."""
+    return list(sitting.items).index(item.application) + 1
 
 
 def build_protocol_extract_for_application(

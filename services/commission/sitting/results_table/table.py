@@ -3,7 +3,6 @@ budget.
 """
 
 from collections.abc import Mapping
-from contextlib import suppress
 from datetime import date
 from decimal import Decimal
 from uuid import UUID
@@ -11,7 +10,6 @@ from uuid import UUID
 from pydantic import BaseModel, Field
 
 from services.commission.benefits.entitlement.budget import YearlyBudget
-from services.commission.benefits.entitlement.earlier_grants import calculate_benefit_of_case, find_earlier_grants
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.recipient import BenefitRecipient
 from services.commission.benefits.entitlement.updates import load_benefit_recipients
@@ -19,16 +17,18 @@ from services.commission.body.access import load_deciding_body
 from services.commission.sitting.access import load_cases
 from services.commission.sitting.grounds import is_refusal_ground_required, list_refusal_ground_choices
 from services.commission.sitting.model.domain import Sitting
-from services.commission.sitting.model.state import AgendaItem
 from services.commission.sitting.schemas import SittingResponse, load_sitting_response
-from services.commission.sitting.tenge import convert_to_tenge, load_monthly_calculation_index_by_act
+from services.commission.sitting.tenge import (
+    calculate_total_granted_for_item,
+    convert_to_tenge,
+    load_monthly_calculation_index_by_act,
+)
 from shared.case.case import Case
 from shared.case.money.benefit_texts import get_benefit_amount_unit
 from shared.case.successors import get_ids_of_case_and_predecessors, get_year_that_grant_counts_for
 from shared.contracts.commission import ApplicationDetermined
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import BenefitDefinition
-from shared.procedure.figures import ReferenceAmountNotSet
 from shared.texts.languages import Language
 
 
@@ -88,7 +88,7 @@ async def load_table_for_entering_sitting_results(
         rows[case.application] = SittingTableRow(
             options=[_build_benefit_option(benefit, index_by_act.get(act), language) for benefit in benefits],
             earlier_help=await _list_benefits_granted_in_year(work, case, recipients, day.year, language),
-            total=await _calculate_total_granted_for_item(work, case, sitting.items[case.application], day),
+            total=await calculate_total_granted_for_item(work, case, sitting.items[case.application], day),
             grounds=list_refusal_ground_choices(case, language, work.now),
             needs_ground=is_refusal_ground_required(case, sitting.to_local_date(work.now)),
         )
@@ -158,17 +158,3 @@ async def _list_benefits_granted_in_year(
             title = getattr(benefit.title, language)
             found.append(HelpGivenThisYear(title=title, day=day, bars=benefit.code if is_barred else None))
     return sorted(found, key=lambda given: (given.day, given.title))
-
-
-async def _calculate_total_granted_for_item(work: UnitOfWork, case: Case, item: AgendaItem, day: date) -> str | None:
-    if item.vote_count is None or item.vote_count.outcome != "granted" or item.is_sent_back or case.is_erased:
-        return None
-    if (gives := case.procedure.gives) is None or item.proposed is None:
-        return item.sum or case.requested_amount if case.procedure.awards_sum else None
-    benefit = gives.get_benefit(item.proposed.what)
-    earlier = await find_earlier_grants(work, case, benefit) if benefit.every else []
-    with suppress(ReferenceAmountNotSet):
-        return (
-            None if benefit.valid else (await calculate_benefit_of_case(work, case, item.proposed, earlier, day)).total
-        )
-    return None

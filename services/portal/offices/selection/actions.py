@@ -1,28 +1,48 @@
 """Finds the bulk actions for the cases that an official has selected, and merges the cases' forms into one.
 
 The API has no batch commands. A bulk action sends each case's own command, all with the same input.
+Actions that sign a document for each case are in `signing_table.py`.
 """
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
 Json = dict[str, Any]
 COMMANDS_ALLOWED_IN_BULK = (
     *("pass-on", "admit", "inquire", "send-materials", "name-experts", "prepare-result", "register-result"),
-    *("issue-result", "notify", "record-missed", "name-executor", "suspend-case", "resume-case", "extend-term"),
+    *("issue-result", "record-missed", "name-executor", "suspend-case", "resume-case", "extend-term"),
 )
 """The commands that an official may run on many cases at once, with the same input.
 
 Commands that need input specific to a case, such as findings, amounts or bank accounts, are not included.
 """
+STEP_KINDS_WITH_BULK_ACTION = (
+    *(
+        "check",
+        "send",
+        "bring",
+        "pass-on",
+        "inquire",
+        "determine",
+        "prepare-result",
+        "register-result",
+        "issue",
+        "notify",
+    ),
+)
 FIELDS_PREVENTING_BULK_ACTION = ("signature", "scans", "requisites")
 """A command with one of these form fields is not offered as a bulk action, only on the case's own page."""
 
 
 @dataclass(frozen=True)
 class SelectedCase:
-    """A case that was selected for a bulk action. `commands` holds its commands that allow bulk use, by name."""
+    """A case that was selected for a bulk action.
+
+    - `commands`: its commands that allow bulk use, by name.
+    - `offers`: all its commands, by name.
+    - `verdict`: the commission's vote, if the user may decide the case.
+    """
 
     id: str
     number: str
@@ -30,6 +50,9 @@ class SelectedCase:
     status: str
     has_ended: bool
     commands: Mapping[str, Json]
+    offers: Mapping[str, Json] = field(default_factory=dict)
+    verdict: Json | None = None
+    has_notice: bool = False
 
     @property
     def label(self) -> Json:
@@ -67,7 +90,7 @@ def list_actions_shared_by_all_cases(cases: Sequence[SelectedCase]) -> list[Json
     ended = [{**case.label, "status": case.status} for case in cases if case.has_ended]
     shared = (name for name in COMMANDS_ALLOWED_IN_BULK if running and all(name in case.commands for case in running))
     actions = [
-        {**action, "ended": ended} for name in shared if (action := _merge_commands_into_bulk_action(name, running))
+        {**action, "ended": ended} for name in shared if (action := merge_commands_into_bulk_action(name, running))
     ]
     return sorted(actions, key=lambda action: not action["is_step"])
 
@@ -77,22 +100,20 @@ def list_bulk_actions_available_for_some_cases(cases: Sequence[SelectedCase], sh
     shared_names, partial = {action["name"] for action in shared}, []
     for name in COMMANDS_ALLOWED_IN_BULK:
         reached = [case for case in cases if name in case.commands and case.commands[name]["step"]]
-        if reached and name not in shared_names and _merge_commands_into_bulk_action(name, reached):
+        if reached and name not in shared_names and merge_commands_into_bulk_action(name, reached):
             partial.append({"name": name, "title": reached[0].commands[name]["title"], "ids": [c.id for c in reached]})
     return partial
 
 
-def _merge_commands_into_bulk_action(name: str, cases: Sequence[SelectedCase]) -> Json | None:
+def merge_commands_into_bulk_action(name: str, cases: Sequence[SelectedCase]) -> Json | None:
     """Merge the cases' commands of this name into one with a common form. Return None if no input would suit all cases."""
     offers = [case.commands[name] for case in cases]
     asked = [_list_editable_fields(offer) for offer in offers]
-    names = dict.fromkeys(field for fields in asked for field in fields)
-    properties = {
-        field: _merge_form_field_schemas([fields[field] for fields in asked if field in fields]) for field in names
-    }
+    names = dict.fromkeys(key for fields in asked for key in fields)
+    properties = {key: _merge_form_field_schemas([fields[key] for fields in asked if key in fields]) for key in names}
     if None in properties.values() or len({offer["zone"] for offer in offers}) > 1:
         return None
-    required = dict.fromkeys(field for offer in offers for field in offer["form"]["required"] if field in properties)
+    required = dict.fromkeys(key for offer in offers for key in offer["form"]["required"] if key in properties)
     return {
         **{key: offers[0][key] for key in ("name", "title", "effect", "method", "zone")},
         "form": {"type": "object", "required": list(required), "properties": properties},
@@ -101,7 +122,7 @@ def _merge_commands_into_bulk_action(name: str, cases: Sequence[SelectedCase]) -
         "says": [],
         "papers": [],
         "cases": [
-            {**case.label, "href": offer["href"], "fixed": _get_constant_field_values(offer)}
+            {**case.label, "href": offer["href"], "fixed": get_constant_field_values(offer)}
             for case, offer in zip(cases, offers, strict=True)
         ],
     }
@@ -124,5 +145,5 @@ def _list_editable_fields(offer: Json) -> Json:
     return {name: schema for name, schema in offer["form"]["properties"].items() if "const" not in schema}
 
 
-def _get_constant_field_values(offer: Json) -> Json:
+def get_constant_field_values(offer: Json) -> Json:
     return {name: schema["const"] for name, schema in offer["form"]["properties"].items() if "const" in schema}

@@ -1,39 +1,31 @@
 """The pages for bulk actions: an official runs one command on several selected cases and sees the results."""
 
-import asyncio
 import re
-from collections.abc import Mapping
-from typing import Any
+from collections.abc import Mapping, Sequence
 from uuid import UUID
 
 import httpx
 from starlette.responses import Response
 
-from services.portal import session
-from services.portal.api_client import ApiError, none_if_forbidden_or_not_found
-from services.portal.cases.case import fetch_case_commands, fetch_case_state
+from services.portal import eds, session
+from services.portal.api_client import ApiError
 from services.portal.command import prepare_command_form
-from services.portal.forms import (
-    attach_errors_to_fields,
-    build_form_fields,
-    build_request_body,
-    restore_submitted_values,
-)
+from services.portal.forms import FormField, SubmittedForm, attach_errors_to_fields, restore_submitted_values
 from services.portal.offices.selection.actions import (
     Json,
     SelectedCase,
     list_actions_shared_by_all_cases,
     list_bulk_actions_available_for_some_cases,
-    select_commands_allowed_in_bulk,
 )
+from services.portal.offices.selection.fetching import fetch_selected_cases
+from services.portal.offices.selection.sending import BulkRun, build_row_fields
+from services.portal.offices.selection.signing_table import list_signing_tables
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 
 MAX_SELECTED_CASES = 50
-CASES_FETCHED_AT_ONCE = 3
-"""How many selected cases are fetched concurrently. Each takes five API requests, so more would crowd out other users."""
-RETURN_URL_PATTERN = re.compile(r"/(cases|work)?(\?[!-~]*)?")
-HTTP_STATUSES_THAT_ABORT_BULK_ACTION = (401, 429, 503)
-"""A bulk action stops after one of these HTTP statuses, because the remaining cases would fail in the same way."""
+RETURN_URL_PATTERN = re.compile(r"/(cases|work|sittings/[0-9a-f-]{36})?(\?[!-~]*)?")
+SELECTION_FORM_INPUT = "selection"
+"""The hidden input by which a login recognises an interrupted bulk action. It holds the URL of the list."""
 
 
 async def bulk_action_page(visit: PortalRequestContext) -> Response:
@@ -43,30 +35,27 @@ async def bulk_action_page(visit: PortalRequestContext) -> Response:
     """
     if visit.request.method == "POST":
         async with visit.request.form() as form:
-            return await _run_bulk_action(visit, {name: [str(value) for value in form.getlist(name)] for name in form})
-    ids = _read_selected_ids(visit)
+            return await _submit(visit, {name: [str(value) for value in form.getlist(name)] for name in form})
+    ids, back = _read_selected_ids(visit), _check_return_url(visit.request.query_params.get("back", ""))
     if not 0 < len(ids) <= MAX_SELECTED_CASES:
         error = visit.build_portal_error("selection-too-many" if ids else "selection-empty")
         error["detail"] = error["detail"].format(MAX_SELECTED_CASES)
-        return visit.render_page("offices/selection/refused.html", 422, problem=error, back=_get_return_url(visit))
-    cases = await _fetch_selected_cases(visit, ids)
-    shared, chosen = list_actions_shared_by_all_cases(cases), visit.request.path_params.get("command")
-    likely = (a for a in shared if (a["name"] == chosen if chosen else a["is_step"] or a["name"] == "name-executor"))
-    action = next(likely, None)
-    return visit.render_page(
-        "offices/selection/form.html",
-        action=action,
-        unreadable_count=len(ids) - len(cases),
-        cases=[case.label for case in cases if not case.has_ended],
-        ended=[{**case.label, "status": case.status} for case in cases if case.has_ended],
-        others=[_build_bulk_action_link(visit, other, ids) for other in shared if other is not action],
-        partial=[
-            _build_bulk_action_link(visit, other, other["ids"])
-            for other in list_bulk_actions_available_for_some_cases(cases, shared)
-        ],
-        back=_get_return_url(visit),
-        **(await prepare_command_form(visit, action) if action else {}),
-    )
+        return visit.render_page("offices/selection/refused.html", 422, problem=error, back=back)
+    return await _render_form(visit, ids, visit.request.path_params.get("command"), back, {})
+
+
+async def download_notices(visit: PortalRequestContext) -> Response:
+    query = {"application": _read_selected_ids(visit)}
+    return await visit.proxy_file_download("/api/notification/v1/notices/packet", params=query)
+
+
+async def show_selection_again(
+    visit: PortalRequestContext, submitted: SubmittedForm, problem: Mapping[str, object] | None = None
+) -> Response:
+    """Show a sent form again with its input, for the cases as they are now. Those listed under `finished` are dropped."""
+    action = visit.signer.verify(visit.account_id, submitted.get("command", [""])[0])
+    ids = [case["id"] for case in action["cases"] if case["id"] not in submitted.get("finished", ())]
+    return await _render_form(visit, ids, action["name"], _get_return_url(submitted), submitted, problem)
 
 
 def _read_selected_ids(visit: PortalRequestContext) -> list[str]:
@@ -79,13 +68,67 @@ def _read_selected_ids(visit: PortalRequestContext) -> list[str]:
         raise ApiError(404, {}) from None
 
 
-def _get_return_url(visit: PortalRequestContext) -> str:
-    address = visit.request.query_params.get("back", "")
+def _get_return_url(submitted: SubmittedForm) -> str:
+    return _check_return_url(submitted.get(SELECTION_FORM_INPUT, [""])[0])
+
+
+def _check_return_url(address: str) -> str:
     return address if RETURN_URL_PATTERN.fullmatch(address) else "/"
 
 
-def _build_bulk_action_link(visit: PortalRequestContext, action: Json, ids: list[str]) -> Json:
-    query = httpx.QueryParams({"all": ",".join(ids), "back": _get_return_url(visit)})
+async def _render_form(
+    visit: PortalRequestContext,
+    ids: list[str],
+    chosen: str | None,
+    back: str,
+    submitted: SubmittedForm,
+    problem: Mapping[str, object] | None = None,
+) -> Response:
+    cases = await fetch_selected_cases(visit, ids)
+    shared = list_actions_shared_by_all_cases(cases)
+    actions = sorted([*shared, *list_signing_tables(cases, visit.translate)], key=lambda action: not action["is_step"])
+    likely = (a for a in actions if (a["name"] == chosen if chosen else a["is_step"] or a["name"] == "name-executor"))
+    action = next(likely, None)
+    partial = list_bulk_actions_available_for_some_cases(cases, shared)
+    return visit.render_page(
+        "offices/selection/table.html" if action and action.get("is_table") else "offices/selection/form.html",
+        422 if problem else 200,
+        action=action,
+        problem=problem,
+        unreadable_count=len(ids) - len(cases),
+        cases=[case.label for case in cases if not case.has_ended],
+        ended=[{**case.label, "status": case.status} for case in cases if case.has_ended],
+        notified=_list_notified_ids(cases),
+        others=[_build_bulk_action_link(other, ids, back) for other in actions if other is not action],
+        partial=[_build_bulk_action_link(other, other["ids"], back) for other in partial],
+        back=back,
+        **(await _prepare_form(visit, action, submitted, problem or {}) if action else {}),
+    )
+
+
+def _list_notified_ids(cases: Sequence[SelectedCase]) -> list[str]:
+    """Return the ended cases whose notices can be printed again."""
+    return [case.id for case in cases if case.has_ended and case.has_notice]
+
+
+async def _prepare_form(
+    visit: PortalRequestContext, action: Json, submitted: SubmittedForm, problem: Mapping[str, object]
+) -> Json:
+    """Return the form's template variables. A confirmation is never restored, because its sum may have changed."""
+    form = await prepare_command_form(visit, action)
+    own: dict[str, list[FormField]] = {case["id"]: await build_row_fields(case) for case in action["cases"]}
+    ticked = [case["id"] for case in action["cases"] if case.get("is_ticked")]
+    if submitted:
+        restore_submitted_values(form["fields"], submitted)
+        restore_submitted_values(
+            [f for fields in own.values() for f in fields if f.kind != "yes" and f.name in submitted], submitted
+        )
+        ticked = submitted.get("case", [])
+    return {**form, "own_fields": own, "ticked": ticked, "summary": attach_errors_to_fields(form["fields"], problem)}
+
+
+def _build_bulk_action_link(action: Json, ids: list[str], back: str) -> Json:
+    query = httpx.QueryParams({"all": ",".join(ids), "back": back})
     return {
         "name": action["name"],
         "title": action["title"],
@@ -94,101 +137,63 @@ def _build_bulk_action_link(visit: PortalRequestContext, action: Json, ids: list
     }
 
 
-async def _fetch_selected_cases(visit: PortalRequestContext, ids: list[str]) -> list[SelectedCase]:
-    """Fetch the cases with their commands. Raises ApiError if the user may read none of them."""
+async def _submit(visit: PortalRequestContext, submitted: dict[str, list[str]]) -> Response:
+    """Run the action, return the texts to sign, or reopen the form. An ended session asks for a login and keeps the input."""
+    try:
+        if visit.api.token is None:
+            raise ApiError(401, {})
+        if "reopen" in submitted:
+            return await show_selection_again(visit, submitted)
+        run = BulkRun(visit, visit.signer.verify(visit.account_id, submitted.get("command", [""])[0]), submitted)
+        if not run.cases:
+            return await show_selection_again(visit, submitted, visit.build_portal_error("selection-empty"))
+        if "text" in visit.request.query_params:
+            return await eds.signing_request_for_command(visit, await run.fetch_texts_to_sign())
+        return await _render_result(run, await run.send_commands())
+    except ApiError as error:
+        if error.status != 401:
+            raise
+        kept = {name: values for name, values in submitted.items() if name != "signature"}
+        return await session.render_login(visit, 401, to="/selection", kept=kept)
 
-    async def fetch_case(application: str) -> SelectedCase | None:
-        state = await none_if_forbidden_or_not_found(fetch_case_state(visit, application))
-        if state is None or "status" not in state:
-            return None
-        has_ended = bool(state.get("result"))
-        offers = [] if has_ended else await fetch_case_commands(visit, application)
-        person = state["applicant"]["name"] or visit.translate("applicant-erased")
-        commands = select_commands_allowed_in_bulk(offers)
-        return SelectedCase(application, state["number"], person, state["status"]["title"], has_ended, commands)
 
-    cases: list[SelectedCase] = []
-    for start in range(0, len(ids), CASES_FETCHED_AT_ONCE):
-        cases += filter(None, await asyncio.gather(*map(fetch_case, ids[start : start + CASES_FETCHED_AT_ONCE])))
-    if not cases:
-        raise ApiError(404, {})
-    return cases
-
-
-async def _run_bulk_action(visit: PortalRequestContext, submitted: dict[str, list[str]]) -> Response:
-    """Run a bulk action by sending each case's command, and show the result. Resubmitting repeats only the failed commands."""
-    if visit.api.token is None:
-        return await session.render_login(visit, 401, to="/selection", kept=submitted)
-    action = visit.signer.verify(visit.account_id, submitted.get("command", [""])[0])
-    fields = await build_form_fields(action["form"], _fetch_drop_down_choices_stub)
-    body = build_request_body(action["form"], fields, submitted, action["zone"])
-    done, errors = await _send_commands(visit, action, body, submitted.get("key", [""])[0])
-    statuses = {error.status for error in errors.values()}
+async def _render_result(run: BulkRun, errors: Mapping[str, ApiError]) -> Response:
+    """Name the cases that are done, failed or were not ticked. A mistake in the common input shows the form again."""
+    statuses, first = {error.status for error in errors.values()}, next(iter(errors.values()), None)
     if 401 in statuses:
-        return await session.render_login(visit, 401, to="/selection", kept=submitted)
-    first = next(iter(errors.values()), None)
-    if first and not done and statuses == {422} and first.details.get("errors"):
-        return await _render_bulk_action_form_with_errors(visit, action, submitted, first)
+        raise ApiError(401, {})
+    done = [case for case in run.cases if case["id"] not in errors]
+    has_common_input = run.action["form"]["properties"].keys() - {"signature"}
+    if first and has_common_input and not done and statuses == {422} and first.details.get("errors"):
+        return await show_selection_again(run.visit, run.submitted, first.details)
     failed = [
-        {**case, "problem": visit.describe_error(errors[case["id"]])}
-        for case in action["cases"]
+        {**case, "why": await _explain_failure(run.visit, case, errors[case["id"]])}
+        for case in run.cases
         if case["id"] in errors
     ]
-    return visit.render_page(
+    return run.visit.render_page(
         "offices/selection/result.html",
-        action=action,
+        action=run.action,
         done=done,
-        failed=[*failed, *action["ended"]],
-        retry=submitted if any(status == 429 or status >= 500 for status in statuses) else None,
-        back=_get_return_url(visit),
+        failed=[*failed, *run.action["ended"]],
+        unticked=[case for case in run.action["cases"] if case not in run.cases],
+        submitted=run.submitted,
+        can_retry=any(status == 429 or status >= 500 for status in statuses),
+        back=_get_return_url(run.submitted),
     )
 
 
-async def _send_commands(
-    visit: PortalRequestContext, action: Json, body: Json, form_key: str
-) -> tuple[list[Json], dict[str, ApiError]]:
-    """Send the commands one after another. Return the cases that succeeded, and the errors by case id."""
-    done: list[Json] = []
-    errors: dict[str, ApiError] = {}
-    outage = None
-    for case in action["cases"]:
-        try:
-            if outage:
-                raise outage
-            key = f"{form_key}:{case['id']}"
-            await visit.api.send_command(action["method"], case["href"], key, json=body | case["fixed"])
-            done.append(case)
-        except ApiError as error:
-            errors[case["id"]] = error
-            outage = error if error.status in HTTP_STATUSES_THAT_ABORT_BULK_ACTION else None
-    return done, errors
-
-
-async def _render_bulk_action_form_with_errors(
-    visit: PortalRequestContext, action: Json, submitted: Mapping[str, list[Any]], error: ApiError
-) -> Response:
-    """Show the bulk action's form again with its validation errors, after the input was rejected for every case."""
-    form = await prepare_command_form(visit, action)
-    restore_submitted_values(form["fields"], submitted)
-    return visit.render_page(
-        "offices/selection/form.html",
-        422,
-        action=action,
-        cases=action["cases"],
-        ended=action["ended"],
-        problem=error.details,
-        summary=attach_errors_to_fields(form["fields"], error.details),
-        back=_get_return_url(visit),
-        **form,
-    )
-
-
-async def _fetch_drop_down_choices_stub(_: str) -> list[Any]:
-    """Return no drop-down options. This stub replaces the API call, because parsing a form needs no options."""
-    return []
+async def _explain_failure(visit: PortalRequestContext, case: Json, error: ApiError) -> str:
+    if error.details.get("errors"):
+        problem = error.with_field_paths_prefixed(case["id"]).details
+        if summary := attach_errors_to_fields(await build_row_fields(case), problem):
+            return " ".join(message for _, message in summary)
+    problem = visit.describe_error(error)
+    return " ".join(filter(None, (f"{problem['title']}.", problem.get("detail"))))
 
 
 ROUTES: tuple[PageRoute, ...] = (
     ("/selection", bulk_action_page, ()),
+    ("/selection/notices.pdf", download_notices, ()),
     ("/selection/{command}", bulk_action_page, GET_AND_POST),
 )

@@ -1,0 +1,47 @@
+"""Fetches the selected cases with their commands."""
+
+import asyncio
+from collections.abc import Sequence
+
+from services.portal.api_client import ApiError, none_if_forbidden_or_not_found
+from services.portal.cases.case import fetch_case_commands, fetch_case_state
+from services.portal.offices.selection.actions import SelectedCase, select_commands_allowed_in_bulk
+from services.portal.offices.selection.signing_table import COMMANDS_BY_TABLE
+from services.portal.visit import PortalRequestContext
+
+CASES_FETCHED_AT_ONCE = 3
+"""How many selected cases are fetched concurrently. Each takes five API requests, so more would crowd out other users."""
+
+
+async def fetch_selected_cases(visit: PortalRequestContext, ids: Sequence[str]) -> list[SelectedCase]:
+    """Fetch the cases that the user may read. Raises ApiError if there is none."""
+    cases: list[SelectedCase] = []
+    for start in range(0, len(ids), CASES_FETCHED_AT_ONCE):
+        batch = (_fetch_case(visit, application) for application in ids[start : start + CASES_FETCHED_AT_ONCE])
+        cases += filter(None, await asyncio.gather(*batch))
+    if not cases:
+        raise ApiError(404, {})
+    return cases
+
+
+async def _fetch_case(visit: PortalRequestContext, application: str) -> SelectedCase | None:
+    state = await none_if_forbidden_or_not_found(fetch_case_state(visit, application))
+    if state is None or "status" not in state:
+        return None
+    has_ended, name = bool(state.get("result")), state["applicant"]["name"]
+    offers = [] if has_ended else await fetch_case_commands(visit, application)
+    verdict = None
+    if any(offer["name"] in COMMANDS_BY_TABLE["decide"] for offer in offers):
+        path = f"/api/commission/v1/applications/{application}/verdict"
+        verdict = await none_if_forbidden_or_not_found(visit.api.get(path))
+    return SelectedCase(
+        application,
+        state["number"],
+        name or visit.translate("applicant-erased"),
+        state["status"]["title"],
+        has_ended,
+        select_commands_allowed_in_bulk(offers),
+        {offer["name"]: offer for offer in offers},
+        verdict,
+        has_notice=bool(name) and any(message["event"] == "ApplicantNotified" for message in state.get("messages", ())),
+    )

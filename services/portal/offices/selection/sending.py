@@ -1,0 +1,100 @@
+"""Sends the commands of a bulk action, one for each case."""
+
+import json
+from collections.abc import Mapping
+from dataclasses import dataclass
+
+from services.portal.api_client import ApiError
+from services.portal.forms import FormField, SubmittedForm, build_form_fields, build_request_body
+from services.portal.offices.selection.actions import Json
+from services.portal.offices.selection.fetching import fetch_selected_cases
+from services.portal.offices.selection.signing_table import has_row_changed
+from services.portal.visit import PortalRequestContext
+
+HTTP_STATUSES_THAT_ABORT_BULK_ACTION = (401, 429, 503)
+"""A bulk action stops after one of these HTTP statuses, because the remaining cases would fail in the same way."""
+
+
+async def build_row_fields(case: Json) -> list[FormField]:
+    """Build a case's own fields. The browser must not require them, because their row may be unticked."""
+    return await build_form_fields(case.get("form", {}), _fetch_no_options, f"{case['id']}.", parent_required=False)
+
+
+async def _fetch_no_options(_: str) -> list[Json]:
+    return []
+
+
+@dataclass(frozen=True)
+class BulkRun:
+    """One submission of a bulk action's form. Each case's idempotency key follows from the form's."""
+
+    visit: PortalRequestContext
+    action: Json
+    submitted: SubmittedForm
+
+    @property
+    def cases(self) -> list[Json]:
+        """The cases to act on: in a table, the ticked ones."""
+        ticked = self.submitted.get("case", ())
+        return [case for case in self.action["cases"] if case["id"] in ticked or not self.action.get("is_table")]
+
+    async def fetch_texts_to_sign(self) -> Json:
+        """Return the signing request's `text` by case id, and its `bin`. A case that cannot be signed fails later, by name."""
+        texts, organisation = {}, None
+        for case in self.cases:
+            try:
+                await self._send(case, dry_run="text")
+            except ApiError as error:
+                if error.status in HTTP_STATUSES_THAT_ABORT_BULK_ACTION:
+                    raise
+                if "text" in error.details:
+                    texts[case["id"]], organisation = error.details["text"], error.details.get("bin")
+        return {"text": texts, "bin": organisation}
+
+    async def send_commands(self) -> dict[str, ApiError]:
+        """Send the commands one after another, and return the errors by case id."""
+        errors, signatures, outage = await self._find_changed_rows(), self._read_signatures(), None
+        for case in (case for case in self.cases if case["id"] not in errors):
+            try:
+                if outage:
+                    raise outage
+                await self._send_as_signed(case, signatures)
+            except ApiError as error:
+                errors[case["id"]] = error
+                outage = error if error.status in HTTP_STATUSES_THAT_ABORT_BULK_ACTION else None
+        return errors
+
+    async def _find_changed_rows(self) -> dict[str, ApiError]:
+        if not self.action.get("is_table"):
+            return {}
+        rows = {row["id"]: row for row in self.cases}
+        cases = await fetch_selected_cases(self.visit, list(rows))
+        changed = ApiError(409, self.visit.build_portal_error("selection-changed"))
+        return {case.id: changed for case in cases if has_row_changed(self.action["name"], rows[case.id], case)}
+
+    def _read_signatures(self) -> Mapping[str, object] | None:
+        """Return the electronic signatures by case id, or None if the official signs with their account."""
+        if not (text := self.submitted.get("signature", [""])[0]):
+            return None
+        try:
+            return dict(json.loads(text))
+        except (ValueError, TypeError, RecursionError):
+            return {}
+
+    async def _send_as_signed(self, case: Json, signatures: Mapping[str, object] | None) -> None:
+        """Send a case's command. If the official chose an EDS, a case without one is never signed with the account."""
+        if signatures is None or not case.get("is_signed"):
+            await self._send(case)
+        elif case["id"] in signatures:
+            await self._send(case, signature=signatures[case["id"]])
+        else:
+            await self._send(case, dry_run="text")  # It raises the reason, unless the command has run before.
+
+    async def _send(self, case: Json, dry_run: str | None = None, **signature: object) -> None:
+        form, zone = self.action["form"], self.action["zone"]
+        fields = [field for field in await build_form_fields(form, _fetch_no_options) if field.kind != "signature"]
+        common = build_request_body(form, fields, self.submitted, zone)
+        own = build_request_body({}, await build_row_fields(case), self.submitted, zone)
+        key = f"{self.submitted.get('key', [''])[0]}:{case['id']}"
+        body = common | case["fixed"] | own | signature
+        await self.visit.api.send_command(self.action["method"], case["href"], key, dry_run, json=body)

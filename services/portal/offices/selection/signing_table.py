@@ -1,0 +1,128 @@
+"""Builds the bulk actions in which an official signs one document for each case: deciding and notifying.
+
+They are shown as a table, because the official must see what each signature says. A row has its own command, and may
+have its own inputs, such as the ground of a refusal.
+"""
+
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from decimal import Decimal
+
+from services.portal.offices.selection.actions import (
+    Json,
+    SelectedCase,
+    get_constant_field_values,
+    merge_commands_into_bulk_action,
+)
+
+REFUSAL_COMMANDS = ("refuse-service", "intend-refusal")
+COMMANDS_BY_TABLE = {"decide": ("grant-service", *REFUSAL_COMMANDS), "notify": ("notify",)}
+WARNING_NAMES = ("recorded", "other_name", "apply_by")
+"""The values that speak against a grant. A row with one of them is not ticked at first."""
+BUDGET_VALUE_NAME = "left"
+"""The value that every grant changes, so that it belongs to the table and not to a row."""
+
+
+def list_signing_tables(cases: Sequence[SelectedCase], translate: Callable[[str], str]) -> list[Json]:
+    """Return the tables that have a row for at least one of the cases. Each lists the other cases under `left_out`."""
+    tables = []
+    for name in COMMANDS_BY_TABLE:
+        offers = {case.id: offer for case in cases if (offer := _choose_command(name, case))}
+        listed = [replace(case, commands={name: offers[case.id]}) for case in cases if case.id in offers]
+        action = listed and (
+            _build_deciding(listed, translate) if name == "decide" else merge_commands_into_bulk_action(name, listed)
+        )
+        if action:
+            rows = [_build_row(case, offers[case.id]) for case in listed]
+            left_out = [_describe_left_out_case(name, case) for case in cases if case.id not in offers]
+            total = sum(Decimal(row["total"]) for row in rows if row["total"])
+            tables.append(
+                {**action, "is_table": True, "cases": rows, "ended": [], "left_out": left_out, "total": f"{total:.2f}"}
+            )
+    return tables
+
+
+def has_row_changed(table: str, row: Json, case: SelectedCase) -> bool:
+    """Return whether the row's command would now sign something other than what the row showed.
+
+    A command that is no longer available has not changed: the API repeats its first answer, or says why it refuses.
+    """
+    if not _find_available(case, [row["command"]]):
+        return False
+    offer = _choose_command(table, case)
+    return offer is None or _build_row(case, offer) != row
+
+
+def _choose_command(table: str, case: SelectedCase) -> Json | None:
+    """Return the case's command in this table. A decision follows the commission, and a grant must say what it gives."""
+    if table == "notify":
+        return _find_available(case, ["notify"])
+    if case.verdict and case.verdict["outcome"] == "refused":
+        return _find_available(case, REFUSAL_COMMANDS)
+    grant = _find_available(case, ["grant-service"])
+    return grant if grant and (_find_value(grant, "total") or _find_value(grant, "what")) else None
+
+
+def _find_available(case: SelectedCase, names: Sequence[str]) -> Json | None:
+    return next((case.offers[name] for name in names if name in case.offers and not case.offers[name]["blocked"]), None)
+
+
+def _find_value(offer: Json, name: str) -> str | None:
+    return next((line["value"] for line in offer["says"] if line["name"] == name), None)
+
+
+def _build_deciding(cases: Sequence[SelectedCase], translate: Callable[[str], str]) -> Json:
+    """Build the action that decides the cases. It takes no earlier time, because the sums shown are today's."""
+    offers = [case.commands["decide"] for case in cases]
+    signed = next((offer["form"] for offer in offers if "signature" in offer["form"]["properties"]), None)
+    return {
+        "name": "decide",
+        "title": translate("selection-decide"),
+        "effect": translate("selection-decide-how"),
+        "method": "POST",
+        "zone": offers[0]["zone"],
+        "is_step": True,
+        "form": {
+            "properties": {"signature": signed["properties"]["signature"]} if signed else {},
+            "required": ["signature"] if signed and "signature" in signed["required"] else [],
+        },
+        "budget": next(filter(None, (_find_value(offer, BUDGET_VALUE_NAME) for offer in offers)), None),
+    }
+
+
+def _build_row(case: SelectedCase, offer: Json) -> Json:
+    properties, is_refusal = offer["form"]["properties"], offer["name"] in REFUSAL_COMMANDS
+    says = [line | {"is_warning": line["name"] in WARNING_NAMES} for line in offer["says"]]
+    unconfirmed = {"difference_confirmed": False} if "difference_confirmed" in properties else {}
+    return {
+        **case.label,
+        "command": offer["name"],
+        "title": offer["title"],
+        "href": offer["href"],
+        "fixed": get_constant_field_values(offer) | unconfirmed,
+        "form": {"properties": {} if offer["name"] == "notify" else _list_own_fields(case, offer)},
+        "says": [line for line in says if line["name"] not in ("total", BUDGET_VALUE_NAME)],
+        "total": _find_value(offer, "total"),
+        "is_signed": "signature" in properties,
+        "is_refusal": is_refusal,
+        "is_ticked": not is_refusal and not any(line["is_warning"] for line in says),
+    }
+
+
+def _list_own_fields(case: SelectedCase, offer: Json) -> Json:
+    """Return the fields that a decision needs. A refusal starts with the commission's reasons."""
+    needed, properties = (*offer["form"]["required"], "answers"), offer["form"]["properties"]
+    fields = {
+        name: schema
+        for name, schema in properties.items()
+        if name in needed and name != "signature" and "const" not in schema
+    }
+    if "reasons" in fields and case.verdict:
+        fields["reasons"] = {"default": case.verdict["reasons"], **fields["reasons"]}
+    return fields
+
+
+def _describe_left_out_case(table: str, case: SelectedCase) -> Json:
+    names = REFUSAL_COMMANDS if case.verdict and case.verdict["outcome"] == "refused" else COMMANDS_BY_TABLE[table]
+    offer = next((case.offers[name] for name in names if name in case.offers), None)
+    return {**case.label, "status": case.status, "is_waiting": bool(offer), "problem": offer and offer["blocked"]}

@@ -1,0 +1,35 @@
+"""Translates the reasons of a decision if Reglament wrote them itself. They are stored in one language only."""
+
+import re
+
+from shared.texts.languages import LANGUAGES
+from shared.texts.texts import load_display_names
+
+ESCAPED_PLACEHOLDER_PATTERN = re.compile(r"\\\{(\w+)\\\}")
+
+
+def translate_standard_reasons(reasons: str | None) -> dict[str, str] | None:
+    """Return the reasons in every language, or None if a person typed them."""
+    ranking = load_display_names("ranking-reasons")
+    wordings = [
+        [load_display_names("sitting-record")["unanimous"]],
+        *([ranking["result"], end] for end in ranking.values() if end is not ranking["result"]),
+    ]
+    for sentences in wordings:
+        templates = {
+            language: " ".join(getattr(sentence, language) for sentence in sentences) for language in LANGUAGES
+        }
+        for template in templates.values():
+            pattern = ESCAPED_PLACEHOLDER_PATTERN.sub(r"(?P<\1>[0-9.,]+)", re.escape(template))
+            if match := re.fullmatch(pattern, reasons or ""):
+                return {
+                    language: text.format_map(_localise_numbers(match, language))
+                    for language, text in templates.items()
+                }
+    return None
+
+
+def _localise_numbers(match: re.Match[str], language: str) -> dict[str, str]:
+    return {
+        name: re.sub("[.,]", "." if language == "en" else ",", number) for name, number in match.groupdict().items()
+    }
