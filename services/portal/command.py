@@ -88,11 +88,15 @@ async def command_form_page(visit: PortalRequestContext) -> Response:
 
 
 async def download_document_to_sign(visit: PortalRequestContext) -> Response:
-    """Return one of the documents that a command signs, selected by its index."""
+    """Return one of the documents that a command signs, selected by its index. A protocol comes as its whole packet."""
     offer, index = await _find_available_command(visit), visit.request.path_params["paper"]
     if offer is None or index >= len(offer["papers"]):
         raise ApiError(404, {})
-    return await visit.proxy_file_download(offer["papers"][index]["href"])
+    paper = offer["papers"][index]
+    is_protocol = paper["kind"] == "protocol"
+    return await visit.proxy_file_download(
+        paper["href"].removesuffix("paper") + "packet" if is_protocol else paper["href"]
+    )
 
 
 async def download_table_template(visit: PortalRequestContext) -> Response:

@@ -45,8 +45,8 @@ async def hire_for_case(installation: Installation, case: ExampleCaseDriver, num
     return await hire_official(installation, roles, offices, number)
 
 
-async def prepare_example_case(installation: Installation, procedure: str) -> ExampleCaseDriver:
-    published, example = load_example_case(procedure, "granted")
+async def prepare_example_case(installation: Installation, procedure: str, name: str = "granted") -> ExampleCaseDriver:
+    published, example = load_example_case(procedure, name)
     day = parse_local_time(example.acts[0].at, published.edition.act.zone)
     return ExampleCaseDriver(await installation.get_stage(procedure, day), example)
 

@@ -69,12 +69,11 @@ def offer_member_commands(sitting: Sitting, items: Iterable[AgendaItem], account
 
 
 def iter_protocol_and_annex_links(sitting: Sitting) -> Iterator[tuple[str, str]]:
-    """Yield the kind and URL of each document that is signed: the protocol, each annex, and all of them as one packet."""
+    """Yield the kind and URL of each document that is signed: the protocol and one annex per application."""
     sitting_url = f"{COMMISSION_API_PREFIX}/sittings/{sitting.sitting}"
     yield "protocol", f"{sitting_url}/protocol/paper"
     for item in sitting.active_agenda_items:
         yield "protocol-annex", f"{sitting_url}/items/{item.application}/paper"
-    yield "protocol-packet", f"{sitting_url}/protocol/packet"
 
 
 def offer_secretary_commands(

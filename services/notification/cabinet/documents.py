@@ -62,15 +62,8 @@ def build_notice_document(
         str(f.body.notice): str(f.id) for f in case.events.values() if isinstance(f.body, ApplicantNotified)
     }
     event_id = event_id_by_notice.get(notice_or_event_id, notice_or_event_id)
-    notice_message = next(
-        (
-            message
-            for message in build_applicant_messages(case)
-            if message["id"] == event_id and event_id in list_notice_ids(case)
-        ),
-        None,
-    )
-    if notice_message is None:
+    notice_message = next((message for message in build_applicant_messages(case) if message["id"] == event_id), None)
+    if notice_message is None or event_id not in list_notice_ids(case):
         raise NotFound
     at = next(event.at for event in case.events.values() if str(event.id) == event_id)
     # The letter's heading has the number, and a refusal prints each answer below its objection.

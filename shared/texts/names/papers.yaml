@@ -9,7 +9,6 @@ complaint-answer: {kk: шағымның нәтижесі туралы хабар
 protocol: {kk: хаттама, ru: протокол, en: protocol}
 protocol-annex: {kk: хаттамаға қосымша, ru: приложение к протоколу, en: annex to the protocol}
 protocol-list: {kk: шешімдер тізімі, ru: список решений, en: list of decisions}
-protocol-packet: {kk: шешімдер тізімі мен қосымшалары бар хаттама, ru: протокол со списком решений и приложениями, en: protocol with its list of decisions and annexes}
 contract: {kk: шарт, ru: договор, en: contract}
 extract: {kk: хаттамадан үзінді, ru: выписка из протокола, en: extract from the protocol}
 cover-letter: {kk: ілеспе хат, ru: сопроводительное письмо, en: cover letter}

@@ -64,12 +64,12 @@ class CommandBlockedReason(BaseModel):
 class CommandConfirmationValue(BaseModel):
     """A labelled value, such as an amount, that the user is asked to confirm before submitting a command."""
 
-    name: str | None = Field(default=None, description="A stable identifier for programs", examples=["total"])
     title: str
     value: str
     format: str | None = Field(
         description="`money` means an amount in tenge; `pending` that a second official must confirm the command"
     )
+    name: str | None = Field(default=None, description="A stable identifier for programs", examples=["total"])
 
 
 @published_as("CommandShown")

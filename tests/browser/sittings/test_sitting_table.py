@@ -106,6 +106,7 @@ async def test_member_adds_a_dissenting_opinion_to_a_paper_signature(
 
     page = await visitors.open_plain("member-1", f"/sittings/{sitting.id}", "ru")
     await page.follow(text="Добавить особое мнение")
+    assert "Список решений" in extract_pdf_text(await page.download("details.scan a"))
     await page.submit({"dissent": "  "}, "Подписать без ЭЦП", status=422)
     assert page.select("[name=dissent][aria-invalid=true]")
     await page.submit({"dissent": "Ущерб больше."}, "Подписать без ЭЦП")

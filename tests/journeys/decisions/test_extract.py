@@ -7,12 +7,14 @@ from typing import Any
 
 import pytest
 
+from reglament.demo.people import DEMO_USERS
 from shared.case.disputes.complaint_period import find_contestable_decision
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.downloads import download
 from tests.journeys.filing import INTAKE
 from tests.journeys.installation import Installation, Json
+from tests.journeys.officials import prepare_example_case
 from tests.journeys.other_procedures import EXTRACT_ACTS, EXTRACT_PROCEDURE, StepwiseDriver, prepare_case
 from tests.journeys.paper_sittings import hold_sittings_on_paper
 from tests.journeys.result_mail import (
@@ -88,6 +90,15 @@ class TestRefusedByCouncil:
         decision = find_contestable_decision(await installation.load_case("intake", case.application))
         assert decision
         assert (decision.explains_complaint, decision.told_at and decision.told_at.date()) == (True, date(2024, 12, 3))
+
+    async def test_refusal_without_a_signing_step_is_signed_by_the_official_who_prepares_it(
+        self, installation: Installation
+    ) -> None:
+        case = await prepare_example_case(installation, "shymkent-2019/infrastructure", "refused-by-council")
+        await case.play_all_actions()
+        head = await case.stage.get_client("head")
+        text = extract_pdf_text((await head.file(f"{COMMISSION}/results/{case.application}/papers/refusal"))[1])
+        assert (DEMO_USERS["executor"].name in text, text.count("Подписано:")) == (True, 1)
 
 
 @pytest.fixture(scope="module")

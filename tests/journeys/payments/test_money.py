@@ -96,6 +96,7 @@ async def test_applicant_stays_due_and_is_told_why_until_the_account_can_be_used
     state = await read_state(installation, case)
     assert (state["given"]["payments"], state["given"]["held"]) == ([], "no-account")
     assert [message["template"] for message in state["messages"]].index("payment-held") == len(state["messages"]) - 1
+    assert "To get the money, give your bank account" in state["messages"][-2]["text"]
     await executor.command(f"{entitlement}/account", {"iban": OTHER_ACCOUNT}, method="PUT")
     assert await draw_pay_list(installation, case) == [OTHER_ACCOUNT]
 

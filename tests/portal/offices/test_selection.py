@@ -8,6 +8,7 @@ from uuid import uuid4
 
 import pytest
 
+from services.portal.home import _list_cases_selectable_for_bulk_action
 from services.portal.offices.selection.actions import (
     SelectedCase,
     list_actions_shared_by_all_cases,
@@ -120,6 +121,12 @@ def build_grant(*fields: str, **says: str) -> SelectedCase:
 def test_row_has_changed_if_anything_but_the_budget_differs(now: dict[str, str], has_changed: bool) -> None:
     [table] = list_signing_tables([build_grant()], str)
     assert has_row_changed("decide", table["cases"][0], build_grant(**now)) is has_changed
+
+
+def test_site_commission_gets_no_checkboxes_for_its_reports() -> None:
+    tasks = [{"application": str(uuid4()), "kind": kind} for kind in ("report", "report", "pass-on", "pass-on")]
+    selectable = _list_cases_selectable_for_bulk_action(Mock(handles_cases=True, oversees_cases=False), tasks)
+    assert selectable == [task["application"] for task in tasks[2:]]
 
 
 def test_grant_with_a_warning_is_not_ticked() -> None:

@@ -68,11 +68,7 @@ async def offer_grant_or_refuse_commands(work: UnitOfWork, case: Case, language:
         return []
     path_params, gives = {"application": case.application}, case.procedure.gives
     day = get_benefit_occasion_date(case) if case.procedure.people else case.calendar.to_local_date(work.now)
-    summary = (
-        await _build_summary_for_deciding_official(work, case, gives, day, language)
-        if gives
-        else _describe_voted_sum(case)
-    )
+    summary = await _build_summary_for_deciding_official(work, case, day, language)
     form = _build_benefit_fields_of_grant_form(case.procedure, language)
     _add_sum_confirmation_fields(form, case.procedure, summary)
     rights = await find_renewable_non_cash_benefits(work, case)
@@ -101,10 +97,6 @@ async def offer_grant_or_refuse_commands(work: UnitOfWork, case: Case, language:
     if find_advisory_commission_sitting(case):
         offers.append(CandidateCommand("send-back", send_application_back, path_params, step_kind=grant.step_kind))
     return _add_set_budget_command(offers, case, day.year, summary) if gives and gives.budget else offers
-
-
-def _describe_voted_sum(case: Case) -> dict[str, object]:
-    return {"total": vote.sum} if (vote := case.standing_vote) and vote.sum else {}
 
 
 def build_announce_refusal_commands(case: Case) -> RefusalAnnouncementCommands:
@@ -205,13 +197,15 @@ def _build_required_field_schemas(*fields: str) -> dict[str, Any]:
 
 
 async def _build_summary_for_deciding_official(
-    work: UnitOfWork, case: Case, gives: BenefitRules, day: date, language: Language
+    work: UnitOfWork, case: Case, day: date, language: Language
 ) -> dict[str, object]:
     """Return what the official needs to know before deciding on an application.
 
     That is the benefit to confirm (fixed by a list of recipients or by a commission), any recorded reasons to stop the
     applicant's benefits, and the remaining budget. Amounts are calculated as of `day`.
     """
+    if (gives := case.procedure.gives) is None:
+        return {"total": vote.sum} if (vote := case.standing_vote) and vote.sum else {}
     stream = get_yearly_budget_stream_id(case, day.year)
     budget = await work.find_aggregate(YearlyBudget, stream) if stream else None
     proposed_benefit = (

@@ -194,6 +194,6 @@ async def _explain_failure(visit: PortalRequestContext, case: Json, error: ApiEr
 
 ROUTES: tuple[PageRoute, ...] = (
     ("/selection", bulk_action_page, ()),
-    ("/selection/notices.pdf", download_notices, ()),
+    ("/selection/notices/paper", download_notices, ()),
     ("/selection/{command}", bulk_action_page, GET_AND_POST),
 )

@@ -25,7 +25,7 @@ BUDGET_VALUE_NAME = "left"
 
 def list_signing_tables(cases: Sequence[SelectedCase], translate: Callable[[str], str]) -> list[Json]:
     """Return the tables that have a row for at least one of the cases. Each lists the other cases under `left_out`."""
-    tables = []
+    tables, cases = [], sorted(cases, key=lambda case: case.number)
     for name in COMMANDS_BY_TABLE:
         offers = {case.id: offer for case in cases if (offer := _choose_command(name, case))}
         listed = [replace(case, commands={name: offers[case.id]}) for case in cases if case.id in offers]
