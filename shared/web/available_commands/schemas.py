@@ -69,6 +69,7 @@ class CommandConfirmationValue(BaseModel):
     format: str | None = Field(
         description="`money` means an amount in tenge; `pending` that a second official must confirm the command"
     )
+    name: str | None = Field(default=None, description="A stable identifier for programs", examples=["total"])
 
 
 @published_as("CommandShown")
@@ -156,6 +157,7 @@ def format_confirmation_values(
 def _format_confirmation_value(command: str, name: str, value: object, language: Language) -> CommandConfirmationValue:
     texts, values = get_command_field_texts(command, name, language), value if isinstance(value, tuple) else (value,)
     return CommandConfirmationValue(
+        name=name,
         title=texts["title"],
         value=", ".join(as_read(v, language, "roles" if isinstance(v, Role) else "") for v in values),
         format=texts.get("format"),
