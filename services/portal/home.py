@@ -12,7 +12,7 @@ from services.portal.cases.incomplete.pages import INCOMPLETE_APPLICATIONS_API_P
 from services.portal.codes import is_new_installation
 from services.portal.demonstration.pages import demonstration_page
 from services.portal.disputes.hearing_deadlines import add_hearing_deadlines_to_tasks
-from services.portal.evaluation.evaluations import evaluations_page
+from services.portal.evaluation.board import board_page
 from services.portal.formatting import PageFormatter
 from services.portal.identity.account import fetch_login_limits_and_account_notices
 from services.portal.offices.operator.audit import audit_page
@@ -42,7 +42,7 @@ START_PAGES = {
     "overview": overview_page,
     "system": system_status_page,
     "audit": audit_page,
-    "evaluations": evaluations_page,
+    "evaluations": board_page,
 }
 """The start pages of officials who do not start at their work queue."""
 

@@ -11,6 +11,7 @@ from services.portal import eds, session
 from services.portal.agencies.pages import SIGNED_AGENCY_NAME_INPUT_NAME, restore_agency_form
 from services.portal.api_client import INTAKE_API_PATH, ApiError
 from services.portal.command import render_command_form
+from services.portal.evaluation.batches import SIGNED_BATCH_INPUT_NAME, restore_batch_form
 from services.portal.form_signing import ForgedForm
 from services.portal.identity.second_factor import render_second_factor_step
 from services.portal.offices.contacts import OFFICE_CODE_INPUT_NAME, show_office_form_after_login
@@ -102,6 +103,8 @@ async def _restore_interrupted_form(
             return await restore_agency_form(visit, saved_input)
         if OFFICE_CODE_INPUT_NAME in saved_input:
             return await show_office_form_after_login(visit, saved_input)
+        if SIGNED_BATCH_INPUT_NAME in saved_input:
+            return restore_batch_form(visit, saved_input)
         if POINTS_FORM_INPUT in saved_input:
             return await restore_points_after_login(visit, saved_input)
         if "table" in saved_input and "command" not in saved_input:

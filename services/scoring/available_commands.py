@@ -5,7 +5,7 @@ It covers opening an evaluation and the commands of each later stage.
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
-from datetime import datetime
+from datetime import datetime, timedelta
 from uuid import UUID
 
 from services.scoring.access import API_PREFIX
@@ -19,10 +19,12 @@ from services.scoring.evaluation.handlers import (
     approve_evaluation_sheet,
     close_data_reporting,
     compute_evaluation_scores,
+    confirm_sheet_receipt,
     file_objection,
     get_sheet_part_titles,
     list_evaluable_years,
     open_evaluations,
+    record_sheet_delivery,
     reopen_evaluation,
     send_sheet_for_objections,
 )
@@ -76,17 +78,18 @@ def _list_state_body_commands(state_bodies: Sequence[StateBodyResponse]) -> Iter
     """Yield the command to register a state body, then a command to rename each existing one."""
     yield CandidateCommand("register-body", register_state_body, {}, preset_fields={"must_be_new": True})
     for state_body in state_bodies:
-        name_fields = {
-            code: {"type": "string", "default": name} for code, name in state_body.name.text_by_language.items()
-        }
+        name = state_body.name
+        typed = {"kk": name.kk, "ru": name.ru, "en": "" if name.en == name.ru else name.en}
+        name_fields = {code: {"type": "string", "default": text} for code, text in typed.items()}
         yield CandidateCommand(
             "rename-body",
             register_state_body,
             {},
             preset_fields={"bin": state_body.bin, "kind": state_body.kind, "must_be_new": False},
-            schema={"name": {"type": "object", "required": list(name_fields), "properties": name_fields}},
+            schema={"name": {"type": "object", "required": ["kk", "ru"], "properties": name_fields}},
             item=state_body.bin,
             summary_values={"bin": state_body.bin},
+            shares_dry_run=True,
         )
 
 
@@ -103,6 +106,13 @@ def list_evaluation_commands(
     """
     path_params = {"evaluation": evaluation.evaluation}
     stage_commands = [*_list_evaluation_review_commands(evaluation, edition, language)]
+    today = edition.evaluation.act.get_local_date(now)
+    if evaluation.awaits_delivery:
+        stage_commands = [
+            CandidateCommand("record-sheet-delivery", record_sheet_delivery, path_params, example={"on": str(today)}),
+            *stage_commands,
+            CandidateCommand("confirm-sheet-receipt", confirm_sheet_receipt, path_params),
+        ]
     # Skip these once the sheet is sent: none is possible, and a dry run of the computation counts everything.
     if evaluation.stage is not Stage.SENT:
         stage_commands = [
@@ -113,6 +123,14 @@ def list_evaluation_commands(
         if stage.state == "now":
             step = StepShown(title=stage.title, paragraph=None, due=stage.due, because=[], by_outcome=[])
             yield from (replace(offer, step=step) for offer in stage_commands)
+    if evaluation.stage is Stage.SENT and evaluation.delivery and evaluation.delivery.way == "paper":
+        yield CandidateCommand(
+            "correct-sheet-delivery",
+            record_sheet_delivery,
+            path_params,
+            present_values={"on": str(evaluation.delivery.on)},
+            example={"on": str(today + timedelta(days=1))},  # The recorded day would change nothing, and so hide it.
+        )
     yield CandidateCommand("take-up-again", reopen_evaluation, path_params)
     yield CandidateCommand("give-up-file", abandon_import, path_params)
 
@@ -175,7 +193,8 @@ def _list_evaluation_review_commands(
         "approve-sheet",
         approve_evaluation_sheet,
         path_params,
-        preset_fields={"digest": sheet_to_sign.digest},
+        preset_fields={"digest": sheet_to_sign.digest, "must_be_delivered": True},
+        example={"must_be_delivered": True},
         summary_values={
             "points": f"{sheet_to_sign.figures.total} / {sheet_to_sign.figures.max}",
             "organisations": sheet_to_sign.figures.organisations,

@@ -6,6 +6,7 @@ from fastapi import FastAPI
 from services.scoring import available_commands_api
 from services.scoring.access import API_PREFIX
 from services.scoring.aggregates import EVENT_NAMES
+from services.scoring.board import api as board
 from services.scoring.body import api as bodies
 from services.scoring.body import handlers as body_handlers
 from services.scoring.body.projections import STATE_BODIES_PROJECTION
@@ -13,12 +14,14 @@ from services.scoring.evaluation import api as evaluations
 from services.scoring.evaluation import handlers as evaluation_handlers
 from services.scoring.evaluation import sheet_api as sheets
 from services.scoring.evaluation.projections import EVALUATIONS_PROJECTION
+from services.scoring.evaluation.reactions import when_a_sheet_is_mailed_then_record_its_delivery
 from services.scoring.importing import api as imports
 from services.scoring.organisation.projections import ORGANISATIONS_PROJECTION
 from services.scoring.publish import publish
 from services.scoring.reporting import api as organisations
 from services.scoring.reporting import handlers as reporting_handlers
 from shared.calendar.clock import Clock
+from shared.contracts.scoring import SheetMailed
 from shared.kernel.commands.unit_of_work import ServiceDefinition
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventStore
@@ -36,6 +39,7 @@ def build(store: EventStore, vault: KeyVault, clock: Clock) -> ServiceNode:
         store,
         vault,
         clock,
+        reactions={SheetMailed.name(): when_a_sheet_is_mailed_then_record_its_delivery},
         projections=(STATE_BODIES_PROJECTION, EVALUATIONS_PROJECTION, ORGANISATIONS_PROJECTION),
     )
 
@@ -54,6 +58,7 @@ def app(node: ServiceNode, public_key: Ed25519PublicKey, secret: bytes) -> FastA
         reporting_handlers.router,
         imports.router,
         sheets.router,
+        board.router,
         build_operations_router(API_PREFIX),
     ):
         api.include_router(router)

@@ -31,6 +31,7 @@ def build_sheet_sent_event(event: Evaluation.SheetSentForObjections, evaluation:
         happened_at=event.at,
         digest=sheet.digest,
         due=event.due,
+        sending=evaluation.sendings,
         grounds=tuple(Ground(code=code, title=Named(**title.model_dump())) for code, title in grounds),
     )
 

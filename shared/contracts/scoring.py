@@ -1,4 +1,4 @@
-"""Integration events of the scoring service, which rates how state bodies managed state property in a period."""
+"""Integration events about evaluations, which rate how state bodies managed state property in a period."""
 
 from uuid import UUID
 
@@ -56,10 +56,11 @@ class SheetSent(OfSheet):
 
     The event carries no scores, because they are not approved yet.
 
-    - `due`: the deadline for objections.
+    - `due`: the deadline for objections. It moves if the sheet reaches the body on a later day.
     - `grounds`: the permitted reasons for an objection.
     - `digest`: identifies the sheet that is to be signed.
     - `number`: the version number that the sheet gets if it is approved.
+    - `sending`: counts how often this evaluation was sent. Earlier releases left it out, and sent no e-mail.
 
     The legal act states neither the deadline nor the reasons, so both are assumptions.
     """
@@ -67,6 +68,28 @@ class SheetSent(OfSheet):
     digest: Digest
     due: Instant
     grounds: tuple[Ground, ...]
+    sending: int | None = None
+
+
+class SheetRecipientsNamed(OfSheet):
+    """The accounts that held the evaluated state body's role when its sheet was sent. Each gets an e-mail.
+
+    Intake publishes it, because it knows the roles. The other fields repeat those of `SheetSent`.
+    """
+
+    sending: int
+    due: Instant
+    accounts: tuple[UUID, ...]
+
+
+class SheetMailed(PublicFact):
+    """The mail server accepted the e-mail that tells a state body's user about an evaluation sheet.
+
+    Notification publishes it. The event's subject is the evaluation, and `sending` is that of `SheetSent`.
+    """
+
+    letter: UUID
+    sending: int
 
 
 class EvaluationApproved(OfSheet):

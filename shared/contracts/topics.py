@@ -81,6 +81,7 @@ OWNED: dict[str, tuple[type[PublicFact], ...]] = {
         intake.FigureSet,
         intake.PolicySet,
         offices.OfficeDetailsSet,
+        scoring.SheetRecipientsNamed,
     ),
     "expertise": (
         expertise.ExpertsNamed,
@@ -150,6 +151,7 @@ OWNED: dict[str, tuple[type[PublicFact], ...]] = {
         notification.ConvocationNotDelivered,
         notification.NewWorkDelivered,
         notification.NewWorkNotDelivered,
+        scoring.SheetMailed,
         result_mail.ResultByEmailChosen,
         result_mail.ResultCopyOrdered,
     ),
@@ -178,7 +180,7 @@ READERS: dict[str, tuple[str, ...]] = {
     "intake": ("expertise", "commission", "notification"),
     "expertise": ("intake", "commission", "notification"),
     "commission": ("intake", "expertise", "notification"),
-    "notification": ("intake", "expertise", "commission"),
+    "notification": ("intake", "expertise", "commission", "scoring"),
     "scoring": ("intake",),
 }
 """Maps each publishing service to the services that consume its events.
@@ -186,8 +188,7 @@ READERS: dict[str, tuple[str, ...]] = {
 A consumer reads all topics of a publisher, so it should see every event version number. A number that stays missing
 means that an event was lost.
 
-The scoring service consumes nothing, and its events are meant for outside agencies. Intake keeps a copy of them only to
-detect that scoring was restored from an older backup.
+The scoring service needs only `SheetMailed`, and has no keys to read the personal data in notification's other events.
 """
 
 

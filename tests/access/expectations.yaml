@@ -477,6 +477,7 @@ scoring:
   GET /comparison: sheet-readers
   GET /comparison.svg: sheet-readers
 
+  GET /board: evaluation-readers*
   GET /evaluations: evaluation-readers*
   GET /evaluations/commands: evaluation-readers*
   POST /evaluations: evaluator
@@ -503,9 +504,11 @@ scoring:
   POST /evaluations/{evaluation}/organisations/{bin}: evaluator evaluated-body reporter
   POST /evaluations/{evaluation}/agreement: evaluated-body
   POST /evaluations/{evaluation}/objections: evaluated-body
+  POST /evaluations/{evaluation}/receipt: evaluated-body
   POST /evaluations/{evaluation}/approval: evaluator
   POST /evaluations/{evaluation}/closing: evaluator
   POST /evaluations/{evaluation}/computation: evaluator
+  POST /evaluations/{evaluation}/delivery: evaluator
   POST /evaluations/{evaluation}/import/abandonment: evaluator
   POST /evaluations/{evaluation}/objections/{number}/answer: evaluator
   POST /evaluations/{evaluation}/organisations/{bin}/exclusion: evaluator

@@ -1,4 +1,4 @@
-"""Sample evaluations for the page tests: one approved, one with an objection, and one that waits for facts."""
+"""Sample evaluations for the page tests: one approved, one with an objection, one that waits for facts and a complete one."""
 
 from reglament.demo.evaluation import SCORING_API_PATH, EvaluationScenario, load_sample_evaluations
 from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
@@ -52,9 +52,10 @@ async def create_sample_evaluations(installation: Installation) -> dict[str, str
         )
 
     objected, waiting = await open_evaluation("llp-interests"), await open_evaluation("state-enterprises")
-    table = tables["evaluation-2022/llp-interests"].table
-    evaluation_url = f"{SCORING_API_PATH}/evaluations/{objected}"
-    await authority.command(f"{evaluation_url}/imports", files={"file": (table.name, table.read_bytes())})
+    for part in ("joint-stock-companies", "llp-interests"):
+        table = tables[f"evaluation-2022/{part}"].table
+        evaluation_url = f"{SCORING_API_PATH}/evaluations/{await open_evaluation(part)}"
+        await authority.command(f"{evaluation_url}/imports", files={"file": (table.name, table.read_bytes())})
     for step in ("closing", "computation", "sending"):
         await authority.command(f"{evaluation_url}/{step}")
     await evaluated_body.command(

@@ -136,6 +136,7 @@ SAMPLE_PAGES = (
     SamplePage("openings", "auditor", "/cases/{late}/openings"),
     SamplePage("openings-of-person", "auditor", "/people/{applicant}/openings"),
     SamplePage("evaluations", "evaluator", "/evaluations"),
+    SamplePage("evaluations-batch", "evaluator", "/evaluations/batches/compute-points"),
     SamplePage("new-evaluated-body", "evaluator", "/evaluations/register-body"),
     SamplePage("evaluation", "evaluator", "/evaluations/{objected}"),
     SamplePage("evaluation-open", "evaluator", "/evaluations/{waits}"),

@@ -113,7 +113,8 @@ async def test_links_lead_to_sections_and_pictures_are_those_of_the_script(brows
         ("/cases/print", ["executor"], "clerk#find"),
         ("/services/act/grant", [], "applicant#choose"),
         ("/cases/1", ["auditor"], None),
-        ("/evaluations", ["evaluator"], None),
+        ("/evaluations", ["evaluator"], "evaluator#board"),
+        ("/evaluations/1", ["evaluated-body"], "evaluator#body"),
     ],
 )
 def test_section_depends_on_the_page_and_the_role(path: str, roles: list[str], section: str | None) -> None:

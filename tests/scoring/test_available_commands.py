@@ -53,11 +53,14 @@ class TestAvailableCommands:
         await scoring.send_ok(scoring.evaluator_token, scoring.path("computation"))
         assert list_unblocked(await get_available_commands(scoring)) == ["send-sheet", "take-up-again"]
         await scoring.send_ok(scoring.evaluator_token, scoring.path("sending"))
-        assert list_unblocked(await get_available_commands(scoring)) == ["take-up-again"]
+        assert list_unblocked(await get_available_commands(scoring)) == ["record-sheet-delivery", "take-up-again"]
         assert list_unblocked(await get_available_commands(scoring, token=scoring.body_token)) == [
             "agree-to-sheet",
             "object-to-sheet",
+            "confirm-sheet-receipt",
         ]
+        await scoring.send_ok(scoring.evaluator_token, scoring.path("delivery"), {"on": "2023-04-03"})
+        assert list_unblocked(await get_available_commands(scoring)) == ["correct-sheet-delivery", "take-up-again"]
 
     async def test_blocked_command_says_what_it_waits_for(self, scoring: ScoringHarness) -> None:
         await scoring.report(CLINIC, *complete_facts()[:-1])
@@ -100,6 +103,8 @@ class TestAvailableCommands:
 async def test_stage_progress_shows_who_must_act_and_the_deadline(scoring: ScoringHarness) -> None:
     await scoring.report(CLINIC, *complete_facts())
     await scoring.advance_to_sent()
+    assert [stop["state"] for stop in (await scoring.get(scoring.path()))["way"]][2:] == ["now", "ahead", "ahead"]
+    await scoring.send_ok(scoring.body_token, scoring.path("receipt"))
     stages = (await scoring.get(scoring.path()))["way"]
     assert [stop["state"] for stop in stages] == ["done", "done", "done", "now", "ahead"]
     # ten working days from 3 April 2023, to the end of the last
@@ -218,3 +223,9 @@ async def test_registering_a_body_with_an_existing_bin_does_not_rename_it(scorin
     }
     await scoring.expect_refusal(scoring.evaluator_token, "/bodies", payload | other, code="body-there")
     assert await scoring.get("/bodies", fresh=True) == [existing_body]
+
+
+async def test_body_without_an_english_name_gets_the_russian_one(scoring: ScoringHarness) -> None:
+    registration = {"bin": "990140000384", "kind": "sector-body", "name": {"kk": "Білім", "ru": "Образование"}}
+    await scoring.send_ok(scoring.evaluator_token, "/bodies", registration)
+    assert (await scoring.get_evaluation())["name"]["en"] == "Образование"

@@ -410,6 +410,9 @@ class TestSentEvaluation:
         await scoring.report(CLINIC, *complete_facts())
         await scoring.advance_to_sent()
         page = await scoring.send(scoring.body_token, scoring.path("sheet.html"), method="GET", params={"lang": "en"})
+        assert "from the day of delivery" in page.text
+        await scoring.send_ok(scoring.body_token, scoring.path("receipt"))
+        page = await scoring.send(scoring.body_token, scoring.path("sheet.html"), method="GET", params={"lang": "en"})
         assert "<dd>17 April 2023</dd>" in page.text
 
     async def test_objection_must_be_answered_before_approval(self, scoring: ScoringHarness) -> None:
@@ -507,6 +510,7 @@ class TestSentEvaluation:
     async def test_cannot_object_after_the_deadline(self, scoring: ScoringHarness) -> None:
         await scoring.report(CLINIC, *complete_facts())
         await scoring.advance_to_sent()
+        await scoring.send_ok(scoring.body_token, scoring.path("receipt"))
         scoring.clock.at = APRIL_2023 + timedelta(days=15)
         submitted = {"ground": "fact-wrong", "words": "Too late."}
         await scoring.expect_refusal(scoring.body_token, scoring.path("objections"), submitted, code="objections-over")

@@ -127,7 +127,9 @@ class PendingEmailSender:
         server = await SmtpConnection.connect(self.settings) if mail else None
         try:
             should_send = delivery.start_delivery_attempt(self.now, load_mail_retry_settings()) if delivery else True
-            delivery = delivery or EmailDelivery(pending.message_id, UUID(pending.subject), pending.member, self.now)
+            delivery = delivery or EmailDelivery(
+                pending.message_id, UUID(pending.subject), pending.member, self.now, pending.sending
+            )
             work.save_aggregate(delivery)
             await work.commit()
             if should_send:

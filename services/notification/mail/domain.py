@@ -30,6 +30,7 @@ class EmailDelivery(Aggregate):
     - the application, for a message to an applicant;
     - the sitting, for a letter to a commission member;
     - the official's account, for a summary of new tasks;
+    - the evaluation, for an e-mail about its sheet. Only this kind has a `sending`;
     - the e-mail itself, for a notice about an account. Its outcome is not published.
     """
 
@@ -40,6 +41,7 @@ class EmailDelivery(Aggregate):
         subject: UUID
         member: UUID | None
         at: datetime
+        sending: int | None = None
 
         @staticmethod
         def upcast_v1_v2(data: dict[str, Any]) -> None:
@@ -65,8 +67,10 @@ class EmailDelivery(Aggregate):
         return f"delivery:{message}"
 
     @event(Attempted)
-    def __init__(self, message: UUID, subject: UUID, member: UUID | None, at: datetime) -> None:
-        self.message, self.subject, self.member = message, subject, member
+    def __init__(
+        self, message: UUID, subject: UUID, member: UUID | None, at: datetime, sending: int | None = None
+    ) -> None:
+        self.message, self.subject, self.member, self.sending = message, subject, member, sending
         self.attempts, self.tried_at = 1, at
         self.over = False
         self.reason: str | None = None

@@ -16,16 +16,18 @@ class PendingMail:
     """An e-mail that is waiting to be sent.
 
     - `message_id`: identifies the e-mail.
-    - `subject`: not the subject line, but the id of the application, sitting or account that the e-mail is about. The
-      delivery outcome is published under this id.
+    - `subject`: not the subject line, but the id of the application, sitting, account or evaluation that the e-mail is
+      about. The delivery outcome is published under this id.
     - `compose`: builds the e-mail, or returns None if there is no address.
     - `member`: the recipient's account; None if the recipient is the applicant.
+    - `sending`: for an e-mail about an evaluation sheet, the number of the sheet's sending.
     """
 
     message_id: UUID
     subject: str
     compose: Callable[[UnitOfWork, MailSettings], Awaitable[EmailMessage | None]]
     member: UUID | None = None
+    sending: int | None = None
 
 
 PendingMailIteratorFactory = Callable[[ServiceNode, datetime], AsyncIterator[PendingMail]]

@@ -13,6 +13,7 @@ from shared.contracts.notification import (
     NoticeDelivered,
     NoticeNotDelivered,
 )
+from shared.contracts.scoring import SheetMailed
 from shared.kernel.commands.aggregate import DomainEvent
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
@@ -22,6 +23,13 @@ def map_delivery_to_integration_events(
 ) -> Iterable[tuple[str, PublicFact]]:
     """Map a delivered or abandoned e-mail to the integration event for its recipient: applicant, member or official."""
     if delivery.subject == delivery.message:
+        return
+    if delivery.sending is not None:
+        if isinstance(event, EmailDelivery.Delivered):
+            yield (
+                str(delivery.subject),
+                SheetMailed(happened_at=work.now, letter=delivery.message, sending=delivery.sending),
+            )
         return
     fields: dict[str, Any] = {"happened_at": work.now, "attempts": delivery.attempts}
     delivered: type[PublicFact] = NoticeDelivered

@@ -2,7 +2,6 @@
 criterion.
 """
 
-import asyncio
 from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple
 
@@ -32,16 +31,20 @@ class ScoreComparisonRow(NamedTuple):
 
 
 async def evaluation_comparison_page(visit: PortalRequestContext) -> Response:
+    """Unless the URL names a part, show the first that has approved results."""
     query, parts = visit.request.query_params, await fetch_evaluation_sheet_titles(visit)
-    part = query["part"] if query.get("part") in parts else next(iter(parts))
     body = query.get("body")
-    bodies, results = await asyncio.gather(
-        visit.api.get(f"{SCORING_API_PATH}/bodies"),
-        visit.api.get(f"{SCORING_API_PATH}/{'comparison' if body else 'ranking'}", part=part, body=body),
-    )
-    names = {item["id"]: item["name"][visit.language] for item in bodies}
+    names = {item["id"]: item["name"][visit.language] for item in await visit.api.get(f"{SCORING_API_PATH}/bodies")}
     if body and body not in names:
         raise ApiError(404, {})
+    candidates = [query["part"]] if query.get("part") in parts else list(parts)
+    for part in candidates:
+        if results := await visit.api.get(
+            f"{SCORING_API_PATH}/{'comparison' if body else 'ranking'}", part=part, body=body
+        ):
+            break
+    else:
+        part = candidates[0]
     if body:
         lines = build_criterion_rows(results, visit.language, parts[part]["criteria"], visit.translate("in-all"))
     else:

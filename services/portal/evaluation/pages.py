@@ -3,14 +3,17 @@
 They are used by evaluators, evaluated state bodies and organisations that report data.
 """
 
+from services.portal.evaluation.batches import batch_page
+from services.portal.evaluation.board import board_page
 from services.portal.evaluation.comparison import evaluation_comparison_page
-from services.portal.evaluation.evaluations import download_evaluation_sheet, evaluation_page, evaluations_page
+from services.portal.evaluation.evaluations import download_evaluation_sheet, evaluation_page
 from services.portal.evaluation.organisations import organisation_page, organisations_page
-from services.portal.visit import PageRoute
+from services.portal.visit import GET_AND_POST, PageRoute
 
 EVALUATION_PATH = "/evaluations/{evaluation:uuid}"
 ROUTES: tuple[PageRoute, ...] = (
-    ("/evaluations", evaluations_page, ()),
+    ("/evaluations", board_page, ()),
+    ("/evaluations/batches/{command}", batch_page, GET_AND_POST),
     ("/evaluations/comparison", evaluation_comparison_page, ()),
     (EVALUATION_PATH, evaluation_page, ()),
     (f"{EVALUATION_PATH}/sheet.{{kind}}", download_evaluation_sheet, ()),

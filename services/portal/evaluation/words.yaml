@@ -2,7 +2,6 @@
 evaluations: {kk: "Бағалау", ru: "Оценка", en: "Evaluation"}
 years: {kk: "Жылдар", ru: "Годы", en: "Years"}
 points-of: {kk: "{0} / {1}", ru: "{0} / {1}", en: "{0} / {1}"}
-objections-until: {kk: "қарсылық мерзімі: {0}", ru: "срок возражений: {0}", en: "objections until {0}"}
 evaluations-how:
   kk: Мемлекеттік органдар мемлекеттік мүлікті қаншалықты тиімді басқарады
   ru: Насколько эффективно государственные органы управляют государственным имуществом
@@ -70,3 +69,50 @@ all-parts: {kk: "Барлық бөлім", ru: "Все части", en: "All par
 in-all: {kk: "Жиыны", ru: "Итого", en: "Total"}
 name-or-bin: {kk: "Атауы немесе БСН", ru: "Название или БИН", en: "Name or BIN"}
 bin-and-region: {kk: "БСН {0} · өңір {1}", ru: "БИН {0} · регион {1}", en: "BIN {0} · region {1}"}
+sheet-not-begun: {kk: "Басталмаған", ru: "Не начат", en: "Not begun"}
+no-such-bodies: {kk: "Мұндай орган жоқ.", ru: "Таких органов нет.", en: "No bodies found."}
+incomplete-organisations: {kk: "{0} ұйым бойынша", ru: "по {0} организации|по {0} организациям|по {0} организациям", en: "of {0} organisation|of {0} organisations"}
+turn-evaluator: {kk: "Кезек бағалаушыда", ru: "Ждёт оценщика", en: "Evaluator's turn"}
+turn-evaluated-body: {kk: "Кезек органда", ru: "Ждёт органа", en: "Body's turn"}
+delivered-email: {kk: "Хат жіберілді", ru: "Отправлено письмо", en: "E-mailed"}
+delivered-paper: {kk: "Қағаз түрінде тапсырылды", ru: "Вручён на бумаге", en: "Delivered on paper"}
+delivered-portal: {kk: "Порталда алынды", ru: "Получен на портале", en: "Received on the portal"}
+delivery-unknown: {kk: "Парақтың органға тапсырылғаны жазылмаған.", ru: "Вручение листа органу не записано.", en: "No delivery to the body is recorded."}
+undelivered-how:
+  kk: Тапсырылмаған парақтар бойынша қарсылық мерзімі басталмайды. Хат бірнеше минутта кетпесе, оларды қағаз түрінде тапсырыңыз.
+  ru: По неврученным листам срок возражений не идёт. Если письмо не ушло за несколько минут, вручите их на бумаге.
+  en: The time to object does not run for undelivered sheets. If no e-mail goes out within a few minutes, deliver them on paper.
+undelivered-sheet:
+  kk: Органға хат кетпеген, қарсылық мерзімі басталған жоқ. Пошта бапталмаған болса немесе органның мекенжайы бар қызметкері болмаса, парақты қағаз түрінде тапсыру керек.
+  ru: Письмо органу не ушло, и срок возражений не идёт. Если почта не настроена или у органа нет сотрудника с адресом, лист нужно вручить на бумаге.
+  en: No e-mail has gone to the body, so the time to object is not running. If mail is not set up, or the body has no user with an address, the sheet must be delivered on paper.
+undelivered-own-sheet:
+  kk: Парақ дайын. Келісуге немесе қарсылық білдіруге қазір де болады, ал мерзім тапсырылған күннен басталады.
+  ru: Лист готов. Согласиться или возразить можно уже сейчас, а срок пойдёт со дня вручения.
+  en: The sheet is ready. You can already agree or object. The time to object counts from its delivery.
+batch-compute-points: {kk: "Балдарды есептеу", ru: "Рассчитать баллы", en: "Compute the points"}
+batch-compute-and-send: {kk: "Есептеп, бірден жіберу", ru: "Рассчитать и сразу направить", en: "Compute and send at once"}
+batch-send-sheet: {kk: "Органдарға жіберу", ru: "Направить органам", en: "Send to the bodies"}
+batch-record-sheet-delivery: {kk: "Тапсырылғанын жазу", ru: "Записать вручение", en: "Record deliveries"}
+batch-approve-sheet: {kk: "Парақтарды бекіту", ru: "Утвердить листы", en: "Approve the sheets"}
+batch-compute-points-done: {kk: "Есептелген парақтар: {0}", ru: "Рассчитано листов: {0}", en: "Sheets computed: {0}"}
+batch-send-sheet-done: {kk: "Қарсылық білдіруге ашылған парақтар: {0}", ru: "Открыто для возражений листов: {0}", en: "Sheets opened for objections: {0}"}
+batch-record-sheet-delivery-done: {kk: "Тапсырылғаны жазылған парақтар: {0}", ru: "Записано вручение листов: {0}", en: "Deliveries recorded: {0}"}
+batch-approve-sheet-done: {kk: "Бекітілген парақтар: {0}", ru: "Утверждено листов: {0}", en: "Sheets approved: {0}"}
+batch-closes: {kk: "Белгіленген парақтар бойынша мәлімет жинау жабылады.", ru: "Сбор сведений по отмеченным листам закроется.", en: "The ticked sheets accept no more facts."}
+batch-enter-days:
+  kk: Парақтарды қағаз түрінде алған органдардың тұсына күнін жазыңыз, қалғандарын бос қалдырыңыз.
+  ru: Укажите день у тех органов, которые получили листы на бумаге, а остальные пропустите.
+  en: Enter the day for each body that got its sheets on paper, and leave the others empty.
+batch-tick-sheets: {kk: "Кемінде бір парақты белгілеңіз.", ru: "Отметьте хотя бы один лист.", en: "Tick at least one sheet."}
+batch-nothing-waits: {kk: "Мұны күтіп тұрған парақ жоқ.", ru: "Нет листов, которые этого ждут.", en: "No sheet is waiting for this."}
+batch-failed: {kk: "Орындалмаған парақтар", ru: "Где не получилось", en: "Where it failed"}
+no-sheet-chosen: {kk: "Бірде-бір парақ таңдалмаған", ru: "Не выбрано ни одного листа", en: "No sheet is chosen"}
+sheet-changed:
+  kk: Сіз тізімді ашқаннан кейін парақ өзгерді. Оны қайта қараңыз.
+  ru: Лист изменился после того, как вы открыли список. Посмотрите его заново.
+  en: The sheet has changed since you opened the list. Look at it again.
+tick-sheets: {kk: "Барлығын белгілеу", ru: "Отметить все", en: "Tick all"}
+untick-sheets: {kk: "Барлық белгіні алып тастау", ru: "Снять все отметки", en: "Untick all"}
+day-of-delivery: {kk: "Тапсырылған күн", ru: "День вручения", en: "Day of delivery"}
+print-all-parts: {kk: "Барлық бөлімді басып шығару", ru: "Распечатать все части", en: "Print all parts"}

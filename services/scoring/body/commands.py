@@ -36,11 +36,11 @@ PrintableText = Annotated[ShortText, AfterValidator(validate_printable_text)]
 
 @published_as("GivenNames")
 class StateBodyNameTranslations(Command):
-    """A state body's official name in Kazakh, Russian and English, each on one line."""
+    """A state body's official name in Kazakh and Russian, and optionally in English, each on one line."""
 
     kk: PrintableText
     ru: PrintableText
-    en: PrintableText
+    en: PrintableText | None = Field(None, description="Defaults to the Russian name")
 
 
 @published_as("RegisterBody")

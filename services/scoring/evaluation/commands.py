@@ -6,7 +6,7 @@ from uuid import UUID
 from pydantic import Field, StringConstraints
 
 from shared.contracts.schema_names import published_as
-from shared.web.commands import NORMALIZE_PASTED_TEXT, Command, NonEmptyInputText, Sha256HexDigest
+from shared.web.commands import NORMALIZE_PASTED_TEXT, Command, NonEmptyInputText, PlausibleDate, Sha256HexDigest
 
 ReasonText = Annotated[
     NonEmptyInputText,
@@ -37,6 +37,10 @@ class CommandWithReason(Command):
     reason: ReasonText
 
 
+class RecordSheetDelivery(Command):
+    on: PlausibleDate = Field(description="The day on which the body got the sheet on paper", examples=["2023-04-05"])
+
+
 @published_as("Object")
 class FileEvaluationObjection(Command):
     """Request to file an objection to the evaluation sheet, optionally about one row or one organisation."""
@@ -57,3 +61,6 @@ class AnswerObjection(Command):
 @published_as("Approve")
 class ApproveEvaluationSheet(Command):
     digest: Sha256HexDigest
+    must_be_delivered: bool = Field(
+        False, description="Refuse unless the sheet's delivery is recorded. Set it unless you tell the body yourself"
+    )

@@ -11,7 +11,7 @@ Objections are never removed, even if the evaluation is reopened or its scores a
 
 # ruff: noqa: ARG002 (events carry more fields than the aggregate stores)
 
-from datetime import datetime
+from datetime import date, datetime
 from enum import StrEnum
 from typing import Self
 from uuid import UUID, uuid5
@@ -21,12 +21,14 @@ from eventsourcing.domain import event
 from pydantic import BaseModel, ConfigDict, Field, model_validator
 
 from services.scoring.body.domain import STATE_BODY_ID_NAMESPACE
+from services.scoring.evaluation.delivery import DeliveryWay, SheetDelivery
 from services.scoring.evaluation.figures import ApprovedSheetVersion, ComputedEvaluationScores, SignedEvaluationSheet
 from services.scoring.evaluation.objections import AnswerToObjection, Objection
 from services.scoring.evaluation.refusals import (
     AnotherImportInProgress,
     DataReportingClosed,
     DataReportingStillOpen,
+    DeliveryDayImpossible,
     DisputedScoresNotCorrected,
     EvaluationAlreadyApproved,
     EvaluationSheetAlreadySent,
@@ -38,6 +40,8 @@ from services.scoring.evaluation.refusals import (
     ObjectionsUnanswered,
     ScoresChangedBeforeApproval,
     ScoresNotComputedYet,
+    SheetAlreadyDelivered,
+    SheetNotDelivered,
 )
 from services.scoring.organisation.reported_facts import ReportingParty
 from services.scoring.sheet.facts import OrganisationKind
@@ -73,7 +77,8 @@ class ImportedFileSummary(BaseModel):
 class Evaluation(Aggregate):
     """Evaluation of one state body: file imports, computed scores, the state body's objections and the approvals.
 
-    `name` is the state body's name when the scores were computed.
+    `name` is the state body's name when the scores were computed. `due` counts from the sending until the sheet has
+    a `delivery`, and then from that. `sendings` counts how often a sheet was sent.
     """
 
     is_lockable = True
@@ -114,6 +119,12 @@ class Evaluation(Aggregate):
     class SheetSentForObjections(Aggregate.Event):
         due: datetime
         zone: str
+        at: datetime
+
+    class SheetDelivered(Aggregate.Event):
+        way: DeliveryWay
+        on: date
+        due: datetime
         at: datetime
 
     class StateBodyAgreedToScores(Aggregate.Event):
@@ -177,6 +188,8 @@ class Evaluation(Aggregate):
         self.name: TrilingualName | None = None
         self.figures: ComputedEvaluationScores | None = None
         self.due: datetime | None = None
+        self.sendings = 0
+        self.delivery: SheetDelivery | None = None
         self.agreed = False
         self.objections: list[Objection] = []
         self.figures_by_objection: dict[int, ComputedEvaluationScores] = {}
@@ -240,7 +253,7 @@ class Evaluation(Aggregate):
             self._apply_scores_computed(name, figures, at)
 
     def send_for_objections(self, due: datetime, zone: str, at: datetime) -> None:
-        """Send the evaluation sheet to the evaluated state body, which may object until `due`.
+        """Open the evaluation sheet to the evaluated state body, which may object at least until `due`.
 
         `zone` is the legal act's time zone, in which the deadline is shown.
         """
@@ -249,6 +262,23 @@ class Evaluation(Aggregate):
         if self.stage is Stage.COMPUTED:
             self._require_disputed_scores_corrected()
             self._apply_sent_for_objections(due, zone, at)
+
+    def record_receipt(self, way: DeliveryWay, due: datetime, at: datetime) -> None:
+        """Record that the body learned of its sheet by e-mail or on the portal. Only the first delivery counts."""
+        self.require_sheet_sent()
+        if self.delivery is None:
+            self._apply_sheet_delivered(way, self._get_local_date(at), due, at)
+
+    def record_paper_delivery(self, on: date, due: datetime, at: datetime) -> None:
+        """Record the day on which the body got its sheet on paper. Recording another day corrects it."""
+        self.require_sheet_sent()
+        if self.delivery and self.delivery.way != "paper":
+            raise SheetAlreadyDelivered(day=self.delivery.on)
+        first, last = self._get_local_date(self.since), self._get_local_date(at)
+        if not first <= on <= last:
+            raise DeliveryDayImpossible(first=first, last=last)
+        if self.delivery is None or self.delivery.on != on:
+            self._apply_sheet_delivered("paper", on, due, at)
 
     def record_state_body_agreement(self, by: UUID, at: datetime) -> None:
         """Record that the evaluated state body has no objections, so that approval need not wait for the deadline."""
@@ -289,11 +319,11 @@ class Evaluation(Aggregate):
         if self.stage is not Stage.OPEN:
             self._apply_evaluation_reopened(by, reason, at)
 
-    def approve_sheet(self, by: UUID, digest: str, at: datetime) -> None:
+    def approve_sheet(self, by: UUID, digest: str, at: datetime, *, must_be_delivered: bool = False) -> None:
         """Approve the evaluation sheet, provided that its digest is still the one that the evaluator confirmed.
 
         The objection period must be over and every objection must be answered. If an objection was upheld, the scores
-        must have been corrected.
+        must have been corrected. Without `must_be_delivered`, the caller answers for having told the body.
         """
         if self.stage is Stage.APPROVED and self.approvals[-1].digest == digest:
             return
@@ -303,6 +333,8 @@ class Evaluation(Aggregate):
             raise ScoresChangedBeforeApproval(expected=digest_of(text))
         self._require_objections_answered()
         self._require_disputed_scores_corrected()
+        if must_be_delivered and self.awaits_delivery:
+            raise SheetNotDelivered
         if not self.is_objection_period_over(at):
             raise ObjectionPeriodStillOpen(due=self.due)
         self._apply_sheet_approved(by, text, digest, at)
@@ -314,6 +346,16 @@ class Evaluation(Aggregate):
         passed.
         """
         return self.agreed or (self.due is not None and at > self.due)
+
+    @property
+    def awaits_delivery(self) -> bool:
+        """True if the sheet was sent, but nothing shows that the body knows of it."""
+        return self.stage is Stage.SENT and self.delivery is None
+
+    def _get_local_date(self, instant: datetime) -> date:
+        """Return the date in the act's time zone, which is known once the sheet is sent."""
+        assert self.due
+        return instant.astimezone(self.due.tzinfo).date()
 
     @property
     def unanswered_objections(self) -> list[int]:
@@ -405,16 +447,28 @@ class Evaluation(Aggregate):
     @event(SheetSentForObjections)
     def _apply_sent_for_objections(self, due: datetime, zone: str, at: datetime) -> None:
         self.stage, self.since, self.due = Stage.SENT, at, due.astimezone(ZoneInfo(zone))
+        self.sendings += 1
+
+    @event(SheetDelivered)
+    def _apply_sheet_delivered(self, way: DeliveryWay, on: date, due: datetime, at: datetime) -> None:
+        assert self.due
+        self.delivery, self.due = SheetDelivery(way=way, on=on), due.astimezone(self.due.tzinfo)
+
+    def _count_answer_as_delivery(self, at: datetime) -> None:
+        """A body that agrees or objects knows its sheet."""
+        self.delivery = self.delivery or SheetDelivery(way="portal", on=self._get_local_date(at))
 
     @event(StateBodyAgreedToScores)
     def _apply_state_body_agreed(self, by: UUID, at: datetime) -> None:
         self.agreed = True
+        self._count_answer_as_delivery(at)
 
     @event(ObjectionFiled)
     def _apply_objection_filed(self, objection: Objection) -> None:
         assert self.figures
         self.objections.append(objection)
         self.figures_by_objection[objection.number] = self.figures
+        self._count_answer_as_delivery(objection.at)
 
     @event(ObjectionAnswered)
     def _apply_objection_answered(self, number: int, answer: AnswerToObjection) -> None:
@@ -432,7 +486,7 @@ class Evaluation(Aggregate):
         if self.stage is Stage.APPROVED:
             self.correction_reason = reason
         self.stage, self.since = Stage.OPEN, at
-        self.name, self.figures, self.due, self.agreed = None, None, None, False
+        self.name, self.figures, self.due, self.delivery, self.agreed = None, None, None, None, False
 
 
 EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
@@ -443,6 +497,7 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "evaluation.closed": Evaluation.DataReportingEnded,
     "evaluation.computed": Evaluation.ScoresComputed,
     "evaluation.sent-for-objections": Evaluation.SheetSentForObjections,
+    "evaluation.delivered": Evaluation.SheetDelivered,
     "evaluation.agreed": Evaluation.StateBodyAgreedToScores,
     "evaluation.objected": Evaluation.ObjectionFiled,
     "evaluation.objection-answered": Evaluation.ObjectionAnswered,

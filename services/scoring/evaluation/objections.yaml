@@ -1,4 +1,5 @@
 # Order 47 defines no procedure for objections: no act states who may object, on which grounds or for how long.
+# The working days count from the day on which the body got its sheet.
 assumed: true
 working_days: 10
 grounds:

@@ -9,7 +9,7 @@ from pydantic import AwareDatetime, BaseModel, Field, TypeAdapter
 from services.scoring.aggregates import accept_every_event, load_empty_projection_context, replay_aggregate
 from services.scoring.evaluation.domain import Evaluation, Stage
 from services.scoring.evaluation.figures import ScoredSheetRow
-from services.scoring.organisation.projections import find_whether_evaluations_lack_data
+from services.scoring.organisation.projections import count_incomplete_organisations
 from shared.contracts.schema_names import published_as
 from shared.kernel.postgres.pool import DbPool
 from shared.kernel.projections.projection import Projection, ReadModelRows
@@ -21,6 +21,7 @@ CREATE_TABLE_SQL = """create table {table}(
   subject text primary key, id uuid not null, body uuid not null, bin text not null, period int not null, part text not null,
   stage text not null, since timestamptz not null, due timestamptz, number int not null, computed int,
   total int, max int, rows jsonb, approved_at timestamptz,
+  version int not null, computed_max int, digest text, delivery jsonb,
   awaits text not null -- as far as its own facts say: the organisations and the clock are asked by who reads
 );
 create index on {table}(period desc, id);
@@ -136,11 +137,11 @@ async def list_evaluations(
         )
         for r in rows[:limit]
     ]
-    has_missing_facts = await find_whether_evaluations_lack_data(
+    incomplete = await count_incomplete_organisations(
         pool, [line.id for line in items if line.awaits in STEPS_NEEDING_COMPLETE_DATA]
     )
     for line in items:
-        line.awaits = _get_effective_next_step(line, has_missing_facts.get(line.id), now)
+        line.awaits = line.awaits and get_effective_next_step(line.awaits, line.due, incomplete.get(line.id), now)
     last = items[-1] if len(rows) > limit else None
     return Page(items=items, next=encode_cursor(last.period, str(last.id)) if last else None)
 
@@ -194,16 +195,16 @@ def _derive_next_evaluation_step(evaluation: Evaluation) -> NextEvaluationStep:
     return "approval" if evaluation.stage is Stage.SENT and evaluation.agreed else NEXT_STEP_BY_STAGE[evaluation.stage]
 
 
-def _get_effective_next_step(
-    line: EvaluationListItem, has_missing_facts: bool | None, now: datetime
-) -> NextEvaluationStep | None:
+def get_effective_next_step(
+    awaits: NextEvaluationStep, due: datetime | None, incomplete: int | None, now: datetime
+) -> NextEvaluationStep:
     """Return an evaluation's next step, taking account of missing facts and a passed objection deadline.
 
-    `has_missing_facts` is None if the evaluation has no organisations yet.
+    `incomplete` counts the organisations that lack facts. It is None if the evaluation has no organisations yet.
     """
-    if line.awaits in STEPS_NEEDING_COMPLETE_DATA and has_missing_facts is not False:
-        return "missing-facts" if has_missing_facts else "facts"
-    return "approval" if line.awaits == "body" and line.due and line.due < now else line.awaits
+    if awaits in STEPS_NEEDING_COMPLETE_DATA and incomplete != 0:
+        return "missing-facts" if incomplete else "facts"
+    return "approval" if awaits == "body" and due and due < now else awaits
 
 
 def build_evaluation_read_model_row(subject: str, rows: list[EventRow], _: None) -> ReadModelRows:
@@ -227,6 +228,10 @@ def build_evaluation_read_model_row(subject: str, rows: list[EventRow], _: None)
             "total": figures.total if figures else None,
             "max": figures.max if figures else None,
             "rows": [row.model_dump(mode="json", exclude={"named"}) for row in figures.rows] if figures else None,
+            "version": evaluation.version,
+            "computed_max": evaluation.figures.max if evaluation.figures else None,
+            "digest": evaluation.signed_sheet.digest if evaluation.stage is Stage.SENT else None,
+            "delivery": evaluation.delivery.model_dump(mode="json") if evaluation.delivery else None,
             "approved_at": approval.at if approval else None,
         }
     ]

@@ -69,6 +69,26 @@ class EvaluationSheetAlreadySent(Refused, code="sent-already"):
     """
 
 
+class SheetNotDelivered(Refused):
+    """The evaluation sheet cannot be approved, because nothing shows that the state body knows of it."""
+
+    is_temporary = True
+
+
+class SheetAlreadyDelivered(Refused):
+    """A delivery on paper cannot be recorded, because the state body already got its sheet by e-mail or on the portal."""
+
+    param_names = ("day",)
+
+
+class DeliveryDayImpossible(Refused):
+    """The day of delivery is before the evaluation sheet was sent, or in the future."""
+
+    status = 422
+    field = "/on"
+    param_names = ("first", "last")
+
+
 class ObjectionPeriodEnded(Refused, code="objections-over"):
     """Objections are no longer accepted: the deadline has passed, or the state body has agreed to its evaluation."""
 

@@ -5,6 +5,7 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
+from services.scoring.evaluation.delivery import SheetDelivery
 from services.scoring.evaluation.domain import Evaluation, Stage
 from services.scoring.evaluation.figures import ApprovedSheetVersion
 from services.scoring.evaluation.objections import AnswerToObjection, Objection
@@ -83,6 +84,7 @@ class EvaluationResponse(BaseModel):
     approvals: list[ApprovedSheetVersionResponse]
     version: int
     way: list[Stop] = []
+    delivery: SheetDelivery | None = Field(None, description="Null until the body is known to have the sheet")
 
 
 def build_evaluation_response(
@@ -103,6 +105,7 @@ def build_evaluation_response(
         since=evaluation.since,
         importing=evaluation.importing,
         due=evaluation.due,
+        delivery=evaluation.delivery,
         agreed=evaluation.agreed,
         objections=[_build_objection_response(o, language) for o in evaluation.objections if full_access],
         to_sign=SheetAwaitingApprovalResponse(

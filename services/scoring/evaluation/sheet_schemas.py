@@ -18,6 +18,7 @@ from services.scoring.evaluation.counting import (
 from services.scoring.evaluation.domain import Evaluation, Stage
 from services.scoring.evaluation.figures import ApprovedSheetVersion, SignedEvaluationSheet
 from services.scoring.evaluation.handlers import get_installed_scoring_rules_editions, get_sheet_part_titles
+from services.scoring.evaluation.objections import load_objection_rules
 from services.scoring.evaluation.refusals import ApprovedSheetVersionNotFound
 from services.scoring.organisation.projections import count_organisations_awaiting_projection
 from services.scoring.papers.form import PrintableSheet, SheetMetadata, build_sheet_view_model
@@ -179,8 +180,10 @@ def _build_evaluation_sheet_metadata(
     """
     name, approval = version.signed.name, version.approval
     if approval is None:
-        due = evaluation.due.astimezone(zone).date() if evaluation.due else None
-        return SheetMetadata(body=name, drawn=evaluation.since.astimezone(zone).date(), objections=due)
+        due = evaluation.due.astimezone(zone).date() if evaluation.due and evaluation.delivery else None
+        days = load_objection_rules().working_days if evaluation.awaits_delivery else None
+        drawn = evaluation.since.astimezone(zone).date()
+        return SheetMetadata(body=name, drawn=drawn, objections=due, days_to_object=days)
     day = approval.at.astimezone(zone).date()
     return SheetMetadata(body=name, drawn=day, approved=day, digest=approval.digest, version=approval.number)
 

@@ -19,11 +19,12 @@ RESPONSIBLE_ROLE_BY_STAGE = {
 
 
 def build_stage_progress(evaluation: Evaluation, now: datetime, language: Language) -> list[Stop]:
+    """The sending is done only once the body knows of its sheet."""
     stages, zone = list(Stage), evaluation.due.tzinfo if evaluation.due else None
     done = evaluation.stage is Stage.APPROVED or (
         evaluation.stage is Stage.SENT and evaluation.is_objection_period_over(now)
     )
-    reached = stages.index(evaluation.stage) + done
+    reached = stages.index(Stage.COMPUTED) if evaluation.awaits_delivery else stages.index(evaluation.stage) + done
     return [
         Stop(
             action=stage,

@@ -78,14 +78,19 @@ CRITERIA_FAILED_BY_ANY_ORGANISATION_SQL = f"""select place from unnest($2::int[]
   where exists (select {FROM_INCLUDED_ORGANISATIONS_SQL} \
 and substr(standings, {ENCODED_CHARS_PER_SHEET_ROW} * place + 1, 1) = '{CHAR_BY_CRITERION_RESULT["against"]}')"""
 FROM_INCLUDED_ORGANISATIONS_LATERAL_SQL = "from views.organisations where evaluation = asked and left_out is null"
-HAS_MISSING_REPORTED_DATA_SQL = f"""select asked, exists(
-    select from (
-      select distinct place, substr(standings, place, 1) = '{CHAR_BY_CRITERION_RESULT["missing"]}' as now
-      from (select distinct standings {FROM_INCLUDED_ORGANISATIONS_LATERAL_SQL} and lacks is not null) texts,
-        generate_series(1, length(standings), {ENCODED_CHARS_PER_SHEET_ROW}) place
-      where strpos(substr(standings, place, 2), '{CHAR_BY_CRITERION_RESULT["missing"]}') > 0 offset 0) open
-    where now or exists(select {FROM_INCLUDED_ORGANISATIONS_LATERAL_SQL} \
-and substr(standings, place, 1) = '{CHAR_BY_CRITERION_RESULT["against"]}')) as lacks
+MISSING_CHAR = CHAR_BY_CRITERION_RESULT["missing"]
+COUNT_INCOMPLETE_ORGANISATIONS_SQL = f"""select asked, (
+    with texts as materialized (
+      select standings, count(*) as organisations {FROM_INCLUDED_ORGANISATIONS_LATERAL_SQL} and lacks is not null group by 1),
+    compared as materialized (
+      select place from (
+        select distinct place from texts, generate_series(1, length(standings), {ENCODED_CHARS_PER_SHEET_ROW}) place
+        where substr(standings, place + 1, 1) = '{MISSING_CHAR}' offset 0) open
+      where exists(select {FROM_INCLUDED_ORGANISATIONS_LATERAL_SQL} \
+and substr(standings, place, 1) = '{CHAR_BY_CRITERION_RESULT["against"]}'))
+    select coalesce(sum(organisations), 0)::int from texts
+    where standings ~ '^({"." * ENCODED_CHARS_PER_SHEET_ROW})*[{MISSING_CHAR}]'
+      or exists(select from compared where substr(standings, place + 1, 1) = '{MISSING_CHAR}')) as incomplete
   from unnest($1::uuid[]) asked, lateral (select {FROM_INCLUDED_ORGANISATIONS_LATERAL_SQL} limit 1) one"""
 COUNT_ORGANISATIONS_AWAITING_PROJECTION_SQL = """select count(*) from (
     select stream, max(version) as head from events where stream > $1 and stream < $2 group by stream
@@ -225,15 +230,17 @@ async def list_organisations(
     return Page(items=items, next=encode_cursor(items[-1].bin) if len(rows) > limit else None)
 
 
-async def find_whether_evaluations_lack_data(
+async def count_incomplete_organisations(
     connection: DbPoolOrConnection, evaluations: Sequence[UUID]
-) -> dict[UUID, bool]:
-    """Return, for each evaluation that has organisations, whether any required fact is missing.
+) -> dict[UUID, int]:
+    """Return, for each evaluation that has organisations, how many of them lack a required fact.
 
     Last year's facts count as required only if a sheet row compares the two years and an organisation fails that row
     this year.
     """
-    return {r["asked"]: r["lacks"] for r in await connection.fetch(HAS_MISSING_REPORTED_DATA_SQL, evaluations)}
+    return {
+        r["asked"]: r["incomplete"] for r in await connection.fetch(COUNT_INCOMPLETE_ORGANISATIONS_SQL, evaluations)
+    }
 
 
 async def count_organisations_by_result(

@@ -29,6 +29,7 @@ class SheetMetadata:
 
     - `drawn`: the official date on which the scores were computed.
     - `objections`: the state body's deadline for objections.
+    - `days_to_object`: the working days for objections, printed instead while the sheet is not delivered.
     - `behind`: the number of organisations whose latest facts are not included yet.
     - `approved`, `digest`, `version`: the approval date, hash and version number. They are None before approval.
     """
@@ -37,6 +38,7 @@ class SheetMetadata:
     drawn: date
     approved: date | None = None
     objections: date | None = None
+    days_to_object: int | None = None
     digest: str | None = None
     version: int | None = None
     behind: int = 0
@@ -148,6 +150,7 @@ def _build_footnotes(sheet: ComputedSheetPart, metadata: SheetMetadata, language
         ("drawn", format_value_in_language(metadata.drawn, language)),
         ("approved", approved),
         ("objections", format_value_in_language(metadata.objections, language) if metadata.objections else ""),
+        ("days-to-object", str(metadata.days_to_object or "")),
         ("behind", str(metadata.behind or "")),
         ("version", str(metadata.version or "")),
         ("digest", metadata.digest or ""),

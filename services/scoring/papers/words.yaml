@@ -32,6 +32,7 @@ version: {kk: "Нұсқасы", ru: "Версия", en: "Version"}
 drawn: {kk: "Есептелген күні", ru: "Рассчитан", en: "Computed on"}
 approved: {kk: "Бекітілген күні", ru: "Утверждён", en: "Approved on"}
 objections: {kk: "Қарсылықтар қабылданады (мерзімі болжамды)", ru: "Возражения принимаются до (срок принят предположительно)", en: "Objections are accepted until (the time limit is assumed)"}
+days-to-object: {kk: "Тапсырылған күннен бастап қарсылық білдіруге жұмыс күндері (мерзімі болжамды)", ru: "Рабочих дней на возражения со дня вручения (срок принят предположительно)", en: "Working days to object, from the day of delivery (the time limit is assumed)"}
 behind: {kk: "Жаңа мәліметтері әлі есептелмеген ұйымдар", ru: "Организаций, новые сведения которых ещё не подсчитаны", en: "Organisations whose newest facts aren't counted yet"}
 draft: {kk: "Бекітілмеген", ru: "Не утверждён", en: "Not approved"}
 by-criterion: {kk: "Өлшемшарттар бойынша балдар", ru: "Баллы по критериям", en: "Points by criterion"}

@@ -28,7 +28,9 @@ commands:
         hint: {kk: "Бағалау парағында осылай тұрады", ru: "Так оно стоит в оценочном листе", en: "As it appears on the evaluation sheet"}
       kk: {title: {kk: "Қазақша", ru: "На казахском", en: "In Kazakh"}}
       ru: {title: {kk: "Орысша", ru: "На русском", en: "In Russian"}}
-      en: {title: {kk: "Ағылшынша", ru: "На английском", en: "In English"}}
+      en:
+        title: {kk: "Ағылшынша", ru: "На английском", en: "In English"}
+        hint: {kk: "Бос қалса, орысша атауы тұрады", ru: "Если не заполнить, будет русское название", en: "If it is empty, the Russian name is used"}
   rename-body:
     title: {kk: "Атауын түзету", ru: "Исправить название", en: "Correct the name"}
     effect:
@@ -114,10 +116,34 @@ commands:
   send-sheet:
     title: {kk: "Парақты органға жіберу", ru: "Направить лист органу", en: "Send the sheet to the body"}
     effect:
-      kk: Орган балдарды көреді және мерзім аяқталғанша қарсылық білдіре алады.
-      ru: Орган увидит баллы и сможет возразить, пока не истёк срок.
-      en: The body sees the points and can object until the deadline.
-    done: {kk: "Парақ органға жіберілді", ru: "Лист направлен органу", en: "The sheet is sent to the body"}
+      kk: Пошта бапталған болса, органның мекенжайы бар қызметкерлеріне хат кетеді. Әйтпесе парақты қағаз түрінде тапсырыңыз. Қарсылық мерзімі тапсырылған күннен басталады.
+      ru: Если почта настроена, сотрудникам органа с адресом уйдёт письмо. Иначе вручите лист на бумаге. Срок возражений идёт со дня вручения.
+      en: If mail is set up, the body's users who have an address get an e-mail. Otherwise deliver the sheet on paper. The time to object counts from the delivery.
+    done: {kk: "Парақ қарсылық білдіруге ашылды", ru: "Лист открыт для возражений", en: "The sheet is open for objections"}
+  record-sheet-delivery:
+    title: {kk: "Қағаз түрінде тапсырылғанын жазу", ru: "Записать вручение на бумаге", en: "Record delivery on paper"}
+    effect:
+      kk: Қарсылық мерзімі осы күннен есептеледі.
+      ru: Срок возражений пойдёт с этого дня.
+      en: The time to object counts from this day.
+    done: {kk: "Тапсырылғаны жазылды", ru: "Вручение записано", en: "The delivery is recorded"}
+    fields: &delivery
+      "on": {title: {kk: "Орган парақты алған күн", ru: "День, когда орган получил лист", en: "The day on which the body got the sheet"}}
+  correct-sheet-delivery:
+    title: {kk: "Тапсырылған күнді түзету", ru: "Исправить день вручения", en: "Correct the day of delivery"}
+    effect:
+      kk: Қарсылық мерзімі қайта есептеледі.
+      ru: Срок возражений будет пересчитан.
+      en: The deadline for objections is calculated again.
+    done: {kk: "Тапсырылған күн түзетілді", ru: "День вручения исправлен", en: "The day of delivery is corrected"}
+    fields: *delivery
+  confirm-sheet-receipt:
+    title: {kk: "Алғанымды растау", ru: "Подтвердить получение", en: "Confirm the receipt"}
+    effect:
+      kk: Қарсылық мерзімі бүгіннен есептеледі. Бұл балдармен келісу емес.
+      ru: Срок возражений пойдёт с сегодняшнего дня. Это не согласие с баллами.
+      en: The time to object counts from today. You do not agree to the points by this.
+    done: {kk: "Алғаныңыз жазылды", ru: "Получение подтверждено", en: "The receipt is confirmed"}
   agree-to-sheet:
     title: {kk: "Келісу", ru: "Согласиться", en: "Agree"}
     effect:
@@ -299,8 +325,19 @@ problems:
     title: {kk: "Парақ органға жіберілмеген", ru: "Лист органу не направлен", en: "The body hasn't been sent its sheet"}
     fix: {kk: "Алдымен парақты жіберіңіз.", ru: "Сначала направьте лист.", en: "Send it first."}
   sent-already:
-    title: {kk: "Парақ органға жіберіліп қойған", ru: "Лист уже направлен органу", en: "The body has its sheet already"}
+    title: {kk: "Парақ қарсылық білдіруге ашылып қойған", ru: "Лист уже открыт для возражений", en: "The sheet is already open for objections"}
     fix: {kk: "Өзгерту үшін бағалауды себебін көрсетіп қайта ашыңыз.", ru: "Чтобы изменить его, откройте оценку снова, указав причину.", en: "To change it, reopen the evaluation with a reason."}
+  sheet-not-delivered:
+    title: {kk: "Парақ органға тапсырылмаған", ru: "Лист не вручён органу", en: "The sheet isn't delivered"}
+    fix: {kk: "Парақты қағаз түрінде тапсырып, күнін жазыңыз.", ru: "Вручите лист на бумаге и запишите день.", en: "Deliver it on paper and record the day."}
+  sheet-already-delivered:
+    title: {kk: "Орган парақты поштамен немесе порталда алып қойған", ru: "Орган уже получил лист по почте или на портале", en: "The body already got its sheet by e-mail or on the portal"}
+    detail: {kk: "Күні: {day}", ru: "День: {day}", en: "Day: {day}"}
+    fix: {kk: "Ештеңе жазудың қажеті жоқ.", ru: "Ничего записывать не нужно.", en: "Nothing needs to be recorded."}
+  delivery-day-impossible:
+    title: {kk: "Бұл күні парақты тапсыру мүмкін емес", ru: "В этот день лист не могли вручить", en: "The sheet can't have been delivered on that day"}
+    detail: {kk: "Мүмкін күндер: {first} – {last}", ru: "Возможные дни: {first} – {last}", en: "Possible days: {first} – {last}"}
+    fix: {kk: "Парақ жіберілген күннен бүгінге дейінгі күнді көрсетіңіз.", ru: "Укажите день от направления листа до сегодняшнего.", en: "Give a day from the sending until today."}
   objections-over:
     title: {kk: "Қарсылық білдіру мерзімі аяқталды немесе орган келіскен", ru: "Срок возражений истёк или орган согласился", en: "The deadline for objections has passed"}
     detail: {kk: "Мерзім: {due}.", ru: "Срок: {due}.", en: "They were due by {due}."}

@@ -99,7 +99,9 @@ NoticeDelivered: {kk: Хат пошта серверіне берілді, ru: �
 NoticeNotDelivered: {kk: Хат жіберілмеді, ru: Письмо не удалось отправить, en: The e-mail couldn't be sent}
 ConvocationDelivered: {kk: Отырысқа шақыру жіберілді, ru: Приглашение на заседание отправлено, en: An e-mail about the sitting was sent}
 ConvocationNotDelivered: {kk: Отырысқа шақыру жіберілмеді, ru: Приглашение на заседание не отправлено, en: An e-mail about the sitting couldn't be sent}
-SheetSent: {kk: Бағалау парағы органға жіберілді, ru: Оценочный лист направлен органу, en: The body was sent its sheet}
+SheetSent: {kk: Бағалау парағы қарсылық білдіруге ашылды, ru: Оценочный лист открыт для возражений, en: The sheet was opened for objections}
+SheetRecipientsNamed: {kk: Парақ туралы хат алушылар анықталды, ru: Определены получатели письма о листе, en: The recipients of the e-mail about a sheet were named}
+SheetMailed: {kk: Органға парақ туралы хат жіберілді, ru: Органу отправлено письмо о листе, en: The body was e-mailed about its sheet}
 EvaluationApproved: {kk: Бағалау бекітілді, ru: Оценка утверждена, en: The evaluation was approved}
 ApplicationWithdrawn: {kk: Өтінім кері қайтарылды, ru: Заявка отозвана, en: The application was withdrawn}
 WithdrawalDeclined: {kk: Кері қайтару кеш сұралды, ru: Отзыв запрошен слишком поздно, en: Withdrawal was requested too late}

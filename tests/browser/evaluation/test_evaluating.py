@@ -2,8 +2,7 @@
 
 from reglament.demo.evaluation import SCORING_API_PATH, load_sample_evaluations
 from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
-from shared.texts.languages import LANGUAGES
-from tests.browser.plain_page import PlainPage, read_text
+from tests.browser.plain_page import PlainPage
 from tests.browser.visitors import Visitors
 from tests.journeys.installation import Installation
 
@@ -19,36 +18,66 @@ async def test_evaluation_runs_from_a_new_body_to_the_comparison(
     await installation.set_clock("2024-02-05 10:00")
     await create_user(installation, "evaluator")
     page = await visitors.open_plain("evaluator", "/")
-    names = {f"name.{language}": BODY_NAME for language in LANGUAGES}
-    await run_command(page, "Add a body", "Local executive body", bin=BIN, **names)
+    await run_command(page, "Add a body", "Local executive body", bin=BIN, **{"name.kk": "Спорт", "name.ru": BODY_NAME})
     await run_command(page, "Open a year")
     await page.follow("main li a", "Institutions")
     await import_facts_table(page)
-    for command in ("Close the reporting", "Compute the points", "Send the sheet to the body"):
-        await run_command(page, command)
+    await page.goto("/")
+    await page.follow("main li a", "Partnerships")
+    await page.follow(text="Import a table")
+    await page.submit({"file": ("facts.csv", read_sample_table("llp-interests").encode())})
+    await page.goto("/")
+    await run_batch(page, "Compute the points (2)", button="Compute and send at once")
+    assert "Not delivered" in page.read(".year")
 
     [body] = [
         item["id"] for item in await installation.operator.get(f"{SCORING_API_PATH}/bodies") if item["bin"] == BIN
     ]
+    await run_batch(page, "Record deliveries (2)", {f"on.{body}": "2024-02-05"})
     await create_user(installation, "evaluated-body", body=body)
     body_page = await visitors.open_plain("evaluated-body", "/")
-    await body_page.follow(text="With the body")
+    await body_page.follow(".year a", "Institutions")
     await run_command(body_page, "Object", "A fact is wrong", words="The act was withdrawn.")
-    await run_command(body_page, "Agree")
-
     await page.goto("/")
-    await page.follow(text="An objection to answer")
+    await page.follow(".year a", "An objection to answer")
     await run_command(page, "Answer", "Reject the objection", words="It stands.")
-    await run_command(page, "Approve")
+
+    await installation.set_clock("2024-02-20 10:00")  # Ten working days from 5 February end on the 19th.
+    await approve_while_one_sheet_changes(page, await visitors.open_plain("evaluator", page.response.url.path))
+    await page.follow("#failures a")
     assert (await page.download("a[href*=?whole]", "PDF")).startswith(b"%PDF")
     await page.goto("/")
     await page.follow(text="Compare bodies and years")
-    assert "6 / 10" in read_text(page.find("li", BODY_NAME))
+    assert page.read(".chip[aria-current]") == "Partnerships"
+    assert f"{load_sample_evaluations()['evaluation-2022/llp-interests'].expect.total} / 16" in page.read(".compared")
+
+
+async def approve_while_one_sheet_changes(page: PlainPage, sheet_page: PlainPage) -> None:
+    """The changed sheet is named and the other is approved, also when the form is sent twice."""
+    await page.goto("/")
+    await page.follow(text="Approve the sheets (2)")
+    await run_command(sheet_page, "Reopen the evaluation", reason="A late report.")
+    await run_batch(sheet_page, "Compute the points")
+    await page.submit()
+    for _ in range(2):
+        assert page.read("h1") == "1 done, 1 failed"
+        assert page.read("#failures").startswith(f"{BODY_NAME}: Institutions The sheet has changed")
+        await page.reload()
+
+
+async def run_batch(page: PlainPage, link: str, typed: dict[str, str] | None = None, button: str = "") -> None:
+    await page.follow(text=link)
+    await page.submit(typed or {}, button)
+    assert page.select("p.done")
+
+
+def read_sample_table(part: str) -> str:
+    return load_sample_evaluations()[f"evaluation-2022/{part}"].table.read_text().replace("2022", "2023")
 
 
 async def import_facts_table(page: PlainPage) -> None:
     """Import a table with an invalid cell, then with an empty cell, and enter the missing fact in a form."""
-    table = load_sample_evaluations()["evaluation-2022/state-institutions"].table.read_text().replace("2022", "2023")
+    table = read_sample_table("state-institutions")
     await page.follow(text="Import a table")
     for cell, status, selector, expected in (
         ("much", 422, ".mistakes dt", "I4"),

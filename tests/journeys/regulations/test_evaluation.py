@@ -4,29 +4,36 @@ approval.
 
 import asyncio
 import json
+from collections import Counter
+from datetime import datetime
+from pathlib import Path
 from typing import Any
 
+import pytest
+
+from reglament.client.client import Client
 from reglament.demo import evaluation as demonstration
+from reglament.demo.stories.evaluation.filling import fill_evaluations
+from reglament.demo.stories.evaluation.story import load_evaluation_story
+from shared.identity.roles import AccountRoleGrant, Role
 from tests.journeys.evaluations import (
     CODE,
+    INTAKE,
+    SCORING,
     create_and_log_in,
     open_evaluation,
 )
 from tests.journeys.installation import Installation
-from tests.support.waiting import TEST_TIMEOUT_SECONDS
+from tests.notification.fake_smtp import FakeSmtpServer
+from tests.support.waiting import TEST_TIMEOUT_SECONDS, eventually
+from tests.support.whole_system import run_installation
 
 
 async def wait_for_copied_events(installation: Installation, evaluation: str) -> list[dict[str, Any]]:
     """Wait until intake has both integration events of the evaluation (sent and approved), and return them."""
+    store = installation.system.nodes["intake"].store
     async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
-        while (
-            len(
-                rows := await installation.system.nodes["intake"].store.read_integration_events_for_subjects(
-                    [evaluation]
-                )
-            )
-            < 2
-        ):
+        while len(rows := [r for r in await store.read_integration_events_for_subjects([evaluation]) if r.origin]) < 2:
             await asyncio.sleep(0.02)
     rows = sorted(rows, key=lambda r: r.version)
     return [{"type": r.type, "origin": r.origin, "data": json.loads(r.data)} for r in rows]
@@ -57,3 +64,58 @@ class TestEvaluation:
         assert [o["bin"] for o in (await reporter.get(driver.path("organisations")))["items"]] == [first]
         at = driver.path("organisations", second)
         await installation.send_refused(reporter, at, code="not-your-organisation", status=403, method="GET")
+
+
+@pytest.mark.server
+async def test_email_to_the_bodys_user_delivers_the_sheet(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    async with FakeSmtpServer().open() as smtp:
+        monkeypatch.setenv("SMTP_HOST", "127.0.0.1")
+        monkeypatch.setenv("SMTP_PORT", str(smtp.port))
+        async with run_installation("embedded", None, tmp_path) as installation:
+            stranger, driver = await open_evaluation(installation), await open_evaluation(installation)
+            for client, address in ((stranger.body_client, "other@example.kz"), (driver.body_client, "own@example.kz")):
+                await client.command(f"{INTAKE}/accounts/me/contact", {"email": address, "language": "en"})
+            await driver.import_table()
+            await driver.compute_and_send()
+
+            async def is_delivered() -> bool:
+                return (await driver.authority.get(driver.path()))["delivery"] == {"way": "email", "on": "2023-04-03"}
+
+            await eventually(is_delivered)
+    [mail] = [mail for mail in smtp.accepted if "Evaluation sheet" in mail["Subject"]]
+    assert (mail["To"], mail["Subject"]) == ("own@example.kz", "Evaluation sheet for 2022: Enterprises")
+    assert "at least until 17 April 2023" in mail.get_content()
+
+
+async def test_demo_story_continues_after_an_interruption(
+    installation: Installation, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Three commands lose their responses, and the story starts again each time."""
+    send, sent = Client.command, Counter[str]()
+
+    async def send_and_sometimes_fail(client: Client, path: str, *args: Any, **options: Any) -> dict[str, Any]:
+        result = await send(client, path, *args, **options)
+        if "/evaluations/" in path and not path.endswith("/openings"):
+            sent[f"{path} {args}"] += 1
+            if sent.total() in (1, 3, 6):
+                raise ConnectionError
+        return result
+
+    await installation.set_clock("2023-01-09 10:00")
+    monkeypatch.setattr(Client, "command", send_and_sometimes_fail)
+    for _ in range(3):
+        with pytest.raises(ConnectionError):
+            await fill_evaluations(installation.operator)
+    assert await fill_evaluations(installation.operator) == datetime.fromisoformat("2024-03-11T10:00+05:00")
+    await fill_evaluations(installation.operator)
+    assert set(sent.values()) == {1}
+    story, auditor = load_evaluation_story(), installation.make_client(None, AccountRoleGrant(role=Role.AUDITOR))
+    bins, steps = set(map(story.make_bin, story.bodies)), {}
+    for year in (2022, 2023):
+        bodies = (await auditor.get(f"{SCORING}/board", period=year, fresh=True))["bodies"]
+        steps[year] = Counter(s["awaits"] for body in bodies if body["bin"] in bins for s in body["sheets"].values())
+    assert steps[2022] == {"nothing": 40}
+    assert steps[2023] == {
+        "facts": 2, "missing-facts": 4, "closing": 5, "sending": 4, "delivery": 4, "body": 6, "answer": 1, "approval": 3,
+        "nothing": 9,
+    }  # fmt: skip

@@ -5,7 +5,6 @@ import pytest
 from starlette.responses import JSONResponse
 
 from services.portal.evaluation.comparison import ScoreComparisonRow, build_criterion_rows, build_state_body_score_rows
-from services.portal.evaluation.evaluations import group_evaluations_by_state_body
 from services.portal.form_signing import FormSigner
 from services.portal.table_errors import SpreadsheetCellsError, group_spreadsheet_errors
 from tests.portal.stubs import fake_token, portal_browser, stub_api
@@ -50,31 +49,6 @@ class TestTableErrors:
 
     def test_form_field_error_is_not_a_table_error(self):
         assert group_spreadsheet_errors({"errors": [api_error("/reason")]}) == []
-
-
-@pytest.mark.parametrize(
-    ("awaits", "expected"), [("", [("c", []), ("h", ["shares", "llp"])]), ("answer", [("h", ["llp"])])]
-)
-def test_evaluations_are_grouped_by_body_and_filtered_by_what_they_await(awaits, expected):
-    bodies = [{"id": "h", "name": HEALTH}, {"id": "c", "name": CULTURE}]
-    evaluations = [{"body": "h", "part": "shares", "awaits": "facts"}, {"body": "h", "part": "llp", "awaits": "answer"}]
-    assert [
-        (body["id"], list(by_part))
-        for body, by_part in group_evaluations_by_state_body(bodies, evaluations, awaits, "en")
-    ] == expected
-
-
-async def test_evaluations_of_many_bodies_are_paginated():
-    name = {"kk": "Қарағанды облысының мәдениет, архивтер және құжаттама басқармасы"}
-    bodies = [{"id": str(n), "bin": f"{n:012}", "name": name} for n in range(30)]
-    item = {"id": EVALUATION_PATH[-36:], "period": 2022, "stage": "open", "awaits": "missing-facts"}
-    evaluations = [{**item, "body": body["id"], "part": part} for body in bodies for part in "abcd"]
-    parts = [{"const": part, "short": "Кәсіпорындар"} for part in "abcd"]
-    api, _ = stub_api(evaluations={"items": evaluations}, commands=[], parts=parts, bodies=bodies)
-    for query, count in (("from=x", 12), ("from=24", 6), (f"year={'9' * 5000}&from=24", 6)):
-        response = await portal_browser(api, session=fake_token(role="evaluator")).get(f"/evaluations?{query}")
-        assert response.text.count(name["kk"]) == count
-        assert len(response.content) < 50_000 or "year" in query
 
 
 def test_bodies_are_compared_by_year_with_their_latest_rank():
@@ -151,7 +125,7 @@ class TestTableImport:
 
 
 async def test_evaluators_home_page_is_the_evaluation_list():
-    api, _ = stub_api(evaluations={"items": []}, commands=[], parts=[], bodies=[])
+    api, _ = stub_api(board={"period": None, "periods": [], "bodies": []}, commands=[], parts=[])
     response = await portal_browser(api, session=fake_token(role="evaluator")).get(
         "/", headers={"Accept-Language": "ru"}
     )

@@ -21,7 +21,8 @@ EVENT_STREAM_BY_ACCOUNT_ID_SQL = (
     " and data::jsonb ->> 'account' = $1"
 )
 ROLE_HOLDERS_SQL = (
-    "select distinct stream from unnest($1::text[], $2::text[]) asked(role, provider) join events on type = 'account.granted'"
+    "select distinct stream from unnest($1::text[], $2::text[], $3::uuid[]) asked(role, provider, body)"
+    " join events on type = 'account.granted' and data::jsonb #>> '{grant,body}' is not distinct from asked.body::text"
     " and data::jsonb #>> '{grant,role}' = asked.role and data::jsonb #>> '{grant,provider}' is not distinct from asked.provider"
 )
 STAFFING_STATUS_SQL = (
@@ -80,10 +81,10 @@ async def load_account_by_current_or_former_id(work: UnitOfWork, account: UUID) 
 async def list_role_holders(work: UnitOfWork, *grants: AccountRoleGrant) -> list[Account]:
     """Return the accounts that hold any of the given role grants.
 
-    A grant is one role at one service provider (government office).
+    A grant is one role at one service provider (government office) or body.
     """
-    roles_and_providers = [grant.role for grant in grants], [grant.provider for grant in grants]
-    streams = [row["stream"] for row in await work.store.pool.fetch(ROLE_HOLDERS_SQL, *roles_and_providers)]
+    columns = [g.role for g in grants], [g.provider for g in grants], [g.body for g in grants]
+    streams = [row["stream"] for row in await work.store.pool.fetch(ROLE_HOLDERS_SQL, *columns)]
     await work.prefetch_events((), streams)
     candidates = [await work.load_aggregate(Account, stream) for stream in streams]
     return [account for account in candidates if not {*grants}.isdisjoint(account.grants)]

@@ -20,7 +20,7 @@ from shared.calendar.calendar import UnknownTimeZone as NoZone
 from shared.calendar.calendar import get_time_zone
 from shared.case.policies import Policy
 from shared.contracts.schema_names import published_as
-from shared.procedure.basics import Code, TrilingualName
+from shared.procedure.basics import Code, NonEmptyText
 from shared.web.commands import (
     PARSE_TENGE,
     STORABLE_TEXT_PATTERN,
@@ -40,6 +40,18 @@ def _validate_time_zone(zone: str) -> str:
     return zone
 
 
+class OfficeName(Command):
+    """An office's name in Kazakh and Russian, and optionally in English."""
+
+    kk: NonEmptyText
+    ru: NonEmptyText
+    en: NonEmptyText | None = Field(None, description="Defaults to the Russian name")
+
+    @property
+    def text_by_language(self) -> dict[str, str]:
+        return {"kk": self.kk, "ru": self.ru, "en": self.en or self.ru}
+
+
 @published_as("TakeOver")
 class CopyLegalActForRegion(Command):
     """Request to create a region's own legal act as a copy of an existing act.
@@ -48,7 +60,7 @@ class CopyLegalActForRegion(Command):
     """
 
     code: Code = Field(description="Code of the new act", examples=["abai-2027"])
-    name: TrilingualName = Field(description="Name of the service provider")
+    name: OfficeName = Field(description="Name of the service provider")
     prefix: str = Field(pattern="^[A-Z]{2,6}$", description="Prefix of application numbers", examples=["ABA"])
     number: str = Field(
         min_length=1, max_length=40, pattern=STORABLE_TEXT_PATTERN, description="Act number", examples=["12/3"]
@@ -69,7 +81,7 @@ class CopyLegalActForRegion(Command):
         description="The region's settlements, one per line, if the act has any; omit to keep the names",
         examples=["Ақсуат / Аксуат / Aksuat"],
     )
-    offices: dict[Code, TrilingualName] = Field({}, description="New names for the act's region-wide offices")
+    offices: dict[Code, OfficeName] = Field({}, description="New names for the act's region-wide offices")
     policies: tuple[Policy, ...] = Field(
         (), max_length=len(Policy), description="Policies to switch on for the provider"
     )

@@ -134,7 +134,9 @@ def _adapt_act_for_region(
         _prefix_office_code_with_new_provider(code, copied[0], command): names
         for code, names in act.get("units", {}).items()
     }
-    office_titles = {code: {"title": names.model_dump()} for code, names in command.offices.items() if code in offices}
+    office_titles = {
+        code: {"title": names.text_by_language} for code, names in command.offices.items() if code in offices
+    }
     overrides = {
         "code": command.code,
         "title": {language: message_in_language(language, title) for language in LANGUAGES},
@@ -184,7 +186,7 @@ def _adapt_procedure_for_region(
     """
     procedure["provider"] |= {
         "code": command.provider_code,
-        "title": command.name.model_dump(),
+        "title": command.name.text_by_language,
         "number_prefix": command.prefix,
     }
     if "calls" in procedure:

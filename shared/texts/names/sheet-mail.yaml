@@ -1,0 +1,6 @@
+# The e-mail that tells a state body's user about an evaluation sheet.
+title: {kk: "{year} жылғы бағалау парағы: {part}", ru: "Оценочный лист за {year} год: {part}", en: "Evaluation sheet for {year}: {part}"}
+text:
+  kk: "{body}\n\nМемлекеттік мүлікті басқару тиімділігінің {year} жылғы бағалау парағы дайын. Бөлімі: «{part}».\n\nПорталға кіріп, балдарды қараңыз да, келісіңіз немесе қарсылық білдіріңіз. Қарсылықтар кемінде мына күнге дейін қабылданады: {due}. Нақты мерзім парақтың бетінде көрсетілген. Мерзім өткен соң парақ келісіміңізсіз бекітілуі мүмкін."
+  ru: "{body}\n\nГотов оценочный лист эффективности управления государственным имуществом за {year} год, часть «{part}».\n\nВойдите на портал, посмотрите баллы и согласитесь или возразите. Последний день для возражений наступит не раньше этой даты: {due} (точный срок указан на странице листа). После срока лист могут утвердить без вашего согласия."
+  en: "{body}\n\nThe sheet that evaluates the management of state property in {year} is ready, in the part “{part}”.\n\nLog in to the portal, read the points, and agree or object. You can object at least until {due}; the sheet's page shows the exact deadline. After it, the sheet can be approved without your agreement."
