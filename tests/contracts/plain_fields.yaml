@@ -141,6 +141,9 @@ What the operator has entered about an agency, which is an organisation: >
   Agency.Added.name AgencySettings.audience AgencySettings.ground AgencySettings.hook AgencySettings.issuer
   AgencySettings.keys AgencySettings.procedures AgencySettings.title
 
+An evaluated state body, and the part and edition of its sheet: >
+  Named.en Named.kk Named.ru OfSheet.bin OfSheet.edition OfSheet.part
+
 The digests of the files attached in a hearing: >
   ApplicantObjected.scans HearingWaived.scans
 

@@ -15,13 +15,14 @@ from services.portal import session
 from services.portal.api_client import ApiError
 from services.portal.evaluation.board import STEPS_BY_BATCH, BoardBody, BoardSheet, fetch_board
 from services.portal.evaluation.evaluations import SCORING_API_PATH, fetch_evaluation_sheet_titles, paginate
-from services.portal.offices.selection.pages import HTTP_STATUSES_THAT_ABORT_BULK_ACTION
 from services.portal.visit import PortalRequestContext
 from shared.texts.commands import load_command_texts
 
 STATE_BODIES_PER_BATCH = 50
 SIGNED_BATCH_INPUT_NAME = "sheets"
 CHANGED_SHEET_ERROR_CODES = ("stale", "figures-changed")
+HTTP_STATUSES_THAT_ABORT_BATCH = (401, 429, 503)
+"""After one of these, the remaining sheets would fail in the same way."""
 SubmittedForm = Mapping[str, Sequence[str]]
 
 
@@ -143,7 +144,7 @@ async def _send_all_commands(
         try:
             await _send_commands_of_sheet(visit, one, form_key)
         except ApiError as error:
-            if error.status in HTTP_STATUSES_THAT_ABORT_BULK_ACTION:
+            if error.status in HTTP_STATUSES_THAT_ABORT_BATCH:
                 return [*failures, *((left, error) for left in chosen[position:])]
             failures.append((one, error))
     return failures

@@ -80,12 +80,12 @@ delivered-portal: {kk: "Порталда алынды", ru: "Получен на
 delivery-unknown: {kk: "Парақтың органға тапсырылғаны жазылмаған.", ru: "Вручение листа органу не записано.", en: "No delivery to the body is recorded."}
 undelivered-how:
   kk: Тапсырылмаған парақтар бойынша қарсылық мерзімі басталмайды. Хат бірнеше минутта кетпесе, оларды қағаз түрінде тапсырыңыз.
-  ru: По неврученным листам срок возражений не идёт. Если письмо не ушло за несколько минут, вручите их на бумаге.
+  ru: По невручённым листам срок возражений не идёт. Если письмо не ушло за несколько минут, вручите их на бумаге.
   en: The time to object does not run for undelivered sheets. If no e-mail goes out within a few minutes, deliver them on paper.
 undelivered-sheet:
-  kk: Органға хат кетпеген, қарсылық мерзімі басталған жоқ. Пошта бапталмаған болса немесе органның мекенжайы бар қызметкері болмаса, парақты қағаз түрінде тапсыру керек.
-  ru: Письмо органу не ушло, и срок возражений не идёт. Если почта не настроена или у органа нет сотрудника с адресом, лист нужно вручить на бумаге.
-  en: No e-mail has gone to the body, so the time to object is not running. If mail is not set up, or the body has no user with an address, the sheet must be delivered on paper.
+  kk: Органға хат әзірге кетпеген, қарсылық мерзімі басталған жоқ. Пошта бапталмаған болса немесе органның мекенжайы бар қызметкері болмаса, парақты қағаз түрінде тапсыру керек.
+  ru: Письмо органу пока не ушло, и срок возражений не идёт. Если почта не настроена или у органа нет сотрудника с адресом, лист нужно вручить на бумаге.
+  en: No e-mail has gone to the body yet, so the time to object is not running. If mail is not set up, or the body has no user with an address, the sheet must be delivered on paper.
 undelivered-own-sheet:
   kk: Парақ дайын. Келісуге немесе қарсылық білдіруге қазір де болады, ал мерзім тапсырылған күннен басталады.
   ru: Лист готов. Согласиться или возразить можно уже сейчас, а срок пойдёт со дня вручения.
@@ -115,4 +115,3 @@ sheet-changed:
 tick-sheets: {kk: "Барлығын белгілеу", ru: "Отметить все", en: "Tick all"}
 untick-sheets: {kk: "Барлық белгіні алып тастау", ru: "Снять все отметки", en: "Untick all"}
 day-of-delivery: {kk: "Тапсырылған күн", ru: "День вручения", en: "Day of delivery"}
-print-all-parts: {kk: "Барлық бөлімді басып шығару", ru: "Распечатать все части", en: "Print all parts"}

@@ -3,7 +3,7 @@
 from fastapi import APIRouter, Request
 
 from services.scoring.access import API_PREFIX, CallerWithReadAccess
-from services.scoring.board.queries import read_board
+from services.scoring.board.projections import read_board
 from services.scoring.board.schemas import Board
 from services.scoring.evaluation.sheet_api import YearQuery
 from services.scoring.fresh import WAIT_FOR_PROJECTIONS_IF_REQUESTED

@@ -1,9 +1,11 @@
 """An evaluator's year, from adding a body to comparing its result."""
 
+from playwright.async_api import expect
+
 from reglament.demo.evaluation import SCORING_API_PATH, load_sample_evaluations
 from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
 from tests.browser.plain_page import PlainPage
-from tests.browser.visitors import Visitors
+from tests.browser.visitors import DisplaySettings, Visitors
 from tests.journeys.installation import Installation
 
 BODY_NAME = "Sports department"
@@ -24,8 +26,7 @@ async def test_evaluation_runs_from_a_new_body_to_the_comparison(
     await import_facts_table(page)
     await page.goto("/")
     await page.follow("main li a", "Partnerships")
-    await page.follow(text="Import a table")
-    await page.submit({"file": ("facts.csv", read_sample_table("llp-interests").encode())})
+    await import_table_with_a_remark(visitors, page.response.url.path)
     await page.goto("/")
     await run_batch(page, "Compute the points (2)", button="Compute and send at once")
     assert "Not delivered" in page.read(".year")
@@ -50,6 +51,19 @@ async def test_evaluation_runs_from_a_new_body_to_the_comparison(
     await page.follow(text="Compare bodies and years")
     assert page.read(".chip[aria-current]") == "Partnerships"
     assert f"{load_sample_evaluations()['evaluation-2022/llp-interests'].expect.total} / 16" in page.read(".compared")
+
+
+async def import_table_with_a_remark(visitors: Visitors, sheet: str) -> None:
+    """The form polls the import's progress. A poll must not bring the empty form back over the result."""
+    table = "\n".join(f"{line};Note" for line in read_sample_table("llp-interests").splitlines())
+    async with visitors.page("evaluator", DisplaySettings("en")) as tab:
+        await tab.goto(f"{sheet}/import-table")
+        await tab.set_input_files("[type=file]", {"name": "a.csv", "mimeType": "text/csv", "buffer": table.encode()})
+        await tab.click("main form button")
+        await expect(tab.locator("p.done")).to_be_visible()
+        await tab.evaluate("fresh()")
+        await tab.get_by_role("link", name="Continue").click()
+        await expect(tab.locator(".big-number")).to_be_visible()
 
 
 async def approve_while_one_sheet_changes(page: PlainPage, sheet_page: PlainPage) -> None:

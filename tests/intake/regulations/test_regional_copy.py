@@ -29,6 +29,11 @@ class TestCopyingAProcedure:
         details = await counter.get(f"/applications/{registered.json()['id']}", provider="abai")
         assert details.json()["number"] == "ABA/2019/000001"
 
+    async def test_provider_without_an_english_name_gets_the_russian_one(self, counter: IntakeClient) -> None:
+        assert await copy_procedure(counter, name={"kk": "Басқарма", "ru": "Управление"}) == (200, "abai-2019")
+        response = await counter.get("/procedures/abai-2019/new-business-ideas")
+        assert response.json()["provider_title"]["en"] == "Управление"
+
     async def test_copied_acts_archive_marks_lines_for_review(self, counter: IntakeClient) -> None:
         await copy_procedure(counter)
         archive = await counter.get("/acts/abai-2019/archive", Role.OPERATOR, provider=None)

@@ -14,8 +14,8 @@ parts:
       net-result: "1250000"
       net-result-before: "640000"
       audits-areas: "{year}-09-14: 0"
-      audits-cars: none
-      audits-telephones-furniture: none
+      audits-cars: "{year}-09-14: 0"
+      audits-telephones-furniture: "{year}-09-14: 0"
       objects-inventory: "0"
       objects-passporting: "0"
       objects-revaluation: "0"
@@ -36,7 +36,7 @@ parts:
         tied: "yes"
         indicators: "Көрсетілген қызметтер: 1200: 1260: more is better"
         solvent: "yes"
-      audits-special-vehicles: none
+      audits-special-vehicles: "{year}-09-14: 0"
       objects-inventory: "0"
       objects-passporting: "0"
       objects-revaluation: "0"
@@ -54,7 +54,7 @@ faults:
   areas: {audits-areas: "{year}-08-17: 1"}
   objects: {objects-passporting: "3"}
   late-payment: {payments: "{year}-08-15: 910000"}
-  late-report: {reports: "{year}-05-02: {year}-06-10"}
+  no-report: {reports: "{year}-05-02: none"}
   missed-plan: {indicators: "Көрсетілген қызметтер: 1200: 980: more is better"}
 
 objection:
@@ -66,7 +66,7 @@ bodies:
   - name: {kk: Үлгі облысының денсаулық сақтау басқармасы, ru: Управление здравоохранения области Улги, en: Ulgi health department}
     brand: Шипа
     user: Айгүл Сәрсенова
-    faults: {2022: [loss, cars, late-report], 2023: [cars]}
+    faults: {2022: [loss, cars, no-report], 2023: [cars]}
     stages: [objected, received, received, missing]
   - name: {kk: Үлгі облысының білім басқармасы, ru: Управление образования области Улги, en: Ulgi education department}
     brand: Зерде
@@ -86,7 +86,7 @@ bodies:
   - name: {kk: Үлгі облысының ауыл шаруашылығы басқармасы, ru: Управление сельского хозяйства области Улги, en: Ulgi agriculture department}
     brand: Дән
     user: Сәуле Мұқанова
-    faults: {2022: [cars, late-payment], 2023: [late-report]}
+    faults: {2022: [cars, late-payment], 2023: [no-report]}
     stages: [undelivered, undelivered, undelivered, undelivered]
   - name: {kk: Үлгі облысының энергетика басқармасы, ru: Управление энергетики области Улги, en: Ulgi energy department}
     brand: Қуат
@@ -96,7 +96,7 @@ bodies:
   - name: {kk: Үлгі облысының көлік басқармасы, ru: Управление транспорта области Улги, en: Ulgi transport department}
     brand: Керуен
     user: Бекзат Нұрланов
-    faults: {2022: [cars, areas, objects, late-report], 2023: [cars, objects]}
+    faults: {2022: [cars, areas, objects, no-report], 2023: [cars, objects]}
     stages: [complete, complete, complete, complete]
   - name: {kk: Үлгі облысының табиғи ресурстар басқармасы, ru: Управление природных ресурсов области Улги, en: Ulgi natural resources department}
     brand: Орман
@@ -106,7 +106,7 @@ bodies:
   - name: {kk: Үлгі облысының кәсіпкерлік басқармасы, ru: Управление предпринимательства области Улги, en: Ulgi business department}
     brand: Бастау
     user: Руслан Хан
-    faults: {2022: [late-report, areas], 2023: [late-report]}
+    faults: {2022: [no-report, areas], 2023: [no-report]}
     stages: [approved, agreed, approved, approved]
   - name: {kk: Үлгі облысының құрылыс басқармасы, ru: Управление строительства области Улги, en: Ulgi construction department}
     brand: Іргетас

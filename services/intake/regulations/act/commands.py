@@ -6,7 +6,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Annotated, Self
 
-from pydantic import AfterValidator, Field, ValidationInfo, field_validator, model_validator
+from pydantic import AfterValidator, BeforeValidator, Field, ValidationInfo, field_validator, model_validator
 
 from services.intake.regulations.act.refusals import (
     ActEffectiveDateBeforeAdoption,
@@ -20,7 +20,7 @@ from shared.calendar.calendar import UnknownTimeZone as NoZone
 from shared.calendar.calendar import get_time_zone
 from shared.case.policies import Policy
 from shared.contracts.schema_names import published_as
-from shared.procedure.basics import Code, NonEmptyText
+from shared.procedure.basics import Code, NonEmptyText, TrilingualName
 from shared.web.commands import (
     PARSE_TENGE,
     STORABLE_TEXT_PATTERN,
@@ -52,6 +52,16 @@ class OfficeName(Command):
         return {"kk": self.kk, "ru": self.ru, "en": self.en or self.ru}
 
 
+OfficeNameInput = Annotated[
+    OfficeName,
+    BeforeValidator(
+        lambda name: name.model_dump() if isinstance(name, TrilingualName) else name,
+        json_schema_input_type=OfficeName | TrilingualName,
+    ),
+]
+"""Generated clients send the released schema `Names`, so it stays an alternative."""
+
+
 @published_as("TakeOver")
 class CopyLegalActForRegion(Command):
     """Request to create a region's own legal act as a copy of an existing act.
@@ -60,7 +70,7 @@ class CopyLegalActForRegion(Command):
     """
 
     code: Code = Field(description="Code of the new act", examples=["abai-2027"])
-    name: OfficeName = Field(description="Name of the service provider")
+    name: OfficeNameInput = Field(description="Name of the service provider")
     prefix: str = Field(pattern="^[A-Z]{2,6}$", description="Prefix of application numbers", examples=["ABA"])
     number: str = Field(
         min_length=1, max_length=40, pattern=STORABLE_TEXT_PATTERN, description="Act number", examples=["12/3"]
@@ -81,7 +91,7 @@ class CopyLegalActForRegion(Command):
         description="The region's settlements, one per line, if the act has any; omit to keep the names",
         examples=["Ақсуат / Аксуат / Aksuat"],
     )
-    offices: dict[Code, OfficeName] = Field({}, description="New names for the act's region-wide offices")
+    offices: dict[Code, OfficeNameInput] = Field({}, description="New names for the act's region-wide offices")
     policies: tuple[Policy, ...] = Field(
         (), max_length=len(Policy), description="Policies to switch on for the provider"
     )
