@@ -56,3 +56,12 @@ async def test_batch_stops_at_an_outage_and_repeats_with_the_same_key() -> None:
     await page.submit()
     first, second = [(path, headers["idempotency-key"]) for method, path, headers in requests if method == "POST"]
     assert first == second
+
+
+async def test_choice_of_sheets_survives_an_ended_session() -> None:
+    page, _ = open_portal([make_body(1)], approval=401)
+    await page.goto("/evaluations/batches/approve-sheet")
+    await page.submit({"sheet": str(UUID(int=5))}, status=401)
+    kept = {field.attrib["name"]: field.attrib["value"] for field in page.select("main [type=hidden][value]")}
+    page.show(await page.http.post("/login/resume", data=kept | {"step": "continue"}))
+    assert [box.get("value") for box in page.select("[checked]")] == [str(UUID(int=5))]
