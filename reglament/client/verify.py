@@ -77,10 +77,10 @@ class Verification:
         """
         after = None
         while True:
-            original = await self._fetch_event_range(source, source, after)
-            copy = await self._fetch_event_range(reader, source, after, original["until"])
+            original = await self._fetch_event_range(source, source, reader, after)
+            copy = await self._fetch_event_range(reader, source, reader, after, original["until"])
             if original["until"] is None and copy["until"]:  # The subscriber has more events than the source.
-                original = await self._fetch_event_range(source, source, after, copy["until"])
+                original = await self._fetch_event_range(source, source, reader, after, copy["until"])
             if original["digest"] != copy["digest"]:
                 part = source, reader, after, copy["until"]
                 self.unsettled[part] = await self._find_differing_events(*part)
@@ -106,8 +106,12 @@ class Verification:
         The subscriber is queried first. In the opposite order, an event written between the two queries could appear
         only at the subscriber. The publisher would then seem to have lost that event.
         """
-        copy = _index_events_by_position(await self._fetch_event_range(reader, source, after, until, listed=True))
-        original = _index_events_by_position(await self._fetch_event_range(source, source, after, until, listed=True))
+        copy = _index_events_by_position(
+            await self._fetch_event_range(reader, source, reader, after, until, listed=True)
+        )
+        original = _index_events_by_position(
+            await self._fetch_event_range(source, source, reader, after, until, listed=True)
+        )
         not_received = dict.fromkeys(original.keys() - copy.keys(), (reader, "the event has not arrived"))
         lost_at_source = dict.fromkeys(
             copy.keys() - original.keys(), (source, f"the event is missing here, but {reader} has it")
@@ -120,9 +124,9 @@ class Verification:
         return dict(sorted((not_received | lost_at_source | altered).items()))
 
     async def _fetch_event_range(
-        self, service: str, source: str, after: str | None, until: str | None = None, listed: bool = False
+        self, service: str, source: str, reader: str, after: str | None, until: str | None = None, listed: bool = False
     ) -> Section:
-        params = {"of": source, "after": after, "until": until, "listed": listed or None}
+        params = {"of": source, "reader": reader, "after": after, "until": until, "listed": listed or None}
         path = f"/api/{service}/v1/checks/facts"
         section: Section = await self.client.get(path, **{k: v for k, v in params.items() if v is not None})
         return section

@@ -29,6 +29,7 @@ from reglament.demo.schemas import (
 )
 from reglament.demo.seed_data import create_accounts
 from reglament.demo.stories.api import add_story_routes
+from reglament.demo.stories.evaluation.story import list_evaluation_users
 from reglament.demo.stories.opening import StoryOpener
 from reglament.examples.loading import UnknownExampleCase, load_example_case
 from shared.contracts.schema_names import published_as
@@ -78,6 +79,9 @@ def _add_demo_user_routes(router: APIRouter, demonstration: DemoSession) -> None
             async with demonstration.operator_client_for_story(address, language, story) as operator:
                 iin = load_staff_by_story()[story].people[handle].iin
                 response = await request_certificate_session(operator.http, iin, headers)
+        elif user := list_evaluation_users().get(handle):
+            async with demonstration.operator_client_for_story(address, language, "evaluation") as operator:
+                response = await request_certificate_session(operator.http, user.number, headers)
         elif user := DEMO_USERS.get(handle):
             async with demonstration.operator_client_with_demo_data(address, language) as operator:
                 response = await request_demo_session(operator.http, user.number, headers)

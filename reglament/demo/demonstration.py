@@ -26,6 +26,7 @@ from reglament.demo.seed_data import (
     ensure_demo_budgets_exist,
     list_provider_codes,
 )
+from reglament.demo.stories.evaluation.filling import create_evaluation_accounts
 from reglament.storage.demonstration_start import get_demo_start_time
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.procedure.editions import PublishedEdition, load_all_editions
@@ -114,7 +115,11 @@ class DemoSession:
         async with self._accounts_lock:
             if story not in self._accounts_by_story:
                 async with self.operator_client(address, language) as operator:
-                    accounts = await create_office_accounts(operator, load_staff_by_story()[story])
+                    accounts = await (
+                        create_evaluation_accounts(operator)
+                        if story == "evaluation"
+                        else create_office_accounts(operator, load_staff_by_story()[story])
+                    )
                 await StoryPeriod(self.clock, story).add_accounts(accounts.values())
                 self._accounts_by_story[story] = accounts
         return self._accounts_by_story[story]

@@ -47,6 +47,11 @@ class ApiError(Exception):
         """True if this form was already submitted with different data. Submitting again needs a new idempotency key."""
         return self.details.get("code") == "key-reused"
 
+    @property
+    def would_repeat(self) -> bool:
+        """True if the other commands of a batch would fail in the same way, so that the batch should stop."""
+        return self.status in (401, 429, 503)
+
     def with_errors_moved_to_form_field(self, field: str, label: str) -> "ApiError":
         """Return a copy of this API error that the form shows next to the given field.
 

@@ -185,11 +185,21 @@ READERS: dict[str, tuple[str, ...]] = {
 }
 """Maps each publishing service to the services that consume its events.
 
-A consumer reads all topics of a publisher, so it should see every event version number. A number that stays missing
-means that an event was lost.
-
-The scoring service needs only `SheetMailed`, and has no keys to read the personal data in notification's other events.
+A consumer reads all of a publisher's events about a subject, so it should see every event version number. A number that
+stays missing means that an event was lost.
 """
+EVENTS_OF_PARTIAL_READERS = {("notification", "scoring"): (scoring.SheetMailed.name(),)}
+"""The only events that a reader gets from a publisher, by (publisher, reader). Scoring must store nothing about cases."""
+
+
+def is_read_by(reader: str, owner: str, event_name: str) -> bool:
+    """Return whether a reader of this publisher gets this event."""
+    only = EVENTS_OF_PARTIAL_READERS.get((owner, reader))
+    return only is None or event_name in only
+
+
+def list_readers(owner: str, event_name: str) -> list[str]:
+    return [reader for reader in READERS[owner] if is_read_by(reader, owner, event_name)]
 
 
 @dataclass(frozen=True, slots=True)
@@ -245,4 +255,4 @@ def topics_of(owner: str) -> tuple[Topic, ...]:
 
 def topics_read_by(service: str) -> tuple[Topic, ...]:
     """Return all event topics that this service consumes."""
-    return tuple(t for t in TOPICS if service in READERS[t.owner])
+    return tuple(t for t in TOPICS if service in list_readers(t.owner, t.fact.name()))

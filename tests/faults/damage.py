@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 from uuid import UUID
 
-from shared.contracts.topics import READERS
+from shared.contracts.topics import READERS, is_read_by
 from shared.kernel.checks.stream_integrity import find_event_stream_integrity_problems
 from shared.kernel.node import ServiceNode
 from shared.kernel.projections.rebuild import rebuild_read_model
@@ -50,13 +50,10 @@ def check_streams_complete(service: str, rows: Sequence[EventRow]) -> Iterator[s
 def check_copies(events_by_service: EventsByService) -> Iterator[str]:
     """Yield every integration event that a receiving service lacks, has altered, or has although its owner does not."""
     for source in events_by_service:
-        own = {
-            r.id: _get_comparable_fields(r)
-            for r in events_by_service[source]
-            if r.subject is not None and r.origin is None
-        }
+        published = [r for r in events_by_service[source] if r.subject is not None and r.origin is None]
         for reader in READERS[source]:
             if reader in events_by_service:
+                own = {r.id: _get_comparable_fields(r) for r in published if is_read_by(reader, source, r.type)}
                 yield from _compare_copies(
                     source, own, reader, {r.id: r for r in events_by_service[reader] if r.origin == source}
                 )

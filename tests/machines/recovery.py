@@ -11,7 +11,7 @@ from functools import partial
 
 import httpx
 
-from shared.contracts.topics import READERS
+from shared.contracts.topics import READERS, is_read_by
 from shared.kernel.node import ServiceNode
 from shared.kernel.subscriptions.subscription import SELECT_CHECKPOINTS_SQL
 from tests.faults import damage
@@ -21,7 +21,7 @@ from tests.support.agencies import AddedAgency
 
 POLL_SECONDS = 0.1
 MAX_WAIT_SECONDS = 60.0
-SELECT_OWN_EVENTS_SQL = "select id from events where origin is null and subject is not null"
+SELECT_OWN_EVENTS_SQL = "select id, type from events where origin is null and subject is not null"
 COUNT_COPIES_SQL = "select count(*) from events where id = any($1::uuid[])"
 SELECT_LAST_EVENT_SQL = (
     "select tx, position from events where subject is not null order by tx desc, position desc limit 1"
@@ -133,10 +133,11 @@ class Observer:
         await wait_until(have_all_moved)
 
     async def _wait_for_copies(self) -> None:
-        own = {s: [r["id"] for r in await n.store.pool.fetch(SELECT_OWN_EVENTS_SQL)] for s, n in self.nodes.items()}
+        own = {s: await n.store.pool.fetch(SELECT_OWN_EVENTS_SQL) for s, n in self.nodes.items()}
 
         async def has_copies(reader: str, source: str) -> bool:
-            return await self.nodes[reader].store.pool.fetchval(COUNT_COPIES_SQL, own[source]) == len(own[source])
+            ids = [row["id"] for row in own[source] if is_read_by(reader, source, row["type"])]
+            return await self.nodes[reader].store.pool.fetchval(COUNT_COPIES_SQL, ids) == len(ids)
 
         for source in own:
             for reader in READERS[source]:

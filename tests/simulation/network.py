@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from random import Random
 
-from shared.contracts.topics import READERS
+from shared.contracts.topics import READERS, list_readers
 from shared.kernel.store.event_store import (
     OWN_INTEGRATION_EVENTS_FILTER,
     START_POSITION,
@@ -46,7 +46,7 @@ class Network:
                 self.published += rows
                 for row in rows:
                     self.positions[source] = row.global_position
-                    for reader in READERS[source]:
+                    for reader in list_readers(source, row.type):
                         self.queues[reader, row.type, row.subject or ""].append(build_event_copy(row, source))
 
     async def deliver_all(self) -> None:

@@ -10,6 +10,7 @@ from reglament.demo.filling.schemas import OfficeRoleResponse, list_main_roles
 from reglament.demo.filling.story_staff import load_staff_by_story
 from reglament.demo.people import DEMO_OPERATOR
 from reglament.demo.request_values import RequestLanguage, ServerUrl
+from reglament.demo.stories.evaluation.story import list_evaluation_users
 from reglament.demo.stories.onlookers import AGENCY_NAME
 from reglament.demo.stories.opening import Story, StoryOpener, StoryState
 from shared.refusal import NotFound
@@ -35,20 +36,25 @@ class WatchedGrantResponse(BaseModel):
     events: list[dict[str, Any]]
 
 
+def _list_roles(story: Story) -> list[OfficeRoleResponse]:
+    if story == "operators":
+        users = [DEMO_OPERATOR]
+    elif story == "evaluation":
+        users = list(list_evaluation_users().values())[:2]  # The evaluator, and the first body's user.
+    else:
+        return list_main_roles(load_staff_by_story()[story])
+    return [OfficeRoleResponse(role=user.roles[0], handle=user.handle, name=user.name) for user in users]
+
+
 async def _describe_story(opener: StoryOpener, story: Story) -> StoryResponse:
     state, job = await opener.get_state(story), opener.demo.jobs.latest.get(story)
-    operator = OfficeRoleResponse(role="operator", handle=DEMO_OPERATOR.handle, name=DEMO_OPERATOR.name)
     return StoryResponse(
         code=story,
         state=state,
         done=job.done if job else 0,
         total=job.total if job else 0,
         problem=job.problem if job else None,
-        roles=[operator]
-        if story == "operators"
-        else []
-        if story == "evaluation"
-        else list_main_roles(load_staff_by_story()[story]),
+        roles=_list_roles(story),
     )
 
 

@@ -9,6 +9,7 @@ from reglament.demo.demonstration import DemoSession
 from reglament.demo.filling.jobs import FillingJob, FillingWork
 from reglament.demo.filling.schemas import MAX_SAMPLE_CASE_COUNT
 from reglament.demo.periods import StoryPeriod, StoryWithOffice
+from reglament.demo.stories.evaluation.filling import fill_evaluations
 from reglament.demo.stories.grant import GrantStoryPlayback
 from reglament.demo.stories.grant_office import fill_grant_office
 from reglament.demo.stories.onlookers import WatchedGrant, prepare_watched_grant
@@ -64,10 +65,14 @@ class StoryOpener:
     def _get_filling_work(self, story: Story, accounts: dict[str, str]) -> FillingWork:
         work: dict[Story, FillingWork] = {
             "sitting": partial(fill_grant_office, self.demo.clock),
+            "evaluation": self._fill_evaluations,
             "complaint": partial(self.demo.filler.fill_example_office, MAX_SAMPLE_CASE_COUNT, []),
             "operators": partial(self._prepare_watched_grant, accounts),
         }
         return work[story]
+
+    async def _fill_evaluations(self, operator: Client, job: FillingJob) -> None:
+        await self._get_period("evaluation").set_time(await fill_evaluations(self.demo.clock, operator, job))
 
     async def _prepare_watched_grant(self, accounts: dict[str, str], operator: Client, job: FillingJob) -> None:
         self.watched_grant = await prepare_watched_grant(self.demo.clock, accounts, operator, job)

@@ -21,8 +21,6 @@ from shared.texts.commands import load_command_texts
 STATE_BODIES_PER_BATCH = 50
 SIGNED_BATCH_INPUT_NAME = "sheets"
 CHANGED_SHEET_ERROR_CODES = ("stale", "figures-changed")
-HTTP_STATUSES_THAT_ABORT_BATCH = (401, 429, 503)
-"""After one of these, the remaining sheets would fail in the same way."""
 SubmittedForm = Mapping[str, Sequence[str]]
 
 
@@ -144,7 +142,7 @@ async def _send_all_commands(
         try:
             await _send_commands_of_sheet(visit, one, form_key)
         except ApiError as error:
-            if error.status in HTTP_STATUSES_THAT_ABORT_BATCH:
+            if error.would_repeat:
                 return [*failures, *((left, error) for left in chosen[position:])]
             failures.append((one, error))
     return failures

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from shared.contracts.schema_names import published_as
+from shared.contracts.topics import is_read_by
 from shared.kernel.store.event_store import EventStore
 
 # Hashes every column that a receiving service stores for an event.
@@ -14,7 +15,7 @@ EVENT_DIGEST_SQL = (
 )
 # The inner query filters by the index key only. With any other condition, the planner may sort all of a source's events
 # to return one page.
-SELECT_EVENT_DIGESTS_PAGE_SQL = f"""select stream, version, id, encode({EVENT_DIGEST_SQL}, 'hex') as digest,
+SELECT_EVENT_DIGESTS_PAGE_SQL = f"""select stream, version, id, type, encode({EVENT_DIGEST_SQL}, 'hex') as digest,
     subject is not null and origin is not distinct from $6 as counts
   from (
     select * from events where (stream, version) > ($1, $2) and (stream, version) <= ($3, $4)
@@ -58,16 +59,17 @@ class EventRange:
 
 
 async def read_range_of_event_digests(
-    store: EventStore, source: str, after: StreamVersion, until: StreamVersion | None, limit: int
+    store: EventStore, source: str, after: StreamVersion, until: StreamVersion | None, limit: int, reader: str = ""
 ) -> EventRange:
     """Return a range of the integration events that the service `source` published, from this service's event store.
 
     The events are the originals if `source` is this service, and copies otherwise. If `until` is given, `limit` is
-    ignored.
+    ignored. With `reader`, the range has only the events that this service gets.
     """
     begin, end = after if after.stream else StreamVersion(f"{source}:"), until or StreamVersion(f"{source};")
     origin = None if source == store.service else source
     rows = await store.pool.fetch(SELECT_EVENT_DIGESTS_PAGE_SQL, *begin, *end, None if until else limit, origin)
-    events = [StoredEventDigest(r["stream"], r["version"], str(r["id"]), r["digest"]) for r in rows if r["counts"]]
+    wanted = (row for row in rows if row["counts"] and is_read_by(reader, source, row["type"]))
+    events = [StoredEventDigest(r["stream"], r["version"], str(r["id"]), r["digest"]) for r in wanted]
     has_more = until is None and len(rows) == limit
     return EventRange(events, StreamVersion(rows[-1]["stream"], rows[-1]["version"]) if has_more else until)

@@ -175,6 +175,7 @@ async def _get_event_digest(
     until: Cursor = None,
     limit: PageLimitQueryParam = EVENTS_PER_PAGE,
     listed: bool = False,
+    reader: Annotated[str, Query(max_length=40, description="Count only the events that this service gets")] = "",
 ) -> Section:
     """Return a hash of a range of events, to compare with another service's copy.
 
@@ -190,6 +191,7 @@ async def _get_event_digest(
         _decode_stream_version(after) or StreamVersion(),
         _decode_stream_version(until),
         limit,
+        reader,
     )
     end = encode_cursor(*event_range.until) if event_range.until else None
     events = event_range.events if listed else None

@@ -18,7 +18,7 @@ from shared.contracts.intake import ActPapersPublished, CalendarPublished, Editi
 from shared.contracts.offices import OfficeDetailsSet
 from shared.contracts.schema_names import published_as
 from shared.contracts.scoring import EvaluationApproved, SheetSent
-from shared.contracts.topics import READERS
+from shared.contracts.topics import list_readers
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.node import ServiceNode
@@ -108,7 +108,7 @@ def _build_event_response(
         subject=row.subject or "",
         type=row.type,
         title=get_display_name_for_code("events", row.type, language),
-        readers=list(READERS[row.source_service]),
+        readers=list_readers(row.source_service, row.type),
         recorded_at=row.at,
         by=None
         if is_withheld and _is_event_caused_by_applicant(row)

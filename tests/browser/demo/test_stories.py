@@ -154,6 +154,12 @@ async def test_grant_office_has_every_stage_and_keeps_its_time_in_a_later_year(
 
 
 @pytest.mark.exhaustive
+async def test_evaluation_story_opens_the_board(module_visitors: Visitors) -> None:
+    assert len((await open_story(module_visitors, "evaluator")).select("ul.year li")) == 10
+    assert len((await open_story(module_visitors, "evaluated-body")).select("ul.year li")) == 1
+
+
+@pytest.mark.exhaustive
 async def test_complaint_story_fills_without_the_main_office(
     installation: Installation, module_visitors: Visitors
 ) -> None:

@@ -6,14 +6,17 @@ import asyncio
 import json
 from collections import Counter
 from datetime import datetime
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 import pytest
 
 from reglament.client.client import Client
+from reglament.client.verify import Verification
 from reglament.demo import evaluation as demonstration
-from reglament.demo.stories.evaluation.filling import fill_evaluations
+from reglament.demo.filling.jobs import FillingJob
+from reglament.demo.stories.evaluation.filling import create_evaluation_accounts, fill_evaluations
 from reglament.demo.stories.evaluation.story import load_evaluation_story
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.journeys.evaluations import (
@@ -23,6 +26,7 @@ from tests.journeys.evaluations import (
     create_and_log_in,
     open_evaluation,
 )
+from tests.journeys.filing import create_registered_application
 from tests.journeys.installation import Installation
 from tests.notification.fake_smtp import FakeSmtpServer
 from tests.support.waiting import TEST_TIMEOUT_SECONDS, eventually
@@ -82,6 +86,12 @@ async def test_email_to_the_bodys_user_delivers_the_sheet(tmp_path: Path, monkey
                 return (await driver.authority.get(driver.path()))["delivery"] == {"way": "email", "on": "2023-04-03"}
 
             await eventually(is_delivered)
+            await create_registered_application(installation)  # Its notices must stay out of scoring's store.
+            assert (await Verification(installation.operator, print, TEST_TIMEOUT_SECONDS).run())["clean"]
+            copies = await installation.system.nodes["scoring"].store.pool.fetch(
+                "select type from events where origin > ''"
+            )
+            assert [copy["type"] for copy in copies] == ["SheetMailed"]
     [mail] = [mail for mail in smtp.accepted if "Evaluation sheet" in mail["Subject"]]
     assert (mail["To"], mail["Subject"]) == ("own@example.kz", "Evaluation sheet for 2022: Enterprises")
     assert "at least until 17 April 2023" in mail.get_content()
@@ -101,13 +111,16 @@ async def test_demo_story_continues_after_an_interruption(
                 raise ConnectionError
         return result
 
-    await installation.set_clock("2023-01-09 10:00")
+    fill = partial(
+        fill_evaluations, installation.system.nodes["intake"].clock, installation.operator, FillingJob("test")
+    )
+    await create_evaluation_accounts(installation.operator)
     monkeypatch.setattr(Client, "command", send_and_sometimes_fail)
     for _ in range(3):
         with pytest.raises(ConnectionError):
-            await fill_evaluations(installation.operator)
-    assert await fill_evaluations(installation.operator) == datetime.fromisoformat("2024-03-11T10:00+05:00")
-    await fill_evaluations(installation.operator)
+            await fill()
+    assert await fill() == datetime.fromisoformat("2024-03-11T10:00+05:00")
+    await fill()
     assert set(sent.values()) == {1}
     story, auditor = load_evaluation_story(), installation.make_client(None, AccountRoleGrant(role=Role.AUDITOR))
     bins, steps = set(map(story.make_bin, story.bodies)), {}

@@ -8,8 +8,8 @@ from datetime import datetime
 
 from reglament.client.client import Client
 from reglament.demo.evaluation import SCORING_API_PATH
-from reglament.demo.filling.staff import ACCOUNTS_PATH
-from reglament.demo.legal_clock import CLOCK_PATH
+from reglament.demo.filling.jobs import FillingJob
+from reglament.demo.filling.staff import ACCOUNTS_PATH, LoggedInDemoClients
 from reglament.demo.login import log_in_with_certificate
 from reglament.demo.people import DemoUser
 from reglament.demo.stories.evaluation.story import (
@@ -21,6 +21,7 @@ from reglament.demo.stories.evaluation.story import (
 )
 from services.scoring.board.schemas import Board, BoardSheet
 from shared.calendar.today import date_in_default_zone
+from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 
 UNTIL_SENT = ("closing", "computation", "sending")
 COMMANDS_BY_STAGE: dict[SheetStage, tuple[str, ...]] = {
@@ -36,46 +37,46 @@ COMMANDS_BY_STAGE: dict[SheetStage, tuple[str, ...]] = {
 COMMANDS_OF_THE_BODY = ("receipt", "objections", "agreement")
 
 
-async def fill_evaluations(operator: Client) -> datetime:
-    """Create the story's bodies, users and sheets, and return the legal time at which its visitor should stand.
+async def create_evaluation_accounts(operator: Client) -> dict[str, str]:
+    """Register the story's bodies and create its users. Return their accounts by username."""
+    story, accounts = load_evaluation_story(), {EVALUATOR.handle: await _create_account(operator, EVALUATOR)}
+    evaluator = await log_in_with_certificate(operator.http, EVALUATOR.number)
+    for body in story.bodies:
+        registration = {"bin": story.make_bin(body), "name": body.name.model_dump(), "kind": "local-executive-body"}
+        body_id, user = (
+            (await evaluator.command(f"{SCORING_API_PATH}/bodies", registration))["id"],
+            story.make_user(body),
+        )
+        accounts[user.handle] = await _create_account(operator, user, body=body_id)
+    return accounts
 
-    The legal clock moves only forwards. If it is already past a year's day, that year's work is done at the clock's time.
-    """
-    story = load_evaluation_story()
-    await _advance_clock(operator, min(story.days.values()))
-    evaluator = await _create_user(operator, EVALUATOR)
-    bodies = [await _create_body(operator, evaluator, story, body) for body in story.bodies]
+
+async def _create_account(operator: Client, user: DemoUser, **scope: str) -> str:
+    account = {"number": user.number, "name": user.name, "grants": [{"role": role, **scope} for role in user.roles]}
+    return str((await operator.command(ACCOUNTS_PATH, account))["id"])
+
+
+async def fill_evaluations(clock: DemonstrationClock, operator: Client, job: FillingJob) -> datetime:
+    """Take the sheets of each year to their stages, and return the legal time of the last year's work."""
+    story, logins = load_evaluation_story(), LoggedInDemoClients(operator)
+    evaluator, job.total = await logins.get_client(EVALUATOR.number), len(story.days) * len(story.bodies)
+    ids = {body["bin"]: body["id"] for body in await evaluator.get(f"{SCORING_API_PATH}/bodies", fresh=True)}
+    bodies = [
+        StoryBodyFiller(
+            story, body, ids[story.make_bin(body)], evaluator, await logins.get_client(story.make_user(body).number)
+        )
+        for body in story.bodies
+    ]
     for year, day in sorted(story.days.items()):
-        now = await _advance_clock(operator, day)
+        await clock.set_time(day)
         for body in bodies:
             await body.open_year(year)
         board = Board.model_validate(await evaluator.get(f"{SCORING_API_PATH}/board", period=year, fresh=True))
         sheets = {str(row.id): row.sheets for row in board.bodies}
         for body in bodies:
-            await body.fill_year(year, now, sheets[body.id])
-    return now
-
-
-async def _advance_clock(operator: Client, day: datetime) -> datetime:
-    now = datetime.fromisoformat((await operator.get(CLOCK_PATH))["now"])
-    if now < day:
-        await operator.put(CLOCK_PATH, {"now": day.isoformat()})
-    return max(now, day)
-
-
-async def _create_user(operator: Client, user: DemoUser, **scope: str) -> Client:
-    grants = [{"role": role, **scope} for role in user.roles]
-    await operator.command(ACCOUNTS_PATH, {"number": user.number, "name": user.name, "grants": grants})
-    return await log_in_with_certificate(operator.http, user.number)
-
-
-async def _create_body(
-    operator: Client, evaluator: Client, story: EvaluationStory, body: StoryBody
-) -> "StoryBodyFiller":
-    registration = {"bin": story.make_bin(body), "name": body.name.model_dump(), "kind": "local-executive-body"}
-    body_id = (await evaluator.command(f"{SCORING_API_PATH}/bodies", registration))["id"]
-    user = await _create_user(operator, story.make_user(body), body=body_id)
-    return StoryBodyFiller(story, body, body_id, evaluator, user)
+            await body.fill_year(year, day, sheets[body.id])
+            job.done += 1
+    return day
 
 
 @dataclass(frozen=True)

@@ -11,9 +11,6 @@ from services.portal.offices.selection.fetching import fetch_selected_cases
 from services.portal.offices.selection.signing_table import has_row_changed
 from services.portal.visit import PortalRequestContext
 
-HTTP_STATUSES_THAT_ABORT_BULK_ACTION = (401, 429, 503)
-"""A bulk action stops after one of these HTTP statuses, because the remaining cases would fail in the same way."""
-
 
 async def build_row_fields(case: Json) -> list[FormField]:
     """Build a case's own fields. The browser must not require them, because their row may be unticked."""
@@ -45,7 +42,7 @@ class BulkRun:
             try:
                 await self._send(case, dry_run="text")
             except ApiError as error:
-                if error.status in HTTP_STATUSES_THAT_ABORT_BULK_ACTION:
+                if error.would_repeat:
                     raise
                 if "text" in error.details:
                     texts[case["id"]], organisation = error.details["text"], error.details.get("bin")
@@ -61,7 +58,7 @@ class BulkRun:
                 await self._send_as_signed(case, signatures)
             except ApiError as error:
                 errors[case["id"]] = error
-                outage = error if error.status in HTTP_STATUSES_THAT_ABORT_BULK_ACTION else None
+                outage = error if error.would_repeat else None
         return errors
 
     async def _find_changed_rows(self) -> dict[str, ApiError]:
