@@ -11,7 +11,7 @@ from itertools import chain
 
 from aiokafka import AIOKafkaConsumer, TopicPartition
 
-from shared.contracts.topics import topics_of
+from shared.contracts.topics import topics_read_by
 from shared.kernel.runtime.cancellation import raise_if_cancelled
 from shared.telemetry.log import log_failure
 from shared.transport.offsets import ConsumerOffsets
@@ -87,8 +87,9 @@ class WatermarkTracker:
             self.pending = {source: entry for source, entry in self.pending.items() if source not in reached}
 
     def _get_partitions_of_source_service(self, source: str, consumer: AIOKafkaConsumer) -> list[TopicPartition] | None:
-        """Return the partitions of the source's event topics, or None while the metadata of any topic is missing."""
-        names = [self.topic_prefix + topic.name for topic in topics_of(source)]
+        """Return the partitions that this service reads from the source, or None while any topic's metadata is missing."""
+        read = topics_read_by(self.offsets.store.service)
+        names = [self.topic_prefix + topic.name for topic in read if topic.owner == source]
         topics = {name: consumer.partitions_for_topic(name) for name in names}
         if None in topics.values():
             return None

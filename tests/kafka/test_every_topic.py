@@ -2,6 +2,7 @@
 
 import json
 from contextlib import AsyncExitStack
+from functools import partial
 from uuid import uuid4
 
 import pytest
@@ -9,12 +10,13 @@ import pytest
 from deploy.postgres.embedded import EmbeddedPostgres
 from shared.contracts.schema import EXAMPLES, file_name
 from shared.contracts.topics import SERVICES, TOPICS, Topic, topic_of, topics_of, topics_read_by
-from shared.kernel.store.event_store import EventAppendBatch, NewEventRow
+from shared.kernel.store.event_store import EventAppendBatch, EventStore, NewEventRow
 from shared.transport.cluster import KafkaCluster, create_topics
 from shared.transport.dead_letters import DeadLetterCipher
 from tests.kafka.running import KafkaLink, run_loops, wait_for_copies
 from tests.kafka.sample_events import build_sample_event
 from tests.support.stores import open_empty_store
+from tests.support.waiting import eventually
 
 
 def build_event_for(topic: Topic) -> NewEventRow:
@@ -40,3 +42,9 @@ async def test_every_topic_reaches_each_of_its_readers(
             for reader, topics in expected.items():
                 copies = await wait_for_copies(stores[reader], len(topics))
                 assert {topic_of(row["origin"], row.type, row.meta) for row in copies} == topics
+                sources = {topic.owner for topic in topics}
+                await eventually(partial(has_watermarks, stores[reader], sources))
+
+
+async def has_watermarks(store: EventStore, sources: set[str]) -> bool:
+    return {row["source"] for row in await store.pool.fetch("select source from watermarks")} == sources
