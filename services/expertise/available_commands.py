@@ -1,19 +1,26 @@
 """Lists the commands that a user can run on an expert examination, with the options for their form fields."""
 
-from collections.abc import Iterator
-from typing import Any
+from collections.abc import Iterator, Mapping
+from typing import Any, get_args
+
+from pydantic_core import from_json
 
 from services.expertise import api, handlers
 from services.expertise.conclusion import ExpertFindings
 from services.expertise.domain import ExpertExamination
+from services.expertise.draft import Draft, DraftKind
 from shared.case.case import Case
+from shared.documents.scans import SCAN_LIMITS_SCHEMA
 from shared.identity.tokens import Caller
 from shared.texts.languages import Language
+from shared.texts.texts import get_display_name_for_code
 from shared.web.available_commands.offer import CandidateCommand
+
+COMMENT_FIELD_SCHEMA = {"type": "string", "minLength": 1, "maxLength": 8000}
 
 
 def list_examination_commands(
-    case: Case, examination: ExpertExamination, caller: Caller, language: Language
+    case: Case, examination: ExpertExamination, drafts: Mapping[DraftKind, Draft], caller: Caller, language: Language
 ) -> Iterator[CandidateCommand]:
     path_params, sample_account = {"application": case.application}, str(caller.account)
     people_url = f"/api/intake/v1/people?role=institute-expert&provider={case.registered.provider}"
@@ -33,51 +40,88 @@ def list_examination_commands(
             {**path_params, "expert": expert},
             choices=choices,
             example={"by": sample_account},
+            step_kind="examine",
         )
-    yield from _list_opinion_and_conclusion_commands(case, examination, caller, language)
+    yield from _list_opinion_and_conclusion_commands(case, examination, drafts, caller, language)
+    for kind in get_args(DraftKind):
+        yield CandidateCommand(
+            "keep-draft",
+            handlers.keep_expert_draft,
+            path_params,
+            {"of": kind},
+            item=kind,
+            schema=_build_findings_fields(case, language, kind, is_draft=True),
+            example={"words": "–"},
+        )
     yield CandidateCommand("declare-conflict", api.declare_conflict_of_interest, path_params)
 
 
 def _list_opinion_and_conclusion_commands(
-    case: Case, examination: ExpertExamination, caller: Caller, language: Language
+    case: Case, examination: ExpertExamination, drafts: Mapping[DraftKind, Draft], caller: Caller, language: Language
 ) -> Iterator[CandidateCommand]:
     path_params, own_opinion = {"application": case.application}, examination.opinions.get(caller.account)
-    findings, highest = _build_criteria_scoring_form(case, language)
-    step = None if own_opinion else "examine"  # an opinion already given can be changed
+    highest = {"points": {scale.criterion: scale.most for scale in examination.scales}}
+    drafted = {kind: from_json(draft.content.text) for kind, draft in drafts.items() if draft.content.text}
     yield CandidateCommand(
         "opine",
         handlers.give_opinion,
         path_params,
-        schema=findings,
+        schema=_build_findings_fields(case, language, "opinion"),
         example=highest,
-        step_kind=step,
-        present_values=_prefill_form_with_expert_findings(own_opinion) if own_opinion else {},
+        step_kind=None if own_opinion else "examine",  # an opinion already given can be changed
+        present_values=drafted.get("opinion") or (_list_form_values(own_opinion) if own_opinion else {}),
     )
+    fields = _build_findings_fields(case, language, "conclusion")
     yield CandidateCommand(
-        "conclude", handlers.file_conclusion, path_params, schema=findings, example=highest, step_kind="examine"
+        "conclude",
+        handlers.file_conclusion,
+        path_params,
+        schema=fields,
+        example=highest,
+        step_kind="examine",
+        present_values=drafted.get("conclusion", {}),
     )
-    if examination.conclusions:
-        concluded = _prefill_form_with_expert_findings(examination.conclusions[-1].findings)
+    if examination.conclusions and caller.account == examination.lead:
         yield CandidateCommand(
             "correct-conclusion",
             handlers.correct_conclusion,
             path_params,
-            schema=findings,
+            schema=fields,
             example=highest,
-            present_values=concluded,
+            present_values=_list_form_values(examination.conclusions[-1].findings),
         )
 
 
-def _prefill_form_with_expert_findings(findings: ExpertFindings) -> dict[str, Any]:
-    return {"points": findings.points, "recommended": findings.recommended, "words": findings.words.text}
+def _list_form_values(findings: ExpertFindings) -> dict[str, Any]:
+    texts = {"words": findings.words.text, "comments": findings.comment_texts}
+    return {"points": findings.points, "recommended": findings.recommended, "report": list(findings.report), **texts}
 
 
-def _build_criteria_scoring_form(case: Case, language: Language) -> tuple[dict[str, Any], dict[str, Any]]:
-    """Return the JSON Schema of the form in which an expert scores each criterion, and example values for it."""
+def _build_findings_fields(
+    case: Case, language: Language, kind: DraftKind, *, is_draft: bool = False
+) -> dict[str, Any]:
+    """Return the form's fields for the points, the comments and the report. Only an opinion's form requires comments."""
     criteria = case.procedure.expertise.criteria if case.procedure.expertise else ()
-    points = {
-        c.code: {"type": "integer", "minimum": 0, "maximum": c.most, "title": getattr(c.title, language)}
-        for c in criteria
+    titles = {c.code: {"title": getattr(c.title, language)} for c in criteria}
+    points = {c.code: {"type": "integer", "minimum": 0, "maximum": c.most} | titles[c.code] for c in criteria}
+    comments = {code: COMMENT_FIELD_SCHEMA | title for code, title in titles.items()}
+    required = [] if is_draft else list(titles)
+    fields = {
+        "points": {"type": "object", "required": required, "properties": points},
+        "comments": {"type": "object", "required": required if kind == "opinion" else [], "properties": comments},
     }
-    schema = {"type": "object", "required": list(points), "properties": points}
-    return {"points": schema}, {"points": {c.code: c.most for c in criteria}}
+    return fields | {"report": _build_report_field(case, language)} if kind == "opinion" or is_draft else fields
+
+
+def _build_report_field(case: Case, language: Language) -> dict[str, Any]:
+    title = get_display_name_for_code("attachments", "expert-report", language)
+    return {
+        "type": "array",
+        "format": "documents",
+        "items": {"oneOf": [{"const": "report", "title": title, "needed": False}]},
+        "upload": f"/api/intake/v1/applications/{case.subject}/documents",
+        "digests": True,
+        "paper": False,
+        "required": [],
+        **SCAN_LIMITS_SCHEMA,
+    }

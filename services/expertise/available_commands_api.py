@@ -8,7 +8,7 @@ from fastapi import APIRouter, Depends, Request
 
 from services.expertise.access import API_PREFIX
 from services.expertise.available_commands import list_examination_commands
-from services.expertise.handlers import load_examination
+from services.expertise.handlers import find_drafts, load_examination
 from services.expertise.refusals import ApplicationNotUnderExamination
 from services.expertise.report.available_commands import list_commands_for_filing_reports
 from shared.case.loading import load_case
@@ -41,7 +41,9 @@ async def list_application_commands(
     case = await load_case(work, application)
     offers = [*list_commands_for_filing_reports(case, caller, language)]
     with suppress(NoSuchStep, ApplicationNotUnderExamination):
-        offers += list_examination_commands(case, await load_examination(work, case), caller, language)
+        examination = await load_examination(work, case)
+        own = await find_drafts(work, examination, caller.account) if caller.account in examination.experts else None
+        offers += list_examination_commands(case, examination, own.drafts if own else {}, caller, language)
     if offers or case.is_this_service_responsible:
         offers += list_suspend_resume_extend_commands(case, language)
     return await filter_available_commands(request, offers, case)

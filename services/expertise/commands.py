@@ -1,11 +1,27 @@
 """Request bodies of the commands on an expert examination."""
 
+from typing import Annotated
 from uuid import UUID
 
 from pydantic import Field
 
+from services.expertise.draft import DraftKind
+from shared.contracts.common import Digest
 from shared.contracts.schema_names import published_as
-from shared.web.commands import BackdatableCommand, NonEmptyInputText, Signature
+from shared.kernel.store.documents import MAX_FILES_PER_DOCUMENT
+from shared.web.commands import BackdatableCommand, Command, NonEmptyInputText, Signature
+
+CriterionCode = Annotated[str, Field(max_length=100)]
+CommentsByCriterion = Annotated[
+    dict[CriterionCode, NonEmptyInputText], Field(max_length=100, description="A comment for each criterion's code")
+]
+ReportDigests = Annotated[
+    tuple[Digest, ...],
+    Field(
+        max_length=MAX_FILES_PER_DOCUMENT,
+        description="The files of the expert's report, uploaded to intake's `POST /applications/{application}/documents`",
+    ),
+]
 
 
 @published_as("NameExperts")
@@ -26,20 +42,35 @@ class ReplaceExpert(BackdatableCommand):
     reason: NonEmptyInputText
 
 
-@published_as("GiveFindings")
 class SubmitExpertFindings(BackdatableCommand):
-    """Request to submit an expert's opinion or the experts' joint conclusion.
-
-    `words` is the written reasoning. It goes to the commission and into the applicant's case.
-    """
-
     points: dict[str, int] = Field(default_factory=dict, max_length=100, examples=[{"novelty": 4, "feasibility": 3}])
     recommended: bool
     words: NonEmptyInputText
+    comments: CommentsByCriterion = Field(default_factory=dict)
+
+
+@published_as("GiveFindings")
+class GiveExpertOpinion(SubmitExpertFindings):
+    """Request to give an expert's opinion. `words` is the written reasoning."""
+
+    report: ReportDigests = ()
+
+
+class KeepExpertDraft(Command):
+    """Request to replace the caller's private draft. Any value may be missing, and points may be out of range."""
+
+    of: DraftKind
+    points: dict[CriterionCode, int] = Field(default_factory=dict, max_length=100)
+    recommended: bool | None = None
+    words: NonEmptyInputText | None = None
+    comments: CommentsByCriterion = Field(default_factory=dict)
+    report: ReportDigests = ()
 
 
 @published_as("FileConclusion")
 class FileExpertConclusion(SubmitExpertFindings):
+    """Request to file the experts' joint conclusion. The commission reads its texts, and later the applicant."""
+
     signature: Signature | None = None
 
 

@@ -2,12 +2,13 @@
 hashing.
 """
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
+from datetime import datetime
 from uuid import UUID
 
 from pydantic import BaseModel, ConfigDict
 
-from services.expertise.refusals import CriterionPointsMissingOrOutOfRange
+from services.expertise.refusals import CriterionPointsMissingOrOutOfRange, UnknownCriterion
 from shared.contracts.canonical import canonical
 from shared.contracts.personal import Personal
 
@@ -26,12 +27,19 @@ class CriterionPointRange(FrozenModel):
 class ExpertFindings(FrozenModel):
     """The points, recommendation and reasoning of an expert's opinion or of the experts' conclusion.
 
-    `words` is the reasoning, encrypted with the applicant's key.
+    `words` is the reasoning, and `comments` holds a remark per criterion. Both are encrypted with the applicant's key.
+    `report` holds the digests of the files attached to an opinion.
     """
 
     points: dict[str, int]
     recommended: bool
     words: Personal
+    comments: dict[str, Personal] = {}
+    report: tuple[str, ...] = ()
+
+    @property
+    def comment_texts(self) -> dict[str, str | None]:
+        return {criterion: comment.text for criterion, comment in self.comments.items()}
 
 
 class ExpertConclusion(FrozenModel):
@@ -43,6 +51,7 @@ class ExpertConclusion(FrozenModel):
     number: int
     digest: str
     findings: ExpertFindings
+    at: datetime
     corrects: str | None = None
     reason: str | None = None
 
@@ -56,6 +65,11 @@ def validate_criterion_points(points: Mapping[str, int], scales: tuple[Criterion
         not 0 <= p <= scales_by_criterion[c].most for c, p in points.items()
     ):
         raise CriterionPointsMissingOrOutOfRange
+
+
+def require_known_criteria(codes: Collection[str], scales: tuple[CriterionPointRange, ...], field: str) -> None:
+    if not set(codes) <= {scale.criterion for scale in scales}:
+        raise UnknownCriterion().attach_to_field(field)
 
 
 def build_conclusion_text(
@@ -81,4 +95,7 @@ def build_conclusion_text(
 
 
 def _serialize_findings(findings: ExpertFindings) -> dict[str, object]:
-    return {"points": findings.points, "recommended": findings.recommended, "words": findings.words.text}
+    """Empty comments and reports are left out, so that conclusions from before they existed keep their digests."""
+    details = {"comments": findings.comment_texts, "report": list(findings.report)}
+    content = {"points": findings.points, "recommended": findings.recommended, "words": findings.words.text}
+    return content | {name: value for name, value in details.items() if value}

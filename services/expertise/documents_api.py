@@ -1,11 +1,11 @@
 """HTTP routes that list and print a case's reports, and the letters that ask other state bodies for information."""
 
-from typing import Annotated
 from uuid import UUID
 
-from fastapi import APIRouter, Depends, Request, Response
+from fastapi import APIRouter, Request, Response
 
 from services.expertise.access import API_PREFIX
+from services.expertise.conclusions_api import CaseFileReader, list_conclusion_links
 from services.expertise.report.documents import build_report_document
 from services.expertise.report.domain import OfficialReport
 from services.expertise.report.handlers import COMPUTE_INCOME_STEP_KIND
@@ -19,19 +19,18 @@ from shared.calendar.reason import format_day
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.people.officials import load_official_name
-from shared.case.people.read_access import READER_ROLES_BY_CASE_PART, CasePart, require_read_access
+from shared.case.people.read_access import require_read_access
 from shared.case.people.representation import can_act_for_applicant
 from shared.case.reports import ReportHistory, collect_reports
 from shared.documents.issuing import build_document_location, require_latest_document_version
 from shared.documents.rendering import PdfDocument
-from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
-from shared.web.access import allow_roles
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
 from shared.web.documents import (
     PDF_ROUTE_OPTIONS,
+    DocumentListScope,
     PrintableDocumentListItem,
     build_document_list_item,
     is_demo_installation,
@@ -40,23 +39,24 @@ from shared.web.documents import (
 from shared.web.documents_by_code import DocumentFinder, load_case_and_log_anonymous_access
 from shared.web.language import RequestLanguage
 
-CallerWithReadAccess = Annotated[
-    Caller, Depends(allow_roles(Role.APPLICANT, *READER_ROLES_BY_CASE_PART[CasePart.FILE]))
-]
-
 router = APIRouter(prefix=API_PREFIX + "/applications/{application}", tags=["papers"])
 
 
 @router.get("/papers", name="printable", summary="Documents of this application that I may print")
 async def list_printable_documents(
-    request: Request, application: UUID, caller: CallerWithReadAccess, language: RequestLanguage
+    request: Request,
+    application: UUID,
+    caller: CaseFileReader,
+    language: RequestLanguage,
+    scope: DocumentListScope = "printable",
 ) -> list[PrintableDocumentListItem]:
     work, case = await _load_case_with_read_access(request, application, caller)
     if case.is_erased:
         return []
     base_url = f"{API_PREFIX}/applications/{application}/reports"
     latest_reports = {step: history.latest for step, history in collect_reports(case).items()}
-    return [
+    conclusions = await list_conclusion_links(request, work, case, caller, language, for_file=scope == "file")
+    reports = [
         build_document_list_item(
             "income" if case.procedure.steps[step][1].kind == COMPUTE_INCOME_STEP_KIND else "report",
             f"{base_url}/{step}/paper",
@@ -64,7 +64,8 @@ async def list_printable_documents(
             format_day(case.calendar.to_local_date(version.happened_at), language),
         )
         for step, version in latest_reports.items()
-    ] + [
+    ]
+    letters = [
         build_document_list_item(
             INQUIRY_DOCUMENT_KIND,
             f"{API_PREFIX}/applications/{application}/inquiries/letters/{position}/paper",
@@ -73,11 +74,12 @@ async def list_printable_documents(
         )
         for position, _ in enumerate(await load_inquiry_letters(work, case), 1)
     ]
+    return reports + letters + conclusions
 
 
 @router.get("/inquiries/letters/{position}/paper", summary="A letter to another body as a PDF", **PDF_ROUTE_OPTIONS)
 async def download_inquiry_letter(
-    request: Request, application: UUID, position: int, caller: CallerWithReadAccess
+    request: Request, application: UUID, position: int, caller: CaseFileReader
 ) -> Response:
     work, case = await _load_case_with_read_access(request, application, caller)
     if not can_act_for_applicant(case, caller, work.now):
@@ -87,7 +89,7 @@ async def download_inquiry_letter(
 
 
 @router.get("/reports/{step}/paper", name="paper", summary="A report as a PDF", **PDF_ROUTE_OPTIONS)
-async def download_report(request: Request, application: UUID, step: str, caller: CallerWithReadAccess) -> Response:
+async def download_report(request: Request, application: UUID, step: str, caller: CaseFileReader) -> Response:
     work, case = await _load_case_with_read_access(request, application, caller)
     if not can_act_for_applicant(case, caller, work.now):
         await log_data_access(request, caller, [application])

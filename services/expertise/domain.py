@@ -12,6 +12,7 @@ from services.expertise.conclusion import (
     ExpertConclusion,
     ExpertFindings,
     build_conclusion_text,
+    require_known_criteria,
     validate_criterion_points,
 )
 from services.expertise.refusals import (
@@ -31,9 +32,6 @@ from shared.contracts.canonical import digest_of
 from shared.contracts.personal import Personal
 from shared.contracts.sensitive import FreeText, SensitiveModel
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
-
-EXAMINATION_STEP_KIND = "examine"
-"""The kind of procedure step in which experts examine an application."""
 
 
 class ExpertExamination(Aggregate):
@@ -141,10 +139,8 @@ class ExpertExamination(Aggregate):
 
     def give_opinion(self, expert: UUID, findings: ExpertFindings, at: datetime) -> None:
         """Record an expert's opinion. The expert can replace it until the conclusion is filed."""
-        self._require_assigned_expert(expert)
-        if expert in self.conflicts:
-            raise ExpertHasConflictOfInterest
-        validate_criterion_points(findings.points, self.scales)
+        self._require_expert_without_conflict(expert)
+        self._validate_findings(findings)
         if self.opinions.get(expert) != findings:
             self._require_conclusion_not_filed()
             self._apply_opinion_given(expert, findings, at)
@@ -155,7 +151,7 @@ class ExpertExamination(Aggregate):
         A filed conclusion cannot be edited. Filing the same conclusion again changes nothing.
         """
         self._require_lead_expert(by)
-        validate_criterion_points(findings.points, self.scales)
+        self._validate_findings(findings)
         if self.conclusions and self.conclusions[0].findings == findings:
             return
         self._require_conclusion_not_filed()
@@ -168,13 +164,19 @@ class ExpertExamination(Aggregate):
     def correct_conclusion(self, by: UUID, findings: ExpertFindings, reason: str, at: datetime) -> None:
         """File a corrected version of the conclusion. Unchanged findings create no new version."""
         self._require_lead_expert(by)
-        validate_criterion_points(findings.points, self.scales)
+        self._validate_findings(findings)
         if not self.conclusions:
             raise NoExpertConclusionToCorrect
         newest = self.conclusions[-1]
         if newest.findings != findings:
             conclusion_text = self.build_conclusion_json(findings, newest.digest, reason)
             self._apply_conclusion_corrected(by, findings, digest_of(conclusion_text), newest.digest, reason, at)
+
+    def require_may_draft(self, expert: UUID, *, is_conclusion: bool) -> None:
+        self._require_expert_without_conflict(expert)
+        if is_conclusion:
+            self._require_lead_expert(expert)
+        self._require_conclusion_not_filed()
 
     # -- reading
 
@@ -202,6 +204,15 @@ class ExpertExamination(Aggregate):
             raise ExpertsNotAssignedYet
         if expert not in self.experts:
             raise NotAnAssignedExpert
+
+    def _require_expert_without_conflict(self, expert: UUID) -> None:
+        self._require_assigned_expert(expert)
+        if expert in self.conflicts:
+            raise ExpertHasConflictOfInterest
+
+    def _validate_findings(self, findings: ExpertFindings) -> None:
+        validate_criterion_points(findings.points, self.scales)
+        require_known_criteria(findings.comments, self.scales, "/comments")
 
     def _require_lead_expert(self, by: UUID) -> None:
         self._require_assigned_expert(by)
@@ -239,7 +250,7 @@ class ExpertExamination(Aggregate):
 
     @event(ConclusionSubmitted)
     def _apply_conclusion_submitted(self, by: UUID, findings: ExpertFindings, digest: str, at: datetime) -> None:
-        self.conclusions.append(ExpertConclusion(number=1, digest=digest, findings=findings))
+        self.conclusions.append(ExpertConclusion(number=1, digest=digest, findings=findings, at=at))
         self._record_last_activity_time(at)
 
     @event(ConclusionCorrected)
@@ -247,7 +258,9 @@ class ExpertExamination(Aggregate):
         self, by: UUID, findings: ExpertFindings, digest: str, corrects: str, reason: str, at: datetime
     ) -> None:
         number = len(self.conclusions) + 1
-        conclusion = ExpertConclusion(number=number, digest=digest, findings=findings, corrects=corrects, reason=reason)
+        conclusion = ExpertConclusion(
+            number=number, digest=digest, findings=findings, at=at, corrects=corrects, reason=reason
+        )
         self.conclusions.append(conclusion)
         self._record_last_activity_time(at)
 

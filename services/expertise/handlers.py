@@ -10,11 +10,15 @@ from services.expertise.commands import (
     CorrectExpertConclusion,
     DeclareExpertConflictOfInterest,
     FileExpertConclusion,
+    GiveExpertOpinion,
+    KeepExpertDraft,
     ReplaceExpert,
     SubmitExpertFindings,
 )
-from services.expertise.conclusion import ExpertFindings
-from services.expertise.domain import EXAMINATION_STEP_KIND, ExpertExamination
+from services.expertise.conclusion import ExpertFindings, require_known_criteria
+from services.expertise.conclusion_documents import build_conclusion_location, build_signed_conclusion
+from services.expertise.domain import ExpertExamination
+from services.expertise.draft import DraftKind, ExpertDrafts
 from services.expertise.opening import build_new_expert_examination
 from services.expertise.projections import filter_accounts_on_deciding_commission
 from services.expertise.refusals import (
@@ -24,10 +28,11 @@ from services.expertise.refusals import (
     NoSuchExpert,
 )
 from shared.case.case import Case
+from shared.case.examination import EXAMINATION_STEP_KIND
 from shared.case.loading import load_case
 from shared.case.people.parties import select_officials_who_are_parties
 from shared.contracts.personal import Personal
-from shared.documents.issuing import DocumentIssuer
+from shared.documents.issuing import DocumentIssuer, copy_without_signatures
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.command_router import CommandRouter
@@ -76,12 +81,27 @@ async def replace_expert(
 
 
 @router.command("/{application}/opinions", "Give or replace my opinion", roles=[Role.INSTITUTE_EXPERT], name="opine")
-async def give_opinion(work: UnitOfWork, acting: ActorContext, application: UUID, command: SubmitExpertFindings) -> str:
+async def give_opinion(work: UnitOfWork, acting: ActorContext, application: UUID, command: GiveExpertOpinion) -> str:
     at, case, examination = await _check_command_and_load_examination(
         work, acting, application, Role.INSTITUTE_EXPERT, command
     )
-    examination.give_opinion(acting.account, _build_expert_findings(case, command), at)
+    examination.give_opinion(acting.account, _build_expert_findings(case, command, command.report), at)
+    await _drop_draft(work, examination, acting.account, "opinion")
     return _save_examination(work, examination)
+
+
+@router.command("/{application}/draft", "Keep my private draft", roles=[Role.INSTITUTE_EXPERT], method="PUT")
+async def keep_expert_draft(work: UnitOfWork, acting: ActorContext, application: UUID, command: KeepExpertDraft) -> str:
+    """Keep an unfinished opinion or conclusion. It counts for nothing, and only fills in the caller's own form."""
+    case, examination = await _load_examination_of_running_case(work, acting, application, Role.INSTITUTE_EXPERT)
+    examination.require_may_draft(acting.account, is_conclusion=command.of == "conclusion")
+    require_known_criteria(command.points, examination.scales, "/points")
+    require_known_criteria(command.comments, examination.scales, "/comments")
+    drafts = await find_drafts(work, examination, acting.account)
+    drafts = drafts or ExpertDrafts(case.application, examination.step, acting.account)
+    drafts.keep_draft(command.of, Personal(person=case.person, text=command.model_dump_json(exclude={"of"})), work.now)
+    work.save_aggregate(drafts)
+    return case.subject
 
 
 @router.command(
@@ -101,6 +121,7 @@ async def file_conclusion(
         work, acting, application, Role.INSTITUTE_EXPERT, command, after_all_activity=True
     )
     examination.file_conclusion(acting.account, _build_expert_findings(case, command), at)
+    await _drop_draft(work, examination, acting.account, "conclusion")
     return await _sign_conclusion_and_save(work, issuer, case, examination, command.signature)
 
 
@@ -142,6 +163,30 @@ async def load_examination(work: UnitOfWork, case: Case) -> ExpertExamination:
     return examination
 
 
+async def find_drafts(work: UnitOfWork, examination: ExpertExamination, expert: UUID) -> ExpertDrafts | None:
+    stream = ExpertDrafts.create_id(examination.application, examination.step, expert)
+    return await work.find_aggregate(ExpertDrafts, stream)
+
+
+async def _drop_draft(work: UnitOfWork, examination: ExpertExamination, expert: UUID, kind: DraftKind) -> None:
+    if (drafts := await find_drafts(work, examination, expert)) and kind in drafts.drafts:
+        drafts.drop_draft(kind)
+        work.save_aggregate(drafts)
+
+
+async def _load_examination_of_running_case(
+    work: UnitOfWork, acting: ActorContext, application: UUID, role: Role
+) -> tuple[Case, ExpertExamination]:
+    """Check that the caller holds `role` at the case's provider, and that the case has not ended."""
+    case = await load_case(work, application)
+    acting.caller.require_service_provider_role(role, provider=case.registered.provider)
+    acting.set_actor_role(work, role, provider=case.registered.provider)
+    examination = await load_examination(work, case)
+    acting.require_current_version(examination)
+    case.require_case_not_ended()
+    return case, examination
+
+
 async def _check_command_and_load_examination(
     work: UnitOfWork,
     acting: ActorContext,
@@ -155,21 +200,13 @@ async def _check_command_and_load_examination(
 
     Return the time at which the command legally takes effect, the case and the examination.
 
-    The checks are:
-
-    - The caller holds `role` at the government office that handles the case.
-    - The case has not ended.
-    - The command is not backdated to before the documents arrived, or before an action that it depends on. For example,
-      an opinion cannot be dated before the experts were assigned.
+    The command must not be backdated to before the documents arrived, or before an action that it depends on. For
+    example, an opinion cannot be dated before the experts were assigned.
 
     Whether the procedure step is open is checked later, when the step is completed.
     """
-    at, case = command.resolve_action_time(work), await load_case(work, application)
-    acting.caller.require_service_provider_role(role, provider=case.registered.provider)
-    acting.set_actor_role(work, role, provider=case.registered.provider)
-    examination = await load_examination(work, case)
-    acting.require_current_version(examination)
-    case.require_case_not_ended()
+    at = command.resolve_action_time(work)
+    case, examination = await _load_examination_of_running_case(work, acting, application, role)
     case.validate_step_completion_time(at, work.now, examination.step)
     case.require_step_time_not_too_early(
         examination.get_earliest_allowed_action_time(after_all_activity=after_all_activity),
@@ -179,9 +216,14 @@ async def _check_command_and_load_examination(
     return at, case, examination
 
 
-def _build_expert_findings(case: Case, command: SubmitExpertFindings) -> ExpertFindings:
-    words = Personal(person=case.person, text=command.words)
-    return ExpertFindings(points=command.points, recommended=command.recommended, words=words)
+def _build_expert_findings(case: Case, command: SubmitExpertFindings, report: Sequence[str] = ()) -> ExpertFindings:
+    return ExpertFindings(
+        points=command.points,
+        recommended=command.recommended,
+        words=Personal(person=case.person, text=command.words),
+        comments={code: Personal(person=case.person, text=text) for code, text in command.comments.items()},
+        report=tuple(dict.fromkeys(report)),
+    )
 
 
 async def _require_eligible_experts(work: UnitOfWork, case: Case, accounts: Sequence[UUID]) -> None:
@@ -202,15 +244,17 @@ async def _require_eligible_experts(work: UnitOfWork, case: Case, accounts: Sequ
 async def _sign_conclusion_and_save(
     work: UnitOfWork, issuer: DocumentIssuer, case: Case, examination: ExpertExamination, signature: str | None
 ) -> str:
-    """Save the examination, together with the signature of its new conclusion if there is one."""
+    """Save the examination. If it has a new conclusion, store the signature and the PDF too.
+
+    The signature covers the conclusion's text, which the PDF sets out.
+    """
     if examination.pending_events:
         conclusion = examination.conclusions[-1]
-        await issuer.verify_and_record_signature(
-            work,
-            case,
-            signature,
-            examination.build_conclusion_json(conclusion.findings, conclusion.corrects, conclusion.reason),
-        )
+        text = examination.build_conclusion_json(conclusion.findings, conclusion.corrects, conclusion.reason)
+        await issuer.verify_and_record_signature(work, case, signature, text)
+        document = await build_signed_conclusion(work, case, examination, conclusion, issuer.specimens)
+        location = build_conclusion_location(document.kind, examination, conclusion)
+        await issuer.store_document(work, case.person, copy_without_signatures(document), location)
     return _save_examination(work, examination)
 
 

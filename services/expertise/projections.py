@@ -16,15 +16,12 @@ from uuid import UUID
 
 from pydantic import AwareDatetime
 
-from services.expertise.domain import EXAMINATION_STEP_KIND
 from services.expertise.schemas import ExpertExaminationListItem
 from shared.calendar.calendar import get_all_calendar_data_versions
-from shared.case.case import Case
-from shared.case.loading import build_case, find_case_edition
-from shared.case.progress import OpenStep, StepCompletion
+from shared.case.examination import EXAMINATION_STEP_KIND, summarize_examination
+from shared.case.loading import build_case, may_have_step_of_kind
 from shared.case.projections import is_case_event, load_regulation_editions_for_projection
 from shared.contracts.commission import ApplicationScheduled, SittingScheduled
-from shared.contracts.expertise import ExpertsNamed
 from shared.contracts.intake import AnyRegistered
 from shared.kernel.postgres.pool import DbPool
 from shared.kernel.projections.projection import Projection, ReadModelRows, load_empty_projection_context
@@ -83,59 +80,25 @@ async def query_expert_examinations(
 def build_examination_read_model_row(
     subject: str, rows: list[EventRow], editions: dict[str, PublishedEdition]
 ) -> ReadModelRows:
-    if _procedure_has_no_examination_step(rows, editions):
+    if not may_have_step_of_kind(EXAMINATION_STEP_KIND, rows, editions):
         return []
     case = build_case("expertise", subject, rows, None, editions)
-    codes = [s.code for s in case.get_steps_of_kind(EXAMINATION_STEP_KIND)]
-    open_step = next((o for o in case.progress.open_steps if o.step.code in codes), None)
-    done = [c for code in codes if (c := case.progress.get_step_completion(code))]
-    experts_named = case.get_latest_event(ExpertsNamed)
-    if not (open_step or done or experts_named):
+    if (summary := summarize_examination(case)) is None:
         return []
-    due = case.calculate_deadline(open_step) if open_step else None
+    ended = case.progress.ended
     return [
         {
             "subject": subject,
             "provider": case.registered.provider,
             "number": case.registered.number,
             "procedure": case.registered.procedure,
-            "state": get_examination_state(case, experts_named, concluded=bool(done) and open_step is None),
-            "since": _get_examination_time_limit_start(case, open_step, done),
-            "due": due.at if due else None,
-            "experts": list(experts_named.experts) if experts_named else [],
-            "lead": experts_named.lead if experts_named else None,
+            "state": ended.outcome if ended and summary.state == "closed" else summary.state,
+            "since": summary.since,
+            "due": summary.due,
+            "experts": list(summary.experts),
+            "lead": summary.lead,
         }
     ]
-
-
-def _procedure_has_no_examination_step(rows: list[EventRow], editions: dict[str, PublishedEdition]) -> bool:
-    """Return True if the case's procedure is known and has no examination step.
-
-    Most procedures have no such step, so this check saves building most cases from their events.
-    """
-    published = find_case_edition(rows, editions)
-    return published is not None and all(
-        step.kind != EXAMINATION_STEP_KIND for _, step in published.edition.procedure.steps.values()
-    )
-
-
-def get_examination_state(case: Case, experts_named: ExpertsNamed | None, *, concluded: bool) -> str:
-    if concluded:
-        return "concluded"
-    if case.progress.ended:
-        return case.progress.ended.outcome
-    return "under-way" if experts_named else "to-name"
-
-
-def _get_examination_time_limit_start(case: Case, open_step: OpenStep | None, done: list[StepCompletion]) -> datetime:
-    """Return when the time limit of the case's latest expert examination started.
-
-    The time comes from the open procedure step. If no step is open, it comes from the latest conclusion.
-    """
-    if open_step:
-        return open_step.since or max(e.at for e in open_step.dependencies)
-    step_data = [e.step for c in done for e in c.events if e.step]
-    return max([s.since or s.happened_at for s in step_data], default=case.registered.happened_at)
 
 
 # -- the members of the deciding body

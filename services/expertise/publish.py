@@ -1,6 +1,6 @@
 """Translates domain events about experts, conclusions and reports into integration events.
 
-Individual opinions and conflicts of interest are not published to other services.
+Other services learn who has answered or withdrawn, but not what an expert thinks or why they withdrew.
 """
 
 from collections.abc import Iterable
@@ -13,7 +13,7 @@ from services.expertise.report.publish import publish as publish_report_event
 from shared.case.case import Case
 from shared.case.loading import get_loaded_case
 from shared.contracts.common import PublicFact
-from shared.contracts.expertise import ExpertiseConcluded, ExpertiseCorrected, ExpertsNamed
+from shared.contracts.expertise import ExpertAnswered, ExpertiseConcluded, ExpertiseCorrected, ExpertsNamed
 from shared.kernel.commands.aggregate import DomainEvent
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
@@ -34,6 +34,9 @@ def _map_to_integration_event(event: DomainEvent, examination: ExpertExamination
             return _build_experts_assigned_event(examination, "named", at)
         case ExpertExamination.ExpertReplaced(at=at):
             return _build_experts_assigned_event(examination, "replaced", at)
+        case ExpertExamination.ExpertOpinionGiven(at=at) | ExpertExamination.ConflictOfInterestDeclared(at=at):
+            reports = {expert: opinion.report for expert, opinion in examination.opinions.items()}
+            return ExpertAnswered(happened_at=at, reports=reports, recused=tuple(examination.conflicts))
         case ExpertExamination.ConclusionSubmitted():
             return _build_conclusion_filed_event(event, examination, case)
         case ExpertExamination.ConclusionCorrected():
@@ -45,7 +48,13 @@ def _build_experts_assigned_event(
     examination: ExpertExamination, why: Literal["named", "replaced"], at: datetime
 ) -> ExpertsNamed:
     assert examination.lead
-    return ExpertsNamed(happened_at=at, experts=examination.experts, lead=examination.lead, why=why)
+    return ExpertsNamed(
+        happened_at=at,
+        experts=examination.experts,
+        lead=examination.lead,
+        why=why,
+        answered=tuple(examination.opinions),
+    )
 
 
 def _build_conclusion_filed_event(

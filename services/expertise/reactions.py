@@ -1,11 +1,14 @@
 """The expertise service's event handlers (reactions) for incoming integration events."""
 
-from services.expertise.domain import EXAMINATION_STEP_KIND, ExpertExamination
+from services.expertise.domain import ExpertExamination
 from services.expertise.opening import build_new_expert_examination
 from shared.case.case import Case
+from shared.case.erasure import when_a_person_is_erased_then_remove_their_documents
+from shared.case.examination import EXAMINATION_STEP_KIND
 from shared.case.loading import load_case
 from shared.case.withdrawal import answer_withdrawal_requests
 from shared.contracts.common import CaseFact
+from shared.contracts.intake import ApplicantErased
 from shared.contracts.topics import TOPICS
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
@@ -37,7 +40,10 @@ async def _open_examinations(work: UnitOfWork, case: Case) -> None:
 
 
 REACTIONS_BY_EVENT_NAME: dict[str, Reaction] = {
-    topic.fact.name(): when_a_case_event_arrives_then_open_examinations_and_answer_withdrawal
-    for topic in TOPICS
-    if issubclass(topic.fact, CaseFact)
+    **{
+        topic.fact.name(): when_a_case_event_arrives_then_open_examinations_and_answer_withdrawal
+        for topic in TOPICS
+        if issubclass(topic.fact, CaseFact)
+    },
+    ApplicantErased.name(): when_a_person_is_erased_then_remove_their_documents,
 }

@@ -7,7 +7,9 @@ from pydantic import AwareDatetime, BaseModel, Field
 
 from services.expertise.conclusion import ExpertConclusion, ExpertFindings
 from services.expertise.domain import ExpertExamination
+from services.expertise.draft import Draft, DraftKind
 from shared.case.case import Case
+from shared.case.people.officials import Official
 from shared.contracts.canonical import digest_of
 from shared.contracts.schema_names import published_as
 from shared.eds.evidence import DigitalSignatureEvidence
@@ -50,11 +52,13 @@ class ExpertFindingsResponse(BaseModel):
     points: dict[str, int]
     recommended: bool
     words: PersonalText
+    comments: dict[str, PersonalText] = Field(description="By criterion")
 
 
 @published_as("OpinionShown")
 class ExpertOpinionResponse(ExpertFindingsResponse):
     expert: UUID
+    report: list[str] = Field(description="The digests of the attached files, which intake serves as the case's scans")
 
 
 @published_as("ConclusionShown")
@@ -86,6 +90,7 @@ class ExpertExaminationResponse(BaseModel):
       declaring expert see the reason.
     - `opinions`: the experts' individual opinions. Until the conclusion is filed, an expert sees only their own. The
       institute's head, the auditor and the lead expert always see all of them.
+    - `drafts`: when the caller last kept each of their own drafts.
     """
 
     application: UUID
@@ -100,10 +105,42 @@ class ExpertExaminationResponse(BaseModel):
     due: AwareDatetime | None
     experts: list[UUID]
     lead: UUID | None
+    names: dict[UUID, str] = Field(description="The experts' names")
+    answered: list[UUID] = Field(description="The experts whose opinions stand")
+    drafts: dict[DraftKind, AwareDatetime]
     conflicts: dict[UUID, PersonalText]
     opinions: list[ExpertOpinionResponse]
     conclusions: list[ExpertConclusionResponse]
     version: int
+
+
+class ConclusionCriterionResponse(BaseModel):
+    title: str
+    points: int
+    most: int
+    comment: PersonalText
+
+
+class ConclusionExpertResponse(BaseModel):
+    name: str
+    is_lead: bool = Field(description="The lead expert signs the conclusion")
+    report: list[str] = Field(description="The digests of the expert's files, which intake serves as the case's scans")
+
+
+class CaseConclusionResponse(BaseModel):
+    """One version of the experts' conclusion, as the caller may read it."""
+
+    position: int = Field(description="Its place among all the case's conclusions and their versions, from 1")
+    number: int = Field(description="The version")
+    digest: str
+    at: AwareDatetime
+    is_replaced: bool = Field(description="A corrected version follows")
+    recommended: bool
+    criteria: list[ConclusionCriterionResponse]
+    words: PersonalText
+    reason: PersonalText = Field(description="Why this version corrects the previous one")
+    experts: list[ConclusionExpertResponse] = Field(description="Empty if the caller may not know who they are")
+    href: str = Field(description="The signed PDF or, if `experts` is empty, a copy without names")
 
 
 def build_examination_response(
@@ -111,11 +148,10 @@ def build_examination_response(
     case: Case,
     caller: Caller,
     evidence_by_digest: Mapping[str, DigitalSignatureEvidence | None],
+    officials: Mapping[UUID, Official],
+    drafts: Mapping[DraftKind, Draft],
 ) -> ExpertExaminationResponse:
-    """Build the response for one expert examination.
-
-    `evidence_by_digest` holds the proof of each conclusion's digital signature, keyed by the conclusion's digest.
-    """
+    """`evidence_by_digest` holds the proof of each conclusion's digital signature."""
     open_step = case.progress.get_open_step(examination.step)
     due = case.calculate_deadline(open_step) if open_step else None
     return ExpertExaminationResponse(
@@ -126,11 +162,14 @@ def build_examination_response(
         step=examination.step,
         project=_serialize_applicant_project(case),
         materials=list(examination.materials),
-        criteria=_list_examination_criteria(examination, case),
+        criteria=list_examination_criteria(examination, case),
         since=open_step.since if open_step else None,
         due=due.at if due else None,
         experts=list(examination.experts),
         lead=examination.lead,
+        names={account: official.name for account, official in officials.items()},
+        answered=list(examination.opinions),
+        drafts={kind: draft.at.astimezone(case.calendar.zone) for kind, draft in drafts.items()},
         conflicts={
             e: r.text if _can_read_expert_text(caller, case, e) else None for e, r in examination.conflicts.items()
         },
@@ -152,10 +191,10 @@ def _can_read_expert_text(caller: Caller, case: Case, expert: UUID) -> bool:
 def _list_visible_opinions(examination: ExpertExamination, case: Case, caller: Caller) -> list[ExpertOpinionResponse]:
     sees_all = bool(examination.conclusions) or caller.account == examination.lead
     visible = {e: f for e, f in examination.opinions.items() if sees_all or _can_read_expert_text(caller, case, e)}
-    return [ExpertOpinionResponse(expert=e, **_serialize_findings(f)) for e, f in visible.items()]
+    return [ExpertOpinionResponse(expert=e, report=f.report, **_serialize_findings(f)) for e, f in visible.items()]
 
 
-def _list_examination_criteria(examination: ExpertExamination, case: Case) -> list[ExaminationCriterionResponse]:
+def list_examination_criteria(examination: ExpertExamination, case: Case) -> list[ExaminationCriterionResponse]:
     expertise = case.procedure.expertise
     titles = {c.code: c.title for c in expertise.criteria} if expertise else {}
     return [
@@ -182,7 +221,8 @@ def _build_conclusion_response(
 
 
 def _serialize_findings(findings: ExpertFindings) -> dict[str, object]:
-    return {"points": findings.points, "recommended": findings.recommended, "words": findings.words.text}
+    texts = {"words": findings.words.text, "comments": findings.comment_texts}
+    return {"points": findings.points, "recommended": findings.recommended, **texts}
 
 
 def _serialize_applicant_project(case: Case) -> dict[str, str]:

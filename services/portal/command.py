@@ -15,8 +15,14 @@ from services.portal import eds, session
 from services.portal.agencies.questions import COMMANDS_SHOWING_AGENCY_ANSWERS, fetch_questions_to_agencies
 from services.portal.api_client import INTAKE_API_PATH, ApiError, none_if_forbidden_or_not_found
 from services.portal.attachments import copy_files_from_other_case, upload_chosen_files
-from services.portal.cases.case import fetch_case_commands, fetch_case_state, fetch_expert_opinions
+from services.portal.cases.case import fetch_case_commands, fetch_case_state
 from services.portal.cases.incomplete.prefill import prefill_missing_documents_form
+from services.portal.expertise.forms import (
+    DRAFT_KIND_BY_COMMAND,
+    FORM_TEMPLATE_BY_COMMAND,
+    fetch_institute_form_context,
+    keep_draft,
+)
 from services.portal.forms import (
     FormField,
     attach_errors_to_fields,
@@ -55,6 +61,7 @@ REDIRECT_PATH_BY_COMMAND = {
     **dict.fromkeys(
         ("write-to-office", "write-to-applicant", "request-document", "replace-documents"), "/cases/{id}#conversation"
     ),
+    **dict.fromkeys(("ask-applicant", "answer-expert"), "/cases/{id}#conversation"),
     **dict.fromkeys(("add-points", "correct-points"), "/sittings/{id}/ranking"),
     **dict.fromkeys(("turn-away", "list-missing-documents"), "/incomplete/{id}"),
     "add-note": "/cases/{id}#notes",
@@ -168,7 +175,7 @@ async def render_command_form(
     form["fields"] = drop_unneeded_override_checkboxes(form["fields"], problem or {})
     summary = attach_errors_to_fields(form["fields"], problem) if problem else []
     return visit.render_page(
-        "command.html",
+        FORM_TEMPLATE_BY_COMMAND.get(offer["name"], "command.html"),
         status,
         command=offer,
         back=back,
@@ -191,12 +198,12 @@ async def _fetch_subject_of_command_form(visit: PortalRequestContext, offer: dic
     """Fetch the application, service or draft that the command is about, to show next to its form."""
     params = visit.request.path_params
     if application := params.get("application") or ("sitting" in params and offer["item"]):
-        state, opinions, questions = await asyncio.gather(
+        state, institute, questions = await asyncio.gather(
             fetch_case_state(visit, application),
-            fetch_expert_opinions(visit, application),
+            fetch_institute_form_context(visit, offer["name"], application),
             fetch_questions_to_agencies(visit, application, is_wanted=offer["name"] in COMMANDS_SHOWING_AGENCY_ANSWERS),
         )
-        return {"state": state, "opinions": opinions, "questions": questions, "case": f"/cases/{application}"}
+        return {"state": state, "questions": questions, "case": f"/cases/{application}", **institute}
     if "act" in params:
         return await _fetch_public_service_for_form(visit, f"{params['act']}/{params['procedure']}")
     if "draft" in params and offer["papers"]:
@@ -236,6 +243,8 @@ async def _submit_command(visit: PortalRequestContext, back: str, submitted: dic
         if not dry_run:
             await copy_files_from_other_case(visit, fields, submitted)
         body = build_request_body(offer["form"], fields, submitted, offer["zone"])
+        if "keep-draft" in submitted and offer["name"] in DRAFT_KIND_BY_COMMAND:
+            return await keep_draft(visit, offer["name"], body)
         result = await visit.api.send_command(
             offer["method"], offer["href"], key, dry_run, **_build_command_request_arguments(offer, body)
         )

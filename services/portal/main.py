@@ -30,6 +30,7 @@ from services.portal.command import command_form_page, download_document_to_sign
 from services.portal.cookies import HostCookiesMiddleware
 from services.portal.demonstration import pages as demonstration
 from services.portal.evaluation import pages as evaluation
+from services.portal.expertise import routes as expertise
 from services.portal.form_limits import FormSizeLimit, get_form_size_limit, refuse_oversized_form
 from services.portal.form_signing import ForgedForm, FormSigner
 from services.portal.help import pages as guides
@@ -116,6 +117,7 @@ ROUTES: tuple[PageRoute, ...] = (
     ("/cases/{application:uuid}/papers/{paper:int}", download_case_document, ()),
     ("/cases/{application:uuid}/documents/{digest}", download_attachment, ()),
     *case_file.ROUTES,
+    *expertise.ROUTES,
     *sitting.ROUTES,
     *competition.ROUTES,
     *((f"{page_path}/{{command}}", command_form_page, GET_AND_POST) for page_path in PAGE_PATHS_WITH_COMMAND_FORMS),

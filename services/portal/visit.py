@@ -186,6 +186,10 @@ class PortalRequestContext:
         """
         return any(role in CASE_HANDLER_ROLES for role in self.roles)
 
+    @property
+    def works_at_institute(self) -> bool:
+        return "institute-head" in self.roles or "institute-expert" in self.roles
+
     def holds_role(self, role: str, office: str) -> bool:
         return any((g["role"], g.get("provider")) == (role, office) for g in self.token_claims.get("grants", ()))
 

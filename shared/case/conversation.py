@@ -15,10 +15,15 @@ def list_case_messages(case: Case) -> list[tuple[CaseEvent, MessagePosted]]:
 def is_applicant_message_unanswered(case: Case) -> bool:
     """Return whether the last message in the case is the applicant's, so that the office owes an answer.
 
-    Return False if the applicant's data was erased, because nobody can read the message any more.
+    The experts' questions and the answers to them do not count. Return False if the applicant's data was erased,
+    because nobody can read the message any more.
     """
-    last = case.get_latest_event(MessagePosted)
-    return last is not None and last.sender == "applicant" and not case.is_erased
+    senders = [body.sender for _, body in list_case_messages(case) if not body.with_expert]
+    return senders[-1:] == ["applicant"] and not case.is_erased
+
+
+def find_last_message_with_expert(case: Case) -> MessagePosted | None:
+    return next((body for _, body in reversed(list_case_messages(case)) if body.with_expert), None)
 
 
 def list_documents_awaited_from_applicant(case: Case) -> list[str]:

@@ -141,6 +141,12 @@ def get_loaded_case(work: UnitOfWork, application: UUID | str) -> Case:
     return case
 
 
+def may_have_step_of_kind(kind: str, rows: Iterable[EventRow], editions: Mapping[str, PublishedEdition]) -> bool:
+    """Return False if the case's procedure is known to have no such step. This saves building the case."""
+    published = find_case_edition(rows, editions)
+    return published is None or any(step.kind == kind for _, step in published.edition.procedure.steps.values())
+
+
 def find_case_edition(rows: Iterable[EventRow], editions: Mapping[str, PublishedEdition]) -> PublishedEdition | None:
     """Return the edition that a case follows, without parsing its events. Return None if it is not known yet."""
     registration = next((row for row in rows if row.type == AnyRegistered.name()), None)

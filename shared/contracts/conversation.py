@@ -15,12 +15,14 @@ MessageSender = Literal["applicant", "office"]
 class MessagePosted(CaseFact):
     """The applicant or an official wrote a message in the case.
 
-    `document` is the code of a document that the office asks the applicant to send again.
+    `document` is the code of a document that the office asks the applicant to send again. `with_expert` marks an
+    expert's question, whose sender is `office`, and the applicant's answer to it.
     """
 
     sender: MessageSender
     text: Personal
     document: str | None = None
+    with_expert: bool = False
 
 
 class DocumentReplaced(CaseFact):

@@ -1,7 +1,7 @@
 """Integration events of the expertise service: the appointment of experts, and their reports and conclusions.
 
-Experts are identified by account id. Statements about their conflicts of interest stay in the service's own event
-store.
+Experts are identified by account id. Their opinions, and the reasons for their conflicts of interest, stay in the
+service's own event store.
 """
 
 from typing import Annotated, Literal
@@ -13,11 +13,26 @@ from shared.contracts.sensitive import FreeText, Sensitive, SensitiveModel
 
 
 class ExpertsNamed(CaseFact):
-    """The head of the institute appointed the experts or replaced one of them. `experts` is the full current list."""
+    """The head of the institute appointed the experts or replaced one of them. `experts` is the full current list.
+
+    `answered` holds those whose opinions stand. It is null in events of earlier releases.
+    """
 
     experts: tuple[UUID, ...]
     lead: UUID
     why: Literal["named", "replaced"]
+    answered: tuple[UUID, ...] | None = None
+
+
+class ExpertAnswered(CaseFact):
+    """An expert gave or changed an opinion, or withdrew because of a conflict of interest.
+
+    The fields describe all the experts. `reports` has an entry for each expert whose opinion stands, with the digests
+    of the files attached to it. Intake stores the files.
+    """
+
+    reports: dict[UUID, tuple[Digest, ...]]
+    recused: tuple[UUID, ...]
 
 
 class PapersPassedOn(CaseFact):

@@ -84,6 +84,7 @@ OWNED: dict[str, tuple[type[PublicFact], ...]] = {
     ),
     "expertise": (
         expertise.ExpertsNamed,
+        expertise.ExpertAnswered,
         expertise.ExpertiseConcluded,
         expertise.ExpertiseCorrected,
         expertise.PapersPassedOn,

@@ -23,7 +23,7 @@ from shared.documents.published import build_subject_id_for_legal_act, load_act_
 from shared.documents.rendering import PdfDocument, render_pdf, render_pdfs
 from shared.documents.requisites import find_party_official_details
 from shared.documents.seal import add_system_signature_to_pdf
-from shared.documents.templates import CURRENT_TEMPLATE_VERSION
+from shared.documents.templates import CURRENT_TEMPLATE_VERSION, get_built_in_templates_folder
 from shared.documents.values import add_certificates_to_signature_lines
 from shared.eds.command_signer import CommandSignatureRecorder
 from shared.eds.proofs import load_signature_proofs
@@ -193,12 +193,13 @@ def pin_original_template_version(document: PdfDocument, issued: IssuedDocument 
     """Make a stored or signed document keep its original template version, and ignore office details entered later.
 
     A signed document must never change its look. The first release stored no PDFs, so its signed documents are rendered
-    on each download with version 1 of the templates.
+    on each download with version 1 of the templates, if that version has their kind.
     """
     if issued and issued.file:
         return replace(document, template_version=issued.template_version, office_details=None)
     is_signed = document.signed_text or document.values.get("signed")
-    return replace(document, template_version=1, office_details=None) if is_signed else document
+    is_in_first_version = (get_built_in_templates_folder(1) / f"{document.kind}.typ").exists()
+    return replace(document, template_version=1, office_details=None) if is_signed and is_in_first_version else document
 
 
 def _build_default_text_to_sign(location: str, file_digest: str) -> str:

@@ -164,6 +164,26 @@ report: &report
   income: null
   signers: [&inspector {name: Серік Ахметов, role: {kk: Учаскелік комиссия, ru: Участковая комиссия}}]
   signed: [{<<: *inspector, at: *hour, way: account}]
+conclusion:
+  provider: {kk: Ұлттық институт, ru: Национальный институт}
+  number: KRG/2019/000003
+  day: *day
+  applicant: *applicant
+  received: *dated
+  service: *service
+  project: Күн энергиясымен жұмыс істейтін кептіргіш
+  version: 2
+  reason: Экономикалық тиімділік қайта есептелді.
+  criteria:
+    - {title: {kk: Жобаның инновациялығы, ru: Инновационность проекта}, points: 8, most: 10, comment: Өңірде баламасы жоқ.}
+    - {title: {kk: Экономикалық тиімділігі, ru: Экономическая эффективность}, points: 6, most: 10, comment: null}
+  recommended: true
+  findings: Жоба жаңа, орындалуға жарамды.
+  experts:
+    - {name: Серік Ахметов, lead: true, report: [9f86d081884c7d659a2feaa0c55ad0159f86d081884c7d659a2feaa0c55ad015]}
+    - {name: Гүлнар Әбенова, lead: false, report: []}
+  signers: [&expert {name: Серік Ахметов, role: {kk: ұлттық институттың сарапшысы, ru: эксперт национального института}}]
+  signed: [{<<: *expert, at: *hour, way: account}]
 inquiry:
   number: KRG/2019/000003-1
   application: KRG/2019/000003

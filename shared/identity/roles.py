@@ -41,6 +41,7 @@ AGENCY_ROLES = (Role.AGENCY, Role.PAYER)
 """The roles in an outside agency's access token. No account can be given one."""
 ACCOUNT_ROLES = tuple(role for role in Role if role not in AGENCY_ROLES)
 """The roles for a route that is open to every logged-in user."""
+INSTITUTE_ROLES = (Role.INSTITUTE_HEAD, Role.INSTITUTE_EXPERT)
 OFFICIAL_ROLES = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD, Role.SECRETARY)
 """The roles of the officials who process a case in a government office. Each step of a procedure names one of them."""
 

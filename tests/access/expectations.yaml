@@ -202,6 +202,10 @@ intake:
   GET /register/choices: officials* overseers
   GET /register/complaints: officials* overseers
   GET /register/counts: officials* overseers
+  GET /register/examinations: institute-head* expert*
+  GET /register/examinations/counts: institute-head* expert*
+  GET /register/examinations/export: institute-head* expert*
+  POST /register/examinations/searches: institute-head* expert*
   GET /register/export: officials* overseers
   POST /register/searches: officials* auditor
   GET /applications/{application}: file-readers
@@ -219,15 +223,15 @@ intake:
   POST /applications/{application}/materials: officials
   POST /applications/{application}/missed-documents: officials
   POST /applications/{application}/refusal: officials
-  POST /applications/{application}/documents: applicant officials
+  POST /applications/{application}/documents: applicant officials expert
   POST /applications/{application}/brought-documents: applicant clerk clerk@settlement
   POST /applications/{application}/corrected-documents: applicant clerk clerk@settlement
   POST /applications/{application}/withdrawal: applicant clerk clerk@settlement
   POST /applications/{application}/hearing/announcements: officials
   POST /applications/{application}/hearing/objections: applicant clerk clerk@settlement
   POST /applications/{application}/hearing/waiver: applicant clerk clerk@settlement
-  POST /applications/{application}/messages: applicant officials
-  GET /applications/{application}/messages: applicant officials auditor
+  POST /applications/{application}/messages: applicant officials expert
+  GET /applications/{application}/messages: applicant officials institute-head expert auditor
   POST /applications/{application}/replacements: applicant clerk clerk@settlement
   POST /applications/{application}/complaints: applicant clerk
   POST /applications/{application}/complaints/{complaint}/passing-on: clerk
@@ -267,6 +271,9 @@ intake:
 
 expertise:
   GET /applications/{application}/papers: file-readers
+  GET /applications/{application}/conclusions: file-readers
+  GET /applications/{application}/conclusions/{position}/paper: executor head body institute-head expert auditor
+  GET /applications/{application}/conclusions/{position}/copy/paper: applicant provider-officials body institute-head expert auditor
   GET /applications/{application}/reports/{step}/paper: file-readers
   POST /applications/{application}/income: officials
   POST /applications/{application}/income/corrections: officials
@@ -284,6 +291,7 @@ expertise:
   POST /expertises/{application}/conclusion: expert
   POST /expertises/{application}/conclusion/corrections: expert
   POST /expertises/{application}/conflicts: expert
+  PUT /expertises/{application}/draft: expert
   POST /expertises/{application}/opinions: expert
 
 commission:

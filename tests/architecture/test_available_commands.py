@@ -13,7 +13,8 @@ from shared.procedure.editions import load_all_editions
 from shared.texts.commands import load_command_texts
 from shared.texts.languages import LANGUAGES
 from shared.texts.texts import TrilingualText
-from shared.web.available_commands.form import get_request_body_schema
+from shared.web.available_commands.form import build_command_form_schema, get_request_body_schema
+from shared.web.available_commands.offer import CandidateCommand
 from shared.web.command_router import get_declared_function
 from tests.architecture.sources import list_sources
 from tests.support.service_apps import APPS
@@ -29,7 +30,7 @@ UNLISTED_COMMANDS = {
     r"intake/v1/offices/.*": "an office's details have their own page",
     r"intake/v1/executors/.*": "the head records absences, which are not part of a case",
     r"intake/v1/((applications/{application}|drafts/{draft})/)?documents": "forms name this URL for uploading scans",
-    r"intake/v1/(applications|register|incomplete-packages)/searches": "it is a POST only to keep the search text out of URLs",
+    r"intake/v1/(applications|register.*|incomplete-packages)/searches": "it is a POST only to keep the search text out of URLs",
     r"intake/v1/acts(/checks)?": "an act is uploaded as an archive, on its own page",
     r"intake/v1/procedures/.*/(amendments|values/checks)": "a procedure's values are checked and amended on their own page",
     r"intake/v1/providers/{provider}/policies/{name}": "policies are switched on their own page",
@@ -41,7 +42,7 @@ UNLISTED_COMMANDS = {
 }
 """Path patterns of commands that are never listed as available, each with the reason."""
 PREFILLED_FIELDS = {"procedure", "digest", "party", "papers", "role", "password", "must_be_new", "seat", "request"}
-PREFILLED_FIELDS |= {"announcement", "wanted"}
+PREFILLED_FIELDS |= {"announcement", "wanted", "with_expert", "of"}
 """Fields that the user never fills in, because the available command supplies them."""
 FIELDS_WITH_OWN_PAGE = {"values", "also_values"}
 """Fields that a command's form leaves to a page that has its own texts."""
@@ -91,6 +92,44 @@ def field_names(schema: dict[str, Any]) -> Iterator[str]:
             continue
         yield name
         yield from field_names(inner)
+
+
+FIELDS_THAT_DECIDE_NOTHING = {
+    "a statement, without which the command is refused": "consent identity_seen compared",
+    "it overrides a refusal that the user has just read": "same_person difference_confirmed change_confirmed",
+    "a detail of the request, which can be changed later": "cash signs representative new_codes channel",
+    "a fact on paper, which another command records if it is missed here": "approved",
+}
+"""The fields that may be a checkbox or have a preselected value, by reason."""
+
+
+def build_form_without_a_case(name: str, endpoint: Callable[..., Any]) -> dict[str, Any]:
+    presets = dict.fromkeys(PREFILLED_FIELDS | FIELDS_WITH_OWN_PAGE)
+    fields = get_request_body_schema(endpoint)["properties"]
+    choices = {field: dict.fromkeys(schema["enum"], "-") for field, schema in fields.items() if "enum" in schema}
+    nested = {"source": {"type": "object"}} if "source" in fields else {}
+    return build_command_form_schema(CandidateCommand(name, endpoint, {}, presets, choices, schema=nested), "en")
+
+
+def find_preanswered_fields(form: dict[str, Any]) -> Iterator[str]:
+    """Yield the checkboxes, and the choices that have a default."""
+    for name, inner in form.get("properties", {}).items():
+        is_choice = "oneOf" in inner or "enum" in inner
+        if (is_choice and "default" in inner) or (inner.get("type") == "boolean" and not is_choice):
+            yield name
+        yield from find_preanswered_fields(inner)
+
+
+def test_no_form_answers_a_verdict_for_its_user() -> None:
+    """Mark a new field that decides something as a `verdict` in its texts, or else list it above."""
+    forms = {name: build_form_without_a_case(name, endpoint) for name, endpoint in OFFERS}
+    allowed = {name for names in FIELDS_THAT_DECIDE_NOTHING.values() for name in names.split()}
+    found = {(command, name) for command, form in forms.items() for name in find_preanswered_fields(form)}
+    assert {(command, name) for command, name in found if name not in allowed} - {
+        ("keep-draft", "recommended")
+    } == set()
+    assert "decided_by" in forms["record-complaint-decision"]["required"]
+    assert [option["const"] for option in forms["conclude"]["properties"]["recommended"]["oneOf"]] == [True, False]
 
 
 class TestCommandTexts:

@@ -8,7 +8,7 @@ from playwright.async_api import Page
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import FictionalApplicant, make_fictional_iban
 from reglament.demo.online_filing import fill_draft_application
-from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
+from reglament.demo.people import DEMO_PASSWORD, EXPERT_USERNAMES, make_valid_iin_or_bin
 from reglament.examples.format import parse_local_time
 from reglament.examples.loading import load_example_case
 from tests.browser.sample_competition import create_sample_competition
@@ -16,6 +16,7 @@ from tests.browser.sample_evaluations import CLINIC_BIN, EVALUATION_USERS, creat
 from tests.documents.pdf_text import extract_pdf_text as words_on
 from tests.journeys.installation import Installation
 from tests.journeys.officials import apply_policy
+from tests.journeys.other_procedures import INNOVATION_ACTS, INNOVATION_PROCEDURE, prepare_case
 from tests.support.agencies import add_agency
 from tests.support.hearing import prepare_heard_case
 from tests.support.law_today import build_grant, prepare_stage
@@ -58,6 +59,10 @@ SAMPLE_PAGES = (
     SamplePage("register-of-complaints", "executor", "/cases/complaints"),
     SamplePage("register-printout", "executor", "/cases/print"),
     SamplePage("case", "executor", "/cases/{late}"),
+    SamplePage("examinations", "institute-head", "/examinations"),
+    SamplePage("examined-case", "expert-1", "/cases/{examined}"),
+    SamplePage("opinion", "expert-2", "/cases/{examined}/opine"),
+    SamplePage("conclusion", "expert-1", "/cases/{examined}/conclude"),
     SamplePage("selection", "executor", "/selection?case={late}"),
     SamplePage("selection-mixed", "executor", "/selection?case={late}&case={voted}"),
     SamplePage("selection-action", "head", "/selection/name-executor?case={late}&case={voted}"),
@@ -173,6 +178,7 @@ async def prepare_sample_pages(
     competition = await create_sample_competition(installation, "pages", 1, user_text)
     await competition.score_all("chair")
     disputes = await _create_sample_disputes(installation, numbers, user_text)
+    examined = await _create_sample_examination(installation, user_text)
     published, list_case = installation.stage.published, await create_paid_list_case(installation)
     evaluations = await create_sample_evaluations(installation)
     late, voted = (
@@ -206,6 +212,7 @@ async def prepare_sample_pages(
         "agency": (await add_agency(installation.operator, "cases", "people", title=user_text)).name,
         "package": await _turn_away_sample_package(voted, user_text),
         **disputes,
+        "examined": examined,
         "late": late.application,
         "voted": voted.application,
         "sitting": voted.sitting,
@@ -247,6 +254,24 @@ async def _create_sample_disputes(
     await contested.send("applicant", f"{contested.intake}/complaints", text=user_text)
     numbers |= {"objector": heard.driver.applicant.number, "complainant": contested.driver.applicant.number}
     return {"heard": heard.driver.application, "contested": contested.driver.application}
+
+
+async def _create_sample_examination(installation: Installation, user_text: str) -> str:
+    """Create a case whose experts have given their opinions, and return its id."""
+    case = await prepare_case(installation, INNOVATION_PROCEDURE, INNOVATION_ACTS)
+    await case.play_until("send")
+    await installation.wait_until_consistent(case.application)
+    path, experts = (
+        f"/api/expertise/v1/expertises/{case.application}",
+        [case.stage.accounts[e] for e in EXPERT_USERNAMES],
+    )
+    head = await case.stage.get_client("institute-head")
+    await head.command(f"{path}/experts", {"experts": experts, "lead": experts[0]})
+    codes = [criterion["code"] for criterion in (await head.get(path))["criteria"]]
+    opinion = {"points": dict.fromkeys(codes, 7), "comments": dict.fromkeys(codes, user_text), "words": user_text}
+    for expert in EXPERT_USERNAMES:
+        await (await case.stage.get_client(expert)).command(f"{path}/opinions", {**opinion, "recommended": True})
+    return case.application
 
 
 async def _create_sample_conversation(case: ExampleCaseDriver, user_text: str) -> None:

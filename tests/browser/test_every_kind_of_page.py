@@ -51,6 +51,7 @@ PAGES_SHOWING_INPUT = {
     "work",
     "case",
     "command",
+    "conclusion",
     "sitting",
     "sitting-vote",
     "application",

@@ -72,6 +72,7 @@ A digest, a list of digests, or a document's address or format: >
   Application.DocumentsSentToInstitute.scans Application.WrongScanRemoved.digest DocumentRemoved.digest
   Document.media_type ExpertExamination.ConclusionCorrected.corrects ExpertExamination.ConclusionCorrected.digest
   ExpertExamination.ConclusionSubmitted.digest ExpertExamination.ExaminationOpened.materials ExpertiseConcluded.digest
+  ExpertAnswered.reports ExpertFindings.report
   ExpertiseCorrected.corrects ExpertiseCorrected.digest GrantContract.ContractDrafted.digest GrantContractTerms.edition
   GrantContractTerms.file GrantContractTerms.protocol_digest IssuedDocument.Issued.digest IssuedDocument.Issued.file
   IssuedDocument.Issued.place MaterialsSent.digests ProtocolApproved.digest ProtocolDrawn.digest ProtocolSigned.digest
@@ -123,6 +124,7 @@ A code from the procedure that says what was done and when, or names a document 
   Application.RefusedAfterDocumentCheck.step Application.RegistrationFieldCorrected.field ApplicationDetermined.codes
   ApplicationRefused.codes Because.code Because.params CaseFact.ends CaseFact.moments ContractSigned.codes
   CorrectionsAsked.documents Document.code EscalationWithdrawn.action EscalationWithdrawn.escalated_step
+  ExpertDrafts.DraftingBegun.step ExpertFindings.comments
   EscalationWithdrawn.outcome ExpertExamination.ExaminationOpened.step OfficialReport.ReportCreated.step
   RecipientListMembership.procedure RegistrationCorrected.field ReportCorrected.report Representative.power_of_attorney
   ResultDocumentData.papers ResultDocuments.DocumentsPrepared.codes ResultDocuments.DocumentsPreparedAgain.codes

@@ -1,5 +1,6 @@
 """Unit tests of the rules of an expert examination."""
 
+import json
 from datetime import UTC, datetime
 from uuid import UUID
 
@@ -19,6 +20,7 @@ from services.expertise.refusals import (
     NotAnAssignedExpert,
     NotTheLeadExpert,
     ReplacementExpertNotEligible,
+    UnknownCriterion,
     UnresolvedConflictsOfInterest,
 )
 from shared.contracts.personal import Personal
@@ -100,6 +102,23 @@ class TestAssignedExperts:
     def test_assigning_different_experts_is_refused(self) -> None:
         with pytest.raises(ExpertsAlreadyAssigned):
             build_examination_with_experts().assign_experts((SAULE,), SAULE, NOW)
+
+    def test_comment_on_an_unknown_criterion_is_refused(self) -> None:
+        findings = build_findings().model_copy(update={"comments": {"beauty": Personal(person=PERSON, text="plain")}})
+        with pytest.raises(UnknownCriterion):
+            build_examination_with_experts().give_opinion(LAURA, findings, NOW)
+
+    def test_only_the_lead_drafts_the_conclusion(self) -> None:
+        with pytest.raises(NotTheLeadExpert):
+            build_examination_with_experts().require_may_draft(VIKTOR, is_conclusion=True)
+
+    def test_signed_text_has_comments_and_reports_only_if_there_are_any(self) -> None:
+        """Conclusions from before these existed must keep their digests."""
+        examination = build_examination_with_opinions()
+        text = examination.build_conclusion_json(build_findings())
+        assert json.loads(text)["opinions"][str(LAURA)].keys() == {"points", "recommended", "words"}
+        examination.give_opinion(LAURA, build_findings().model_copy(update={"report": ("b" * 64,)}), NOW)
+        assert "b" * 64 in examination.build_conclusion_json(build_findings())
 
     def test_unassigned_expert_cannot_give_an_opinion(self) -> None:
         with pytest.raises(NotAnAssignedExpert):

@@ -30,7 +30,7 @@ The secretary can record a member's recusal. Signatures on paper that are sent a
 which the pages offer as a command of its own. A budget can be set at any time, but a case offers that only before
 its decision.
 """
-MESSAGE_COMMANDS = ("write-to-office", "write-to-applicant")
+MESSAGE_COMMANDS = ("write-to-office", "write-to-applicant", "ask-applicant", "answer-expert")
 """Both sides send the same request, and each is offered it under one of these names."""
 SAMPLE_VALUES_BY_FORMAT = {
     "digits": "900101300017",

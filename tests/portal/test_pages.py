@@ -227,19 +227,6 @@ async def test_case_page_shows_a_member_the_current_step_and_its_actor():
     assert "Жауапты – хатшы." in response.text
 
 
-async def test_expert_sees_other_experts_opinions_but_not_their_own():
-    common_fields = {"points": {"novelty": 4, "sense": 3}, "recommended": False}
-    opinions = [
-        {**common_fields, "expert": "a2", "words": "Нарық шағын."},
-        {**common_fields, "expert": "a1", "words": "Өз пікірім."},
-    ]
-    case = {"number": "1", "service": "Грант", "project": {"title": "Наубайхана"}, "applicant": {"name": "А"}}
-    api, _ = stub_api(commands=[], **{CASE_ID: {**case, "status": {"title": "Қаралуда"}, "opinions": opinions}})
-    response = await portal_browser(api, session=fake_token(role="institute-expert")).get(f"/cases/{CASE_ID}")
-    assert "<b>Қолдауды ұсынбайды, 7 балл.</b> Нарық шағын." in response.text
-    assert "Өз пікірім." not in response.text
-
-
 async def test_unsupported_lang_parameter_falls_back_to_accept_language():
     response = await portal_browser(stub_api()[0]).get("/nothing?lang=xx", headers={"Accept-Language": "ru"})
     assert "Такой страницы нет" in response.text

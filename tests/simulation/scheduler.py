@@ -42,6 +42,7 @@ SWITCHED_OFF_SHARE = 0.3
 UNDO_CHANCE = 0.15
 WEIGHT_BY_COMMAND = {
     **dict.fromkeys(("write-to-office", "write-to-applicant", "add-note", "request-document", "give-code"), 0.01),
+    **dict.fromkeys(("ask-applicant", "answer-expert", "keep-draft"), 0.3),
     **dict.fromkeys(("replace-documents", "name-executor", "register-again", "remove-scan", "correct-note"), 0.03),
     **dict.fromkeys(("withdraw", "annul-registration", "cancel-sitting", "take-off-item", "set-budget"), 0.15),
     **dict.fromkeys(("correct-registration", "take-stop-back", "record-court-decision", "drop-revocation"), 0.3),
@@ -214,6 +215,8 @@ class Scheduler:
         for opened in progress.open_steps:
             for actor in ACTORS_BY_STEP_KIND.get(opened.step.kind, ()):
                 weights[actor, f"{progress.custodian} {case.name}"] = 1
+        if progress.custodian == "expertise":
+            weights[self.random.choice(EXPERTS[:MAX_NAMED_EXPERTS]), f"intake {case.name}"] = 1
         if case.sitting and not progress.ended:
             weights["official", f"sitting {case.name}"] = 6
         if case.is_granted:

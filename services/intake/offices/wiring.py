@@ -5,6 +5,8 @@ from services.intake.offices.complaint_register import api as complaint_register
 from services.intake.offices.complaint_register.projections import COMPLAINTS_PROJECTION
 from services.intake.offices.contacts import api as contacts_api
 from services.intake.offices.contacts import handlers as contacts_handlers
+from services.intake.offices.examination_register import api as examination_register_api
+from services.intake.offices.examination_register.projections import EXAMINATIONS_PROJECTION
 from services.intake.offices.history import api as history_api
 from services.intake.offices.kept_sums.projections import KEPT_SUMS_PROJECTION
 from services.intake.offices.register import api as register_api
@@ -32,6 +34,7 @@ AREA = Area(
         complaint_register_api.router,
         contacts_api.router,
         contacts_handlers.router,
+        examination_register_api.router,
         history_api.router,
         register_api.router,
         report_api.router,
@@ -41,6 +44,7 @@ AREA = Area(
         REGISTER_PROJECTION,
         KEPT_SUMS_PROJECTION,
         COMPLAINTS_PROJECTION,
+        EXAMINATIONS_PROJECTION,
         OFFICIALS_PROJECTION,
     ),
 )

@@ -42,7 +42,8 @@ from shared.case.deadlines.outcome_deadlines import serialize_deadline_reasons, 
 from shared.case.deadlines.overdue import get_earliest_deadline, get_time_when_step_becomes_overdue
 from shared.case.disputes.revocation import find_open_revocation_hearing
 from shared.case.events import CaseEvent
-from shared.case.people.assignees import get_assigned_executor, get_assigned_experts
+from shared.case.examination import EXAMINATION_STEP_KIND, summarize_examination
+from shared.case.people.assignees import get_assigned_executor
 from shared.case.people.parties import (
     get_applicant_and_representative_accounts,
     get_iins_of_parties_without_linked_account,
@@ -67,7 +68,6 @@ from shared.procedure.kinds import (
 )
 from shared.texts.texts import load_display_names
 
-EXAMINE_STEP_KIND = "examine"
 COMMISSION_SITTING_ROLES = {Role.SECRETARY, Role.MEMBER, Role.CHAIR}
 FAR_FUTURE_DEADLINE = datetime(9999, 1, 1, tzinfo=UTC)
 UNASSIGNED_ACCOUNT_ID = UUID(int=0)
@@ -333,11 +333,11 @@ def build_procedure_json(case: Case) -> dict[str, Any]:
 def list_task_participants(case: Case, opened: OpenStep) -> tuple[str, ...]:
     """Return the people, such as a protocol's signers, who each get their own task for one open step.
 
-    These are the appointed experts, or the participants who have not responded yet. If there are none, return one empty
-    string, which means one task for the whole step.
+    These are the experts or other participants who have not responded yet. An empty string means a task for the whole
+    step, which in an examination is to name or replace an expert.
     """
-    if opened.step.kind == EXAMINE_STEP_KIND and (experts := get_assigned_experts(case)):
-        return tuple(map(str, experts))
+    if opened.step.kind == EXAMINATION_STEP_KIND and (summary := summarize_examination(case)) and summary.experts:
+        return (*map(str, summary.awaited), *([""] if summary.recused else []))
     return opened.missing_parts or ("",)
 
 
@@ -349,7 +349,7 @@ def get_role_responsible_for_task(step: ProcedureStep, part: str, channel: str) 
     """
     if APPLICANT_PARTY_CODE in (part, step.role) and channel == "paper":
         return Role.CHANCELLERY
-    if step.kind == EXAMINE_STEP_KIND and not part:
+    if step.kind == EXAMINATION_STEP_KIND and not part:
         return Role.INSTITUTE_HEAD
     return SIGNER_ROLE_BY_CONTRACT_PARTY.get(part, step.role)
 

@@ -14,6 +14,7 @@ from services.portal.cases.conversation import (
     group_mistake_correction_commands,
     prepare_inline_forms,
 )
+from services.portal.cases.examination import fetch_case_expertise
 from services.portal.cases.person import fetch_applicant_and_office
 from services.portal.disputes.complaint import COMPLAINT_COMMANDS, fetch_complaints
 from services.portal.disputes.hearing import HEARING_COMMANDS
@@ -27,10 +28,9 @@ CONTRACTS_PATH = "/api/commission/v1/contracts"
 async def case_page(visit: PortalRequestContext) -> Response:
     """Show an application with its current step, the user's available commands and all steps of the procedure."""
     application, after = visit.request.path_params["application"], visit.request.query_params.get("after")
-    state, commands, opinions, papers, channels, verdict, person, conversation = await asyncio.gather(
+    state, commands, papers, channels, verdict, person, conversation = await asyncio.gather(
         fetch_case_state(visit, application, after),
         fetch_case_commands(visit, application, after),
-        fetch_expert_opinions(visit, application),
         fetch_case_documents(visit, application),
         _fetch_notice_channels(visit, application),
         _fetch_commission_verdict(visit, application),
@@ -53,7 +53,7 @@ async def case_page(visit: PortalRequestContext) -> Response:
         complaints=complaints,
         forms=await prepare_inline_forms(visit, other_commands),
         mistakes=group_mistake_correction_commands(other_commands),
-        opinions=opinions,
+        expertise=await fetch_case_expertise(visit, application, papers),
         contract=await _fetch_signed_contract(visit, state),
         granting=await _fetch_list_granting_progress(visit, application, state),
         money=money,
@@ -176,16 +176,6 @@ async def _none_if_unavailable(api_call: Awaitable[Any]) -> Any:
         if problem.status != 409:
             raise
         return None
-
-
-async def fetch_expert_opinions(visit: PortalRequestContext, application: str) -> list[dict[str, Any]]:
-    """Return the other experts' opinions that this expert may read. The lead expert may read all of them."""
-    if "institute-expert" not in visit.roles:
-        return []
-    expertise = await none_if_forbidden_or_not_found(visit.api.get(f"/api/expertise/v1/expertises/{application}")) or {
-        "opinions": []
-    }
-    return [opinion for opinion in expertise["opinions"] if opinion["expert"] != visit.account_id]
 
 
 async def download_case_document(visit: PortalRequestContext) -> Response:

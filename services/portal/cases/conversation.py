@@ -14,19 +14,23 @@ Command = Mapping[str, Any]
 COMMANDS_WITH_INLINE_FORM = (
     "write-to-office",
     "write-to-applicant",
+    "ask-applicant",
+    "answer-expert",
     "request-document",
     "replace-documents",
     "add-note",
 )
 MISTAKE_CORRECTION_COMMANDS = ("correct-registration", "remove-scan", "annul-registration", "register-again")
-COMMANDS_SHOWN_IN_OWN_PAGE_SECTIONS = frozenset((*COMMANDS_WITH_INLINE_FORM, *MISTAKE_CORRECTION_COMMANDS))
+COMMANDS_SHOWN_IN_OWN_PAGE_SECTIONS = frozenset(
+    (*COMMANDS_WITH_INLINE_FORM, *MISTAKE_CORRECTION_COMMANDS, "keep-draft")
+)
 """The commands that the case page shows in sections of their own instead of its general list of commands."""
 
 
 async def fetch_conversation(visit: PortalRequestContext, application: str) -> dict[str, Any] | None:
     """Return the messages between applicant and office, and the officials' notes, or None if the user may not read them."""
     is_insider = visit.handles_cases or "auditor" in visit.roles
-    if not (is_insider or visit.is_applicant):
+    if not (is_insider or visit.is_applicant or visit.works_at_institute):
         return None
     paths = [f"{INTAKE_API_PATH}/applications/{application}/{name}" for name in ("messages", "notes")]
     calls = (none_if_forbidden_or_not_found(visit.api.get(path)) for path in (paths if is_insider else paths[:1]))

@@ -35,6 +35,9 @@ thread-empty:
   ru: Если у вас есть вопрос по заявке, напишите его здесь. Ответ появится на этой странице.
   en: If you have a question about your application, write it here. The answer will appear on this page.
 thread-you: {kk: "Сіз", ru: "Вы", en: "You"}
+thread-expert: {kk: "Институт сарапшысы", ru: "Эксперт института", en: "An expert of the institute"}
+thread-expert-asks: {kk: "сарапшының сұрағы", ru: "вопрос эксперта", en: "an expert's question"}
+thread-to-expert: {kk: "сарапшыға жауап", ru: "ответ эксперту", en: "answer to the expert"}
 thread-office: {kk: "Мекеме қызметкері", ru: "Сотрудник учреждения", en: "The office"}
 thread-answer: {kk: "Жауап", ru: "Ответ", en: "Your answer"}
 thread-reads-kk: {kk: "өтініш беруші қазақ тілін таңдаған", ru: "заявитель выбрал казахский язык", en: "the applicant chose Kazakh"}

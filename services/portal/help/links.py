@@ -11,6 +11,8 @@ WORK_QUEUE_GUIDE_SECTIONS = {
     "secretary": "commission#prepare",
     "chair": "commission#vote",
     "member": "commission#vote",
+    "institute-head": "expert#assign",
+    "institute-expert": "expert#opinion",
 }
 GUIDE_SECTIONS_BY_PATH: dict[str, dict[str, str]] = {
     "/my-applications": {ANY_ROLE: "applicant#follow"},
@@ -37,6 +39,10 @@ GUIDE_SECTIONS_BY_PATH: dict[str, dict[str, str]] = {
     "/cases/*/file-report": {ANY_ROLE: "executor#report"},
     "/cases/*/compute-income": {ANY_ROLE: "executor#report"},
     "/cases/*/record-sent-back": {ANY_ROLE: "executor#payment-problems"},
+    "/cases/*/conclude": {ANY_ROLE: "expert#conclusion"},
+    "/cases/*/correct-conclusion": {ANY_ROLE: "expert#conclusion"},
+    "/cases/*/declare-conflict": {ANY_ROLE: "expert#conflict"},
+    "/examinations": {ANY_ROLE: "expert#register"},
     "/cases/*/convene": {ANY_ROLE: "executor#convene"},
     "/cases/*/intend-refusal*": {ANY_ROLE: "head#refuse"},
     "/cases/*/refuse-service": {ANY_ROLE: "head#refuse"},

@@ -7,6 +7,7 @@ from typing import Any
 from starlette.responses import Response
 
 from services.portal.api_client import none_if_forbidden_or_not_found
+from services.portal.cases.examination import add_details_to_conclusions
 from services.portal.command import prepare_command_form
 from services.portal.sittings.table_form import (
     SittingResultsInput,
@@ -94,7 +95,8 @@ async def _fetch_expert_conclusions(visit: PortalRequestContext, path: str, item
     """
     if item is None or visit.request.headers.get("sec-fetch-dest") == "empty":
         return []
-    return await visit.api.get(f"{path}/items/{item['application']}/conclusions")
+    versions = await visit.api.get(f"{path}/items/{item['application']}/conclusions")
+    return await add_details_to_conclusions(visit, item["application"], versions)
 
 
 async def download_protocol(visit: PortalRequestContext) -> Response:

@@ -44,6 +44,8 @@ class CasePart(Enum):
     """The people on a list of benefit recipients, without their bank accounts."""
     EXAMINATION = auto()
     """The experts' opinions and conclusions."""
+    CONCLUSION = auto()
+    """The signed conclusion, which names the experts, with the opinions and reports that its signature covers."""
     SITTINGS = auto()
     """The agendas, votes and protocols. The commission service also lets the commission's members read them."""
     DECISION = auto()
@@ -90,6 +92,11 @@ _CASE_SUMMARY_READERS = {
     Role.INSTITUTE_HEAD: RequiredRelationToCase.CONTRACT_PARTY,
     **_AUDITOR_READ_ACCESS,
 }
+_EXAMINATION_READERS = {
+    **dict.fromkeys((Role.INSTITUTE_HEAD, Role.EXECUTOR, Role.HEAD), RequiredRelationToCase.PROVIDER),
+    Role.INSTITUTE_EXPERT: RequiredRelationToCase.ASSIGNED_EXPERT,
+    **_AUDITOR_READ_ACCESS,
+}
 READER_ROLES_BY_CASE_PART: Mapping[CasePart, Mapping[Role, RequiredRelationToCase]] = {
     CasePart.PROGRESS: {**_CASE_SUMMARY_READERS, Role.OPERATOR: RequiredRelationToCase.ANY_CASE},
     CasePart.SUMMARY: _CASE_SUMMARY_READERS,
@@ -105,10 +112,11 @@ READER_ROLES_BY_CASE_PART: Mapping[CasePart, Mapping[Role, RequiredRelationToCas
     CasePart.EARLIER_HELP: {**dict.fromkeys(OFFICIAL_ROLES, RequiredRelationToCase.PROVIDER), **_AUDITOR_READ_ACCESS},
     CasePart.WAY_OF_PAYMENT: {**dict.fromkeys(OFFICIAL_ROLES, RequiredRelationToCase.PROVIDER), **_AUDITOR_READ_ACCESS},
     CasePart.RECIPIENTS: {**_INVOLVED_OFFICIALS_READ_ACCESS, **_AUDITOR_READ_ACCESS},
-    CasePart.EXAMINATION: {
-        **dict.fromkeys((Role.INSTITUTE_HEAD, Role.EXECUTOR, Role.HEAD), RequiredRelationToCase.PROVIDER),
-        Role.INSTITUTE_EXPERT: RequiredRelationToCase.ASSIGNED_EXPERT,
-        **_AUDITOR_READ_ACCESS,
+    CasePart.EXAMINATION: _EXAMINATION_READERS,
+    CasePart.CONCLUSION: {
+        **_EXAMINATION_READERS,
+        **dict.fromkeys((Role.MEMBER, Role.CHAIR), RequiredRelationToCase.INVITED_MEMBER),
+        Role.SECRETARY: RequiredRelationToCase.PROVIDER,
     },
     CasePart.SITTINGS: {**_PROVIDER_OFFICIALS_READ_ACCESS, **_AUDITOR_READ_ACCESS},
     CasePart.DECISION: {**_INVOLVED_OFFICIALS_READ_ACCESS, **_AUDITOR_READ_ACCESS},
@@ -212,17 +220,27 @@ async def require_read_access(store: EventStore, case: Case, caller: Caller, now
 
     Raises the same errors as `require_may_read_case_part`.
     """
+    if not can_act_for_applicant(case, caller, now):
+        require_may_read_case_part(caller, CasePart.FILE, await _load_scope(store, case, caller, CasePart.FILE))
+
+
+async def can_know_experts(store: EventStore, case: Case, caller: Caller, now: datetime, part: CasePart) -> bool:
+    """Return whether the caller may read this part, which shows who the experts are.
+
+    The applicant and the representative may not, whatever other roles they hold.
+    """
     if can_act_for_applicant(case, caller, now):
-        return
-    scope = CaseAccessScope.from_case(case)
-    if can_read_case_part(caller, CasePart.FILE, scope):
-        return
-    if any(
-        READER_ROLES_BY_CASE_PART[CasePart.FILE].get(grant.role) is RequiredRelationToCase.INVITED_MEMBER
-        for grant in caller.grants
-    ):
-        scope = replace(scope, invited_members=await _load_members_invited_to_sittings(store, case))
-    require_may_read_case_part(caller, CasePart.FILE, scope)
+        return False
+    return can_read_case_part(caller, part, await _load_scope(store, case, caller, part))
+
+
+async def _load_scope(store: EventStore, case: Case, caller: Caller, part: CasePart) -> CaseAccessScope:
+    """Return the case's scope, with the invited members only if the caller's access depends on them."""
+    scope, readers = CaseAccessScope.from_case(case), READER_ROLES_BY_CASE_PART[part]
+    is_member = any(readers.get(grant.role) is RequiredRelationToCase.INVITED_MEMBER for grant in caller.grants)
+    if is_member and not can_read_case_part(caller, part, scope):
+        return replace(scope, invited_members=await _load_members_invited_to_sittings(store, case))
+    return scope
 
 
 def can_read_every_case(caller: Caller, part: CasePart) -> bool:

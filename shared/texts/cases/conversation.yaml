@@ -19,6 +19,26 @@ commands:
     fields:
       text: {title: {kk: "Хабарлама", ru: "Сообщение", en: "Message"}}
       document: *document
+  ask-applicant:
+    title: {kk: "Өтініш берушіге сұрақ қою", ru: "Задать вопрос заявителю", en: "Ask the applicant"}
+    effect:
+      kk: Өтініш беруші сұрақты кабинетінен оқиды, бірақ аты-жөніңізді көрмейді. Сұраққа қол қоймаңыз. Мерзімдер тоқтамайды.
+      ru: Заявитель прочитает вопрос в кабинете, но не увидит вашего имени. Не подписывайте вопрос. Сроки не останавливаются.
+      en: The applicant reads the question in their cabinet, without your name. Do not sign it. Time limits keep running.
+    done: {kk: "Сұрақ жіберілді", ru: "Вопрос отправлен", en: "The question is sent"}
+    fields:
+      text: {title: {kk: "Сұрағыңыз", ru: "Ваш вопрос", en: "Your question"}}
+      document: *document
+  answer-expert:
+    title: {kk: "Сарапшыға жауап беру", ru: "Ответить эксперту", en: "Answer the expert"}
+    effect:
+      kk: Жауапты сарапшылар мен өтініміңізді қарайтын қызметкерлер оқиды.
+      ru: Ответ прочитают эксперты и сотрудники, которые ведут вашу заявку.
+      en: The experts and the officials who handle your application will read it.
+    done: {kk: "Жауабыңыз жіберілді", ru: "Ваш ответ отправлен", en: "Your answer is sent"}
+    fields:
+      text: {title: {kk: "Сарапшыға жауабыңыз", ru: "Ваш ответ эксперту", en: "Your answer to the expert"}}
+      document: *document
   request-document:
     title: {kk: "Құжатты қайта сұрату", ru: "Запросить документ заново", en: "Ask for a document again"}
     effect:
@@ -47,6 +67,12 @@ commands:
       text: {title: {kk: "Жазба", ru: "Заметка", en: "Note"}}
 
 problems:
+  no-conversation-with-expert:
+    title: {kk: "Қазір сарапшымен хат алмасу жүріп жатқан жоқ", ru: "Переписка с экспертом сейчас не ведётся", en: "There is no conversation with an expert now"}
+    fix:
+      kk: "Оны сараптама кезінде сарапшы бастайды. Басқа уақытта өтініш беруші мекемемен хат алмасады."
+      ru: "Её начинает эксперт во время экспертизы. В остальное время заявитель переписывается с учреждением."
+      en: "An expert begins it during the examination. At other times, the applicant writes to the office."
   only-office-requests-documents:
     title: {kk: "Құжатты тек мекеме сұрата алады", ru: "Запросить документ может только учреждение", en: "Only the office can ask for a document"}
     fix:

@@ -121,7 +121,10 @@ fields:
     title: {kk: "Жетекші сарапшы", ru: "Ведущий эксперт", en: "Leading expert"}
     hint: {kk: "Жалпы қорытындыны ол ұсынады", ru: "Он представит общее заключение", en: "Files the conclusion"}
   points: {title: {kk: "Баллдар", ru: "Баллы", en: "Points"}}
-  recommended: {title: {kk: "Жобаны қолдау ұсынылады", ru: "Рекомендую поддержать проект", en: "I recommend supporting the project"}}
+  recommended:
+    title: {kk: "Ұсыным", ru: "Рекомендация", en: "Recommendation"}
+    verdict: [recommended, not-recommended]
+  comments: {title: {kk: "Критерийлер бойынша түсіндірме", ru: "Комментарии по критериям", en: "Comments on the criteria"}}
   words: {title: {kk: "Негіздеме", ru: "Обоснование", en: "Why"}}
   body: {title: {kk: "Орган", ru: "Кто рассматривает", en: "Body"}}
   starts_at: {title: {kk: "Отырыс күні мен уақыты", ru: "Дата и время заседания", en: "Date and time of the sitting"}}
@@ -133,7 +136,7 @@ fields:
   note:
     title: {kk: "Не айтылды", ru: "О чём говорили", en: "What was said"}
     hint: {kk: "Хаттамаға енеді", ru: "Войдёт в протокол", en: "Goes into the protocol"}
-  choice: {title: {kk: "Сіздің дауысыңыз", ru: "Ваш голос", en: "Your vote"}}
+  choice: {title: {kk: "Сіздің дауысыңыз", ru: "Ваш голос", en: "Your vote"}, verdict: true}
   silent:
     title: {kk: "Дауыс бермейтіндер", ru: "Кто не голосует", en: "Members who do not vote"}
     hint: {kk: "Қалыс қалды деп есептеледі", ru: "Считаются воздержавшимися", en: "Counted as abstaining"}
@@ -151,6 +154,8 @@ fields:
 values:
   positive: {kk: "Оң", ru: "Положительный", en: "Positive"}
   negative: {kk: "Теріс", ru: "Отрицательный", en: "Negative"}
+  recommended: {kk: "Жобаны қолдауды ұсынамын", ru: "Рекомендую поддержать проект", en: "I recommend supporting the project"}
+  not-recommended: {kk: "Жобаны қолдауды ұсынбаймын", ru: "Не рекомендую поддерживать проект", en: "I do not recommend supporting the project"}
   for: {kk: "Қолдаймын", ru: "За", en: "In favour"}
   against: {kk: "Қарсымын", ru: "Против", en: "Against"}
   abstain: {kk: "Қалыс қаламын", ru: "Воздерживаюсь", en: "Abstain"}

@@ -87,8 +87,8 @@ commands:
     fields: &decision-fields
       complaint: *complaint
       about: *about
-      decided_by: {title: {kk: "Кім шешті", ru: "Кто решил", en: "Who decided"}}
-      outcome: {title: {kk: "Нәтижесі", ru: "Результат", en: "Outcome"}}
+      decided_by: {title: {kk: "Кім шешті", ru: "Кто решил", en: "Who decided"}, verdict: true}
+      outcome: {title: {kk: "Нәтижесі", ru: "Результат", en: "Outcome"}, verdict: true}
       reasons: *reasons
       scans: *scans
   record-court-decision:

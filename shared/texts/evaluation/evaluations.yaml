@@ -154,7 +154,7 @@ commands:
       ground: *ground
       row: {title: {kk: "Парақтың жолы", ru: "Строка листа", en: "Row of the sheet"}}
       organisation: {title: {kk: "Ұйымның БСН-і", ru: "БИН организации", en: "BIN of the organisation"}}
-      upheld: {title: {kk: "Шешіміңіз", ru: "Ваше решение", en: "Your decision"}}
+      upheld: {title: {kk: "Шешіміңіз", ru: "Ваше решение", en: "Your decision"}, verdict: [upheld, not-upheld]}
       words:
         title: {kk: "Түсіндірме", ru: "Объяснение", en: "Why"}
         hint: {kk: "Адамдардың аты-жөнін жазбаңыз", ru: "Не называйте людей", en: "Do not name any person"}

@@ -22,19 +22,32 @@ commands:
       ru: Ваше заключение увидит ведущий эксперт. Пока общее заключение не представлено, его можно изменить.
       en: The leading expert reads it. You may change it until the conclusion is filed.
     done: {kk: "Пікіріңіз жазылды", ru: "Ваше заключение записано", en: "Your opinion is recorded"}
+    fields:
+      report: &report {title: {kk: "Қосымшалар", ru: "Приложения", en: "Attachments"}}
+  keep-draft:
+    title: {kk: "Нобайды сақтау", ru: "Сохранить черновик", en: "Save the draft"}
+    effect:
+      kk: Нобайды тек өзіңіз көресіз. Ол пікір болып саналмайды.
+      ru: Черновик видите только вы. Заключением он не считается.
+      en: Only you see the draft. It does not count as an opinion.
+    done: {kk: "Нобай сақталды", ru: "Черновик сохранён", en: "The draft is saved"}
+    fields:
+      recommended:
+        title: {kk: "Ұсыным", ru: "Рекомендация", en: "Recommendation"}
+      report: *report
   conclude:
     title: {kk: "Жалпы қорытындыны ұсыну", ru: "Представить общее заключение", en: "File the conclusion"}
     effect:
-      kk: Қорытынды комиссияға жіберіледі, іс соған өтеді.
-      ru: Заключение уйдёт в комиссию, дело перейдёт к ней.
-      en: The conclusion and the case go to the commission.
+      kk: Қорытынды мен іс комиссияға өтеді. Мәтінді кейін өтініш беруші де оқиды, сондықтан онда сарапшыларды атамаңыз.
+      ru: Заключение и дело уйдут в комиссию. Позже текст прочитает и заявитель, поэтому не называйте в нём экспертов.
+      en: The conclusion and the case go to the commission. The applicant reads the text later, so name no expert in it.
     done: {kk: "Жалпы қорытынды ұсынылды", ru: "Общее заключение представлено", en: "The conclusion is filed"}
   correct-conclusion:
     title: {kk: "Ұсынылған қорытындыны түзету", ru: "Исправить представленное заключение", en: "Correct the filed conclusion"}
     effect:
-      kk: Қорытындының жаңа нұсқасы шығады, бұрынғысы істе қалады.
-      ru: Появится новая редакция заключения, прежняя останется в деле.
-      en: A new version is filed, and the earlier one stays in the case.
+      kk: Қорытындының жаңа нұсқасы шығады, бұрынғысы істе қалады. Мәтінде сарапшыларды атамаңыз.
+      ru: Появится новая редакция заключения, прежняя останется в деле. Не называйте в тексте экспертов.
+      en: A new version is filed, and the earlier one stays in the case. Name no expert in the text.
     done: {kk: "Қорытынды түзетілді", ru: "Заключение исправлено", en: "The conclusion is corrected"}
     fields:
       reason:
@@ -83,6 +96,15 @@ problems:
   not-its-expert:
     title: {kk: "Бұл адам осы өтінімнің сарапшысы емес", ru: "Это лицо не является экспертом по этой заявке", en: "This person isn't an expert of this application"}
     fix: {kk: "Институт басшысына хабарласыңыз.", ru: "Обратитесь к руководителю института.", en: "Ask the institute's head."}
+  experts-withheld:
+    title: {kk: "Сарапшылардың кім екені Сізге көрсетілмейді", ru: "Сведения об экспертах вам недоступны", en: "You may not see who the experts are"}
+    fix:
+      kk: "Қорытындының аты-жөнсіз көшірмесі қолжетімді болғанда, ол істің бетінде шығады."
+      ru: "Копия заключения без имён появится на странице дела, когда станет доступна."
+      en: "A copy of the conclusion without names appears on the case's page once you may read it."
+  unknown-criterion:
+    title: {kk: "Бұл қызметте мұндай критерий жоқ", ru: "В этой услуге нет такого критерия", en: "This service has no such criterion"}
+    fix: {kk: "Пішіндегі критерийлерді ғана көрсетіңіз.", ru: "Укажите только критерии из формы.", en: "Use only the criteria of the form."}
   not-its-lead:
     title: {kk: "Қорытындыны жетекші сарапшы береді", ru: "Заключение подаёт ведущий эксперт", en: "Only the leading expert can file the conclusion"}
     fix: {kk: "Пікіріңізді беріңіз, қорытындыны жетекші жасайды.", ru: "Дайте своё мнение; заключение подаст ведущий эксперт.", en: "Give your opinion; the lead files the conclusion."}

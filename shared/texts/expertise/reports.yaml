@@ -54,7 +54,7 @@ commands:
     done: {kk: "Қорытынды тапсырылды", ru: "Заключение подано", en: "The report is filed"}
     fields: &report
       step: {title: {kk: "Не туралы", ru: "О чём", en: "Subject of the report"}}
-      outcome: {title: {kk: "Нәтижесі", ru: "Результат", en: "Result"}}
+      outcome: {title: {kk: "Нәтижесі", ru: "Результат", en: "Result"}, verdict: true}
       members: {title: {kk: "Қатысқандар", ru: "Кто участвовал", en: "Who took part"}}
       findings: {title: {kk: "Не анықталды", ru: "Что установлено", en: "Findings"}}
   correct-report:

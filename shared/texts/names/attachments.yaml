@@ -3,5 +3,6 @@ act-numbered: {kk: "Қол қойылған акт, {0}-файл", ru: "Подп
 photo: {kk: Фотосурет, ru: Фотография, en: Photograph}
 photo-numbered: {kk: "{0}-фотосурет", ru: "Фотография {0}", en: "Photograph {0}"}
 photos: {kk: Фотосуреттер, ru: Фотографии, en: Photographs}
+expert-report: {kk: Сарапшының есебі, ru: Отчёт эксперта, en: Expert's report}
 other: {kk: Қосымша, ru: Приложение, en: Attachment}
 other-numbered: {kk: "{0}-қосымша", ru: "Приложение {0}", en: "Attachment {0}"}

@@ -34,6 +34,7 @@ OfficialNamed: {kk: Лауазымды адамның аты жазылды, ru:
 ApplicantErased: {kk: Адамның деректері жойылды, ru: Данные человека стёрты, en: The person's data were erased}
 GrantedSumsKept: {kk: Тағайындалған сомалар есеп үшін сақталды, ru: Назначенные суммы сохранены для отчёта, en: Granted sums were kept for the report}
 ExpertsNamed: {kk: Сарапшылар тағайындалды, ru: Назначены эксперты, en: The experts were assigned}
+ExpertAnswered: {kk: Сарапшы жауап берді, ru: Эксперт дал ответ, en: An expert answered}
 ExpertiseConcluded: {kk: Сараптама қорытындысы ұсынылды, ru: Представлено заключение экспертизы, en: The conclusion was filed}
 ExpertiseCorrected: {kk: Сараптама қорытындысы түзетілді, ru: Исправлено заключение экспертизы, en: The conclusion was corrected}
 PapersPassedOn: {kk: Құжаттар әрі қарай жіберілді, ru: Документы переданы дальше, en: The documents were forwarded}

@@ -16,6 +16,8 @@ signatures: {kk: қолтаңбалар парағы, ru: лист подпис�
 decision: {kk: шешім, ru: решение, en: decision}
 inquiry: {kk: сұрау салу, ru: запрос, en: request}
 report: {kk: қорытынды, ru: заключение, en: report}
+conclusion: {kk: сараптама қорытындысы, ru: заключение экспертизы, en: experts' conclusion}
+conclusion-copy: {kk: сараптама қорытындысының көшірмесі, ru: копия заключения экспертизы, en: copy of the experts' conclusion}
 income: {kk: табыс есебі, ru: расчёт дохода, en: income calculation}
 letters: {kk: хаттар, ru: письма, en: letters}
 pay-list: {kk: төлем тізімі, ru: платёжный список, en: pay list}

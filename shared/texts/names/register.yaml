@@ -21,3 +21,16 @@ revoked: {kk: "Жалған құжаттарға байланысты күші �
 anew-of: {kk: "{number} бойынша шешімнің күші жойылып, іс қайта ашылды", ru: "Повторно: решение по делу {number} отменено", en: "Anew: the decision in {number} was cancelled"}
 in-hearing: {kk: Тыңдау жүріп жатыр, ru: Идёт заслушивание, en: Hearing in progress}
 open-complaint: {kk: Шағым қаралып жатыр, ru: Рассматривается жалоба, en: Complaint pending}
+# The institute's register.
+examinations: {kk: Сараптамалар журналы, ru: Журнал экспертиз, en: Register of examinations}
+examination-received: {kk: Келіп түскен күні, ru: Дата поступления, en: Date of arrival}
+examination-ended: {kk: Аяқталған күні, ru: Дата завершения, en: Date of completion}
+lead: {kk: Жетекші сарапшы, ru: Ведущий эксперт, en: Leading expert}
+experts: {kk: Сарапшылар, ru: Эксперты, en: Experts}
+answered: {kk: Пікір бергендер, ru: Дали заключение, en: Gave an opinion}
+to-name: {kk: Сарапшылар тағайындалмаған, ru: Эксперты не назначены, en: No experts yet}
+under-way: {kk: Сараптама жүріп жатыр, ru: Идёт экспертиза, en: Being examined}
+concluded: {kk: Қорытынды берілді, ru: Заключение представлено, en: Concluded}
+closed: {kk: Қорытындысыз аяқталды, ru: Завершено без заключения, en: Ended without a conclusion}
+recommended: {kk: Қолдау ұсынылды, ru: Рекомендовано, en: Recommended}
+not-recommended: {kk: Қолдау ұсынылмады, ru: Не рекомендовано, en: Not recommended}

@@ -13,7 +13,12 @@ from pydantic import BaseModel, TypeAdapter
 
 from shared.contracts.schema_names import apply_pinned_names
 from shared.eds.trust import SignaturePolicy
-from shared.texts.commands import get_choice_titles, get_command_field_texts, load_command_texts
+from shared.texts.commands import (
+    find_command_field_text,
+    get_choice_titles,
+    get_command_field_texts,
+    load_command_texts,
+)
 from shared.texts.languages import Language
 from shared.web.available_commands.offer import CandidateCommand
 
@@ -33,15 +38,35 @@ def build_command_form_schema(offer: CandidateCommand, language: Language) -> Js
     all_properties = {**route_properties, **offer.schema}
     for name in all_properties.keys() & {BACKDATING_FIELD, *load_command_texts().commands[offer.name].rare}:
         all_properties[name] = {**all_properties[name], "rare": True}
+    verdicts = _build_verdict_fields(all_properties, offer, language)
+    all_properties |= verdicts
     described = [name for name, field_schema in offer.schema.items() if field_schema.get("required") != []]
     form = {
         "type": "object",
-        "required": list(dict.fromkeys([*schema["required"], *described])),
+        "required": list(dict.fromkeys([*schema["required"], *described, *verdicts])),
         "properties": {
             name: _localize_field(name, field_schema, offer, language) for name, field_schema in all_properties.items()
         },
     }
     return prefill_schema_defaults(form, offer.present_values) if offer.present_values else form
+
+
+def _build_verdict_fields(
+    properties: Mapping[str, JsonSchemaDict], offer: CandidateCommand, language: Language
+) -> dict[str, JsonSchemaDict]:
+    """Return the fields that decide something, each as a choice without a default.
+
+    A missed checkbox or an overlooked default would otherwise decide. The route keeps its default for programs.
+    """
+    verdicts = {}
+    for name, schema in properties.items():
+        text = find_command_field_text(offer.name, offer.field_texts.get(name, name))
+        if text and text.verdict and name not in offer.preset_fields:
+            verdicts[name] = {key: value for key, value in schema.items() if key != "default"}
+            if isinstance(text.verdict, tuple):
+                yes, no = get_choice_titles(text.verdict, language).values()
+                verdicts[name]["oneOf"] = [{"const": True, "title": yes}, {"const": False, "title": no}]
+    return verdicts
 
 
 def prefill_schema_defaults(schema: Mapping[str, Any], entered: Any) -> JsonSchemaDict:

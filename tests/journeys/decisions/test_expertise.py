@@ -3,13 +3,28 @@ versions.
 """
 
 import asyncio
+import json
+import re
 from datetime import datetime, timedelta
+from io import BytesIO
+from uuid import UUID
+from zipfile import ZipFile
 
+import httpx
 import pytest
+from openpyxl import load_workbook
 
+from reglament.client.client import Client
 from reglament.demo.people import EXPERT_USERNAMES
+from reglament.examples.loading import load_example_case
+from services.expertise.draft import ExpertDrafts
+from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
+from tests.browser.plain_page import PlainPage, read_text
+from tests.documents.pdf_text import extract_pdf_text
+from tests.journeys.erasure import erase_applicant, open_path
 from tests.journeys.installation import CASE_SERVICES, Installation, Json
+from tests.journeys.live import watch_cabinet
 from tests.journeys.other_procedures import INNOVATION_ACTS, INNOVATION_PROCEDURE, StepwiseDriver, prepare_case
 from tests.support.variations import variations
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
@@ -19,6 +34,9 @@ EXPERTISE = "/api/expertise/v1"
 COMMISSION = "/api/commission/v1"
 POSITIVE_FINDINGS = {"recommended": True, "words": "Жоба жаңа."}
 NEGATIVE_FINDINGS = {"recommended": False, "words": "Есептеулер қате."}
+LEAD, COLLEAGUE = EXPERT_USERNAMES
+LEAD_NAME, COLLEAGUE_NAME = "Лаура Бекова", "Виктор Цой"
+REGISTER = f"{INTAKE}/register/examinations"
 
 
 def expertise_path(case: StepwiseDriver, *more: str) -> str:
@@ -64,6 +82,27 @@ async def give_opinion(installation: Installation, case: StepwiseDriver, expert:
         expertise_path(case, "opinions"),
         {**POSITIVE_FINDINGS, **build_max_points(case), **other},
     )
+
+
+async def open_page(installation: Installation, reader: Client, path: str) -> PlainPage:
+    cookies = {"session": reader.token, "lang": "en"}
+    transport = httpx.AsyncHTTPTransport(limits=httpx.Limits(max_keepalive_connections=0))
+    http = httpx.AsyncClient(
+        base_url=installation.url, transport=transport, cookies=cookies, follow_redirects=True, timeout=60
+    )
+    page = PlainPage(http)
+    await page.goto(path)
+    return page
+
+
+async def find_register_row(case: StepwiseDriver, handle: str = "institute-head") -> Json | None:
+    rows = (await (await case.stage.get_client(handle)).get(REGISTER, limit=200))["items"]
+    return next((row for row in rows if row["id"] == case.application), None)
+
+
+async def has_task(case: StepwiseDriver, handle: str) -> bool:
+    work = await (await case.stage.get_client(handle)).get("/api/notification/v1/work", limit=200)
+    return case.application in [task["application"] for task in work["items"]]
 
 
 @pytest.fixture(scope="module")
@@ -263,6 +302,9 @@ class TestConflictOfInterest:
         lead = await case.stage.get_client(EXPERT_USERNAMES[0])
         await installation.send_ok(lead, expertise_path(case, "conflicts"), {"reason": "Жоба иесімен туыс."})
         first = case.stage.accounts[EXPERT_USERNAMES[0]]
+        await installation.wait_until_consistent(case.application)
+        assert [expert["answer"] for expert in (await find_register_row(case))["experts"]] == ["recused", "awaited"]
+        assert [await has_task(case, handle) for handle in ("institute-head", LEAD, COLLEAGUE)] == [True, False, True]
         reason_by_reader = {}
         for handle in (*EXPERT_USERNAMES, "institute-head", "head"):
             reason_by_reader[handle] = (await (await case.stage.get_client(handle)).get(expertise_path(case)))[
@@ -308,6 +350,20 @@ class TestFiledConclusion:
         [conclusion] = (await get_expertise(convened))["conclusions"]
         assert (conclusion["number"], conclusion["intact"], conclusion["corrects"]) == (1, True, None)
 
+    async def test_invited_member_reads_the_signed_conclusion_on_the_voting_card(
+        self, installation: Installation, convened: StepwiseDriver
+    ) -> None:
+        page = await open_page(
+            installation, await convened.stage.get_client("member-1"), f"/sittings/{convened.sitting}"
+        )
+        assert "How innovative the project is 10 / 10" in page.read(".conclusion")
+        text = extract_pdf_text(await page.download("a", "The signed conclusion"))
+        assert all(words in text for words in (LEAD_NAME, "Рекомендуется поддержать проект", "Лист подписей"))
+
+    async def test_applicant_cannot_read_the_conclusion_before_the_decision(self, convened: StepwiseDriver) -> None:
+        applicant, path = await convened.get_applicant_client(), f"{EXPERTISE}/applications/{convened.application}"
+        assert await applicant.get(f"{path}/conclusions") == await applicant.get(f"{path}/papers") == []
+
     async def test_applicant_is_told_of_the_examination(self, convened: StepwiseDriver) -> None:
         state = await convened.fetch_case_state("")
         # 5 working days from the receipt, Monday 11 November: 12, 13, 14, 15, Monday 18
@@ -336,3 +392,146 @@ class TestFiledConclusion:
             assert done
             assert done.events[0].step
             assert done.events[0].step.pins == (first["digest"],)
+
+
+class TestInstituteRegister:
+    async def test_register_holds_only_the_cases_whose_file_the_caller_reads(
+        self, installation: Installation, sent: StepwiseDriver, examined: StepwiseDriver
+    ) -> None:
+        unsent = await prepare_case(installation, INNOVATION_PROCEDURE, INNOVATION_ACTS)
+        await unsent.play_until("register")
+        await installation.wait_until_consistent(unsent.application)
+        for handle, listed in (("institute-head", [False, True, True]), (COLLEAGUE, [False, False, True])):
+            client = await sent.stage.get_client(handle)
+            for case, is_listed in zip((unsent, sent, examined), listed, strict=True):
+                found = await installation.send_ok(client, f"{REGISTER}/searches", {"sought": case.applicant.number})
+                assert (bool(await find_register_row(case, handle)), found["total"]) == (is_listed, int(is_listed))
+
+    async def test_export_is_logged(self, installation: Installation, examined: StepwiseDriver) -> None:
+        page = await open_page(installation, await examined.stage.get_client("institute-head"), "/cases")
+        assert "Awaits the conclusion" in page.read_row(f"/cases/{examined.application}")
+        sheet = load_workbook(BytesIO(await page.download("a", "Download for Excel"))).active
+        [row] = [row for row in sheet.values if row[1] == examined.state["number"]]
+        both = f"{LEAD_NAME}; {COLLEAGUE_NAME}"
+        assert row[6:10] == ("Being examined", LEAD_NAME, both, both)
+        pool = installation.system.nodes["intake"].store.pool
+        routes = await pool.fetch("select route from openings where subject = $1", examined.application)
+        assert {REGISTER, f"{REGISTER}/export"} <= {entry["route"] for entry in routes}
+
+
+class TestExpertsWork:
+    """One case goes from a draft to an erasure, and each stage shows who may read what."""
+
+    async def test_expert_works_unseen_by_the_applicant(self, installation: Installation) -> None:
+        case = await play_until_experts_assigned(installation)
+        await installation.wait_until_consistent(case.application)
+        await self.ask_applicant(installation, case)
+        report = await self.draft_and_give_opinion(installation, case)
+        await self.conclude(installation, case)
+        await installation.send_ok(
+            await case.get_applicant_client(), f"{INTAKE}/applications/{case.application}/withdrawal", {}
+        )
+        await installation.wait_until_consistent(case.application)
+        await self.read_everything_as_applicant(installation, case, report)
+        await erase_applicant(installation, case)
+        expertise = installation.system.nodes["expertise"]
+        person = (await installation.load_case("expertise", case.application)).person
+        assert await expertise.store.pool.fetchval("select count(*) from documents where person = $1", person) == 0
+        work = await expertise.begin_unit_of_work()
+        stream = ExpertDrafts.create_id(UUID(case.application), "examine", UUID(case.stage.accounts[COLLEAGUE]))
+        assert (await work.load_aggregate(ExpertDrafts, stream)).drafts["opinion"].content.text is None
+
+    async def ask_applicant(self, installation: Installation, case: StepwiseDriver) -> None:
+        messages, applicant = f"{INTAKE}/applications/{case.application}/messages", await case.get_applicant_client()
+        expert, clerk = await case.stage.get_client(COLLEAGUE), await case.stage.get_client("clerk")
+        await installation.send_refused(
+            applicant, messages, {"text": "-", "with_expert": True}, code="no-conversation-with-expert", status=409
+        )
+        await installation.send_ok(applicant, messages, {"text": "When is the sitting?"})
+        page = await open_page(installation, expert, f"/cases/{case.application}")
+        assert [read_text(button) for button in page.select("#conversation button")] == ["Ask the applicant"]
+        await page.submit({"text": "Is there a patent?"})
+        await installation.send_ok(applicant, messages, {"text": "Yes"})  # as a client that knows nothing of experts
+        assert [m["text"] for m in (await expert.get(messages))["items"]] == ["Is there a patent?", "Yes"]
+        at_counter = await clerk.get(messages)
+        assert ([m["author"] for m in at_counter["items"]], at_counter["unanswered"]) == ([None] * 3, True)
+
+    async def draft_and_give_opinion(self, installation: Installation, case: StepwiseDriver) -> str:
+        expert, head = await case.stage.get_client(COLLEAGUE), await case.stage.get_client("institute-head")
+        page = await open_page(installation, expert, f"/cases/{case.application}/opine")
+        assert page.select("[name=recommended][checked]") == []
+        for field in page.select("[required]"):  # a browser does not check them for a draft
+            del field.attrib["required"]
+        draft = {
+            "comments.novelty": "Half a thought",
+            "report.report.scan": ("r.pdf", make_sample_scan_pdf(COLLEAGUE_NAME)),
+        }
+        await page.press(page.find("[name=keep-draft]"), draft)
+        assert page.read("[name=comments.novelty]") == "Half a thought"
+        seen_by_head = await get_expertise(case)
+        assert (seen_by_head["answered"], seen_by_head["drafts"]) == ([], {})
+        before = await self.count_awaited(head)
+        answers = {f.attrib["name"]: "4" for f in page.select(".expert-criterion [required]") if not f.text}
+        await page.submit({**answers, "recommended": "false", "words": "No market."})
+        await installation.wait_until_consistent(case.application)
+        [opinion], row = (await expert.get(expertise_path(case)))["opinions"], await find_register_row(case)
+        assert (opinion["recommended"], opinion["comments"]["novelty"]) == (False, "Half a thought")
+        assert ([e["answer"] for e in row["experts"]], row["question"]) == (["awaited", "given"], "answered")
+        assert (await self.count_awaited(head), await has_task(case, COLLEAGUE)) == (before - 1, False)
+        report = f"{INTAKE}/applications/{case.application}/documents/{opinion['report'][0]}"
+        readers = [await case.stage.get_client(handle) for handle in (LEAD, "executor", "clerk")]
+        assert [(await open_path(installation, reader, report)).status_code for reader in readers] == [200, 404, 404]
+        await expert.command(expertise_path(case, "draft"), {"of": "opinion", "words": "Second thoughts"}, method="PUT")
+        return report
+
+    async def count_awaited(self, head: Client) -> int:
+        loads = (await head.get(f"{REGISTER}/counts"))["experts"]
+        return next(load["awaited"] for load in loads if load["name"] == COLLEAGUE_NAME)
+
+    async def conclude(self, installation: Installation, case: StepwiseDriver) -> None:
+        await give_opinion(installation, case, LEAD)
+        page = await open_page(installation, await case.stage.get_client(LEAD), f"/cases/{case.application}/conclude")
+        assert page.read(".opinions tbody tr").endswith("mean: 7 4 / 10 Half a thought 10 / 10")
+        answers = {field.attrib["name"]: "6" for field in page.select(".expert-criterion [required]")}
+        await page.submit({**answers, "recommended": "false", "words": "The market is small."})
+        assert "Not recommended The market is small." in page.read(".conclusion")
+        assert "Second thoughts" not in page.read()
+
+    async def read_everything_as_applicant(self, installation: Installation, case: StepwiseDriver, report: str) -> None:
+        applicant, own = await case.get_applicant_client(), f"applications/{case.application}"
+        paths = [f"{INTAKE}/{own}{rest}" for rest in ("", "/messages", "/commands")]
+        paths += [f"{EXPERTISE}/{own}/conclusions", f"{EXPERTISE}/{own}/commands", f"/api/cabinet/v1/{own}"]
+        texts = [(await open_path(installation, applicant, p)).raise_for_status().text for p in paths]
+        for path in (f"/cases/{case.application}", "/account/disclosures"):
+            texts.append((await open_page(installation, applicant, path)).response.text)
+        async with watch_cabinet(installation, applicant.token, application=case.application) as live:
+            texts.append(json.dumps(await live.receive_frame(), ensure_ascii=False))
+        for reader in (applicant, await case.stage.get_client("executor")):  # an official hands the archive over
+            archive = ZipFile(
+                BytesIO((await open_path(installation, reader, f"/cases/{case.application}/file.zip")).content)
+            )
+            texts += [extract_pdf_text(archive.read(name)) for name in archive.namelist() if name.endswith(".pdf")]
+        copy = next(text for text in texts if "Заключение экспертизы" in text and "The market is small." in text)
+        code = re.findall(r"[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{5}", copy)[0]
+        by_code = await installation.http.post(f"{EXPERTISE}/papers/codes/downloads", json={"code": code})
+        texts.append(extract_pdf_text(by_code.content))
+        secrets = [LEAD_NAME, COLLEAGUE_NAME, "Half a thought", *(case.stage.accounts[e] for e in EXPERT_USERNAMES)]
+        assert [secret for secret in secrets if any(secret in text for text in texts)] == []
+        account = str((await installation.load_case("intake", case.application)).person)
+        grants = (
+            AccountRoleGrant(role=Role.APPLICANT),
+            AccountRoleGrant(role=Role.INSTITUTE_HEAD, provider=case.stage.provider_code),
+        )
+        with_role = installation.make_client(account, *grants)
+        closed = (report, expertise_path(case), f"{EXPERTISE}/{own}/conclusions/1/paper")
+        assert [(await open_path(installation, with_role, path)).status_code for path in closed] == [404, 403, 403]
+        assert case.application not in json.dumps(await with_role.get(REGISTER, limit=200))
+
+
+async def test_online_application_is_sent_without_a_field_for_scans(installation: Installation) -> None:
+    _, example = load_example_case(INNOVATION_PROCEDURE, "portal-granted")
+    stage = (await prepare_case(installation, INNOVATION_PROCEDURE, INNOVATION_ACTS)).stage
+    case = StepwiseDriver(stage, example)
+    await case.play_until("check")
+    offers = await (await stage.get_client("executor")).get(f"{INTAKE}/applications/{case.application}/commands")
+    assert [list(offer["form"]["properties"]) for offer in offers if offer["name"] == "send-materials"] == [["at"]]

@@ -17,7 +17,6 @@ from openpyxl import load_workbook
 
 from reglament.client.client import Answered, Client
 from reglament.demo.driver import ExampleCaseDriver
-from services.intake.offices.register import api
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.refusal import DatabaseUnavailable
 from tests.journeys.installation import Installation
@@ -134,7 +133,7 @@ async def test_export_has_typed_cells_and_every_name_is_logged(office: Office) -
 
 
 async def test_export_of_too_many_rows_is_refused(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(api, "MAX_EXPORTED_ROWS", 3)
+    monkeypatch.setattr("services.intake.offices.register.export.MAX_EXPORTED_ROWS", 3)
     with pytest.raises(Answered) as refusal:
         await office.export(office.head)
     assert refusal.value.problem["code"] == "too-many-to-export"

@@ -139,6 +139,7 @@ async def check_documents(installation: Installation, driver: ExampleCaseDriver,
         "receipt",
         *sitting_documents,
         *report_documents,
+        *({"conclusion", "conclusion-copy"} if any(act.do == "examine" for act in example_case.acts) else ()),
         *({"refusal", "notice"} if name == "refused" else RESULT_DOCUMENTS[code]),
     }
 

@@ -20,6 +20,9 @@ from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import CommandRequest, command_request_without_dry_run
 
 ScanUploadCommandRequest = Annotated[CommandRequest, command_request_without_dry_run(*OFFICIAL_ROLES, Role.APPLICANT)]
+CaseScanUploadCommandRequest = Annotated[
+    CommandRequest, command_request_without_dry_run(*OFFICIAL_ROLES, Role.APPLICANT, Role.INSTITUTE_EXPERT)
+]
 
 router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["applications"])
 uploads_router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["documents"])
@@ -68,7 +71,7 @@ async def upload_applicant_scan(
     openapi_extra=declare_upload_size_limit(MAX_DOCUMENT_MEGABYTES),
 )
 async def upload_application_scan(
-    application: UUID, by: ScanUploadCommandRequest, file: UploadFile
+    application: UUID, by: CaseScanUploadCommandRequest, file: UploadFile
 ) -> CommandAcceptedResponse:
     """Upload a scan for an existing application. The response's `id` is its SHA-256 digest. No IIN or BIN is needed."""
     content = await file.read()

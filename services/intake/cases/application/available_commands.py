@@ -81,10 +81,7 @@ def list_available_commands(
         example=example,
         step_kind="assign",
     )
-    scans = _build_field_for_scans_of_paper_documents(case, language)
-    yield CandidateCommand(
-        "send-materials", handlers.send_documents_to_institute, path_params, schema=scans, step_kind="send"
-    )
+    yield _build_send_materials_command(case, language)
     yield CandidateCommand(
         "withdraw", handlers.request_withdrawal, path_params, preset_fields_to_stop_applicant_backdating(caller)
     )
@@ -106,17 +103,18 @@ def _iter_admit_and_refuse_commands(case: Case, language: Language, now: datetim
     yield add_checklist_to_form(refuse, case, language, is_required=False)
 
 
-def _build_field_for_scans_of_paper_documents(case: Case, language: Language) -> dict[str, Any]:
-    """Return the form's field for the scans of documents that exist only on paper, if there are any."""
+def _build_send_materials_command(case: Case, language: Language) -> CandidateCommand:
+    """The form asks for scans only if some documents exist only on paper."""
     paper_only = [d.code for d in corrections.get_current_application_documents(case) if d.digest is None]
-    if not paper_only:
-        return {}
-    return {
-        "scans": {
-            **build_documents_form_schema(case.edition, language, paper_only, paper_only, case),
-            "type": "object",
-        }
-    }
+    scans = build_documents_form_schema(case.edition, language, paper_only, paper_only, case) | {"type": "object"}
+    return CandidateCommand(
+        "send-materials",
+        handlers.send_documents_to_institute,
+        {"application": case.application},
+        schema={"scans": scans} if paper_only else {},
+        omitted_fields=() if paper_only else ("scans",),
+        step_kind="send",
+    )
 
 
 def _iter_correction_password_and_representative_commands(case: Case, language: Language) -> Iterator[CandidateCommand]:

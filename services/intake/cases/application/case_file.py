@@ -87,7 +87,8 @@ def build_correspondence_document(case: Case, specimen: bool) -> PdfDocument:
 def _describe_correspondence_entry(body: MessagePosted | ApplicantObjected | HearingWaived) -> dict[str, Any]:
     match body:
         case MessagePosted():
-            return {"kind": body.sender, "text": body.text.text, "files": 0}
+            kind = "expert" if body.with_expert and body.sender == "office" else body.sender
+            return {"kind": kind, "text": body.text.text, "files": 0}
         case ApplicantObjected():
             return {"kind": "objection", "text": body.text and body.text.text, "files": len(body.scans)}
         case HearingWaived():

@@ -8,6 +8,7 @@ from fastapi import APIRouter, Depends, Request, Response
 from pydantic_core import from_json
 
 from services.intake.access import INTAKE_API_PREFIX, OfficialCaller
+from services.intake.cases.application.expert_reports import can_read_expert_report
 from services.intake.cases.application.findings import load_appeal_options_response
 from services.intake.cases.application.receipt import (
     ApplicationReceiptResponse,
@@ -105,7 +106,9 @@ async def download_scan(request: Request, application: UUID, digest: str, caller
     case = await load_case_with_access_check(request, application, caller)
     if digest in list_digests_of_removed_files(case):
         raise ScanRemoved
-    if digest not in collect_case_scan_digests(case):
+    if digest not in collect_case_scan_digests(case) and not await can_read_expert_report(
+        await get_service_node(request).begin_unit_of_work(), case, caller, digest
+    ):
         raise NotFound
     return await build_scan_download_response(request, case.person, digest)
 

@@ -2,14 +2,19 @@
 
 from collections.abc import Collection
 from dataclasses import replace
+from datetime import datetime
 
+from services.intake.cases.conversation.refusals import NoConversationWithExpert
 from shared.case.case import Case
+from shared.case.conversation import find_last_message_with_expert
+from shared.case.examination import is_examination_under_way, summarize_examination
 from shared.case.people.representation import (
     can_act_for_applicant,
     iter_offices_that_may_read_case,
     require_can_act_for_applicant,
 )
-from shared.contracts.conversation import MessageSender
+from shared.case.refusals import UnknownApplication
+from shared.contracts.conversation import MessagePosted, MessageSender
 from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -31,6 +36,27 @@ def authorize_message_sender(work: UnitOfWork, caller: Caller, case: Case, roles
         require_can_act_for_applicant(case, caller, work.now)
     authorize_involved_official(work, caller, case, roles)
     return "office"
+
+
+def is_message_with_expert(caller: Caller, case: Case, stated: bool | None, now: datetime) -> bool:
+    """Return whether a message is an expert's question or the answer to one, also if its sender has not said so."""
+    if stated is not None:
+        return stated
+    if not can_act_for_applicant(case, caller, now):
+        return caller.has_role(Role.INSTITUTE_EXPERT) and not any(map(caller.has_role, OFFICIAL_ROLES))
+    last = case.get_latest_event(MessagePosted)
+    return last is not None and last.with_expert and last.sender == "office" and is_examination_under_way(case)
+
+
+def authorize_message_with_expert(work: UnitOfWork, caller: Caller, case: Case) -> MessageSender:
+    """Check that one of the case's experts asks, or that the applicant answers. Raise NoConversationWithExpert."""
+    sender = authorize_message_sender(work, caller, case, [Role.INSTITUTE_EXPERT])
+    summary = summarize_examination(case)
+    if sender == "office" and (summary is None or caller.account not in {*summary.experts} - {*summary.recused}):
+        raise UnknownApplication
+    if not (is_examination_under_way(case) and (sender == "office" or find_last_message_with_expert(case))):
+        raise NoConversationWithExpert
+    return sender
 
 
 def authorize_involved_official(

@@ -14,17 +14,19 @@ from services.intake.cases.conversation.schemas import (
     ConversationPresenter,
     ConversationResponse,
 )
+from shared.case.events import CaseEvent
 from shared.case.people.officials import load_names_of_officials
 from shared.case.people.parties import CallerIdentity, require_caller_not_party_to_case
 from shared.case.people.read_access import (
     READER_ROLES_BY_CASE_PART,
     CaseAccessScope,
     CasePart,
+    can_read_case_part,
     require_may_read_case_part,
 )
 from shared.case.people.representation import can_act_for_applicant
 from shared.contracts.conversation import DocumentRemoved, DocumentReplaced, MessagePosted
-from shared.identity.roles import Role
+from shared.identity.roles import INSTITUTE_ROLES, Role
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
 from shared.web.command_request import (
@@ -34,7 +36,7 @@ from shared.web.command_request import (
 from shared.web.language import RequestLanguage
 
 CallerAllowedToReadMessages = Annotated[
-    Caller, Depends(allow_roles(Role.APPLICANT, *READER_ROLES_BY_CASE_PART[CasePart.CONVERSATION]))
+    Caller, Depends(allow_roles(Role.APPLICANT, *READER_ROLES_BY_CASE_PART[CasePart.CONVERSATION], *INSTITUTE_ROLES))
 ]
 CallerAllowedToReadNotes = Annotated[Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.CONVERSATION]))]
 CONVERSATION_EVENT_TYPES = (MessagePosted, DocumentReplaced, DocumentRemoved)
@@ -46,18 +48,29 @@ router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["conversati
 async def list_case_messages(
     request: Request, application: UUID, caller: CallerAllowedToReadMessages, language: RequestLanguage
 ) -> ConversationResponse:
+    """The institute gets only the experts' questions and the answers to them."""
     case, work = (
         await load_case_without_access_check(request, application),
         await begin_unit_of_work_for_reading(request, caller),
     )
     if can_act_for_applicant(case, caller, work.now):
         return ConversationPresenter(case, None, language).build_response()
-    require_may_read_case_part(caller, CasePart.CONVERSATION, CaseAccessScope.from_case(case))
+    scope = CaseAccessScope.from_case(case)
+    reads_all = can_read_case_part(caller, CasePart.CONVERSATION, scope)
+    knows_experts = can_read_case_part(caller, CasePart.EXAMINATION, scope)
+    if not (knows_experts and can_read_case_part(caller, CasePart.FILE, scope)):
+        require_may_read_case_part(caller, CasePart.CONVERSATION, scope)
     entries = [event for event in case.events.values() if isinstance(event.body, CONVERSATION_EVENT_TYPES)]
-    if entries:
+    if entries := [event for event in entries if reads_all or _is_with_expert(event)]:
         await log_data_access(request, caller, [application])
-    officials = await load_names_of_officials(work, {event.author for event in entries if event.author})
-    return ConversationPresenter(case, {a: o.name for a, o in officials.items()}, language).build_response()
+    authors = {event.author for event in entries if event.author and (knows_experts or not _is_with_expert(event))}
+    officials = await load_names_of_officials(work, authors)
+    presenter = ConversationPresenter(case, {a: o.name for a, o in officials.items()}, language)
+    return presenter.build_response() if reads_all else presenter.build_response_for_institute()
+
+
+def _is_with_expert(event: CaseEvent) -> bool:
+    return isinstance(event.body, MessagePosted) and event.body.with_expert
 
 
 @router.get("/{application}/notes", summary="List the officials' notes on the case")

@@ -28,6 +28,11 @@ class PostMessage(Command):
     document: ProcedureDefinedCode | None = Field(
         None, description="Only for officials: the code of a document that the applicant should send again"
     )
+    with_expert: bool | None = Field(
+        None,
+        description="True for an expert's question and for the applicant's answer to it. If omitted, an applicant's "
+        "message that directly follows such a question is its answer",
+    )
 
 
 class ReplaceDocuments(Command):

@@ -48,6 +48,7 @@ class Conversation(Aggregate):
         text: Personal
         document: str | None
         at: datetime
+        with_expert: bool = False
 
     class RequestedDocumentsReceived(Aggregate.Event):
         documents: tuple[StoredFiledDocument, ...]
@@ -72,13 +73,15 @@ class Conversation(Aggregate):
         self.notes: list[Note] = []
         self.unanswered_count = 0
 
-    def post_message(self, sender: MessageSender, text: Personal, document: str | None, at: datetime) -> None:
+    def post_message(
+        self, sender: MessageSender, text: Personal, document: str | None, at: datetime, *, with_expert: bool = False
+    ) -> None:
         """Add a message. Raise OnlyOfficeRequestsDocuments or TooManyUnansweredMessages."""
-        if sender == "applicant" and document:
+        if document and (sender == "applicant" or with_expert):
             raise OnlyOfficeRequestsDocuments
         if sender == "applicant" and self.unanswered_count >= MAX_UNANSWERED_MESSAGES:
             raise TooManyUnansweredMessages(messages=MAX_UNANSWERED_MESSAGES)
-        self._apply_message_added(sender, text, document, at)
+        self._apply_message_added(sender, text, document, at, with_expert)
 
     @staticmethod
     def require_documents_requested(codes: Collection[str], requested: Collection[str]) -> None:
@@ -97,7 +100,9 @@ class Conversation(Aggregate):
         self.notes.append(Note(note, author, text, at))
 
     @event(MessageAdded)
-    def _apply_message_added(self, sender: MessageSender, text: Personal, document: str | None, at: datetime) -> None:
+    def _apply_message_added(
+        self, sender: MessageSender, text: Personal, document: str | None, at: datetime, with_expert: bool
+    ) -> None:
         self.unanswered_count = self.unanswered_count + 1 if sender == "applicant" else 0
 
 

@@ -8,7 +8,12 @@ from services.intake.cases.application.correction_requests import validate_submi
 from services.intake.cases.application.refusals import DocumentsNotUploaded, UnknownDocuments
 from services.intake.cases.application.registration import APPLICATION_FORM_DOCUMENT_CODE
 from services.intake.cases.application.schemas import get_case_version
-from services.intake.cases.conversation.access import authorize_involved_official, authorize_message_sender
+from services.intake.cases.conversation.access import (
+    authorize_involved_official,
+    authorize_message_sender,
+    authorize_message_with_expert,
+    is_message_with_expert,
+)
 from services.intake.cases.conversation.commands import AddNote, PostMessage, ReplaceDocuments
 from services.intake.cases.conversation.domain import Conversation
 from shared.case.annulment import require_no_annulment_request
@@ -28,16 +33,20 @@ router = CommandRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["conver
 @router.command(
     "/{application}/messages",
     "Write to the office or to the applicant",
-    roles=[*OFFICIAL_ROLES, Role.APPLICANT],
+    roles=[*OFFICIAL_ROLES, Role.APPLICANT, Role.INSTITUTE_EXPERT],
     description="Add a message to the case, even after it has ended. A message that asks for a document pauses no "
-    "time limit.",
+    "time limit. An expert can ask the applicant while the examination is under way, and is never named to them.",
 )
 async def post_message(work: UnitOfWork, acting: ActorContext, application: UUID, command: PostMessage) -> str:
     case, conversation = await _load_case_and_conversation(work, acting, application)
-    sender = authorize_message_sender(work, acting.caller, case, OFFICIAL_ROLES)
+    if with_expert := is_message_with_expert(acting.caller, case, command.with_expert, work.now):
+        sender = authorize_message_with_expert(work, acting.caller, case)
+    else:
+        sender = authorize_message_sender(work, acting.caller, case, OFFICIAL_ROLES)
     case.require_not_erased()
     require_no_annulment_request(case)
-    conversation.post_message(sender, Personal(person=case.person, text=command.text), command.document, work.now)
+    text = Personal(person=case.person, text=command.text)
+    conversation.post_message(sender, text, command.document, work.now, with_expert=with_expert)
     if command.document and command.document not in (codes := list_resubmittable_document_codes(case)):
         raise UnknownDocuments(known=submission.get_document_titles(codes, case.edition)).attach_to_field("/document")
     work.save_aggregate(conversation)

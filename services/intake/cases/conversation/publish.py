@@ -18,7 +18,13 @@ def conversation_event_to_integration_events(
         case Conversation.MessageAdded():
             yield (
                 subject,
-                MessagePosted(happened_at=event.at, sender=event.sender, text=event.text, document=event.document),
+                MessagePosted(
+                    happened_at=event.at,
+                    sender=event.sender,
+                    text=event.text,
+                    document=event.document,
+                    with_expert=event.with_expert,
+                ),
             )
         case Conversation.RequestedDocumentsReceived():
             documents = convert_documents_for_integration_event(event.documents)

@@ -4,7 +4,7 @@ from shared.refusal import Forbidden, Refused
 
 
 class OnlyOfficeRequestsDocuments(Forbidden):
-    """An applicant's message cannot ask for a document to be sent again. Only the office can ask for that."""
+    """An applicant's or an expert's message cannot ask for a document to be sent again. Only the office can ask for that."""
 
     field = "/document"
 
@@ -13,6 +13,10 @@ class DocumentNotRequested(Refused):
     """A document can be replaced only after the office has asked for it."""
 
     field = "/documents"
+
+
+class NoConversationWithExpert(Refused):
+    """An expert can ask only while the examination is under way, and the applicant can answer only after a question."""
 
 
 class TooManyUnansweredMessages(Refused):

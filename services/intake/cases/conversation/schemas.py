@@ -30,7 +30,8 @@ class ConversationEntry(BaseModel):
     id: UUID
     sender: MessageSender = Field(alias="from")
     author: str | None = Field(
-        description="The name of the representative or the official who wrote; only officials get an official's"
+        description="The name of the representative or the official who wrote; only officials get an official's, "
+        "and only those who may read the examination get an expert's"
     )
     at: AwareDatetime
     position: int = Field(description="Orders the messages and the changes of documents among each other")
@@ -40,6 +41,7 @@ class CaseMessageResponse(ConversationEntry):
     text: PersonalText
     document: str | None = Field(description="The code of a document that the office asks for")
     document_title: str | None
+    with_expert: bool = Field(description="An expert's question, or the applicant's answer to one")
 
 
 class DocumentChangeResponse(ConversationEntry):
@@ -102,9 +104,24 @@ class ConversationPresenter:
             language=fields["applicant.language"] or None,
         )
 
+    def build_response_for_institute(self) -> ConversationResponse:
+        """Return only the experts' questions and the answers to them."""
+        messages = [
+            self._build_message_response(e, body) for e, body in list_case_messages(self._case) if body.with_expert
+        ]
+        language = get_corrected_registration_fields(self._case)["applicant.language"]
+        return ConversationResponse(
+            items=messages, changes=[], requested=[], unanswered=False, language=language or None
+        )
+
     def _build_message_response(self, event: CaseEvent, body: MessagePosted) -> CaseMessageResponse:
         title = body.document and self._get_document_title(body.document)
-        content = {"text": body.text.text, "document": body.document, "document_title": title}
+        content = {
+            "text": body.text.text,
+            "document": body.document,
+            "document_title": title,
+            "with_expert": body.with_expert,
+        }
         return CaseMessageResponse.model_validate(self._describe_sender_and_time(event, body.sender) | content)
 
     def _build_document_change_response(

@@ -3,7 +3,6 @@
 from typing import Annotated
 
 from fastapi import APIRouter, Depends, Query, Request, Response
-from fastapi.responses import StreamingResponse
 
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.offices.register import projections
@@ -14,16 +13,13 @@ from services.intake.offices.register.commands import (
     SearchRegister,
     SortedRegisterFilters,
 )
-from services.intake.offices.register.export import MAX_EXPORTED_ROWS, stream_case_register_as_xlsx
+from services.intake.offices.register.export import MAX_EXPORTED_ROWS, OFFICE_REGISTER_LAYOUT, export_matching_cases
 from services.intake.offices.register.filters import (
     CallerAllowedToReadRegister,
     RegisterFilters,
     RegisterSqlCondition,
     build_case_register_sql_condition,
-    format_readable_cases_sql,
 )
-from services.intake.offices.register.refusals import TooManyToExport
-from services.intake.offices.register.rows import SORT_KEY_FOR_ERASED_NAME
 from services.intake.offices.register.schemas import (
     RegisterChoices,
     RegisterCounts,
@@ -116,18 +112,9 @@ async def export_register(
     """Download the matching cases as XLSX. Each named applicant is recorded in the access log before the download starts."""
     work = await begin_unit_of_work_for_reading(request, caller)
     predicate = await build_case_register_sql_condition(work, caller, asked)
-    if (found := await projections.count_cases_matching_filters(work.store, predicate)) > MAX_EXPORTED_ROWS:
-        raise TooManyToExport(found=found, most=MAX_EXPORTED_ROWS)
-    readable_sql = await format_readable_cases_sql(work, caller, CasePart.SUMMARY, predicate)
-    named_sql = f"{readable_sql} and name_key <> {predicate.bind(SORT_KEY_FOR_ERASED_NAME)}"
-    matched, named = await projections.fetch_ids_of_matching_cases(
-        work.store, predicate, _choose_permitted_sort_order(caller, asked), named_sql
-    )
-    await log_data_access(request, caller, named)
-    return StreamingResponse(
-        stream_case_register_as_xlsx(work, caller, matched, language),
-        media_type=XLSX_MEDIA_TYPE,
-        headers={"Content-Disposition": "attachment; filename=register.xlsx"},
+    sort = _choose_permitted_sort_order(caller, asked)
+    return await export_matching_cases(
+        request, work, caller, predicate, sort, OFFICE_REGISTER_LAYOUT, language, CasePart.SUMMARY
     )
 
 

@@ -1,22 +1,37 @@
-"""Writes the register as an XLSX workbook while it is being sent, one small batch of rows at a time."""
+"""Writes a register as an XLSX workbook while it is being sent, one small batch of rows at a time."""
 
-from collections.abc import AsyncIterator, Sequence
+from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
 from contextlib import closing
 from decimal import Decimal
+from typing import NamedTuple
 
+from fastapi import Request, Response
+from fastapi.responses import StreamingResponse
 from openpyxl import Workbook
 from openpyxl.utils import get_column_letter
 from openpyxl.worksheet.properties import PageSetupProperties
 
-from services.intake.offices.register.projections import fetch_rows_by_id
+from services.intake.offices.register.commands import RegisterSort
+from services.intake.offices.register.filters import RegisterSqlCondition, format_readable_cases_sql
+from services.intake.offices.register.projections import (
+    count_cases_matching_filters,
+    fetch_ids_of_matching_cases,
+    fetch_rows_by_id,
+)
+from services.intake.offices.register.refusals import TooManyToExport
+from services.intake.offices.register.rows import SORT_KEY_FOR_ERASED_NAME
 from services.intake.offices.register.schemas import RegisterRow, build_register_row_responses
+from shared.case.people.read_access import CasePart
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.tables.xlsx import new_workbook, set_column_widths, write_row
+from shared.kernel.store.event_store import EventRow
+from shared.tables.xlsx import XLSX_MEDIA_TYPE, new_workbook, set_column_widths, write_row
 from shared.tables.xlsx_stream import StreamedCellValue, StreamingXlsxWriter
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code, load_display_names
+from shared.web.command_request import log_data_access
 
+RowCells = tuple[StreamedCellValue, ...]
 MAX_EXPORTED_ROWS = 20_000
 EXPORTED_ROWS_PER_BATCH = 100
 """The number of rows written at a time. It is small, so that writing a batch blocks other requests only for milliseconds."""
@@ -36,31 +51,79 @@ COLUMN_WIDTHS = {
 }
 
 
-async def stream_case_register_as_xlsx(
-    work: UnitOfWork, reader: Caller, applications: Sequence[str], language: Language
+class RegisterLayout(NamedTuple):
+    """How one register is exported. `title` and the columns' keys name texts in `shared/texts/names/register.yaml`."""
+
+    title: str
+    column_widths: Mapping[str, int]
+    build_cells: Callable[[UnitOfWork, Caller, Sequence[EventRow], Language], Awaitable[list[RowCells]]]
+
+
+async def export_matching_cases(
+    request: Request,
+    work: UnitOfWork,
+    caller: Caller,
+    predicate: RegisterSqlCondition,
+    sort: RegisterSort,
+    layout: RegisterLayout,
+    language: Language,
+    part_with_names: CasePart | None,
+) -> Response:
+    """Log each named applicant, and then stream the workbook. Raise TooManyToExport.
+
+    `part_with_names` is the part that the caller must read to get a name, or None if every row has one.
+    """
+    if (found := await count_cases_matching_filters(work.store, predicate)) > MAX_EXPORTED_ROWS:
+        raise TooManyToExport(found=found, most=MAX_EXPORTED_ROWS)
+    readable_sql = (
+        await format_readable_cases_sql(work, caller, part_with_names, predicate) if part_with_names else "true"
+    )
+    named_sql = f"{readable_sql} and name_key <> {predicate.bind(SORT_KEY_FOR_ERASED_NAME)}"
+    matched, named = await fetch_ids_of_matching_cases(work.store, predicate, sort, named_sql)
+    await log_data_access(request, caller, named)
+    return StreamingResponse(
+        _stream_workbook(work, caller, predicate.table, matched, layout, language),
+        media_type=XLSX_MEDIA_TYPE,
+        headers={"Content-Disposition": "attachment; filename=register.xlsx"},
+    )
+
+
+async def _stream_workbook(
+    work: UnitOfWork,
+    reader: Caller,
+    table: str,
+    applications: Sequence[str],
+    layout: RegisterLayout,
+    language: Language,
 ) -> AsyncIterator[bytes]:
-    """Yield the bytes of a workbook with these cases. No database connection is held between batches."""
-    with closing(StreamingXlsxWriter(_build_empty_workbook(len(applications), language))) as stream:
+    """No database connection is held between batches."""
+    with closing(StreamingXlsxWriter(_build_empty_workbook(layout, len(applications), language))) as stream:
         for start in range(0, len(applications), EXPORTED_ROWS_PER_BATCH):
-            rows = await fetch_rows_by_id(work.store, applications[start : start + EXPORTED_ROWS_PER_BATCH])
-            items = await build_register_row_responses(work, reader, rows, language)
-            yield stream.append_rows(_build_spreadsheet_cells_for_case(item, language) for item in items)
+            rows = await fetch_rows_by_id(work.store, table, applications[start : start + EXPORTED_ROWS_PER_BATCH])
+            yield stream.append_rows(await layout.build_cells(work, reader, rows, language))
         yield stream.finish()
 
 
-def _build_empty_workbook(row_count: int, language: Language) -> Workbook:
-    book = new_workbook()
-    sheet = book.create_sheet(get_display_name_for_code("register", "title", language))
-    set_column_widths(sheet, *COLUMN_WIDTHS.values())
-    write_row(sheet, 1, [get_display_name_for_code("register", name, language) for name in COLUMN_WIDTHS], bold=True)
+def _build_empty_workbook(layout: RegisterLayout, row_count: int, language: Language) -> Workbook:
+    book, widths = new_workbook(), layout.column_widths
+    sheet = book.create_sheet(get_display_name_for_code("register", layout.title, language))
+    set_column_widths(sheet, *widths.values())
+    write_row(sheet, 1, [get_display_name_for_code("register", name, language) for name in widths], bold=True)
     sheet.freeze_panes, sheet.print_title_rows = "B2", "1:1"
-    sheet.auto_filter.ref = f"A1:{get_column_letter(len(COLUMN_WIDTHS))}{row_count + 1}"
+    sheet.auto_filter.ref = f"A1:{get_column_letter(len(widths))}{row_count + 1}"
     sheet.sheet_properties.pageSetUpPr = PageSetupProperties(fitToPage=True)
     sheet.page_setup.orientation, sheet.page_setup.fitToHeight = "landscape", 0
     return book
 
 
-def _build_spreadsheet_cells_for_case(row: RegisterRow, language: Language) -> tuple[StreamedCellValue, ...]:
+async def _build_cells_for_cases(
+    work: UnitOfWork, reader: Caller, rows: Sequence[EventRow], language: Language
+) -> list[RowCells]:
+    items = await build_register_row_responses(work, reader, rows, language)
+    return [_build_spreadsheet_cells_for_case(item, language) for item in items]
+
+
+def _build_spreadsheet_cells_for_case(row: RegisterRow, language: Language) -> RowCells:
     return (
         row.applicant or "",
         row.number,
@@ -88,3 +151,6 @@ def _describe_case_status(row: RegisterRow, language: Language) -> str:
     texts = load_display_names("register")
     remarks = (texts[name].render(language, {"number": row.anew_of or ""}) for name, value in applies.items() if value)
     return "; ".join([row.titles.step or row.titles.outcome, *remarks])
+
+
+OFFICE_REGISTER_LAYOUT = RegisterLayout("title", COLUMN_WIDTHS, _build_cells_for_cases)

@@ -93,7 +93,7 @@ class RegisterFilters(PeriodAndServiceFilters):
 
 @dataclass(slots=True)
 class RegisterSqlCondition:
-    """A condition on the rows of `views.register`, with its query parameters.
+    """A condition on the rows of a register's `table`, with its query parameters.
 
     - `scope_sql` selects the cases that the caller may read, and `conditions` are the filters.
     - `receipt_bounds` repeat the period filter as limits on `received_at`, so that the index scan can skip newer cases.
@@ -106,6 +106,7 @@ class RegisterSqlCondition:
     scope_sql: str = "true"
     receipt_bounds: list[str] = field(default_factory=list)
     has_search: bool = False
+    table: str = "views.register"
 
     @property
     def sql(self) -> str:

@@ -112,21 +112,21 @@ SORT_ORDERS: dict[RegisterSort, SortOrder] = {
 JOIN_CASE_NUMBER_NAME_AND_TITLE_SQL = """join lateral (
   select number, applicant, about from views.applications a where (a.subject, a.office) = (r.subject, r.provider) limit 1
 ) texts on true"""
-SELECT_PAGE_SQL = f"""with matched as {{materialized}} (select * from views.register where {{matches}})
+SELECT_PAGE_SQL = f"""with matched as {{materialized}} (select * from {{table}} where {{matches}})
 select total, page.* from (select count(*) as total from matched) counted
 left join (
   select * from (select *, {{key}} as sort_key from matched where {{on_page}} order by {{order}} limit {{limit}}) r
   {JOIN_CASE_NUMBER_NAME_AND_TITLE_SQL}
 ) page on true order by sort_key {{direction}}, subject {{direction}}"""
 SELECT_ROWS_BY_ID_SQL = f"""select r.*, texts.* from unnest($1::text[]) with ordinality asked(subject, place)
-join views.register r using (subject) {JOIN_CASE_NUMBER_NAME_AND_TITLE_SQL} order by place"""
+join {{table}} r using (subject) {JOIN_CASE_NUMBER_NAME_AND_TITLE_SQL} order by place"""
 COUNT_SQL = """select outcome as name, count(*) from views.register where {matches} group by outcome
 union all select 'overdue', count(*) from views.register where {matches} and {overdue}
 union all select 'late', count(*) from views.register where {matches} and {late}
 union all select 'unanswered', count(*) from views.register where {matches} and unanswered
 union all select 'in_hearing', count(*) from views.register where {matches} and refuse_from is not null"""
 SELECT_IDS_SQL = """select array_agg(subject order by {order}) as matched,
-  array_agg(subject) filter (where {named}) as named from views.register where {matches}"""
+  array_agg(subject) filter (where {named}) as named from {table} where {matches}"""
 SEARCH_CONDITION_SQL = """subject = any(array(
   with found as materialized (select subject from views.applications where {found} and office = provider)
   select subject from found
@@ -161,6 +161,7 @@ async def fetch_register_page(
     after_cursor = _format_after_cursor_sql(bound, sort, cursor) if cursor else "true"
     statement = SELECT_PAGE_SQL.format(
         materialized="materialized" if predicate.has_search else "not materialized",
+        table=predicate.table,
         matches=predicate.sql,
         on_page=" and ".join([after_cursor, *predicate.receipt_bounds]),
         key=order.key_sql,
@@ -183,7 +184,7 @@ def _format_after_cursor_sql(predicate: RegisterSqlCondition, sort: RegisterSort
     order = SORT_ORDERS[sort]
     if sort == "applicant":
         subject = predicate.bind(str(decode_cursor(cursor, tuple[UUID])[0]))
-        key = f"(select name_key from views.register where subject = {subject} and {predicate.scope_sql})"
+        key = f"(select name_key from {predicate.table} where subject = {subject} and {predicate.scope_sql})"
     else:
         instant, application = decode_cursor(cursor, tuple[AwareDatetime, UUID])
         key, subject = f"{predicate.bind(instant.isoformat())}::text::timestamptz", predicate.bind(str(application))
@@ -204,7 +205,7 @@ async def count_cases_by_status(store: EventStore, predicate: RegisterSqlConditi
 
 async def count_cases_matching_filters(store: EventStore, predicate: RegisterSqlCondition) -> int:
     return int(
-        await store.pool.fetchval(f"select count(*) from views.register where {predicate.sql}", *predicate.params)
+        await store.pool.fetchval(f"select count(*) from {predicate.table} where {predicate.sql}", *predicate.params)
     )
 
 
@@ -215,13 +216,15 @@ async def fetch_ids_of_matching_cases(
 
     `named_sql` selects the cases whose applicant's name will be shown, which the caller must write to the access log.
     """
-    statement = SELECT_IDS_SQL.format(order=SORT_ORDERS[sort].sql, named=named_sql, matches=predicate.sql)
+    statement = SELECT_IDS_SQL.format(
+        table=predicate.table, order=SORT_ORDERS[sort].sql, named=named_sql, matches=predicate.sql
+    )
     [row] = await store.pool.fetch(statement, *predicate.params)
     return row["matched"] or [], row["named"] or []
 
 
-async def fetch_rows_by_id(store: EventStore, applications: Sequence[str]) -> list[EventRow]:
-    return await store.pool.fetch(SELECT_ROWS_BY_ID_SQL, applications)
+async def fetch_rows_by_id(store: EventStore, table: str, applications: Sequence[str]) -> list[EventRow]:
+    return await store.pool.fetch(SELECT_ROWS_BY_ID_SQL.format(table=table), applications)
 
 
 async def list_executors(store: EventStore, providers: Sequence[str]) -> list[UUID]:

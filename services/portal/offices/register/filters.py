@@ -45,6 +45,12 @@ def read_filters(query: Mapping[str, str]) -> dict[str, str]:
     return {name: query[name] for name in FILTER_NAMES if query.get(name)}
 
 
+def read_first_position(query: Mapping[str, str]) -> int:
+    """Return the place of the page's first row among all matching cases."""
+    start = query.get("start", "")
+    return int(start) if query.get("cursor") and start.isdecimal() and len(start) < 10 else 1
+
+
 def is_period_valid(filters: Mapping[str, str]) -> bool:
     try:
         days = [date.fromisoformat(filters[name]) for name in ("from", "to") if name in filters]

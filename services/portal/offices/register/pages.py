@@ -16,6 +16,7 @@ from services.portal.offices.register.filters import (
     find_current_tab,
     is_period_valid,
     read_filters,
+    read_first_position,
 )
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 
@@ -33,15 +34,17 @@ The text may name a person, so it is never put in a URL.
 
 async def register_page(visit: PortalRequestContext) -> Response:
     query = visit.request.query_params
+    if visit.works_at_institute and not (visit.handles_cases or visit.can_audit):
+        return visit.redirect("/examinations")
     if visit.request.method == "POST":
-        return await _handle_search(visit)
+        return await handle_search(visit)
     if "number" in query:
         return await _open_application_by_number(visit, query["number"].strip())
-    asked, search_text = read_filters(query), _read_search_text(visit)
+    asked, search_text = read_filters(query), read_search_text(visit)
     has_valid_period = is_period_valid(asked)
     filters = asked if has_valid_period else {name: asked[name] for name in asked.keys() - {"from", "to"}}
     found, counts, choices = await asyncio.gather(
-        _fetch_page_of_registered_cases(
+        fetch_page_of_registered_cases(
             visit, search_text, {**filters, "cursor": query.get("cursor"), "limit": ROWS_PER_PAGE}
         ),
         _fetch_counts_per_tab(visit, search_text, filters),
@@ -49,7 +52,7 @@ async def register_page(visit: PortalRequestContext) -> Response:
     )
     if search_text and found["total"] == 1 and set(query) == {"search"}:
         return visit.redirect(f"/cases/{found['items'][0]['id']}")
-    tab, start = find_current_tab(filters), query.get("start", "")
+    tab = find_current_tab(filters)
     return visit.render_page(
         "offices/register/register.html",
         200 if has_valid_period else 422,
@@ -57,7 +60,7 @@ async def register_page(visit: PortalRequestContext) -> Response:
         has_valid_period=has_valid_period,
         sought=search_text,
         found=found,
-        first_position=int(start) if query.get("cursor") and start.isdecimal() and len(start) < 10 else 1,
+        first_position=read_first_position(query),
         counts=counts,
         choices=choices,
         tabs=FILTER_BY_TAB,
@@ -68,18 +71,18 @@ async def register_page(visit: PortalRequestContext) -> Response:
 
 async def printed_register_page(visit: PortalRequestContext) -> Response:
     """Show all applications that match the filters on one page, laid out for printing in landscape."""
-    filters, search_text = read_filters(visit.request.query_params), _read_search_text(visit)
+    filters, search_text = read_filters(visit.request.query_params), read_search_text(visit)
     if not is_period_valid(filters):
         return visit.render_page("problem.html", 422, problem=visit.build_portal_error("register-wrong-period"))
     page, choices = await asyncio.gather(
-        _fetch_page_of_registered_cases(visit, search_text, {**filters, "limit": 1}),
+        fetch_page_of_registered_cases(visit, search_text, {**filters, "limit": 1}),
         visit.api.get(f"{CASE_REGISTER_API_PATH}/choices"),
     )
     if page["total"] > MAX_PRINTED_ROWS:
         return visit.render_page("problem.html", 422, problem=visit.build_portal_error("register-too-long"))
     rows = page["items"]
     while cursor := page["next"]:
-        page = await _fetch_page_of_registered_cases(
+        page = await fetch_page_of_registered_cases(
             visit, search_text, {**filters, "cursor": cursor, "limit": ROWS_PER_PRINT_REQUEST}
         )
         rows += page["items"]
@@ -100,21 +103,19 @@ async def download_register(visit: PortalRequestContext) -> Response:
     )
 
 
-def _read_search_text(visit: PortalRequestContext) -> str:
+def read_search_text(visit: PortalRequestContext) -> str:
     return visit.read_encrypted_cookie(SEARCH_TEXT_COOKIE) if "search" in visit.request.query_params else ""
 
 
-async def _fetch_page_of_registered_cases(
-    visit: PortalRequestContext, search_text: str, filters: Mapping[str, Any]
+async def fetch_page_of_registered_cases(
+    visit: PortalRequestContext, search_text: str, filters: Mapping[str, Any], api_path: str = CASE_REGISTER_API_PATH
 ) -> dict[str, Any]:
-    """Fetch one page of the register. If the search text is invalid, return an empty page with the problem."""
+    """Fetch one page of a register. If the search text is invalid, return an empty page with the problem."""
     params = {name: value for name, value in filters.items() if value}
     if not search_text:
-        return dict(await visit.api.get(CASE_REGISTER_API_PATH, **params))
+        return dict(await visit.api.get(api_path, **params))
     try:
-        response = await visit.api.send_request(
-            "POST", f"{CASE_REGISTER_API_PATH}/searches", json={"sought": search_text, **params}
-        )
+        response = await visit.api.send_request("POST", f"{api_path}/searches", json={"sought": search_text, **params})
     except ApiError as problem:
         if problem.status != 422:
             raise
@@ -130,13 +131,13 @@ async def _fetch_counts_per_tab(visit: PortalRequestContext, search_text: str, f
     return await visit.api.get(f"{CASE_REGISTER_API_PATH}/counts", **shared_filters)
 
 
-async def _handle_search(visit: PortalRequestContext) -> Response:
+async def handle_search(visit: PortalRequestContext) -> Response:
     """Redirect to the list of results, which leads on to the application if exactly one matches."""
     search_text = (await visit.read_form()).get("sought", "").strip()[:200]
     if not search_text:
-        return visit.redirect("/cases")
+        return visit.redirect(visit.request.url.path)
     visit.set_encrypted_cookie(SEARCH_TEXT_COOKIE, search_text)
-    return visit.redirect("/cases", search="1")
+    return visit.redirect(visit.request.url.path, search="1")
 
 
 async def _open_application_by_number(visit: PortalRequestContext, number: str) -> Response:

@@ -1,0 +1,62 @@
+"""Fetches a case's examination and conclusions, for the case's page and for a member's voting card."""
+
+import asyncio
+from collections.abc import Mapping, Sequence
+from typing import NamedTuple
+
+from starlette.responses import Response
+
+from services.portal.api_client import ApiError, none_if_forbidden_or_not_found
+from services.portal.outages import none_if_service_down
+from services.portal.visit import PortalRequestContext
+
+EXPERTISE_API_PATH = "/api/expertise/v1"
+CONCLUSION_DOCUMENT_KINDS = ("conclusion", "conclusion-copy")
+JsonObject = Mapping[str, object]
+
+
+class CaseExpertise(NamedTuple):
+    """What this user may read of a case's expertise. `examination` holds the experts and their opinions."""
+
+    examination: JsonObject | None
+    conclusions: Sequence[JsonObject]
+
+
+async def fetch_case_expertise(
+    visit: PortalRequestContext, application: str, papers: Sequence[JsonObject]
+) -> CaseExpertise:
+    """Most cases have no expertise. Outside the institute, ask for it only if a conclusion is among the case's `papers`."""
+    if not any(paper["kind"] in CONCLUSION_DOCUMENT_KINDS for paper in papers):
+        return CaseExpertise(await fetch_examination(visit, application) if visit.works_at_institute else None, [])
+    return CaseExpertise(
+        *await asyncio.gather(fetch_examination(visit, application), _fetch_conclusions(visit, application))
+    )
+
+
+async def fetch_examination(visit: PortalRequestContext, application: str) -> JsonObject | None:
+    if not (visit.works_at_institute or {"executor", "head", "auditor"} & set(visit.roles)):
+        return None
+    return await none_if_forbidden_or_not_found(visit.api.get(f"{EXPERTISE_API_PATH}/expertises/{application}"))
+
+
+async def add_details_to_conclusions(
+    visit: PortalRequestContext, application: str, versions: Sequence[JsonObject]
+) -> list[JsonObject]:
+    """Add criteria and documents, as `details`, to the versions that a sitting knows. A vote goes on if expertise is down."""
+    found = await none_if_service_down(_fetch_conclusions(visit, application)) if versions else None
+    details_by_digest = {conclusion["digest"]: conclusion for conclusion in found or ()}
+    return [{**version, "details": details_by_digest.get(version["digest"])} for version in versions]
+
+
+async def download_conclusion(visit: PortalRequestContext) -> Response:
+    """Return a version of the conclusion as this user may read it: signed, or as a copy without names."""
+    params = visit.request.path_params
+    for conclusion in await _fetch_conclusions(visit, str(params["application"])):
+        if conclusion["position"] == params["position"]:
+            return await visit.proxy_file_download(str(conclusion["href"]))
+    raise ApiError(404, {})
+
+
+async def _fetch_conclusions(visit: PortalRequestContext, application: str) -> Sequence[JsonObject]:
+    path = f"{EXPERTISE_API_PATH}/applications/{application}/conclusions"
+    return await none_if_forbidden_or_not_found(visit.api.get(path)) or []

@@ -1,0 +1,44 @@
+"""What the institute's forms need beyond a command's generic form: the colleagues' work beside it, and a draft."""
+
+import asyncio
+from collections.abc import Mapping
+from uuid import uuid4
+
+from starlette.responses import JSONResponse, Response
+
+from services.portal.cases.conversation import fetch_conversation
+from services.portal.cases.examination import EXPERTISE_API_PATH, fetch_examination
+from services.portal.expertise.register import EXAMINATION_REGISTER_API_PATH
+from services.portal.visit import PortalRequestContext
+
+DRAFT_KIND_BY_COMMAND = {"opine": "opinion", "conclude": "conclusion"}
+DRAFTED_FIELDS = ("points", "comments", "recommended", "words", "report")
+FINDINGS_COMMANDS = (*DRAFT_KIND_BY_COMMAND, "correct-conclusion")
+STAFFING_COMMANDS = ("name-experts", "replace-expert")
+FORM_TEMPLATE_BY_COMMAND = {
+    **dict.fromkeys(FINDINGS_COMMANDS, "expertise/findings_form.html"),
+    **dict.fromkeys(STAFFING_COMMANDS, "expertise/staffing_form.html"),
+}
+
+
+async def fetch_institute_form_context(
+    visit: PortalRequestContext, command: str, application: str
+) -> dict[str, object]:
+    if command in STAFFING_COMMANDS:
+        return {"workloads": (await visit.api.get(f"{EXAMINATION_REGISTER_API_PATH}/counts"))["experts"]}
+    if command not in FINDINGS_COMMANDS:
+        return {}
+    examination, conversation = await asyncio.gather(
+        fetch_examination(visit, application), fetch_conversation(visit, application)
+    )
+    return {"examination": examination, "conversation": conversation, "draft_kind": DRAFT_KIND_BY_COMMAND.get(command)}
+
+
+async def keep_draft(visit: PortalRequestContext, command: str, body: Mapping[str, object]) -> Response:
+    """Keep a form's values as the expert's draft. The page's script, which saves by itself, gets JSON."""
+    draft = {"of": DRAFT_KIND_BY_COMMAND[command], **{name: body[name] for name in DRAFTED_FIELDS if name in body}}
+    path = f"{EXPERTISE_API_PATH}/expertises/{visit.request.path_params['application']}/draft"
+    await visit.api.send_command("PUT", path, uuid4().hex, json=draft)
+    if "autosave" in visit.request.query_params:
+        return JSONResponse({})
+    return visit.redirect_with_message(visit.translate("expert-draft-kept"), visit.request.url.path)
