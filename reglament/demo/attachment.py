@@ -8,6 +8,7 @@ from fastapi import APIRouter, Depends, FastAPI, WebSocket
 from reglament.demo import ncalayer
 from reglament.demo.api import build_demo_router
 from reglament.demo.certificate_authority import DemoCertificateAuthority
+from reglament.demo.clock_reservation import ReserveDemoClock
 from reglament.demo.demonstration import DemoSession
 from reglament.demo.filling.jobs import FillingJobs
 from reglament.demo.legal_clock import DemoClockTime
@@ -65,8 +66,13 @@ def _build_clock_router(prefix: str, clock: DemonstrationClock, jobs: FillingJob
 
     @router.put("/clock", name="move", summary="Set the legal time, forwards or backwards", dependencies=operators)
     async def set_demo_clock_time(to: DemoClockTime) -> DemoClockTime:
-        jobs.allow_clock_change()
+        jobs.require_no_job_has_clock()
         await clock.set_time(to.now)
         return DemoClockTime(now=await clock.now())
+
+    @router.put("/clock/reservation", name="reserve", summary="Keep stories from starting", dependencies=operators)
+    async def reserve_demo_clock(command: ReserveDemoClock) -> ReserveDemoClock:
+        jobs.reservation.reserve(command.seconds)
+        return command
 
     return router

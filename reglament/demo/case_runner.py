@@ -7,6 +7,7 @@ from typing import Any
 
 from reglament.client.client import Client
 from reglament.client.connection import opened
+from reglament.demo.clock_reservation import reserve_demo_clock
 from reglament.demo.driver import CaseStateCallback, ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
 from reglament.examples.format import (
@@ -43,7 +44,7 @@ async def run_example_case(
     Raises Answered if the API returns an error.
     """
     started_at = time.monotonic()
-    async with opened(url, 30) as http:
+    async with opened(url, 30) as http, reserve_demo_clock(Client(http, token)):
         stage = await DemoEnvironment(http, Client(http, token), published).prepare_for_case(example_case)
         driver = ExampleCaseDriver(stage, example_case, on_state, by_certificate=by_certificate)
         state = await driver.play_all_actions()

@@ -60,7 +60,7 @@ class DemoSession:
     clock: DemonstrationClock
     jobs: FillingJobs
     filler: OfficeFiller = field(init=False)
-    plays: ExampleCasePlaybackRegistry = field(default_factory=ExampleCasePlaybackRegistry)
+    plays: ExampleCasePlaybackRegistry = field(init=False)
     _is_seeded: bool = False
     _accounts_by_story: dict[StoryWithOffice, dict[str, str]] = field(default_factory=dict)
     _tokens_by_iin: dict[str, tuple[str, float]] = field(default_factory=dict)
@@ -70,6 +70,7 @@ class DemoSession:
 
     def __post_init__(self) -> None:
         self.filler = OfficeFiller(self.clock, self.jobs)
+        self.plays = ExampleCasePlaybackRegistry(self.jobs.reservation)
 
     @asynccontextmanager
     async def operator_client(self, address: str, language: Language) -> AsyncIterator[Client]:

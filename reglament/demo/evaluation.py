@@ -14,6 +14,7 @@ from zoneinfo import ZoneInfo
 
 from reglament.client.client import PATIENCE, Client
 from reglament.client.connection import NotServing, opened
+from reglament.demo.clock_reservation import reserve_demo_clock
 from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
 from reglament.examples.loading import UnknownExampleCase
 from services.scoring.sheet.edition import ScoringRulesEdition, load_installed_scoring_rules_editions
@@ -122,7 +123,7 @@ async def run_sample_evaluation(
     Raises Answered if the API returns an error.
     """
     started_at = time.monotonic()
-    async with opened(url, 120) as http:
+    async with opened(url, 120) as http, reserve_demo_clock(Client(http, token)):
         story = EvaluationScenario(Client(http, token), sample, on_progress)
         result = await story.run_evaluation()
     return {**result, "seconds": round(time.monotonic() - started_at, 2)}

@@ -8,6 +8,7 @@ from uuid import UUID, uuid4
 
 from reglament.client.client import Answered, Client
 from reglament.demo.action_labels import get_action_title
+from reglament.demo.clock_reservation import ClockReservation
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
 from reglament.demo.people import DEMO_APPLICANT, DemoUser
@@ -39,7 +40,7 @@ class AnotherExampleCaseAlreadyPlaying(Refused, code="case-under-way"):
 def describe_api_error(error: Exception) -> str:
     """Return the API's explanation of an error, or an empty string if the error did not come from an API response."""
     problem = error.problem if isinstance(error, Answered) else {}
-    return " ".join(problem[key] for key in ("title", "detail", "fix") if problem.get(key))
+    return " ".join(f"{problem[key].rstrip('.')}." for key in ("title", "detail", "fix") if problem.get(key))
 
 
 class ExampleCasePlaybackDriver(ExampleCaseDriver):
@@ -91,8 +92,8 @@ class ExampleCasePlayback:
         """Return the person who has this demo user's part in the run."""
         return replace(role, handle=self.applicant_username) if role == DEMO_APPLICANT else role
 
-    def start(self, operator: OperatorClientContextManager) -> None:
-        self._task = asyncio.create_task(self._play_example_case(operator))
+    def start(self, operator: OperatorClientContextManager, reservation: ClockReservation) -> None:
+        self._task = asyncio.create_task(self._play_example_case(operator, reservation))
 
     def play_next_action(self) -> None:
         """Perform the example case's next action now, then pause until this method is called again."""
@@ -116,9 +117,10 @@ class ExampleCasePlayback:
             self._wake_up.set()
             await asyncio.wait({self._task})
 
-    async def _play_example_case(self, operator: OperatorClientContextManager) -> None:
+    async def _play_example_case(self, operator: OperatorClientContextManager, reservation: ClockReservation) -> None:
         try:
             async with operator as client:
+                await reservation.wait_until_ended()
                 await self._play_with_required_policies_on(client)
         except Exception as error:
             log_failure("play-failed", error)
@@ -186,6 +188,7 @@ class ExampleCasePlayback:
 class ExampleCasePlaybackRegistry:
     """The most recent demo runs of example cases in this process, newest first."""
 
+    reservation: ClockReservation
     recent: list[ExampleCasePlayback] = field(default_factory=list)
 
     def start_playback(self, play: ExampleCasePlayback, operator: OperatorClientContextManager) -> ExampleCasePlayback:
@@ -197,7 +200,7 @@ class ExampleCasePlaybackRegistry:
         for earlier in self.recent[:1]:
             play.policies_on, earlier.policies_on = earlier.policies_on, []
         self.recent = [play, *self.recent][:MAX_DEMO_PLAYBACKS_KEPT]
-        play.start(operator)
+        play.start(operator, self.reservation)
         return play
 
     def find_applicant_iin(self, handle: str) -> str | None:

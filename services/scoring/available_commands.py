@@ -33,7 +33,6 @@ from services.scoring.evaluation.stages import build_stage_progress
 from services.scoring.importing import api as imports
 from services.scoring.reporting.available_commands import build_add_organisation_command
 from services.scoring.sheet.edition import ScoringRulesEdition
-from shared.texts.commands import get_choice_titles
 from shared.texts.languages import Language
 from shared.web import table_uploads
 from shared.web.available_commands.offer import CandidateCommand
@@ -156,7 +155,7 @@ def _list_commands_before_scores_are_sent(
     yield CandidateCommand("send-sheet", send_sheet_for_objections, path_params)
 
 
-def _list_answer_objection_commands(evaluation: Evaluation, language: Language) -> Iterator[CandidateCommand]:
+def _list_answer_objection_commands(evaluation: Evaluation) -> Iterator[CandidateCommand]:
     """Yield a command for each objection that has no answer yet."""
     path_params = {"evaluation": evaluation.evaluation}
     for objection in evaluation.objections:
@@ -175,7 +174,6 @@ def _list_answer_objection_commands(evaluation: Evaluation, language: Language) 
                 objection_params,
                 item=str(objection.number),
                 summary_values=labels,
-                schema=_build_accept_or_reject_field(language),
             )
 
 
@@ -183,7 +181,7 @@ def _list_evaluation_review_commands(
     evaluation: Evaluation, edition: ScoringRulesEdition, language: Language
 ) -> Iterator[CandidateCommand]:
     """Yield the commands on an evaluation sheet that was sent for review: object, agree, answer objections and approve."""
-    yield from _list_answer_objection_commands(evaluation, language)
+    yield from _list_answer_objection_commands(evaluation)
     if evaluation.stage is not Stage.SENT:
         return
     path_params = {"evaluation": evaluation.evaluation}
@@ -207,16 +205,6 @@ def _list_evaluation_review_commands(
     }
     grounds = {code: getattr(title, language) for code, title in load_objection_rules().grounds.items()}
     yield CandidateCommand("object-to-sheet", file_objection, path_params, choices={"ground": grounds, "row": rows})
-
-
-def _build_accept_or_reject_field(language: Language) -> dict[str, object]:
-    """Return the form field in which the evaluator chooses whether to accept or reject an objection.
-
-    The field has two options and is not a checkbox. A checkbox left empty by mistake would reject the objection, and an
-    answer cannot be changed.
-    """
-    titles = get_choice_titles(("upheld", "not-upheld"), language)
-    return {"upheld": {"type": "boolean", "oneOf": [{"const": c == "upheld", "title": t} for c, t in titles.items()]}}
 
 
 def _build_multi_select_schema(choices: dict[str, str]) -> dict[str, object]:

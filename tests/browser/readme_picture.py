@@ -18,7 +18,7 @@ async def regenerate_picture(url: str) -> None:
         page.set_default_timeout(TIMEOUT_MILLISECONDS)
         await page.goto("/demonstration?lang=en")
         await page.click("button[value=grant]")
-        await page.frame_locator("iframe").locator(".tag.good").wait_for()
+        await page.frame_locator("iframe").locator(".tag.good").first.wait_for()
         await page.locator(".flow", has_text="ContractSigned").wait_for()
         await page.locator(".panes .now", has_text="16 of 17").wait_for()
         await page.screenshot(path=PICTURE, animations="disabled")

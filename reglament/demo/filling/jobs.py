@@ -3,18 +3,12 @@
 import asyncio
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field
-from time import monotonic
 
 from reglament.client.client import Client
+from reglament.demo.clock_reservation import ClockReservation
 from reglament.demo.playback import OperatorClientContextManager, describe_api_error
 from shared.refusal import Refused
 from shared.telemetry.log import log_failure
-
-CLOCK_IDLE_SECONDS_BEFORE_FILLING = 5.0
-"""A job starts only after nobody has set the demo clock for this many seconds.
-
-This lets an example case that is being played from the command line, as on a first start, reach its end.
-"""
 
 
 class FillingUnderWay(Refused):
@@ -41,10 +35,10 @@ FillingWork = Callable[[Client, FillingJob], Awaitable[None]]
 class FillingJobs:
     """The latest job of each story in this process."""
 
+    reservation: ClockReservation = field(default_factory=ClockReservation)
     latest: dict[str, FillingJob] = field(default_factory=dict)
     _task: asyncio.Task[None] | None = None
     _has_clock: bool = False
-    _clock_set_at: float = float("-inf")
 
     @property
     def running(self) -> FillingJob | None:
@@ -57,11 +51,9 @@ class FillingJobs:
         if self.running:
             raise FillingUnderWay
 
-    def allow_clock_change(self) -> None:
-        """Note that somebody else sets the clock. Raises FillingUnderWay if a job has it."""
+    def require_no_job_has_clock(self) -> None:
         if self._has_clock:
             raise FillingUnderWay
-        self._clock_set_at = monotonic()
 
     def start(self, story: str, operator: OperatorClientContextManager, work: FillingWork) -> None:
         """Start a job, unless the story's job is running. Raises FillingUnderWay if another is."""
@@ -73,8 +65,7 @@ class FillingJobs:
     async def _run(self, job: FillingJob, operator: OperatorClientContextManager, work: FillingWork) -> None:
         try:
             async with operator as client:
-                while (remaining := self._clock_set_at + CLOCK_IDLE_SECONDS_BEFORE_FILLING - monotonic()) >= 0:  # noqa: ASYNC110
-                    await asyncio.sleep(remaining)
+                await self.reservation.wait_until_ended()
                 self._has_clock = True
                 await work(client, job)
         except Exception as error:

@@ -25,6 +25,7 @@ COMMANDS_SHOWN_IN_OWN_PAGE_SECTIONS = frozenset(
     (*COMMANDS_WITH_INLINE_FORM, *MISTAKE_CORRECTION_COMMANDS, "keep-draft")
 )
 """The commands that the case page shows in sections of their own instead of its general list of commands."""
+ALWAYS_SHOWN_ENTRIES = 2
 
 
 async def fetch_conversation(visit: PortalRequestContext, application: str) -> dict[str, Any] | None:
@@ -37,11 +38,19 @@ async def fetch_conversation(visit: PortalRequestContext, application: str) -> d
     messages, *notes = await asyncio.gather(*calls)
     if messages is None:
         return None
+    thread = sorted([*messages["items"], *messages["changes"]], key=itemgetter("position"))
     return {
         **messages,
-        "thread": sorted([*messages["items"], *messages["changes"]], key=itemgetter("position")),
+        "thread": thread,
+        "earlier_count": count_earlier_entries([entry.get("from") for entry in thread]),
         "notes": notes[0]["items"] if notes and notes[0] else None,
     }
+
+
+def count_earlier_entries(senders: Sequence[str | None]) -> int:
+    """Return how many entries the applicant's page folds. Whatever came after their last entry always shows."""
+    last_own = max((index for index, sender in enumerate(senders) if sender == "applicant"), default=0)
+    return max(0, min(last_own, len(senders) - ALWAYS_SHOWN_ENTRIES))
 
 
 async def prepare_inline_forms(visit: PortalRequestContext, commands: Sequence[Command]) -> dict[str, Any]:

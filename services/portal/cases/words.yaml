@@ -34,6 +34,7 @@ thread-empty:
   kk: Өтінім бойынша сұрағыңыз болса, осында жазыңыз. Жауап осы бетте шығады.
   ru: Если у вас есть вопрос по заявке, напишите его здесь. Ответ появится на этой странице.
   en: If you have a question about your application, write it here. The answer will appear on this page.
+thread-earlier: {kk: "Бұрынғы хабарламалар: {0}", ru: "Прежние сообщения: {0}", en: "Earlier messages: {0}"}
 thread-you: {kk: "Сіз", ru: "Вы", en: "You"}
 thread-expert: {kk: "Институт сарапшысы", ru: "Эксперт института", en: "An expert of the institute"}
 thread-expert-asks: {kk: "сарапшының сұрағы", ru: "вопрос эксперта", en: "an expert's question"}

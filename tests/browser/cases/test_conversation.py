@@ -70,6 +70,8 @@ async def test_question_clears_after_a_reply_and_a_replaced_card_moves_no_deadli
     assert re.search(f"{re.escape(QUESTION)}.*После обследования.*Не видно номера", citizen.read(".thread"))
     assert NOTE not in citizen.read()
     await citizen.submit({"documents.identity.scan": ("card.pdf", NEW_CARD)}, "Передать новый документ")
+    assert QUESTION in citizen.read("#conversation details")
+    assert "Не видно номера" not in citizen.read("#conversation details")
     link = citizen.find(".thread li", "Документ заменён").find(".//a")
     assert (await citizen.http.get(link.get("href"))).content == NEW_CARD
     assert not citizen.select("#replacement")

@@ -17,7 +17,6 @@ from openpyxl import load_workbook
 
 from reglament.client.client import Answered, Client
 from reglament.demo.certificates import CertificateWithKey
-from reglament.demo.filling import jobs
 from reglament.demo.filling.command_line import fill_office_and_wait
 from reglament.demo.filling.office import load_demo_office
 from reglament.demo.filling.schedule import Action
@@ -82,7 +81,6 @@ class Interruption:
 def cases(request: pytest.FixtureRequest) -> Iterator[int]:
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(opening, "OFFICE_STORY_CASE_COUNT", request.param)
-        patch.setattr(jobs, "CLOCK_IDLE_SECONDS_BEFORE_FILLING", 0.0)
         yield request.param
 
 

@@ -10,7 +10,7 @@ import pytest_asyncio
 
 from reglament.client.client import Client
 from reglament.demo import playback
-from reglament.demo.filling import jobs
+from reglament.demo.clock_reservation import reserve_demo_clock
 from reglament.demo.stories.grant_office import GrantOfficeSender
 from services.notification.queues.sweep import escalate_overdue_actions
 from tests.browser.demo.waiting import follow_refreshes
@@ -31,10 +31,8 @@ DEMONSTRATION = "/api/demonstration/v1"
 async def installation(
     mode: str, bootstrap: str | None, tmp_path_factory: pytest.TempPathFactory
 ) -> AsyncIterator[Installation]:
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(jobs, "CLOCK_IDLE_SECONDS_BEFORE_FILLING", 0.0)
-        async with run_installation(mode, bootstrap, tmp_path_factory.mktemp("stories")) as installation:
-            yield installation
+    async with run_installation(mode, bootstrap, tmp_path_factory.mktemp("stories")) as installation:
+        yield installation
 
 
 async def open_story(visitors: Visitors, person: str) -> PlainPage:
@@ -58,6 +56,20 @@ async def wait_until_played(installation: Installation) -> None:
         while (play := await get_play(installation))["state"] == "playing":
             await asyncio.sleep(0.1)
     assert play["state"] == "ended", play["problem"]
+
+
+async def test_story_waits_for_a_script_that_has_the_clock(installation: Installation, monkeypatch) -> None:
+    has_started = asyncio.Event()
+
+    async def note_start(_self, _operator) -> None:
+        has_started.set()
+
+    monkeypatch.setattr(playback.ExampleCasePlayback, "_play_with_required_policies_on", note_start)
+    async with reserve_demo_clock(installation.operator):
+        (await installation.http.post(f"{DEMONSTRATION}/stories/grant/openings")).raise_for_status()
+        assert (await get_play(installation))["state"] == "playing"
+        assert not has_started.is_set()
+    await has_started.wait()
 
 
 @pytest.mark.parametrize("mode", ["embedded", pytest.param("kafka", marks=pytest.mark.exhaustive)], indirect=True)
@@ -96,7 +108,7 @@ async def test_first_story_shows_the_cabinet_and_the_events_until_the_payment(
     await layout.assert_fits_and_is_accessible(stage)
     await layout.assert_fits(stage, 1280)
     await stage.press(stage.find("button[value=grant-applicant]"), {})
-    assert "12,000,000" in stage.read("section.now")
+    assert "12 000 000 tenge was paid" in stage.read("section.now")
     await layout.assert_status_is_on_the_first_of_four_screens(stage)
 
     onlooker = await open_story(module_visitors, "operator")
