@@ -3,12 +3,10 @@
 from collections.abc import Iterator, Mapping
 from typing import Any, get_args
 
-from pydantic_core import from_json
-
 from services.expertise import api, handlers
-from services.expertise.conclusion import ExpertFindings
 from services.expertise.domain import ExpertExamination
 from services.expertise.draft import Draft, DraftKind
+from services.expertise.form_values import get_form_values, list_form_values
 from shared.case.case import Case
 from shared.documents.scans import SCAN_LIMITS_SCHEMA
 from shared.identity.tokens import Caller
@@ -52,6 +50,7 @@ def list_examination_commands(
             item=kind,
             schema=_build_findings_fields(case, language, kind, is_draft=True),
             example={"words": "–"},
+            omitted_fields=("replaces",),
         )
     yield CandidateCommand("declare-conflict", api.declare_conflict_of_interest, path_params)
 
@@ -61,7 +60,6 @@ def _list_opinion_and_conclusion_commands(
 ) -> Iterator[CandidateCommand]:
     path_params, own_opinion = {"application": case.application}, examination.opinions.get(caller.account)
     highest = {"points": {scale.criterion: scale.most for scale in examination.scales}}
-    drafted = {kind: from_json(draft.content.text) for kind, draft in drafts.items() if draft.content.text}
     yield CandidateCommand(
         "opine",
         handlers.give_opinion,
@@ -69,32 +67,29 @@ def _list_opinion_and_conclusion_commands(
         schema=_build_findings_fields(case, language, "opinion"),
         example=highest,
         step_kind=None if own_opinion else "examine",  # an opinion already given can be changed
-        present_values=drafted.get("opinion") or (_list_form_values(own_opinion) if own_opinion else {}),
+        present_values=get_form_values(examination, drafts, caller.account, "opinion"),
     )
     fields = _build_findings_fields(case, language, "conclusion")
     yield CandidateCommand(
         "conclude",
         handlers.file_conclusion,
         path_params,
+        {"version_seen": examination.version},
         schema=fields,
         example=highest,
         step_kind="examine",
-        present_values=drafted.get("conclusion", {}),
+        present_values=get_form_values(examination, drafts, caller.account, "conclusion"),
     )
     if examination.conclusions and caller.account == examination.lead:
         yield CandidateCommand(
             "correct-conclusion",
             handlers.correct_conclusion,
             path_params,
+            {"must_differ": True},
             schema=fields,
             example=highest,
-            present_values=_list_form_values(examination.conclusions[-1].findings),
+            present_values=list_form_values(examination.conclusions[-1].findings),
         )
-
-
-def _list_form_values(findings: ExpertFindings) -> dict[str, Any]:
-    texts = {"words": findings.words.text, "comments": findings.comment_texts}
-    return {"points": findings.points, "recommended": findings.recommended, "report": list(findings.report), **texts}
 
 
 def _build_findings_fields(

@@ -60,6 +60,9 @@ class KeepExpertDraft(Command):
     """Request to replace the caller's private draft. Any value may be missing, and points may be out of range."""
 
     of: DraftKind
+    replaces: Digest | None = Field(
+        None, description="The examination's `form_digests` entry when the form was opened. Refused if it has changed"
+    )
     points: dict[CriterionCode, int] = Field(default_factory=dict, max_length=100)
     recommended: bool | None = None
     words: NonEmptyInputText | None = None
@@ -72,8 +75,13 @@ class FileExpertConclusion(SubmitExpertFindings):
     """Request to file the experts' joint conclusion. The commission reads its texts, and later the applicant."""
 
     signature: Signature | None = None
+    version_seen: int | None = Field(
+        None, description="The examination's `version` whose opinions the lead has read. Refused if it has changed"
+    )
 
 
 @published_as("CorrectConclusion")
-class CorrectExpertConclusion(FileExpertConclusion):
+class CorrectExpertConclusion(SubmitExpertFindings):
+    signature: Signature | None = None
     reason: NonEmptyInputText = Field(description="Why there is a later version; names no person")
+    must_differ: bool = Field(False, description="Refuse unchanged findings, which otherwise change nothing")

@@ -19,13 +19,17 @@ from services.expertise.conclusion import ExpertFindings, require_known_criteria
 from services.expertise.conclusion_documents import build_conclusion_location, build_signed_conclusion
 from services.expertise.domain import ExpertExamination
 from services.expertise.draft import DraftKind, ExpertDrafts
+from services.expertise.form_values import digest_form_values
 from services.expertise.opening import build_new_expert_examination
 from services.expertise.projections import filter_accounts_on_deciding_commission
 from services.expertise.refusals import (
     ApplicationNotUnderExamination,
+    ConclusionUnchanged,
+    ExpertDraftChanged,
     ExpertIsApplicantOrRepresentative,
     ExpertIsMemberOfDecidingBody,
     NoSuchExpert,
+    OpinionsChanged,
 )
 from shared.case.case import Case
 from shared.case.examination import EXAMINATION_STEP_KIND
@@ -99,7 +103,10 @@ async def keep_expert_draft(work: UnitOfWork, acting: ActorContext, application:
     require_known_criteria(command.comments, examination.scales, "/comments")
     drafts = await find_drafts(work, examination, acting.account)
     drafts = drafts or ExpertDrafts(case.application, examination.step, acting.account)
-    drafts.keep_draft(command.of, Personal(person=case.person, text=command.model_dump_json(exclude={"of"})), work.now)
+    if command.replaces not in (None, digest_form_values(examination, drafts.drafts, acting.account, command.of)):
+        raise ExpertDraftChanged
+    content = command.model_dump_json(exclude={"of", "replaces"})
+    drafts.keep_draft(command.of, Personal(person=case.person, text=content), work.now)
     work.save_aggregate(drafts)
     return case.subject
 
@@ -120,6 +127,8 @@ async def file_conclusion(
     at, case, examination = await _check_command_and_load_examination(
         work, acting, application, Role.INSTITUTE_EXPERT, command, after_all_activity=True
     )
+    if not examination.conclusions and command.version_seen not in (None, examination.version):
+        raise OpinionsChanged
     examination.file_conclusion(acting.account, _build_expert_findings(case, command), at)
     await _drop_draft(work, examination, acting.account, "conclusion")
     return await _sign_conclusion_and_save(work, issuer, case, examination, command.signature)
@@ -144,6 +153,8 @@ async def correct_conclusion(
     )
     findings = _build_expert_findings(case, command)
     examination.correct_conclusion(acting.account, findings, command.reason, at)
+    if command.must_differ and not examination.pending_events:
+        raise ConclusionUnchanged
     return await _sign_conclusion_and_save(work, issuer, case, examination, command.signature)
 
 

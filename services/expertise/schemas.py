@@ -1,6 +1,7 @@
 """Response schemas for an expert examination, for its participants and for those who decide on the application."""
 
 from collections.abc import Mapping
+from typing import get_args
 from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
@@ -8,6 +9,7 @@ from pydantic import AwareDatetime, BaseModel, Field
 from services.expertise.conclusion import ExpertConclusion, ExpertFindings
 from services.expertise.domain import ExpertExamination
 from services.expertise.draft import Draft, DraftKind
+from services.expertise.form_values import digest_form_values
 from shared.case.case import Case
 from shared.case.people.officials import Official
 from shared.contracts.canonical import digest_of
@@ -91,6 +93,7 @@ class ExpertExaminationResponse(BaseModel):
     - `opinions`: the experts' individual opinions. Until the conclusion is filed, an expert sees only their own. The
       institute's head, the auditor and the lead expert always see all of them.
     - `drafts`: when the caller last kept each of their own drafts.
+    - `form_digests`: what the caller's forms start with. Send one as a draft's `replaces`.
     """
 
     application: UUID
@@ -108,6 +111,7 @@ class ExpertExaminationResponse(BaseModel):
     names: dict[UUID, str] = Field(description="The experts' names")
     answered: list[UUID] = Field(description="The experts whose opinions stand")
     drafts: dict[DraftKind, AwareDatetime]
+    form_digests: dict[DraftKind, str]
     conflicts: dict[UUID, PersonalText]
     opinions: list[ExpertOpinionResponse]
     conclusions: list[ExpertConclusionResponse]
@@ -170,6 +174,9 @@ def build_examination_response(
         names={account: official.name for account, official in officials.items()},
         answered=list(examination.opinions),
         drafts={kind: draft.at.astimezone(case.calendar.zone) for kind, draft in drafts.items()},
+        form_digests={
+            kind: digest_form_values(examination, drafts, caller.account, kind) for kind in get_args(DraftKind)
+        },
         conflicts={
             e: r.text if _can_read_expert_text(caller, case, e) else None for e, r in examination.conflicts.items()
         },

@@ -167,9 +167,10 @@ async def render_command_form(
     status: int = 200,
 ) -> Response:
     """Render a command's form. `submitted` holds the previous input, and `problem` says why it was rejected."""
+    subject = _fetch_subject_of_command_form(visit, offer)
     form, context, progress = await asyncio.gather(
         prepare_command_form(visit, offer),
-        _fetch_subject_of_command_form(visit, offer),
+        none_if_forbidden_or_not_found(subject) if problem else subject,  # Input outlives the loss of access.
         _fetch_import_progress(visit, offer),
     )
     prefill_from_query(form["fields"], visit.request.query_params)
@@ -187,7 +188,7 @@ async def render_command_form(
         summary=summary,
         mistakes=group_spreadsheet_errors(problem or {}),
         progress=progress,
-        **context,
+        **(context or {}),
         **form,
     )
 
@@ -248,7 +249,7 @@ async def _submit_command(visit: PortalRequestContext, back: str, submitted: dic
             await copy_files_from_other_case(visit, fields, submitted)
         body = build_request_body(offer["form"], fields, submitted, offer["zone"])
         if "keep-draft" in submitted and offer["name"] in DRAFT_KIND_BY_COMMAND:
-            return await keep_draft(visit, offer["name"], body)
+            return await keep_draft(visit, offer["name"], body, submitted.get("replaces", [None])[0])
         result = await visit.api.send_command(
             offer["method"], offer["href"], key, dry_run, **_build_command_request_arguments(offer, body)
         )
@@ -336,6 +337,8 @@ async def _handle_rejected_command(
         if fresh is None:
             return visit.redirect(back)
         offer = fresh
+    if problem.details.get("code") == "opinions-changed":  # The form now shows the new opinions.
+        offer = await _find_available_command(visit) or offer
     if problem.is_idempotency_key_reused:
         submitted = {name: values for name, values in submitted.items() if name != "key"}
     status = eds.HTTP_STATUS_OVERRIDE_BY_ERROR_CODE.get(problem.details.get("code", ""), problem.status)

@@ -5,6 +5,7 @@ from collections.abc import Awaitable, Callable
 
 import httpx
 from starlette.applications import Starlette
+from starlette.convertors import register_url_convertor
 from starlette.exceptions import HTTPException
 from starlette.middleware import Middleware
 from starlette.requests import Request
@@ -45,6 +46,7 @@ from services.portal.offices.operator import pages as operator
 from services.portal.offices.overview import pages as overview
 from services.portal.offices.register import pages as register
 from services.portal.offices.selection import pages as selection
+from services.portal.path_numbers import ShortIntegerConvertor
 from services.portal.payments import budgets, statement
 from services.portal.payments import pages as payments
 from services.portal.regulations.catalogue import catalogue_page, expired_services_page, public_service_page
@@ -77,6 +79,7 @@ PAGE_PATHS_WITH_COMMAND_FORMS = (
     "/evaluations/{evaluation:uuid}/organisations/{bin}",
     "/sittings/{sitting:uuid}",
 )
+register_url_convertor("number", ShortIntegerConvertor())
 ROUTES: tuple[PageRoute, ...] = (
     *codes.ROUTES,
     *draft.ROUTES,
@@ -117,7 +120,7 @@ ROUTES: tuple[PageRoute, ...] = (
     ("/cases/{application:uuid}/receipt/paper", download_receipt, ()),
     ("/cases/{application:uuid}/people", beneficiaries_page, ()),
     ("/cases/{application:uuid}/people/paper", download_beneficiary_letters, ()),
-    ("/cases/{application:uuid}/papers/{paper:int}", download_case_document, ()),
+    ("/cases/{application:uuid}/papers/{paper:number}", download_case_document, ()),
     ("/cases/{application:uuid}/documents/{digest}", download_attachment, ()),
     *case_file.ROUTES,
     *expertise.ROUTES,
@@ -125,7 +128,7 @@ ROUTES: tuple[PageRoute, ...] = (
     *competition.ROUTES,
     *((f"{page_path}/{{command}}", command_form_page, GET_AND_POST) for page_path in PAGE_PATHS_WITH_COMMAND_FORMS),
     *(
-        (f"{page_path}/{{command}}/papers/{{paper:int}}", download_document_to_sign, ())
+        (f"{page_path}/{{command}}/papers/{{paper:number}}", download_document_to_sign, ())
         for page_path in PAGE_PATHS_WITH_COMMAND_FORMS
     ),
     *(

@@ -204,7 +204,13 @@ def _list_evaluation_review_commands(
         row.number: f"{row.number}. {getattr(row.title, language)}" for row in edition.get_scored_rows(evaluation.part)
     }
     grounds = {code: getattr(title, language) for code, title in load_objection_rules().grounds.items()}
-    yield CandidateCommand("object-to-sheet", file_objection, path_params, choices={"ground": grounds, "row": rows})
+    yield CandidateCommand(
+        "object-to-sheet",
+        file_objection,
+        path_params,
+        {"confirms_receipt": True},
+        choices={"ground": grounds, "row": rows},
+    )
 
 
 def _build_multi_select_schema(choices: dict[str, str]) -> dict[str, object]:

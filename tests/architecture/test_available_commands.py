@@ -43,6 +43,7 @@ UNLISTED_COMMANDS = {
 """Path patterns of commands that are never listed as available, each with the reason."""
 PREFILLED_FIELDS = {"procedure", "digest", "party", "papers", "role", "password", "must_be_new", "seat", "request"}
 PREFILLED_FIELDS |= {"announcement", "wanted", "must_be_delivered", "with_expert", "of"}
+PREFILLED_FIELDS |= {"replaces", "version_seen", "must_differ", "confirms_receipt"}
 """Fields that the user never fills in, because the available command supplies them."""
 FIELDS_WITH_OWN_PAGE = {"values", "also_values"}
 """Fields that a command's form leaves to a page that has its own texts."""

@@ -8,6 +8,7 @@ from tests.browser.chromium import launch_chromium
 
 PICTURE = Path(__file__).parents[2] / "docs" / "first-story.png"
 SIZE = {"width": 1366, "height": 768}
+WITHOUT_FOOTER = {"x": 0, "y": 0, "width": 1366, "height": 728}
 TIMEOUT_MILLISECONDS = 300_000
 
 
@@ -21,7 +22,7 @@ async def regenerate_picture(url: str) -> None:
         await page.frame_locator("iframe").locator(".tag.good").first.wait_for()
         await page.locator(".flow", has_text="ContractSigned").wait_for()
         await page.locator(".panes .now", has_text="16 of 17").wait_for()
-        await page.screenshot(path=PICTURE, animations="disabled")
+        await page.screenshot(path=PICTURE, animations="disabled", clip=WITHOUT_FOOTER)
     print(PICTURE)
 
 

@@ -78,6 +78,14 @@ async def test_timely_objection_shows_the_delivery_without_moving_the_deadline(s
     await scoring.expect_refusal(token, scoring.path("delivery"), paper, code="sheet-already-delivered")
 
 
+async def test_objection_on_the_pages_leaves_the_whole_time_to_object(scoring: ScoringHarness) -> None:
+    set_day_of_april(scoring, 10)
+    commands = {c["name"]: c for c in await scoring.get(scoring.path("commands"), token=scoring.body_token)}
+    preset = {"confirms_receipt": commands["object-to-sheet"]["form"]["properties"]["confirms_receipt"]["const"]}
+    await scoring.send_ok(scoring.body_token, scoring.path("objections"), OBJECTION | preset)
+    assert await read_progress(scoring) == ("answer", "portal", "2023-04-24")
+
+
 async def test_deadline_counts_from_the_recorded_day_of_paper_delivery(scoring: ScoringHarness) -> None:
     set_day_of_april(scoring, 19)
     token, path = scoring.evaluator_token, scoring.path("delivery")

@@ -77,7 +77,12 @@ def _get_value(submitted: SubmittedForm, name: str) -> str:
 
 
 def _render_form(
-    visit: PortalRequestContext, batch: Batch, typed: SubmittedForm, next_offset: str | None = None, status: int = 200
+    visit: PortalRequestContext,
+    batch: Batch,
+    typed: SubmittedForm,
+    next_offset: str | None = None,
+    status: int = 200,
+    failed: Sequence[tuple[ChosenSheet, str]] = (),
 ) -> Response:
     return visit.render_page(
         "evaluation/batch.html",
@@ -87,7 +92,8 @@ def _render_form(
         sealed=visit.signer.sign(visit.account_id, batch.model_dump(mode="json", exclude_none=True)),
         key=_get_value(typed, "key") or uuid4().hex,
         typed=typed,
-        is_empty=status == 422,
+        is_empty=status == 422 and not failed,
+        failed=failed,
         next=next_offset,
     )
 
@@ -124,14 +130,26 @@ async def _run_batch(visit: PortalRequestContext, submitted: SubmittedForm) -> R
         done = "send-sheet" if "and-send" in submitted else batch.name
         message = visit.translate(f"batch-{done}-done").format(len(chosen))
         return visit.redirect_with_message(message, batch.back, year=str(batch.period))
+    failed = [(one, _describe_failure(visit, error)) for one, error in failures]
+    if batch.name == "record-sheet-delivery" and all(error.status == 422 for _, error in failures):
+        return _render_form_of_refused_days(visit, batch, submitted, failed)
     is_transient = (e.status == 429 or e.status >= 500 or e.details.get("code") == "view-behind" for _, e in failures)
     return visit.render_page(
         "evaluation/batch_result.html",
         batch=batch,
         done=len(chosen) - len(failures),
-        failed=[(one, _describe_failure(visit, error)) for one, error in failures],
+        failed=failed,
         retry=submitted if any(is_transient) else None,
     )
+
+
+def _render_form_of_refused_days(
+    visit: PortalRequestContext, batch: Batch, submitted: SubmittedForm, failed: Sequence[tuple[ChosenSheet, str]]
+) -> Response:
+    refused = {one.sheet.id for one, _ in failed}
+    bodies = (body.keep_sheets(lambda sheet: sheet.id in refused) for body in batch.bodies)
+    left = batch.model_copy(update={"bodies": [body for body in bodies if body.sheets]})
+    return _render_form(visit, left, {**submitted, "key": ()}, status=422, failed=failed)
 
 
 async def _send_all_commands(
@@ -159,7 +177,7 @@ async def _send_commands_of_sheet(visit: PortalRequestContext, one: ChosenSheet,
 
 
 def _describe_failure(visit: PortalRequestContext, error: ApiError) -> str:
-    if error.details.get("code") in CHANGED_SHEET_ERROR_CODES:
+    if error.details.get("code") in CHANGED_SHEET_ERROR_CODES or error.is_idempotency_key_reused:
         return visit.translate("sheet-changed")
     problem = visit.describe_error(error)
     causes = [field["what"] for field in problem.get("errors") or ()] or [problem["title"], problem.get("detail")]

@@ -34,11 +34,16 @@ async def fetch_institute_form_context(
     return {"examination": examination, "conversation": conversation, "draft_kind": DRAFT_KIND_BY_COMMAND.get(command)}
 
 
-async def keep_draft(visit: PortalRequestContext, command: str, body: Mapping[str, object]) -> Response:
-    """Keep a form's values as the expert's draft. The page's script, which saves by itself, gets JSON."""
-    draft = {"of": DRAFT_KIND_BY_COMMAND[command], **{name: body[name] for name in DRAFTED_FIELDS if name in body}}
-    path = f"{EXPERTISE_API_PATH}/expertises/{visit.request.path_params['application']}/draft"
-    await visit.api.send_command("PUT", path, uuid4().hex, json=draft)
+async def keep_draft(
+    visit: PortalRequestContext, command: str, body: Mapping[str, object], replaces: str | None
+) -> Response:
+    """Keep a form's values as the expert's draft. The page's script, which saves by itself, gets the next `replaces`."""
+    kind, path = (
+        DRAFT_KIND_BY_COMMAND[command],
+        f"{EXPERTISE_API_PATH}/expertises/{visit.request.path_params['application']}",
+    )
+    draft = {"of": kind, "replaces": replaces, **{name: body[name] for name in DRAFTED_FIELDS if name in body}}
+    await visit.api.send_command("PUT", f"{path}/draft", uuid4().hex, json=draft)
     if "autosave" in visit.request.query_params:
-        return JSONResponse({})
+        return JSONResponse({"replaces": (await visit.api.get(path))["form_digests"][kind]})
     return visit.redirect_with_message(visit.translate("expert-draft-kept"), visit.request.url.path)

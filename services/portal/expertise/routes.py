@@ -7,5 +7,5 @@ from services.portal.visit import GET_AND_POST, PageRoute
 ROUTES: tuple[PageRoute, ...] = (
     ("/examinations", examination_register_page, GET_AND_POST),
     ("/examinations/register.xlsx", download_examination_register, ()),
-    ("/cases/{application:uuid}/conclusions/{position:int}/paper", download_conclusion, ()),
+    ("/cases/{application:uuid}/conclusions/{position:number}/paper", download_conclusion, ()),
 )

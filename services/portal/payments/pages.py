@@ -101,9 +101,9 @@ async def payment_review_page(visit: PortalRequestContext) -> Response:
 
 ROUTES: tuple[PageRoute, ...] = (
     ("/payments/{provider}", payments_page, ()),
-    ("/payments/{provider}/pay-lists/{number:int}.xlsx", download_payment_list, ()),
+    ("/payments/{provider}/pay-lists/{number:number}.xlsx", download_payment_list, ()),
     ("/payments/{provider}/review", payment_review_page, ()),
-    ("/orders/pay-lists/{provider}/{number:int}", payment_order_page, ()),
+    ("/orders/pay-lists/{provider}/{number:number}", payment_order_page, ()),
     ("/orders/lists/{application:uuid}", payment_order_page, ()),
     ("/confirmations/{confirmation:uuid}", confirmation_page, ()),
     ("/entitlements/{entitlement:uuid}", benefit_entitlement_page, ()),

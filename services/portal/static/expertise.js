@@ -10,6 +10,7 @@ const keepDraft = async () => {
   typed.set("keep-draft", "yes");
   const answer = await fetch(form.getAttribute("action") + "?autosave", { method: "POST", body: typed }).catch(() => null);
   const isKept = Boolean(answer?.ok && answer.headers.get("content-type").includes("json"));
+  if (isKept) form.elements.replaces.value = (await answer.json()).replaces;
   status.textContent = isKept ? status.dataset.kept : status.dataset.failed;
   status.classList.toggle("failed", !isKept);
 };

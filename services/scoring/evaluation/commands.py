@@ -51,6 +51,9 @@ class FileEvaluationObjection(Command):
     organisation: Annotated[str, Field(pattern="^[0-9]{12}$"), NORMALIZE_PASTED_TEXT] | None = Field(
         None, description="BIN"
     )
+    confirms_receipt: bool = Field(
+        False, description="If no delivery is recorded, count the time to object from today instead of the sending"
+    )
 
 
 class AnswerObjection(Command):

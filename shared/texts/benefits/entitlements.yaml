@@ -134,6 +134,7 @@ fields:
   for_months: {title: {kk: "Қай айлар үшін", ru: "За какие месяцы", en: "For the months"}}
   for_day: {title: {kk: "Қай күнге", ru: "К какому дню", en: "For the day"}}
   recorded: {title: {kk: "Өтініш беруші туралы тоқтату негізі жазылған", ru: "О заявителе записано основание прекращения", en: "A ground for stopping payments is recorded for the applicant"}}
+  unfavourable: {title: {kk: "Қорытындысы теріс", ru: "Заключение отрицательное", en: "Unfavourable report"}}
   other_name:
     title:
       kk: "Тізілімде осы ЖСН басқа аты-жөнімен көрсетілген. Тізілімді берген органнан нақтылаңыз. Қате болса, орындаушы төлемдер бетінде тоқтату негізін «Қате жазылған» деп алып тастайды"

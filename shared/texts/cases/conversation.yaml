@@ -76,9 +76,9 @@ problems:
   only-office-requests-documents:
     title: {kk: "Құжатты тек мекеме сұрата алады", ru: "Запросить документ может только учреждение", en: "Only the office can ask for a document"}
     fix:
-      kk: "Қай құжатты ауыстырғыңыз келетінін хабарламаның мәтінінде жазыңыз."
-      ru: "Напишите в тексте сообщения, какой документ вы хотите заменить."
-      en: "Say in the text of your message which document you want to replace."
+      kk: "Қай құжат туралы екенін хабарламаның мәтінінде жазыңыз."
+      ru: "Напишите в тексте сообщения, о каком документе идёт речь."
+      en: "Say in the text of your message which document you mean."
   document-not-requested:
     title: {kk: "Бұл құжат қайта сұралған жоқ", ru: "Этот документ заново не запрашивали", en: "The office has not asked for this document again"}
     fix:

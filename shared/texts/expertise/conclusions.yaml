@@ -124,6 +124,18 @@ problems:
   would-replace-themselves:
     title: {kk: "Бұл сарапшы алмастыра алмайды", ru: "Этот эксперт не может быть заменой", en: "This expert can't be the replacement"}
     fix: {kk: "Қатыспайтын және мүдделер қақтығысын мәлімдемеген сарапшыны көрсетіңіз.", ru: "Назовите того, кто не участвует и не заявлял конфликта интересов.", en: "Choose an expert who is not already assigned and has declared no conflict."}
+  opinions-changed:
+    title: {kk: "Сарапшылардың пікірлері өзгерді", ru: "Мнения экспертов изменились", en: "The experts' opinions have changed"}
+    fix: {kk: "Пікірлерді қайта оқып, қорытындыны қайта ұсыныңыз.", ru: "Прочтите их ещё раз и снова представьте заключение.", en: "Read them again, and then file the conclusion."}
+  expert-draft-changed:
+    title: {kk: "Сіз басқа қойындыда басқа мәтін сақтағансыз", ru: "В другой вкладке вы сохранили другой текст", en: "You have saved another text in another tab"}
+    fix:
+      kk: "Ол мәтінді көру үшін нысанды қайта ашыңыз. Оны осы мәтінмен ауыстыру үшін нобайды тағы бір рет сақтаңыз."
+      ru: "Чтобы увидеть его, откройте форму заново. Чтобы заменить его этим, сохраните черновик ещё раз."
+      en: "To see it, open the form again. To replace it with this one, save the draft once more."
+  conclusion-unchanged:
+    title: {kk: "Қорытындыда ештеңе өзгерген жоқ", ru: "В заключении ничего не изменилось", en: "Nothing in the conclusion has changed"}
+    fix: {kk: "Балдарды, ұсынымды немесе мәтінді түзетіңіз.", ru: "Исправьте баллы, рекомендацию или текст.", en: "Correct the points, the recommendation or the text."}
   opinions-missing:
     title: {kk: "Барлық сарапшылар пікір берген жоқ", ru: "Не все эксперты дали мнение", en: "Opinions are missing"}
     detail: {kk: "Күтілетін пікірлер саны: {experts:count}.", ru: "Осталось мнений: {experts:count}.", en: "Opinions still to come: {experts:count}."}

@@ -141,6 +141,8 @@ class TestReportCorrection:
         case = await play_until_before(installation, WELL, "determine", "refused")
         at = f"{EXPERTISE}/applications/{case.application}/reports"
         old_code = await read_verification_code(case, f"{at}/inspection/paper")
+        grant = (await get_available_commands(case, "head", COMMISSION))["grant-service"]
+        assert [line["title"] for line in grant["says"]] == ["Unfavourable report"]
         href = (await get_available_commands(case, "executor", EXPERTISE))["correct-report"]["href"]
         state = await case.fetch_case_state(
             await case.send_command("executor", href, build_report_correction("inspection", "positive"))

@@ -14,7 +14,7 @@ import httpx
 import pytest
 from openpyxl import load_workbook
 
-from reglament.client.client import Client
+from reglament.client.client import Answered, Client
 from reglament.demo.people import EXPERT_USERNAMES
 from reglament.examples.loading import load_example_case
 from services.expertise.draft import ExpertDrafts
@@ -466,7 +466,10 @@ class TestExpertsWork:
             "comments.novelty": "Half a thought",
             "report.report.scan": ("r.pdf", make_sample_scan_pdf(COLLEAGUE_NAME)),
         }
+        older_tab = {"of": "opinion", "words": "Old", "replaces": page.find("[name=replaces]").get("value")}
         await page.press(page.find("[name=keep-draft]"), draft)
+        with pytest.raises(Answered, match="another tab"):
+            await expert.command(expertise_path(case, "draft"), older_tab, method="PUT")
         assert page.read("[name=comments.novelty]") == "Half a thought"
         seen_by_head = await get_expertise(case)
         assert (seen_by_head["answered"], seen_by_head["drafts"]) == ([], {})
@@ -493,9 +496,16 @@ class TestExpertsWork:
         page = await open_page(installation, await case.stage.get_client(LEAD), f"/cases/{case.application}/conclude")
         assert page.read(".opinions tbody tr").endswith("mean: 7 4 / 10 Half a thought 10 / 10")
         answers = {field.attrib["name"]: "6" for field in page.select(".expert-criterion [required]")}
-        await page.submit({**answers, "recommended": "false", "words": "The market is small."})
+        own = {"points": (await get_expertise(case))["opinions"][-1]["points"], "recommended": True, "words": "Changed"}
+        await (await case.stage.get_client(LEAD)).command(expertise_path(case, "opinions"), own)
+        await page.submit({**answers, "recommended": "false", "words": "The market is small."}, status=409)
+        assert "The experts' opinions have changed" in page.read("#errors")
+        await page.submit()
         assert "Not recommended The market is small." in page.read(".conclusion")
         assert "Second thoughts" not in page.read()
+        await page.goto(f"/cases/{case.application}/correct-conclusion")
+        await page.submit({"reason": "A slip."}, status=409)
+        assert "Nothing in the conclusion has changed" in page.read("#errors")
 
     async def read_everything_as_applicant(self, installation: Installation, case: StepwiseDriver, report: str) -> None:
         applicant, own = await case.get_applicant_client(), f"applications/{case.application}"

@@ -58,6 +58,17 @@ async def test_batch_stops_at_an_outage_and_repeats_with_the_same_key() -> None:
     assert first == second
 
 
+async def test_refused_day_of_delivery_can_be_corrected() -> None:
+    body = make_body(1)
+    body["sheets"] = {
+        part: sheet | {"awaits": "delivery", "first_day": "2023-04-03"} for part, sheet in body["sheets"].items()
+    }
+    page, _ = open_portal([body], delivery=422)
+    await page.goto("/evaluations/batches/record-sheet-delivery")
+    await page.submit({f"on.{body['id']}": "2023-04-02"}, status=422)
+    assert (len(page.select("#errors li")), page.find("[type=date]").get("value")) == (4, "2023-04-02")
+
+
 async def test_choice_of_sheets_survives_an_ended_session() -> None:
     page, _ = open_portal([make_body(1)], approval=401)
     await page.goto("/evaluations/batches/approve-sheet")

@@ -37,6 +37,7 @@ from shared.case.money.benefit_texts import (
     get_benefit_amount_unit,
 )
 from shared.case.money.payment_status import get_titles_of_reasons_to_stop_benefit
+from shared.case.reports import collect_reports
 from shared.case.successors import calculate_increase_over_earlier_grants
 from shared.contracts.commission import ApplicationDetermined, Proposed
 from shared.contracts.intake import ApplicationAdmitted
@@ -201,11 +202,17 @@ async def _build_summary_for_deciding_official(
 ) -> dict[str, object]:
     """Return what the official needs to know before deciding on an application.
 
-    That is the benefit to confirm (fixed by a list of recipients or by a commission), any recorded reasons to stop the
-    applicant's benefits, and the remaining budget. Amounts are calculated as of `day`.
+    That is the benefit to confirm (fixed by a list of recipients or by a commission), any unfavourable reports, any
+    recorded reasons to stop the applicant's benefits, and the remaining budget. Amounts are calculated as of `day`.
     """
+    unfavourable = tuple(
+        getattr(case.get_step_action(step).title, language)
+        for step, report in collect_reports(case).items()
+        if report.outcome == "negative"
+    )
     if (gives := case.procedure.gives) is None:
-        return {"total": vote.sum} if (vote := case.standing_vote) and vote.sum else {}
+        voted = {"total": (vote := case.standing_vote) and vote.sum, "unfavourable": unfavourable}
+        return {name: value for name, value in voted.items() if value}
     stream = get_yearly_budget_stream_id(case, day.year)
     budget = await work.find_aggregate(YearlyBudget, stream) if stream else None
     proposed_benefit = (
@@ -220,6 +227,7 @@ async def _build_summary_for_deciding_official(
             else {}
         ),
         "recorded": await _describe_reasons_to_stop_benefits(work, case, language),
+        "unfavourable": unfavourable,
         "granted_before": case.registered.held and case.registered.held.sum,
         "left": budget and f"{budget.available_amount:.2f}",
     }
