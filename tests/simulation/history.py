@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 
 from tests.simulation.bank import Bank
 from tests.simulation.ending import Ending
+from tests.simulation.evaluation import EVALUATION_PLACE, check_board_agrees
 from tests.simulation.inspection import inspect_installation
 from tests.simulation.invariants import audit
 from tests.simulation.moves import Move
@@ -51,6 +52,9 @@ class History:
             self.moves.append(move)
             if not await (play_and_undo(self.player, move, offer) if move.undo else self.player.play(move, offer)):
                 self.moves.pop()
+            elif move.at == EVALUATION_PLACE:
+                if self.player.world.office.system.is_settled:
+                    await check_board_agrees(self.player.world)
             elif move.at.startswith(MONEY_PLACES) or len(self.moves) % MOVES_PER_AUDIT == 0:
                 await self._audit_if_settled()
         await audit(self.player)

@@ -1,4 +1,4 @@
-"""The office from which every history starts: its acts, officials, commissions, budgets and treasury."""
+"""The office from which every history starts: its acts, officials, commissions, budgets, treasury and evaluation."""
 
 from dataclasses import dataclass, field
 from datetime import timedelta
@@ -13,13 +13,14 @@ from services.intake.main import publish_editions
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import issue_token
 from shared.web.idempotency import DRY_RUN_HEADER
+from tests.scoring.harness import HEALTH_DEPARTMENT, complete_facts
 from tests.simulation.acts import PROVIDER, SOURCE_BY_KIND, build_edition
 from tests.simulation.system import SimulatedSystem
 from tests.simulation.violations import Violation
 from tests.support.agencies import AddedAgency, add_agency
 
 Json = dict[str, Any]
-INTAKE, COMMISSION = "/api/intake/v1", "/api/commission/v1"
+INTAKE, COMMISSION, SCORING = "/api/intake/v1", "/api/commission/v1", "/api/scoring/v1"
 OFFICE_ROLES = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD)
 EXPERTS = ("expert", "second-expert", "third-expert", "fourth-expert")
 ROLES_BY_OFFICIAL = {
@@ -50,6 +51,7 @@ class Office:
     accounts: dict[str, str] = field(default_factory=dict)
     tokens: dict[str, str] = field(default_factory=dict)
     treasury: AddedAgency = field(init=False)
+    evaluation: str = field(init=False)
 
     async def restore_state(self) -> None:
         """Return to the state in which the office was opened. New ids then repeat too."""
@@ -101,6 +103,7 @@ async def open_office(system: SimulatedSystem) -> Office:
     for year in BUDGET_YEARS:
         await office.command("official", f"{COMMISSION}/budgets/{PROVIDER}/{year}", {"amount": BUDGET_TENGE}, "PUT")
     await _enter_figures_of_2027(office)
+    await _open_evaluation(office)
     operator, codes = Client(system.http, office.tokens["operator"]), [e.edition.code for e in editions]
     office.treasury = await add_agency(operator, "cases", "money", "pay", procedures=codes)
     system.start_feed()
@@ -137,3 +140,15 @@ async def _form_body(office: Office, kind: str) -> None:
     for name, seat in SEAT_BY_OFFICIAL.items():
         appointment = {"account": office.accounts[name], "seat": seat, "since": "2026-01-01", "name": name.title()}
         await office.command("operator", f"{COMMISSION}/bodies/{body}/appointments", appointment)
+
+
+async def _open_evaluation(office: Office) -> None:
+    office.tokens["evaluator"] = office.issue_token(str(uuid4()), AccountRoleGrant(role=Role.EVALUATOR))
+    registration = {"bin": "990140000384", "name": HEALTH_DEPARTMENT, "kind": "local-executive-body"}
+    body = (await office.command("evaluator", f"{SCORING}/bodies", registration))["id"]
+    grant = AccountRoleGrant(role=Role.EVALUATED_BODY, body=UUID(body))
+    office.tokens["evaluated-body"] = office.issue_token(str(uuid4()), grant)
+    opening = {"body": body, "period": 2022, "part": "state-institutions"}
+    office.evaluation = (await office.command("evaluator", f"{SCORING}/evaluations", opening))["id"]
+    clinic = {"name": "Clinic", "kind": "state-institution", "region": "KZ-35", "facts": complete_facts()}
+    await office.command("evaluator", f"{SCORING}/evaluations/{office.evaluation}/organisations/050140000011", clinic)

@@ -22,7 +22,7 @@ from tests.simulation.world import World
 
 MAX_INPUTS_TRIED = 200
 COMMANDS_THAT_MAY_REPEAT_AN_ENTRY = {
-    "vote", "score", "discuss", "propose-help", "propose-sum", "opine", "complete-contract",
+    "vote", "score", "discuss", "propose-help", "propose-sum", "opine", "complete-contract", "object-to-sheet",
 }  # fmt: skip
 """These belong to a step, but entering the same values again rightly changes nothing."""
 COMMANDS_FOR_WHICH_NO_INPUT_MAY_FIT = {

@@ -2,7 +2,8 @@
 
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
+from random import Random
 
 from shared.procedure.kinds import get_service_responsible_for_step_kind
 from tests.simulation.moves import Move
@@ -56,6 +57,10 @@ class Progress:
     def build_move(self, actor: str, place: str, offers: list[Json], offer: Json) -> Move:
         item = self.player.name_item(offer)
         return Move(offer["name"], actor, place, item, self.player.list_alike(offers, offer["name"], item).index(offer))
+
+    async def vary(self, move: Move, offer: Json, random: Random) -> Step:
+        await self.player.load_choices(move, offer["form"])
+        return replace(move, enter=self.player.build_variations(random).choose(offer["form"])), offer
 
     async def find_command(
         self, actor: str, place: str, names: tuple[str, ...], items: Sequence[str] = ()

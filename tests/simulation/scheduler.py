@@ -9,6 +9,7 @@ from string import ascii_uppercase
 
 from shared.case.disputes.complaints import list_complaints
 from shared.case.disputes.revocation import find_open_revocation_hearing
+from tests.simulation.evaluation import choose_evaluation_moves
 from tests.simulation.forms import MAX_NAMED_EXPERTS, PEOPLE, SUMS
 from tests.simulation.moves import Move
 from tests.simulation.office import EXPERTS, Json
@@ -40,6 +41,9 @@ MOVES_PER_ROUND = 30
 MIN_COMMANDS_PER_ROUND = 4
 SWITCHED_OFF_SHARE = 0.3
 UNDO_CHANCE = 0.15
+EVALUATION_CHANCE = 0.25
+DETOUR_CHANCE = 0.6
+SERVICE_BY_EXPERTS_DETOUR = {"ask-applicant": "intake", "answer-expert": "intake", "keep-draft": "expertise"}
 WEIGHT_BY_COMMAND = {
     **dict.fromkeys(("write-to-office", "write-to-applicant", "add-note", "request-document", "give-code"), 0.01),
     **dict.fromkeys(("ask-applicant", "answer-expert", "keep-draft"), 0.3),
@@ -86,6 +90,9 @@ class Scheduler:
                     yield self._add_faults(choice[0]), choice[1]
             if len(self.player.sent) - count < MIN_COMMANDS_PER_ROUND and len(self.player.sent) < enough:
                 yield self._register("direct"), None  # Little is left to do in the other cases.
+        if self.random.random() < EVALUATION_CHANCE:
+            async for move, offer in choose_evaluation_moves(self.progress, self.random):
+                yield self._add_faults(move), offer
 
     async def _open(self) -> AsyncIterator[Choice]:
         """Register applications and take each to a random depth, so that the history starts in deep states."""
@@ -101,6 +108,19 @@ class Scheduler:
                 if not (choice := await self._go_forward(case)) or choice[0].do in last_commands:
                     break
                 yield choice
+                if choice[0].do in ("name-experts", "opine"):
+                    async for detour in self._choose_experts_detours(case):
+                        yield detour
+
+    async def _choose_experts_detours(self, case: KnownCase) -> AsyncIterator[Choice]:
+        """An examination is short and rare, so the random moves would seldom meet it."""
+        for name, service in SERVICE_BY_EXPERTS_DETOUR.items():
+            actor = "applicant" if name == "answer-expert" else self.random.choice(EXPERTS[:MAX_NAMED_EXPERTS])
+            if self.random.random() < DETOUR_CHANCE and (
+                step := await self.progress.find_command(actor, f"{service} {case.name}", (name,))
+            ):
+                move, offer = await self.progress.vary(*step, self.random)
+                yield self._add_faults(move), offer
 
     def _add_faults(self, move: Move) -> Move:
         lag = self.random.randrange(1, 1000) if self.random.random() < self.lag_chance else 0
@@ -186,11 +206,7 @@ class Scheduler:
         move = self.progress.build_move(actor, place, offers, offer)
         if offer["name"] == "register-again":
             move = replace(move, name=ascii_uppercase[len(self.world.chains)])
-        return await self._vary(move, offer)
-
-    async def _vary(self, move: Move, offer: Json) -> Choice:
-        await self.player.load_choices(move, offer["form"])
-        return replace(move, enter=self.player.build_variations(self.random).choose(offer["form"])), offer
+        return await self.progress.vary(move, offer, self.random)
 
     def _weigh(self, command: str) -> float:
         """Prefer the commands that this history has seldom tried."""

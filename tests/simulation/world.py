@@ -12,7 +12,7 @@ from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.simulation.acts import PROVIDER, build_edition
-from tests.simulation.office import COMMISSION, INTAKE, Json, Office
+from tests.simulation.office import COMMISSION, INTAKE, SCORING, Json, Office
 from tests.support.law_today import ALMATY
 
 PAYMENTS = f"{COMMISSION}/payments/{PROVIDER}"
@@ -89,6 +89,8 @@ class World:
         kind, _, name = place.partition(" ")
         if kind in ("payments", "budgets"):
             return f"{COMMISSION}/{kind}/{PROVIDER}"
+        if kind == "evaluation":
+            return f"{SCORING}/evaluations/{self.office.evaluation}"
         if kind == "counter":
             return f"{INTAKE}/procedures/{build_edition(name).edition.code}"
         if kind == "request":

@@ -1,0 +1,11 @@
+# The time counted from the sending runs out before the body gets its sheet. The body can still object.
+- {do: close-reporting, by: evaluator, at: evaluation}
+- {do: compute-points, by: evaluator, at: evaluation}
+- {do: send-sheet, by: evaluator, at: evaluation}
+- {do: wait, enter: {days: 20}}
+- {do: record-sheet-delivery, by: evaluator, at: evaluation}
+- {do: correct-sheet-delivery, by: evaluator, at: evaluation, enter: {"on": day-1}}
+- {do: object-to-sheet, by: evaluated-body, at: evaluation}
+- {do: answer-objection, by: evaluator, at: evaluation, enter: {upheld: false}}
+- {do: agree-to-sheet, by: evaluated-body, at: evaluation}
+- {do: approve-sheet, by: evaluator, at: evaluation}
