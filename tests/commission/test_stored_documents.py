@@ -111,6 +111,18 @@ async def test_packet_lists_the_signed_sums_without_those_of_an_erased_applicant
     assert ("Приложение 1 к" in text, "Приложение 2 к" in text) == (False, True)
 
 
+async def test_packet_has_no_list_if_the_annexes_were_never_stored(office, sitting, monkeypatch):
+    """The first release stored no PDFs, so its annexes hold no signed sums."""
+
+    async def store_nothing(_issuer, _work, documents):
+        return [issuing.StoredDocument("0" * 64, None) for _ in documents]
+
+    monkeypatch.setattr(issuing.DocumentIssuer, "store_documents", store_nothing)
+    await office.draft_protocol(sitting.id)
+    text = extract_pdf_text(await sitting.get_pdf(f"{sitting.path}/protocol/packet"))
+    assert ("Список решений" in text, "Приложение 2 к" in text) == (False, True)
+
+
 async def test_correction_replaces_the_document_and_its_old_code_says_so(office, sitting):
     old, at = (
         await office.draft_protocol(sitting.id),

@@ -1,6 +1,7 @@
 """Builds the printable protocol of a sitting and a separate annex for each application."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
+from dataclasses import replace
 from decimal import Decimal
 from functools import partial
 from typing import Any
@@ -66,9 +67,10 @@ async def store_protocol_documents(
         if not (item := sitting.items[case.application]).removal_reason:
             index = index_by_act.get(case.edition.act.code)
             total = await calculate_total_granted_for_item(work, case, item, day)
+            annex = build_annex_document(sitting, draft, body, case, issuer.specimens, index, total)
             documents[case.subject] = DocumentToStore(
                 case.person,
-                build_annex_document(sitting, draft, body, case, issuer.specimens, index, total),
+                _embed_row_of_list(annex, case, item, total),
                 build_document_location(PROTOCOL_FILE_KEY, sitting.sitting, case.application, version=version),
             )
     stored = await issuer.store_documents(work, list(documents.values()))
@@ -147,20 +149,20 @@ def build_annex_document(
         "total": total and format_money(total),
         **_describe_decision(item),
     }
-    values["embedded"] = {DECISION_FILE_NAME: _summarize_annex(case, item, values, total)}
     return PdfDocument("protocol-annex", case.edition, sitting.to_local_date(sitting.roll_call.at), values, specimen)
 
 
-def _summarize_annex(case: Case, item: AgendaItem, values: Mapping[str, Any], total: str | None) -> dict[str, Any]:
-    """Return the annex's row in the list of decisions. A citizen's own words stay out of it: they may name an illness."""
-    is_granted, project = values["decision"] == "granted", values["project"] if values["sum"] else None
-    return {
+def _embed_row_of_list(annex: PdfDocument, case: Case, item: AgendaItem, total: str | None) -> PdfDocument:
+    """Add the annex's row in the list of decisions. A citizen's own words stay out of it: they may name an illness."""
+    values, is_granted = annex.values, annex.values["decision"] == "granted"
+    row = {
         "name": values["applicant"]["name"],
-        "project": project,
+        "project": values["project"] if values["sum"] else None,
         "benefit": _describe_proposed_benefit(case, item.proposed, None) if is_granted and item.proposed else None,
         "decision": values["decision"],
         "total": total,
     }
+    return replace(annex, values={**values, "embedded": {DECISION_FILE_NAME: row}})
 
 
 def get_agenda_position(sitting: Sitting, item: AgendaItem) -> int:
