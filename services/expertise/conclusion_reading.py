@@ -7,10 +7,7 @@ from typing import NamedTuple
 
 from services.expertise.access import API_PREFIX
 from services.expertise.conclusion import ExpertConclusion
-from services.expertise.conclusion_documents import (
-    CONCLUSION_DOCUMENT_KIND,
-    build_conclusion_location,
-)
+from services.expertise.conclusion_documents import CONCLUSION_DOCUMENT_KIND, build_conclusion_location
 from services.expertise.domain import ExpertExamination
 from services.expertise.schemas import (
     CaseConclusionResponse,
@@ -22,12 +19,7 @@ from shared.case.case import Case
 from shared.case.disputes.hearing import find_latest_hearing
 from shared.case.examination import EXAMINATION_STEP_KIND
 from shared.case.people.officials import load_names_of_officials
-from shared.case.people.read_access import (
-    CaseAccessScope,
-    CasePart,
-    can_know_experts,
-    can_read_case_part,
-)
+from shared.case.people.read_access import CaseAccessScope, CasePart, can_know_experts, can_read_case_part
 from shared.case.people.representation import can_act_for_applicant
 from shared.documents.codes import IssuedDocument, derive_document_lookup_code, hash_document_lookup_code
 from shared.identity.tokens import Caller
@@ -65,16 +57,19 @@ class ReadableConclusions(NamedTuple):
         return version
 
 
-async def load_readable_conclusions(secret: bytes, work: UnitOfWork, case: Case, caller: Caller) -> ReadableConclusions:
-    """The caller's access to the case's file must have been checked."""
+async def load_readable_conclusions(
+    secret: bytes, work: UnitOfWork, case: Case, caller: Caller, *, for_file: bool = False
+) -> ReadableConclusions:
+    """The caller's access must have been checked. A case's file gets copies, because it is handed to the applicant."""
     versions = [] if case.is_erased else await _load_conclusions(work, case)
     are_signed = await can_know_experts(work.store, case, caller, work.now, CasePart.CONCLUSION)
-    if can_act_for_applicant(case, caller, work.now):
-        is_decision_known = case.progress.ended or find_latest_hearing(case)
-        versions = [v for v in versions if is_decision_known and await _was_written_for_applicant(secret, work, v)]
+    if is_applicant := can_act_for_applicant(case, caller, work.now):
+        versions = versions if case.progress.ended or find_latest_hearing(case) else []
     elif not (are_signed or can_read_case_part(caller, CasePart.SITTINGS, CaseAccessScope.from_case(case))):
         versions = []
-    return ReadableConclusions(versions, are_signed)
+    if is_applicant or for_file:
+        versions = [version for version in versions if await _was_written_for_applicant(secret, work, version)]
+    return ReadableConclusions(versions, are_signed and not for_file)
 
 
 async def _load_conclusions(work: UnitOfWork, case: Case) -> list[FiledConclusion]:

@@ -16,17 +16,11 @@ from services.expertise.conclusion_documents import (
 from services.expertise.conclusion_reading import ReadableConclusions, describe_conclusion, load_readable_conclusions
 from services.expertise.domain import ExpertExamination
 from services.expertise.refusals import ExpertsWithheld
-from services.expertise.schemas import (
-    CaseConclusionResponse,
-)
+from services.expertise.schemas import CaseConclusionResponse
 from shared.calendar.reason import format_day
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.people.read_access import (
-    READER_ROLES_BY_CASE_PART,
-    CasePart,
-    require_read_access,
-)
+from shared.case.people.read_access import READER_ROLES_BY_CASE_PART, CasePart, require_read_access
 from shared.case.people.representation import can_act_for_applicant
 from shared.documents.issuing import require_latest_document_version
 from shared.documents.rendering import PdfDocument
@@ -87,13 +81,11 @@ async def download_conclusion_copy(
 async def list_conclusion_links(
     request: Request, work: UnitOfWork, case: Case, caller: Caller, language: Language, *, for_file: bool
 ) -> list[PrintableDocumentListItem]:
-    """A case's file gets the copies, because it is handed to the applicant."""
-    readable = await load_readable_conclusions(request.app.state.secret, work, case, caller)
-    is_signed = readable.are_signed and not for_file
+    readable = await load_readable_conclusions(request.app.state.secret, work, case, caller, for_file=for_file)
     return [
         build_document_list_item(
-            CONCLUSION_DOCUMENT_KIND if is_signed else COPY_LOCATION_KIND,
-            version.build_href(is_signed=is_signed),
+            CONCLUSION_DOCUMENT_KIND if readable.are_signed else COPY_LOCATION_KIND,
+            version.build_href(is_signed=readable.are_signed),
             language,
             format_day(case.calendar.to_local_date(version.conclusion.at), language),
         )

@@ -20,6 +20,7 @@ from services.expertise.schemas import ExpertExaminationListItem
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.examination import EXAMINATION_STEP_KIND, summarize_examination
 from shared.case.loading import build_case, may_have_step_of_kind
+from shared.case.people.parties import get_applicant_and_representative_accounts
 from shared.case.projections import is_case_event, load_regulation_editions_for_projection
 from shared.contracts.commission import ApplicationScheduled, SittingScheduled
 from shared.contracts.intake import AnyRegistered
@@ -31,13 +32,14 @@ from shared.procedure.editions import PublishedEdition
 
 CREATE_EXAMINATIONS_TABLE_SQL = """create table {table}(
   subject text primary key, provider text not null, number text not null, procedure text not null,
-  state text not null, since timestamptz not null, due timestamptz, experts uuid[] not null, lead uuid
+  state text not null, since timestamptz not null, due timestamptz, experts uuid[] not null, lead uuid,
+  parties uuid[] not null -- the applicant and the representatives, who must not learn the experts
 );
 create index on {table}(provider, since desc, subject desc);
 create index on {table} using gin (experts)"""
 LIST_EXAMINATIONS_SQL = (
     "select * from views.expertises where ($1::text[] is null or provider = any($1) or experts @> array[$2::uuid])"
-    " and ($3::text is null or state = $3)"
+    " and $2::uuid <> all(parties) and ($3::text is null or state = $3)"
     " and ($4::timestamptz is null or (since, subject) < ($4, $5)) order by since desc, subject desc limit $6"
 )
 CREATE_DECIDING_BODIES_TABLE_SQL = """create table {table}(
@@ -59,14 +61,15 @@ DECIDING_BODY_MEMBERS_SQL = (
 
 
 async def query_expert_examinations(
-    pool: DbPool, providers: list[str] | None, expert: UUID, state: str | None, cursor: str | None, limit: int
+    pool: DbPool, providers: list[str] | None, account: UUID, state: str | None, cursor: str | None, limit: int
 ) -> Page[ExpertExaminationListItem]:
     """Return a page of expert examinations, newest first.
 
-    It includes the examinations of these service providers (None for all), and those assigned to `expert`.
+    It includes the examinations of these service providers (None for all), and those assigned to `account`, but none
+    in which that account applies or represents.
     """
     after = decode_cursor(cursor, tuple[AwareDatetime, str]) if cursor else (None, None)
-    rows = await pool.fetch(LIST_EXAMINATIONS_SQL, providers, expert, state, *after, limit + 1)
+    rows = await pool.fetch(LIST_EXAMINATIONS_SQL, providers, account, state, *after, limit + 1)
     items = [
         ExpertExaminationListItem(
             id=r["subject"], **{n: r[n] for n in ExpertExaminationListItem.model_fields if n != "id"}
@@ -97,6 +100,7 @@ def build_examination_read_model_row(
             "due": summary.due,
             "experts": list(summary.experts),
             "lead": summary.lead,
+            "parties": sorted(get_applicant_and_representative_accounts(case)),
         }
     ]
 

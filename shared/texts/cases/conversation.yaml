@@ -22,10 +22,10 @@ commands:
   ask-applicant:
     title: {kk: "Өтініш берушіге сұрақ қою", ru: "Задать вопрос заявителю", en: "Ask the applicant"}
     effect:
-      kk: Өтініш беруші сұрақты кабинетінен оқиды, бірақ аты-жөніңізді көрмейді. Сұраққа қол қоймаңыз. Мерзімдер тоқтамайды.
-      ru: Заявитель прочитает вопрос в кабинете, но не увидит вашего имени. Не подписывайте вопрос. Сроки не останавливаются.
-      en: The applicant reads the question in their cabinet, without your name. Do not sign it. Time limits keep running.
-    done: {kk: "Сұрақ жіберілді", ru: "Вопрос отправлен", en: "The question is sent"}
+      kk: Сұрақ өтініш берушінің кабинетінде аты-жөніңізсіз көрінеді. Оған қол қоймаңыз. Өтініш беруші кабинетті пайдаланбаса, сұрақты жеткізуді орындаушыдан сұраңыз. Мерзімдер тоқтамайды.
+      ru: Вопрос появится в кабинете заявителя без вашего имени. Не подписывайте его. Если заявитель не пользуется кабинетом, попросите исполнителя передать вопрос. Сроки не останавливаются.
+      en: The question appears in the applicant's cabinet, without your name. Do not sign it. If they do not use the cabinet, ask the executor to pass it on. Time limits keep running.
+    done: {kk: "Сұрақ хат алмасуға қосылды", ru: "Вопрос добавлен в переписку", en: "The question is added to the messages"}
     fields:
       text: {title: {kk: "Сұрағыңыз", ru: "Ваш вопрос", en: "Your question"}}
       document: *document

@@ -7,6 +7,7 @@ import json
 import re
 from datetime import datetime, timedelta
 from io import BytesIO
+from unittest.mock import AsyncMock
 from uuid import UUID
 from zipfile import ZipFile
 
@@ -17,14 +18,17 @@ from openpyxl import load_workbook
 from reglament.client.client import Client
 from reglament.demo.people import EXPERT_USERNAMES
 from reglament.examples.loading import load_example_case
+from services.expertise import conclusion_reading
 from services.expertise.draft import ExpertDrafts
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.browser.plain_page import PlainPage, read_text
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.erasure import erase_applicant, open_path
+from tests.journeys.filing import POWER_OF_ATTORNEY_DOCUMENTS
 from tests.journeys.installation import CASE_SERVICES, Installation, Json
 from tests.journeys.live import watch_cabinet
+from tests.journeys.officials import hire_official
 from tests.journeys.other_procedures import INNOVATION_ACTS, INNOVATION_PROCEDURE, StepwiseDriver, prepare_case
 from tests.support.variations import variations
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
@@ -364,6 +368,15 @@ class TestFiledConclusion:
         applicant, path = await convened.get_applicant_client(), f"{EXPERTISE}/applications/{convened.application}"
         assert await applicant.get(f"{path}/conclusions") == await applicant.get(f"{path}/papers") == []
 
+    async def test_archive_leaves_out_a_conclusion_whose_author_was_not_warned(
+        self, convened: StepwiseDriver, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        monkeypatch.setattr(conclusion_reading, "_was_written_for_applicant", AsyncMock(return_value=False))
+        executor = await convened.stage.get_client("executor")
+        path = f"{EXPERTISE}/applications/{convened.application}/papers"
+        assert [paper["kind"] for paper in await executor.get(path)] == ["conclusion"]
+        assert await executor.get(path, scope="file") == []
+
     async def test_applicant_is_told_of_the_examination(self, convened: StepwiseDriver) -> None:
         state = await convened.fetch_case_state("")
         # 5 working days from the receipt, Monday 11 November: 12, 13, 14, 15, Monday 18
@@ -428,6 +441,7 @@ class TestExpertsWork:
         await self.ask_applicant(installation, case)
         report = await self.draft_and_give_opinion(installation, case)
         await self.conclude(installation, case)
+        await self.list_examinations_as_representative(installation, case)
         await installation.send_ok(
             await case.get_applicant_client(), f"{INTAKE}/applications/{case.application}/withdrawal", {}
         )
@@ -496,6 +510,23 @@ class TestExpertsWork:
         await page.submit({**answers, "recommended": "false", "words": "The market is small."})
         assert "Not recommended The market is small." in page.read(".conclusion")
         assert "Second thoughts" not in page.read()
+
+    async def list_examinations_as_representative(self, installation: Installation, case: StepwiseDriver) -> None:
+        head = await hire_official(installation, ["institute-head"], [case.stage.provider_code])
+
+        async def is_listed() -> list[bool]:
+            await installation.wait_until_consistent(case.application)
+            lists = [await head.client.get(path, limit=200) for path in (REGISTER, f"{EXPERTISE}/expertises")]
+            return [case.application in json.dumps(listed) for listed in lists]
+
+        assert await is_listed() == [True, True]
+        naming = {
+            "representative": {"name": "Марат Оспанов", "number": head.number, "until": "2020-12-31"},
+            "documents": POWER_OF_ATTORNEY_DOCUMENTS,
+        }
+        clerk = await case.stage.get_client("clerk")
+        await installation.send_ok(clerk, f"{INTAKE}/applications/{case.application}/representative", naming)
+        assert await is_listed() == [False, False]
 
     async def read_everything_as_applicant(self, installation: Installation, case: StepwiseDriver, report: str) -> None:
         applicant, own = await case.get_applicant_client(), f"applications/{case.application}"

@@ -22,6 +22,7 @@ from shared.case.case import Case
 from shared.case.conversation import find_last_message_with_expert
 from shared.case.examination import EXAMINATION_STEP_KIND, ExaminationSummary, summarize_examination
 from shared.case.loading import may_have_step_of_kind
+from shared.case.people.parties import get_applicant_and_representative_accounts
 from shared.case.projections import ProjectionContext, is_case_event
 from shared.contracts.expertise import ExpertiseConcluded, ExpertiseCorrected
 from shared.contracts.intake import MaterialsSent
@@ -37,7 +38,8 @@ CREATE_TABLE_SQL = """create table {table}(
   received_at timestamptz not null, received_on date not null, ended_on date, due timestamptz, due_on date,
   experts uuid[] not null, lead uuid, answered uuid[], recused uuid[] not null, awaited uuid[] not null,
   recommended boolean, -- by the latest version of the conclusion
-  question text -- `asked` or `answered`, if an expert has asked the applicant
+  question text, -- `asked` or `answered`, if an expert has asked the applicant
+  parties uuid[] not null -- the applicant and the representatives
 );
 create index on {table}(provider, received_at, subject);
 create index on {table} using gin (experts);
@@ -63,6 +65,7 @@ def build_examination_rows(subject: str, rows: list[EventRow], context: Projecti
         {
             "subject": subject,
             "person": case.person,
+            "parties": sorted(get_applicant_and_representative_accounts(case)),
             "edition": case.digest,
             **{name: getattr(registered, name) for name in ("provider", "procedure", "unit")},
             **{name: getattr(summary, name) for name in ("state", "due", "experts", "lead")},
@@ -107,7 +110,7 @@ def list_providers_with_role(caller: Caller, role: Role) -> list[str]:
 def build_examinations_condition(work: UnitOfWork, caller: Caller, filters: ExaminationFilters) -> RegisterSqlCondition:
     """Return the condition for the matching cases whose file the caller reads as the institute's head or as an expert.
 
-    The caller's own application is left out, because its row names the experts.
+    A case in which the caller applies or represents is left out, because its row names the experts.
     """
     predicate = RegisterSqlCondition(table="views.examinations")
     as_head, as_expert = (
@@ -116,7 +119,7 @@ def build_examinations_condition(work: UnitOfWork, caller: Caller, filters: Exam
     )
     me = f"{predicate.bind(caller.account)}::uuid"
     predicate.scope_sql = (
-        f"person <> {me} and ({as_head} and are_materials_sent or {as_expert} and {me} = any(experts))"
+        f"{me} <> all(parties) and ({as_head} and are_materials_sent or {as_expert} and {me} = any(experts))"
     )
     apply_period_and_service_filters(predicate, filters)
     if filters.state:
