@@ -17,6 +17,7 @@ from services.portal.offices.selection.actions import (
 )
 from services.portal.offices.selection.sending import BulkRun
 from services.portal.offices.selection.signing_table import has_row_changed, list_signing_tables
+from tests.browser.plain_page import PlainPage
 from tests.portal.stubs import CASE_ID, fake_token, portal_browser, stub_api
 
 
@@ -98,6 +99,20 @@ async def test_outage_stops_the_run_and_a_retry_uses_the_same_key() -> None:
         assert "0 done, 3 failed" in page
     keys = [headers["idempotency-key"] for method, _, headers in requests if method == "POST"]
     assert keys == [f"{form['key']}:{ids[0]}"] * 2
+
+
+async def test_form_keeps_its_key_through_an_ended_session(monkeypatch: pytest.MonkeyPatch) -> None:
+    state = {"number": "1", "applicant": {"name": "Күләш"}, "status": {"title": ""}, "result": None}
+    api, _ = stub_api(**{CASE_ID: state, "pass-on": 401})
+    offers = AsyncMock(return_value=[build_offer("pass-on")])
+    monkeypatch.setattr("services.portal.offices.selection.fetching.fetch_case_commands", offers)
+    page = PlainPage(portal_browser(api, session=fake_token(role="chancellery")))
+    await page.goto(f"/selection?case={CASE_ID}")
+    key = page.find("[name=key]").get("value")
+    await page.submit(status=401)
+    kept = {field.attrib["name"]: field.attrib["value"] for field in page.select("main [type=hidden][value]")}
+    page.show(await page.http.post("/login/resume", data=kept | {"step": "continue"}))
+    assert page.find("[name=key]").get("value") == key
 
 
 def build_grant(*fields: str, **says: str) -> SelectedCase:

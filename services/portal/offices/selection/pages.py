@@ -124,6 +124,8 @@ async def _prepare_form(
             [f for fields in own.values() for f in fields if f.kind != "yes" and f.name in submitted], submitted
         )
         ticked = submitted.get("case", [])
+        if "reopen" not in submitted:  # Cases that were done before the session ended must not be done again.
+            form["key"] = submitted.get("key", [form["key"]])[0]
     return {**form, "own_fields": own, "ticked": ticked, "summary": attach_errors_to_fields(form["fields"], problem)}
 
 
