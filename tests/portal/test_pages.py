@@ -533,7 +533,7 @@ async def test_case_page_shows_the_terms_of_the_signed_contract(signed_case):
     api, _ = stub_api(**{CASE_ID: signed_case, f"{CASE_ID}x": {"says": says}, "commands": []})
     visitor = portal_browser(api, session=fake_token(role="applicant"))
     text = (await visitor.get(f"/cases/{CASE_ID}", headers={"Accept-Language": "ru"})).text
-    assert "<h2>Договор</h2>" in text
+    assert "<summary>Договор</summary>" in text
     assert "2\u00a0500\u00a0000\u00a0₸" in text
 
 
@@ -545,7 +545,7 @@ async def test_case_page_omits_a_contract_that_the_visitor_cannot_read(signed_ca
         f"/cases/{CASE_ID}", headers={"Accept-Language": "ru"}
     )
     assert "Пекарня" in response.text
-    assert "<h2>Договор</h2>" not in response.text
+    assert "<summary>Договор</summary>" not in response.text
 
 
 @pytest.mark.parametrize(("verdict", "expected"), [("genuine", "Түпнұсқа"), ("changed", "Файл өзгертілген")])
