@@ -78,6 +78,7 @@ REDIRECT_PATH_BY_COMMAND = {
     "discard-draft": "/",
 }
 """The page to open after each of these commands. Other commands return to the previous page."""
+PROTOCOL_SIGNING_COMMANDS = ("sign-protocol", "approve-protocol", "add-dissent")
 TABLE_UPLOAD_TIMEOUT_SECONDS = 3600.0
 """How long the API may take to validate and import an uploaded table."""
 
@@ -179,7 +180,9 @@ async def render_command_form(
     form["fields"] = drop_unneeded_override_checkboxes(form["fields"], problem or {})
     summary = attach_errors_to_fields(form["fields"], problem) if problem else []
     return visit.render_page(
-        FORM_TEMPLATE_BY_COMMAND.get(offer["name"], "command.html"),
+        "sittings/signing_form.html"
+        if "sitting" in context
+        else FORM_TEMPLATE_BY_COMMAND.get(offer["name"], "command.html"),
         status,
         command=offer,
         back=back,
@@ -199,7 +202,7 @@ async def _fetch_import_progress(visit: PortalRequestContext, offer: Mapping[str
 
 
 async def _fetch_subject_of_command_form(visit: PortalRequestContext, offer: dict[str, Any]) -> dict[str, Any]:
-    """Fetch the application, service or draft that the command is about, to show next to its form."""
+    """Fetch the application, sitting, service or draft that the command is about, to show next to its form."""
     params = visit.request.path_params
     if application := params.get("application") or ("sitting" in params and offer["item"]):
         state, institute, questions = await asyncio.gather(
@@ -208,6 +211,11 @@ async def _fetch_subject_of_command_form(visit: PortalRequestContext, offer: dic
             fetch_questions_to_agencies(visit, application, is_wanted=offer["name"] in COMMANDS_SHOWING_AGENCY_ANSWERS),
         )
         return {"state": state, "questions": questions, "case": f"/cases/{application}", **institute}
+    if "sitting" in params and offer["name"] in PROTOCOL_SIGNING_COMMANDS:
+        return {
+            "sitting": await visit.api.get(f"{API_PATH_BY_PORTAL_SECTION['sittings']}/{params['sitting']}"),
+            "table": {},
+        }
     if "act" in params:
         return await _fetch_public_service_for_form(visit, f"{params['act']}/{params['procedure']}")
     if "draft" in params and offer["papers"]:

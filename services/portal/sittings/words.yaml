@@ -112,6 +112,14 @@ correct-the-record: {kk: "Жазбаны түзету", ru: "Исправить 
 correct-a-vote: {kk: "Мүшенің дауысы", ru: "Голос члена комиссии", en: "A member's vote"}
 correct-the-reasons: {kk: "Негіздеме", ru: "Обоснование", en: "The reasons"}
 correct-the-note: {kk: "Талқылау", ru: "Обсуждение", en: "The discussion"}
+vote-opens-later:
+  kk: "Телефоннан дауыс берілсе, хатшы талқылауды жазған соң осы жерде дауыс беру пішіні шығады."
+  ru: "Если голосуют с телефонов, форма появится здесь, когда секретарь запишет обсуждение."
+  en: "If members vote on their telephones, the form appears here once the secretary has recorded the discussion."
+protocol-has-total:
+  kk: "Жалпы сома хаттама файлының бірінші бетінде көрсетілген."
+  ru: "Общая сумма указана на первой странице файла с протоколом."
+  en: "The total is on the first page of the protocol's file."
 item-by-item: {kk: "Мүшелер өз телефонынан дауыс берсе", ru: "Если члены комиссии голосуют с телефонов", en: "If the members vote on their telephones"}
 item-by-item-how:
   kk: Онда мәселелерді бір-бірден жүргізіңіз. Кестеге енгізгеніңізді алдымен жазып алыңыз.

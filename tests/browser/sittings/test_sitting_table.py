@@ -106,6 +106,8 @@ async def test_member_adds_a_dissenting_opinion_to_a_paper_signature(
 
     page = await visitors.open_plain("member-1", f"/sittings/{sitting.id}", "ru")
     await page.follow(text="Добавить особое мнение")
+    assert sitting.cases[1].applicant.name in page.read(f"#item-{sitting.cases[1].application}")
+    assert "29 730 ₸" in page.read(f"#item-{sitting.cases[1].application}")
     assert "Список решений" in extract_pdf_text(await page.download("details.scan a"))
     await page.submit({"dissent": "  "}, "Подписать без ЭЦП", status=422)
     assert page.select("[name=dissent][aria-invalid=true]")
