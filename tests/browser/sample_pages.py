@@ -182,7 +182,7 @@ async def prepare_sample_pages(
     competition = await create_sample_competition(installation, "pages", 1, user_text)
     await competition.score_all("chair")
     disputes = await _create_sample_disputes(installation, numbers, user_text)
-    examined = await _create_sample_examination(installation, user_text)
+    examined = (await create_sample_examination(installation, user_text)).application
     published, list_case = installation.stage.published, await create_paid_list_case(installation)
     evaluations = await create_sample_evaluations(installation)
     late, voted = (
@@ -260,8 +260,8 @@ async def _create_sample_disputes(
     return {"heard": heard.driver.application, "contested": contested.driver.application}
 
 
-async def _create_sample_examination(installation: Installation, user_text: str) -> str:
-    """Create a case whose experts have given their opinions, and return its id."""
+async def create_sample_examination(installation: Installation, user_text: str) -> ExampleCaseDriver:
+    """Create a case whose experts have given their opinions."""
     case = await prepare_case(installation, INNOVATION_PROCEDURE, INNOVATION_ACTS)
     await case.play_until("send")
     await installation.wait_until_consistent(case.application)
@@ -275,7 +275,7 @@ async def _create_sample_examination(installation: Installation, user_text: str)
     opinion = {"points": dict.fromkeys(codes, 7), "comments": dict.fromkeys(codes, user_text), "words": user_text}
     for expert in EXPERT_USERNAMES:
         await (await case.stage.get_client(expert)).command(f"{path}/opinions", {**opinion, "recommended": True})
-    return case.application
+    return case
 
 
 async def _create_sample_conversation(case: ExampleCaseDriver, user_text: str) -> None:

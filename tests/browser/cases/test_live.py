@@ -4,7 +4,12 @@ import pytest
 
 from reglament.examples.format import COMMISSION_MEMBER_USERNAMES
 from reglament.examples.loading import load_example_case
-from tests.browser.sample_pages import REFUSAL_REASONS, create_waiting_case, fill_refusal_form
+from tests.browser.sample_pages import (
+    REFUSAL_REASONS,
+    create_sample_examination,
+    create_waiting_case,
+    fill_refusal_form,
+)
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.journeys.installation import Installation
 from tests.support.whole_system import PROCEDURE
@@ -27,6 +32,22 @@ async def test_hidden_page_disconnects_and_catches_up_when_shown_again(installat
         await case.send_command("executor", f"/api/intake/v1/applications/{case.application}/refusal", refusal)
         await page.evaluate(SET_VISIBILITY_JS, True)
         await page.locator(".now").get_by_text(REFUSAL_REASONS).wait_for()
+
+
+async def test_open_page_asks_the_applicant_to_answer_an_expert(installation, visitors):
+    case = await create_sample_examination(installation, "Жақсы жоба")
+    visitors.numbers["asked"], url = case.applicant.number, f"/cases/{case.application}"
+    expert = await visitors.open_plain("expert-2", url, "ru")
+    async with visitors.page("asked", DisplaySettings("ru", 360)) as page:
+        async with page.expect_response("**/live"):
+            await page.goto(url)
+        await expert.submit({"text": "Образец испытан?"}, "Задать вопрос заявителю")
+        await page.get_by_label("Ваш ответ эксперту").fill("Да")
+        card = await page.locator("section.now").inner_text()
+        assert "Эксперт задал вам вопрос" in card
+        assert "ничего не нужно" not in card
+        await page.get_by_role("button", name="Ответить эксперту").click()
+        await page.locator("section.now").get_by_text("От вас сейчас ничего не нужно").wait_for()
 
 
 async def test_ballot_appears_on_a_members_open_page_after_the_discussion(installation, visitors):
