@@ -110,6 +110,7 @@ async def test_links_lead_to_sections_and_pictures_are_those_of_the_script(brows
         ("/cases/1/record-objection", ["chancellery"], "clerk#objections"),
         ("/payments/district/set-budget", ["head"], "head#budget"),
         ("/sittings/1/record-paper-signatures", ["secretary"], "commission#sign"),
+        ("/selection/notify", ["executor"], "executor#notify"),
         ("/cases/print", ["executor"], "clerk#find"),
         ("/services/act/grant", [], "applicant#choose"),
         ("/cases/1", ["auditor"], None),

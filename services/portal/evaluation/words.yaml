@@ -72,8 +72,8 @@ bin-and-region: {kk: "БСН {0} · өңір {1}", ru: "БИН {0} · регио
 sheet-not-begun: {kk: "Басталмаған", ru: "Не начат", en: "Not begun"}
 no-such-bodies: {kk: "Мұндай орган жоқ.", ru: "Таких органов нет.", en: "No bodies found."}
 incomplete-organisations: {kk: "{0} ұйым бойынша", ru: "по {0} организации|по {0} организациям|по {0} организациям", en: "of {0} organisation|of {0} organisations"}
-turn-evaluator: {kk: "Кезек бағалаушыда", ru: "Ждёт оценщика", en: "Evaluator's turn"}
-turn-evaluated-body: {kk: "Кезек органда", ru: "Ждёт органа", en: "Body's turn"}
+turn-evaluator: {kk: "Кезек бағалаушыда", ru: "Шаг за оценщиком", en: "Evaluator's turn"}
+turn-evaluated-body: {kk: "Кезек органда", ru: "Шаг за органом", en: "Body's turn"}
 delivered-email: {kk: "Хат жіберілді", ru: "Отправлено письмо", en: "E-mailed"}
 delivered-paper: {kk: "Қағаз түрінде тапсырылды", ru: "Вручён на бумаге", en: "Delivered on paper"}
 delivered-portal: {kk: "Порталда алынды", ru: "Получен на портале", en: "Received on the portal"}
@@ -96,7 +96,7 @@ batch-send-sheet: {kk: "Органдарға жіберу", ru: "Направи�
 batch-record-sheet-delivery: {kk: "Тапсырылғанын жазу", ru: "Записать вручение", en: "Record deliveries"}
 batch-approve-sheet: {kk: "Парақтарды бекіту", ru: "Утвердить листы", en: "Approve the sheets"}
 batch-compute-points-done: {kk: "Есептелген парақтар: {0}", ru: "Рассчитано листов: {0}", en: "Sheets computed: {0}"}
-batch-send-sheet-done: {kk: "Қарсылық білдіруге ашылған парақтар: {0}", ru: "Открыто для возражений листов: {0}", en: "Sheets opened for objections: {0}"}
+batch-send-sheet-done: {kk: "Тапсыруға дайын парақтар: {0}", ru: "Готово к вручению листов: {0}", en: "Sheets ready for delivery: {0}"}
 batch-record-sheet-delivery-done: {kk: "Тапсырылғаны жазылған парақтар: {0}", ru: "Записано вручение листов: {0}", en: "Deliveries recorded: {0}"}
 batch-approve-sheet-done: {kk: "Бекітілген парақтар: {0}", ru: "Утверждено листов: {0}", en: "Sheets approved: {0}"}
 batch-closes: {kk: "Белгіленген парақтар бойынша мәлімет жинау жабылады.", ru: "Сбор сведений по отмеченным листам закроется.", en: "The ticked sheets accept no more facts."}
