@@ -60,15 +60,19 @@ nav:
           - guides/kk/applicant.md
           - guides/kk/clerk.md
           - guides/kk/executor.md
+          - guides/kk/expert.md
           - guides/kk/commission.md
           - guides/kk/head.md
+          - guides/kk/evaluator.md
           - guides/kk/operator.md
       - Русский:
           - guides/ru/applicant.md
           - guides/ru/clerk.md
           - guides/ru/executor.md
+          - guides/ru/expert.md
           - guides/ru/commission.md
           - guides/ru/head.md
+          - guides/ru/evaluator.md
           - guides/ru/operator.md
   - Regulations:
       - regulations/tutorial.md

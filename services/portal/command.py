@@ -182,7 +182,7 @@ async def render_command_form(
     summary = attach_errors_to_fields(form["fields"], problem) if problem else []
     return visit.render_page(
         "sittings/signing_form.html"
-        if "sitting" in context
+        if context and "sitting" in context
         else FORM_TEMPLATE_BY_COMMAND.get(offer["name"], "command.html"),
         status,
         command=offer,
