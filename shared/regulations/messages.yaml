@@ -276,9 +276,9 @@ grant-paid:
   values: [sum, "day:day"]
   title: {kk: "Грант төленді", ru: "Грант выплачен", en: "The grant was paid"}
   text:
-    kk: "Бөлім Сізге {sum} теңге төленгенін жазды (төлем күні: {day:day}). Ақшаны алмасаңыз, бөлім басшысына хабарлаңыз."
-    ru: "Отдел записал, что {day:day} Вам выплачено {sum} тенге. Если Вы не получили деньги, сообщите руководителю отдела."
-    en: "The department recorded that {sum} tenge was paid to you on {day:day}. If you did not receive it, tell the head of the department."
+    kk: "Мекеме Сізге {sum} теңге төленгенін жазды (төлем күні: {day:day}). Ақшаны алмасаңыз, оның басшысына хабарлаңыз."
+    ru: "Учреждение записало, что {day:day} Вам выплачено {sum} тенге. Если Вы не получили деньги, сообщите его руководителю."
+    en: "The office recorded that {sum} tenge was paid to you on {day:day}. If you did not receive it, tell its head."
 grant-ordered-again:
   values: [sum]
   title: {kk: "Грантқа жаңа төлем тапсырмасы берілді", ru: "На грант выдано новое платёжное поручение", en: "The grant was ordered again"}
@@ -290,9 +290,9 @@ grant-record-reversed:
   values: [sum, owed]
   title: {kk: "Грант туралы жазба түзетілді", ru: "Запись о гранте исправлена", en: "A record about your grant was corrected"}
   text:
-    kk: "Бөлім қате жазбаның күшін жойды. Төленді деп есептелетіні: {sum} теңге. Қайтарылуға тиіс сома: {owed} теңге."
-    ru: "Отдел отменил ошибочную запись. Выплаченным считается {sum} тенге. Подлежит возврату {owed} тенге."
-    en: "The department reversed a mistaken record. {sum} tenge now counts as paid. {owed} tenge remains to be repaid."
+    kk: "Мекеме қате жазбаның күшін жойды. Төленді деп есептелетіні: {sum} теңге. Қайтарылуға тиіс сома: {owed} теңге."
+    ru: "Учреждение отменило ошибочную запись. Выплаченным считается {sum} тенге. Подлежит возврату {owed} тенге."
+    en: "The office reversed a mistaken record. {sum} tenge now counts as paid. {owed} tenge remains to be repaid."
 grant-owed:
   values: [sum]
   title: {kk: "Шарт бойынша берешек бар", ru: "По договору возник долг", en: "You owe money under the contract"}

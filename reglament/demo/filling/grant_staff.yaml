@@ -43,6 +43,8 @@ sitting:
   main_roles:
     secretary: sitting-secretary
     member: sitting-member
+    chair: sitting-chair
+    deputy: sitting-deputy
     expert: sitting-expert-1
     institute-head: sitting-institute-head
     head: sitting-head

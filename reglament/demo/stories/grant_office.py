@@ -163,6 +163,10 @@ class GrantOfficeSender:
         texts = self.plan.opinions["recommended" if project.is_recommended else "not-recommended"]
         body = {
             "points": points,
+            "comments": {
+                code: next(text for least, text in self.plan.comments.items() if given >= least)
+                for code, given in points.items()
+            },
             "recommended": project.is_recommended,
             "words": texts[(index + is_other) % len(texts)],
         }

@@ -55,6 +55,7 @@ class GrantOfficePlan(OfficeFileModel):
     ends_at: datetime
     sitting_place: str
     opinions: dict[Literal["recommended", "not-recommended"], tuple[str, ...]]
+    comments: dict[int, str]
     refusals: dict[Literal["check", "vote"], str]
     rounds: tuple[GrantRound, ...]
 

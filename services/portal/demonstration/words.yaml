@@ -61,6 +61,8 @@ demo-as-executor: {kk: "Орындаушы", ru: "Исполнитель", en: "
 demo-as-applicant: {kk: "Өтініш беруші", ru: "Заявитель", en: "Applicant"}
 demo-as-head: {kk: "Басшы", ru: "Руководитель", en: "Head"}
 demo-as-member: {kk: "Комиссия мүшесі", ru: "Член комиссии", en: "Member of the commission"}
+demo-as-chair: {kk: "Төраға", ru: "Председатель", en: "Chair"}
+demo-as-deputy: {kk: "Төрағаның орынбасары", ru: "Заместитель председателя", en: "Deputy chair"}
 demo-as-expert: {kk: "Сарапшы", ru: "Эксперт", en: "Expert"}
 demo-as-institute-head: {kk: "Институт басшысы", ru: "Руководитель института", en: "Institute's head"}
 demo-as-entrepreneur: {kk: "Кәсіпкер", ru: "Предприниматель", en: "Entrepreneur"}

@@ -35,12 +35,14 @@ async def payments_page(visit: PortalRequestContext) -> Response:
         none_if_forbidden_or_not_found(visit.api.get(f"{path}/confirmations")),
     )
     is_outdated = "Reglament-Behind" in details.headers
-    query_of_contracts = {"cursor": query.get("contracts"), "limit": ROWS_PER_PAGE}
+    contracts = {
+        name: await visit.api.get(f"{path}/contracts", ordered=ordered, cursor=query.get(name), limit=ROWS_PER_PAGE)
+        for name, ordered in (("contracts", "false"), ("ordered_contracts", "true"))
+        if details.json().get(name)
+    }
     page = visit.render_page(
         "payments/payments.html",
-        contracts=await visit.api.get(f"{path}/contracts", **query_of_contracts)
-        if details.json()["contracts"]
-        else None,
+        **contracts,
         found=details.json(),
         is_outdated=is_outdated,
         part=part,

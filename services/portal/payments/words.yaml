@@ -128,6 +128,7 @@ treasury-reason: {kk: "себебі:", ru: "причина:", en: "reason:"}
 treasury-reports: {kk: "Қазынашылық хабарламалары", ru: "Сообщения казначейства", en: "The treasury's reports"}
 grant-payment: {kk: "Грантты төлеу", ru: "Выплата гранта", en: "Payment of the grant"}
 contract-tasks: {kk: "Реттеуді күтіп тұрған шарттар: {0}", ru: "Договоры, требующие решения: {0}", en: "Contracts to settle: {0}"}
+contracts-ordered: {kk: "Төлемі әлі жазылмаған гранттар: {0}", ru: "Гранты, выплата которых ещё не записана: {0}", en: "Grants whose payment is not recorded yet: {0}"}
 contract-task-due: {kk: "Грант әлі төленуге тиіс. Шотты алушыдан нақтылап, қайта енгізіңіз.", ru: "Грант остаётся к выплате. Уточните счёт у получателя и внесите его заново.", en: "The grant stays due. Check the account with the recipient, and enter it again."}
 contract-task-withheld: {kk: "Тапсырма тоқтатылды. Оның төленген-төленбегенін анықтап, төлемді немесе қайтаруды жазыңыз.", ru: "Поручение приостановлено. Выясните, оплачено ли оно, и запишите выплату или возврат.", en: "An order is withheld. Find out whether it was paid, and record its payment or return."}
 contract-task-conflict: {kk: "Қазынашылық хабарламасы жазбаға қайшы. Жазбаның күшін жойыңыз немесе дұрысын қайта жазыңыз.", ru: "Сообщение казначейства противоречит записи. Отмените запись или запишите верный результат заново.", en: "The treasury's report contradicts an entry. Reverse the entry, or record the true outcome again."}

@@ -58,6 +58,16 @@ def find_latest_news_of_contract_money(
     return max(news, key=lambda entry: entry[0])[1] if news else None
 
 
+def is_contract_money_on_its_way(case: Case) -> bool:
+    """Return whether the contract's sum is ordered, and nobody has reported what became of it."""
+    match find_latest_news_of_contract_money(case):
+        case None:
+            return bool(case.get_latest_event(ContractSigned) and find_payment_order_of_case(case))
+        case ContractBalanceChanged(outcome=None, task=None, is_revoked=False):
+            return True
+    return False
+
+
 def find_contract_task(case: Case) -> ContractTask | None:
     """Return what officials must do about the money of the case's contract, or None if it is settled or on its way."""
     match find_latest_news_of_contract_money(case):

@@ -119,7 +119,7 @@ commands:
       kk: Пошта бапталған болса, органның мекенжайы бар қызметкерлеріне хат кетеді. Әйтпесе парақты қағаз түрінде тапсырыңыз. Қарсылық мерзімі тапсырылған күннен басталады.
       ru: Если почта настроена, сотрудникам органа с адресом уйдёт письмо. Иначе вручите лист на бумаге. Срок возражений идёт со дня вручения.
       en: If mail is set up, the body's users who have an address get an e-mail. Otherwise deliver the sheet on paper. The time to object counts from the delivery.
-    done: {kk: "Парақ қарсылық білдіруге ашылды", ru: "Лист открыт для возражений", en: "The sheet is open for objections"}
+    done: {kk: "Парақ тапсыруға дайын", ru: "Лист готов к вручению", en: "The sheet is ready for delivery"}
   record-sheet-delivery:
     title: {kk: "Қағаз түрінде тапсырылғанын жазу", ru: "Записать вручение на бумаге", en: "Record delivery on paper"}
     effect:

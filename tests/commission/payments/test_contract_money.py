@@ -85,6 +85,21 @@ class TestAccount:
         await signed.set_account(IBAN)
         assert (await signed.read_order(2), await signed.list_tasks()) == ((IBAN, True), [])
 
+    async def test_order_is_listed_until_it_has_an_outcome(self, signed: Grant) -> None:
+        async def list_ordered_sums() -> list[str]:
+            await signed.office.wait_until_processed()
+            found = await signed.office.get_json(EXECUTOR, f"{signed.payments_path}/contracts?ordered=true")
+            return [one["sent"] for one in found["items"]]
+
+        assert await list_ordered_sums() == [SUM]
+        assert [one["ordered_contracts"] for one in await signed.office.get_json(EXECUTOR, "/payments")] == [1]
+        await signed.report("returned")
+        assert await list_ordered_sums() == []
+        await signed.set_account(IBAN)
+        assert await list_ordered_sums() == [SUM]
+        await signed.report("paid", 2)
+        assert await list_ordered_sums() == []
+
     async def test_returned_grant_is_a_task_until_its_account_is_entered_again(self, signed: Grant) -> None:
         await signed.report("returned")
         assert await signed.list_tasks() == ["due"]

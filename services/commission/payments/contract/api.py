@@ -48,12 +48,20 @@ async def get_contract_money(
     dependencies=[Depends(ReadYourWrites(CONTRACT_TASKS_PROJECTION.name))],
 )
 async def list_contract_tasks(
-    provider: str, request: Request, caller: OfficialOrAuditorCaller, cursor: Cursor = None, limit: PageSize = 50
+    provider: str,
+    request: Request,
+    caller: OfficialOrAuditorCaller,
+    cursor: Cursor = None,
+    limit: PageSize = 50,
+    ordered: bool = False,
 ) -> Page[ContractMoneyResponse]:
+    """With `ordered`, list instead the contracts whose payment order has no outcome yet."""
     require_may_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(provider))
     work = await begin_unit_of_work_for_reading(request, caller)
     skip = decode_cursor(cursor, tuple[Annotated[int, Field(ge=0, lt=2**31)]])[0] if cursor else 0
-    applications = await query_contract_tasks(work.store, (await load_payer(work, provider)).code, limit + 1, skip)
+    applications = await query_contract_tasks(
+        work.store, (await load_payer(work, provider)).code, ordered, limit + 1, skip
+    )
     await work.prefetch_events(map(str, applications[:limit]))
     cases = [await load_case(work, application) for application in applications[:limit]]
     found = [await find_contract_money(work, case) for case in cases if not case.is_erased]

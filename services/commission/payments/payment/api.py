@@ -58,7 +58,11 @@ async def list_my_paying_providers(
         or (readable and can_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(payer.code)))
     ]
     totals = [(payer, await build_payment_totals_response(work, payer, language)) for payer in my_payers]
-    return [total for payer, total in totals if payer.pays_benefits or readable or total.contracts or total.unconfirmed]
+    return [
+        total
+        for payer, total in totals
+        if payer.pays_benefits or readable or total.contracts or total.ordered_contracts or total.unconfirmed
+    ]
 
 
 @router.get(

@@ -53,6 +53,7 @@ class PayerTotalsResponse(BaseModel):
     counts: dict[projections.EntitlementCategory, int]
     unconfirmed: int = Field(description="The number of commands that wait for a second official")
     contracts: int = Field(0, description="The number of contracts whose money waits for an official")
+    ordered_contracts: int = Field(0, description="The number of contracts whose payment order has no outcome yet")
 
 
 @published_as("PayListShown")
@@ -174,7 +175,7 @@ async def build_payment_totals_response(
         owed=f"{totals['owed']:.2f}",
         disputed=f"{totals['disputed']:.2f}",
         unconfirmed=len((await load_confirmation_queue(work, payer.code)).waiting),
-        contracts=await count_contract_tasks(work.store, payer.code),
+        **await count_contract_tasks(work.store, payer.code),
         counts={part: totals[part] for part in projections.SQL_FILTER_BY_ENTITLEMENT_CATEGORY},
     )
 
