@@ -104,7 +104,7 @@ async def _render_work_queue(visit: PortalRequestContext) -> Response:
         none_if_forbidden_or_not_found(visit.api.get("/api/commission/v1/waiting")),
         # Sittings are listed latest first, so the first page includes the upcoming ones.
         none_if_forbidden_or_not_found(visit.api.get("/api/commission/v1/sittings", mine="true")),
-        none_if_forbidden_or_not_found(visit.api.get(PAYMENTS_PATH)),
+        none_if_forbidden_or_not_found(visit.api.get(PAYMENTS_PATH, ordered="true")),
         _fetch_own_applications(visit),
         _fetch_account_change_requests(visit),
         fetch_recently_switched_off_policies(visit),

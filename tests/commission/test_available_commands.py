@@ -107,7 +107,7 @@ class TestSecretaryCommands:
         commands = await get_available_commands(office, FARIDA, f"/sittings/{sitting}")
         assert (commands["discuss"]["item"], commands["close-vote"]["item"]) == (str(second), str(first))
         assert set(get_field_choices(commands["close-vote"], "silent")) == {str(m) for m in MEMBERS if m != BOLAT}
-        assert commands["close-vote"]["says"] == [{"title": "Қолдады", "value": "A. B.", "format": None}]
+        assert commands["close-vote"]["says"] == [{"name": "for", "title": "Қолдады", "value": "A. B.", "format": None}]
 
     async def test_secretary_can_correct_until_the_protocol_is_approved(self, office: CommissionDriver) -> None:
         application = await office.create_admitted_application()

@@ -15,6 +15,7 @@ from shared.case.disputes.complaints import (
     is_benefit_resumption_awaited,
     list_complaints,
 )
+from shared.case.events import CaseEvent
 from shared.case.money.payment_status import get_granted_benefit
 from shared.contracts.commission import GrantStopped
 from shared.contracts.money import GrantResumed
@@ -165,10 +166,19 @@ def _check_no_quashed_ground_applies(player: Player, chain: Chain) -> None:
             for again in stops:
                 is_alike = (again.body.ground, again.body.since) == (quashed.ground, quashed.since)
                 if is_alike and again.at > ruled_at and not _awaited_resumption(audited.case, complaint, again.at):
-                    reports = [s.at for s in player.sent if _reports(player.world, s, quashed.ground, audited)]
-                    is_new = any(at <= again.at and (at > ruled_at or at not in busy_times) for at in reports)
+                    reports = [s for s in player.sent if _reports(player.world, s, quashed.ground, audited)]
+                    reports = [s for s in reports if s.at <= again.at]
+                    is_new = any(s.at > ruled_at or s.at not in busy_times for s in reports)
+                    is_new |= _stops_earlier_sum_for_later_report(audited.case, again, reports)
                     message = f"{audited.known.chain} is stopped again for {quashed.ground}"
                     require(is_new, "quashed-stop-is-back", message)
+
+
+def _stops_earlier_sum_for_later_report(contested: Case, again: CaseEvent, reports: list[SentCommand]) -> bool:
+    """A predecessor's one-time sum stops from its own month for any later report, so it can look like the quashed stop."""
+    alongside = [e.body for e in contested.events.values() if e.at == again.at and isinstance(e.body, GrantStopped)]
+    months = {sent.body.get("since", "")[:7] for sent in reports}
+    return any(stop.since > again.body.since and f"{stop.since:%Y-%m}" in months for stop in alongside)
 
 
 def _iter_quashed_stops(case: Case) -> Iterator[tuple[CaseComplaint, GrantStopped]]:

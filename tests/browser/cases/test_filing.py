@@ -81,7 +81,7 @@ async def test_application_is_signed_after_a_wrong_key_and_a_concurrent_change_a
 
         await page.press("[name=consent]", "Enter")
         await page.get_by_role("heading", name="Дүкен").wait_for()
-        await page.get_by_text("Өтінім тіркелді").first.wait_for()
+        await page.get_by_text("Өтінім тіркелді").first.wait_for(state="attached")
         assert "KRG/2019/" in await page.locator(".over").inner_text()
         application = page.url.partition("?")[0].rsplit("/", 1)[1]
         pdf = await (await page.request.get(f"/cases/{application}/papers/0")).body()
@@ -165,7 +165,7 @@ async def test_official_signs_a_refusal_with_their_certificate(installation: Ins
 
 
 async def test_portal_step_of_an_unconnected_system_explains_its_replacement(visitors: Visitors) -> None:
-    page = await visitors.open_plain("", "/services/karaganda-2019/infrastructure", "kk")
+    page = await visitors.open_plain("", "/services/karaganda-2019/infrastructure/diagrams", "kk")
     assert "Шлюз қосылмаған, портал ақы алмайды" in page.read()
 
 

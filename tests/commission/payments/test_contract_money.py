@@ -92,7 +92,9 @@ class TestAccount:
             return [one["sent"] for one in found["items"]]
 
         assert await list_ordered_sums() == [SUM]
-        assert [one["ordered_contracts"] for one in await signed.office.get_json(EXECUTOR, "/payments")] == [1]
+        assert [
+            one["ordered_contracts"] for one in await signed.office.get_json(EXECUTOR, "/payments?ordered=true")
+        ] == [1]
         await signed.report("returned")
         assert await list_ordered_sums() == []
         await signed.set_account(IBAN)

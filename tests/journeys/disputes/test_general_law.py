@@ -141,7 +141,7 @@ async def test_own_template_without_the_note_gives_six_months(
     installation: Installation, kind: str, call: str, last_day: str
 ) -> None:
     built_in = (BUILT_IN_TEMPLATES_DIR / f"{kind}.typ").read_text()
-    template, count = re.subn(r"#(remedies|closing)\(\)", call, built_in)
+    template, count = re.subn(r"^#.*closing\(\).*$", call, built_in, flags=re.MULTILINE)
     assert count == 1
     case = await play_decision(installation, REFUSAL, templates={f"papers/{kind}.typ": template})
     shown = await (await case.get_applicant_client()).get(f"/api/intake/v1/applications/{case.application}")

@@ -46,6 +46,7 @@ async def list_my_paying_providers(
     caller: OfficialOrAuditorCaller,
     language: RequestLanguage,
     readable: Annotated[bool, Query(description="List every provider that I may read, as an auditor needs")] = False,
+    ordered: Annotated[bool, Query(description="Also list a provider that only has `ordered_contracts`")] = False,
 ) -> list[PayerTotalsResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     my_offices = {
@@ -61,7 +62,11 @@ async def list_my_paying_providers(
     return [
         total
         for payer, total in totals
-        if payer.pays_benefits or readable or total.contracts or total.ordered_contracts or total.unconfirmed
+        if payer.pays_benefits
+        or readable
+        or total.contracts
+        or total.unconfirmed
+        or (ordered and total.ordered_contracts)
     ]
 
 

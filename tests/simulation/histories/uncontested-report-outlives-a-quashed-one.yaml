@@ -1,0 +1,17 @@
+# The first case's one-time sum is stopped from its own month by the December report, which no complaint contested.
+- {do: register, at: counter direct, enter: {applicant.number: person-1, project.happened_on: printed-today, project.title: A}, name: A}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: complain, by: applicant, at: intake A}
+- {do: wait, enter: {days: 30}}
+- {do: satisfy-complaint, at: intake A}
+- {do: stop-payments, by: colleague, at: benefit A}
+- {do: grant-service, at: commission A2}
+- {do: wait, enter: {days: 30}}
+- {do: stop-payments, by: colleague, at: benefit A, enter: {ground: moved-away, since: day-1}}
+- {do: stop-payments, at: benefit A2, enter: {ground: moved-away, since: day-61}}
+- {do: register-complaint, by: colleague, at: intake A2}
+- {do: satisfy-complaint, at: intake A2}
+- {do: register-complaint, at: intake A2}
+- {do: satisfy-complaint, at: intake A2}
+- {do: register-complaint, by: colleague, at: intake A2}
