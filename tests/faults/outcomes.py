@@ -32,7 +32,7 @@ EXPECTED_EVENTS: dict[str, dict[str, int]] = {
     },
 }
 """The integration events of each example case, counted by hand from its acts."""
-EXPECTED_EVENTS["granted-and-paid"] = EXPECTED_EVENTS["granted"] | {"PaymentConfirmed": 1}
+EXPECTED_EVENTS["granted-and-paid"] = EXPECTED_EVENTS["granted"] | {"PaymentConfirmed": 1, "ContractBalanceChanged": 1}
 EXPECTED_VOTES = {"granted": 4, "granted-and-paid": 4, "refused-by-commission": 4, "declined": 5}
 EXPECTED_OUTCOMES = {"granted": "contract", "granted-and-paid": "contract", "refused-by-commission": "refused"}
 COUNT_OWN_EVENTS_SQL = "select type, count(*) from events where subject = $1 and origin is null group by type"
