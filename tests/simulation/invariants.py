@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import datetime
 from decimal import Decimal
+from operator import le, lt
 
 from services.intake.agencies.feed.projections import FEED_NAME
 from shared.case.annulment import is_annulled
@@ -191,10 +192,9 @@ def _iter_quashed_stops(case: Case) -> Iterator[tuple[CaseComplaint, GrantStoppe
 
 
 def _awaited_resumption(case: Case, complaint: CaseComplaint, at: datetime) -> bool:
-    """Return whether undoing the quashed stop was an official's open task at that time."""
-    return is_benefit_resumption_awaited(
-        case.copy_with_events([e for e in case.events.values() if e.at <= at]), complaint
-    )
+    """Return whether undoing the quashed stop was an official's open task when that time's command began or ended."""
+    before, after = ([e for e in case.events.values() if is_seen(e.at, at)] for is_seen in (lt, le))
+    return any(is_benefit_resumption_awaited(case.copy_with_events(events), complaint) for events in (before, after))
 
 
 def _reports(world: World, sent: SentCommand, ground: str, about: AuditedCase) -> bool:

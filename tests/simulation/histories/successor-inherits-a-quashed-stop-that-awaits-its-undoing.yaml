@@ -1,0 +1,15 @@
+# A repayment blocks the resumption. The successor's grant then takes over that stop and a death in one command.
+- {do: register, at: counter direct, enter: {applicant.number: person-1, project.happened_on: printed-today, project.title: A}, name: A}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: draw-pay-list, at: payments}
+- {do: stop-payments, by: colleague, at: benefit A, enter: {ground: unreliable-data}}
+- {do: record-return, by: colleague, at: benefit A}
+- {do: complain, by: applicant, at: intake A}
+- {do: register-complaint, at: intake A}
+- {do: tell-circumstance, by: colleague, at: payments, undo: true}
+- {do: satisfy-complaint, at: intake A}
+- {do: satisfy-complaint, at: intake A}
+- {do: grant-service, at: commission A2}
+- {do: notify, at: notification A2}
+- {do: lift-circumstance, at: payments}
