@@ -1,18 +1,20 @@
 """The portal's client for the public API. It makes every request on behalf of the logged-in user."""
 
 import base64
-from collections.abc import Awaitable, Mapping
+from collections.abc import Awaitable, Mapping, Sequence
 from contextvars import ContextVar
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from functools import lru_cache
 from typing import Any, TypeVar
-from urllib.parse import quote
+from urllib.parse import quote, urlencode
 
 import httpx
 from pydantic import BaseModel
+from pydantic_core import from_json
 
 from services.portal.formatting import DEFAULT_TIME_ZONE
+from services.portal.read_batches import BATCHABLE_ADDRESS_PATTERN, Read, ReadBatches
 from shared.identity.source_address import ACCESS_PROBE_HEADER, build_source_address_headers, get_signed_source_address
 
 ResultT = TypeVar("ResultT")
@@ -113,6 +115,11 @@ async def none_if_forbidden_or_not_found(api_call: Awaitable[ResultT]) -> Result
         _is_api_request_optional.reset(token)
 
 
+def _build_probe_header(is_optional: bool) -> dict[str, str]:
+    signed = get_signed_source_address()
+    return {ACCESS_PROBE_HEADER: signed} if is_optional and signed else {}
+
+
 @dataclass
 class ApiClient:
     """Calls the public API on behalf of one portal user.
@@ -129,6 +136,10 @@ class ApiClient:
     browser: str
     now: str | None = None
     is_token_outdated: bool = False
+    _batches: ReadBatches = field(init=False)
+
+    def __post_init__(self) -> None:
+        self._batches = ReadBatches(self._send_reads)
 
     def websocket_url(self, path: str) -> str:
         return self.base_url.replace("http", "ws", 1) + path
@@ -139,8 +150,29 @@ class ApiClient:
         return datetime.fromisoformat(self.now).astimezone(DEFAULT_TIME_ZONE).date().isoformat() if self.now else ""
 
     async def get(self, path: str, **params: Any) -> Any:
-        query = {name: value for name, value in params.items() if value} or None
-        return (await self.send_request("GET", path, {"Accept": JSON_MEDIA_TYPE}, params=query)).json()
+        """Read JSON. Reads that start together, as in `asyncio.gather`, reach each API in one request."""
+        try:
+            query = httpx.QueryParams({name: value for name, value in params.items() if value})
+            read = Read(f"{path}?{query}" if query else path, _is_api_request_optional.get())
+        except UnicodeEncodeError as error:
+            raise ApiError(404, {}) from error
+        if batchable := BATCHABLE_ADDRESS_PATTERN.match(read.address):
+            return await self._batches.add(batchable[1], read)
+        return await self._send_read(read)
+
+    async def _send_read(self, read: Read) -> Any:
+        headers = {"Accept": JSON_MEDIA_TYPE, **_build_probe_header(read.is_optional)}
+        return from_json((await self.send_request("GET", read.address, headers)).content)
+
+    async def _send_reads(self, api_path: str, reads: Sequence[Read]) -> list[object]:
+        if len(reads) == 1:
+            return [await self._send_read(reads[0])]
+        optional = [position for position, read in enumerate(reads) if read.is_optional]
+        query = urlencode({"path": [read.address for read in reads], "optional": optional}, doseq=True, safe="/")
+        return [
+            ApiError(answer["status"], answer["body"] or {}) if answer["status"] >= 400 else answer["body"]
+            for answer in await self._send_read(Read(f"{api_path}/reads?{query}", bool(optional)))
+        ]
 
     async def get_all_pages(self, path: str, **params: Any) -> list[dict[str, Any]]:
         """Fetch all pages of a list and return their items."""
@@ -172,8 +204,6 @@ class ApiClient:
         """Send a request. With `stream`, the caller must read and close the body of the response. Raises ApiError."""
         all_headers = {"Accept-Language": self.language, "User-Agent": self.browser, **(headers or {})}
         all_headers |= {name.decode(): value.decode() for name, value in build_source_address_headers()}
-        if method == "GET" and _is_api_request_optional.get() and (signed := get_signed_source_address()):
-            all_headers[ACCESS_PROBE_HEADER] = signed
         if self.token:
             all_headers["Authorization"] = f"Bearer {self.token}"
         try:

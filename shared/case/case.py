@@ -4,8 +4,9 @@ Command handlers use it to check that a step is open. Publishers use it to build
 """
 
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import datetime
-from functools import cached_property, lru_cache
+from functools import lru_cache
 from operator import itemgetter
 from types import MappingProxyType
 from typing import Any, TypeVar
@@ -39,6 +40,14 @@ CaseEventBodyT = TypeVar("CaseEventBodyT", bound=CaseFact)
 FIRST_APPLIED_AT_KEY = "applied"
 
 
+@dataclass(slots=True)
+class CalculatedFromEvents:
+    """What was calculated from a case's current events. Copies of the case share it until they get another event."""
+
+    progress: CaseProgress | None = None
+    time_limits: Sequence[Any] | None = None
+
+
 class Case:
     """One application as one service sees it: its events and the edition of the regulation that it follows.
 
@@ -56,7 +65,7 @@ class Case:
         self.service, self.subject, self.registered = service, subject, registered
         self.events = {e.id: e for e in events}
         self.edition, self.digest, self.published = published.edition, published.digest, published
-        self.cached_time_limits: Sequence[Any] | None = None  # kept for `list_time_limits` until the next event
+        self.calculated = CalculatedFromEvents()
 
     @property
     def procedure(self) -> Procedure:
@@ -97,9 +106,11 @@ class Case:
     def calendar(self) -> Calendar:
         return self.edition.provider_calendar
 
-    @cached_property
+    @property
     def progress(self) -> CaseProgress:
-        return calculate_progress(self.procedure, self.events.values())
+        if self.calculated.progress is None:
+            self.calculated.progress = calculate_progress(self.procedure, self.events.values())
+        return self.calculated.progress
 
     @property
     def corrected_fields(self) -> dict[str, str | None]:
@@ -153,11 +164,12 @@ class Case:
         """
         if isinstance(event, CaseFact):
             self.events[event_id] = CaseEvent(event_id, self.service, version, event.name(), event)
-            self.__dict__.pop("progress", None)
-            self.cached_time_limits = None
+            self.calculated = CalculatedFromEvents()
 
     def copy(self) -> "Case":
-        return self.copy_with_events(self.events.values())
+        copy = object.__new__(Case)
+        copy.__dict__ = {**vars(self), "events": self.events.copy()}
+        return copy
 
     def copy_with_events(self, events: Iterable[CaseEvent]) -> "Case":
         """Return a copy of the case that contains only these events."""

@@ -122,14 +122,19 @@ async def load_case(work: UnitOfWork, application: UUID | str) -> Case:
         rows = await work.load_events(subject)
         if not rows:
             raise refusals.UnknownApplication
-        events = _parse_case_events(rows, work.key_ring)
-        digests = {event.body.edition for event in events if isinstance(event.body, AnyRegistered)}
-        editions = await load_regulation_editions(work.store, digests)
-        work.loaded_subjects[subject] = _blank_sensitive_fields_if_erased(
-            _build_case_from_events(work.service.name, subject, events, editions)
-        )
+        built = work.read_scope.built if work.read_scope else {}
+        if subject not in built:
+            built[subject] = await _parse_case(work, subject, rows)
+        work.loaded_subjects[subject] = built[subject].copy() if work.read_scope else built[subject]
     case: Case = work.loaded_subjects[subject]
     return case
+
+
+async def _parse_case(work: UnitOfWork, subject: str, rows: Iterable[EventRow]) -> Case:
+    events = _parse_case_events(rows, work.key_ring)
+    digests = {event.body.edition for event in events if isinstance(event.body, AnyRegistered)}
+    editions = await load_regulation_editions(work.store, digests)
+    return _blank_sensitive_fields_if_erased(_build_case_from_events(work.service.name, subject, events, editions))
 
 
 def get_loaded_case(work: UnitOfWork, application: UUID | str) -> Case:

@@ -1,6 +1,7 @@
 """The exception handlers of every service. They turn each error into a problem+json response."""
 
 import errno
+import json
 from contextlib import suppress
 
 import asyncpg
@@ -138,6 +139,6 @@ async def _handle_unstorable_value(request: Request, _: Exception) -> Response:
         values["body"] = await request.form()
     elif field:
         with suppress(ValueError):  # The body may be empty, or a file.
-            values["body"] = await request.json()
+            values["body"] = json.loads(request.state.body)
     errors = list_fields_with_nul(values, choose_locale(request.headers.get("accept-language")))
     return build_problem_response(request.scope, InvalidInput(), errors=errors or None)

@@ -25,8 +25,10 @@ class OfficialClockHeaderMiddleware:
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         async def send_with_official_clock_header(message: Message) -> None:
-            if message["type"] == "http.response.start" and (now := await _read_official_clock_time(scope)):
-                MutableHeaders(scope=message)[OFFICIAL_CLOCK_TIME_HEADER] = now.isoformat(timespec="seconds")
+            if message["type"] == "http.response.start":
+                headers = MutableHeaders(scope=message)
+                if OFFICIAL_CLOCK_TIME_HEADER not in headers and (now := await _read_official_clock_time(scope)):
+                    headers[OFFICIAL_CLOCK_TIME_HEADER] = now.isoformat(timespec="seconds")
             await send(message)
 
         needs_header = scope["type"] == "http" and not scope["path"].endswith(HEALTH_AND_METRICS_PATHS)

@@ -6,13 +6,16 @@ command. That command may have run in another service.
 
 import asyncio
 import re
+from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
+from functools import partial
 from typing import Annotated
 
 from fastapi import Query, Request, Response
 
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventStore
+from shared.kernel.store.read_scope import get_read_scope
 from shared.kernel.store.read_your_writes import has_reached_stream_version
 from shared.kernel.subscriptions.notify import wait_for_wakeup
 from shared.refusal import InvalidAfterQueryParameter, NotFound
@@ -27,19 +30,34 @@ async def wait_for_consistency_token(store: EventStore, projection_name: str | N
     """Wait until the read model has the event named by a read-your-writes token. Return False on timeout.
 
     If no read model is named, wait for the event store instead. Raises InvalidAfterQueryParameter if the token is
-    invalid.
+    invalid. The parts of a batch share one time limit.
     """
     token_match = CONSISTENCY_TOKEN_PATTERN.fullmatch(token)
     if token_match is None:
         raise InvalidAfterQueryParameter
+    has_arrived = partial(has_reached_stream_version, store, projection_name, token_match[1], int(token_match[2]))
+    deadline, scope = asyncio.get_running_loop().time() + MAX_WAIT_SECONDS, get_read_scope()
+    if scope is None:
+        return await _wait_until(store, has_arrived, deadline)
+    if (token, projection_name) not in scope.awaited:
+        scope.wait_until = scope.wait_until or deadline
+        was_stored = any(arrived for (known, _), arrived in scope.awaited.items() if known == token)
+        scope.awaited[token, projection_name] = await has_arrived() or await _wait_until(
+            store, has_arrived, scope.wait_until
+        )
+        if not was_stored:  # Earlier parts of the request may have read the store before the event arrived.
+            scope.forget_events()
+    return scope.awaited[token, projection_name]
+
+
+async def _wait_until(store: EventStore, has_arrived: Callable[[], Awaitable[bool]], deadline: float) -> bool:
     wakeup = asyncio.Event()
     store.reader_wakeups.add(wakeup)
     try:
-        async with asyncio.timeout(MAX_WAIT_SECONDS):
-            while not await has_reached_stream_version(store, projection_name, token_match[1], int(token_match[2])):
-                await wait_for_wakeup(
-                    wakeup, POLL_INTERVAL_SECONDS
-                )  # poll too: another process may commit without a notification
+        async with asyncio.timeout_at(deadline):
+            while not await has_arrived():
+                # Poll too: another process may commit without a notification.
+                await wait_for_wakeup(wakeup, POLL_INTERVAL_SECONDS)
                 wakeup.clear()
     except TimeoutError:
         return False

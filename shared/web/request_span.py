@@ -16,6 +16,7 @@ from shared.telemetry.spans import add_application_numbers_to_span, mark_span_fa
 from shared.web.load_shedding import HEALTH_AND_METRICS_PATHS
 
 KNOWN_HTTP_METHODS = frozenset({"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"})
+BATCH_PART_ASGI_SCOPE_KEY = "reglament.batch_part"
 PATH_PARAMETER_PATTERN = re.compile(r"\{[^}]*\}")
 
 
@@ -25,7 +26,8 @@ def start_request_span(scope: Scope) -> AbstractContextManager[Span]:
         return nullcontext(INVALID_SPAN)
     is_known = scope["method"] in KNOWN_HTTP_METHODS  # clients can send any method name
     attributes = {"http.request.method": scope["method"] if is_known else "_OTHER", "url.scheme": scope["scheme"]}
-    return start_span(scope["method"] if is_known else "HTTP", attributes, SpanKind.SERVER)
+    kind = SpanKind.INTERNAL if BATCH_PART_ASGI_SCOPE_KEY in scope else SpanKind.SERVER
+    return start_span(scope["method"] if is_known else "HTTP", attributes, kind)
 
 
 def add_route_and_status_to_span(span: Span, scope: Scope, status: int | None) -> None:

@@ -1,12 +1,28 @@
 """Find a request's route quickly. FastAPI tries the routes one by one, which took a tenth of a request's CPU time."""
 
 import re
+from collections.abc import Iterator
+from dataclasses import dataclass
 from functools import cached_property
 
 from fastapi import APIRouter
-from fastapi.routing import iter_route_contexts
+from fastapi.routing import RouteContext, iter_route_contexts
 from starlette.routing import BaseRoute, Match
 from starlette.types import Receive, Scope, Send
+
+from shared.web.direct_route import DirectRoute
+
+
+@dataclass
+class IndexedRoute:
+    """A route, with the top-level route or router through which FastAPI reaches it."""
+
+    route: RouteContext
+    entry: BaseRoute
+
+    @cached_property
+    def direct(self) -> DirectRoute | None:
+        return DirectRoute(self.route) if DirectRoute.supports(self.route) else None
 
 
 class RouteIndex:
@@ -20,20 +36,25 @@ class RouteIndex:
         self._router = router
 
     @cached_property
-    def _route_patterns_by_http_method(self) -> dict[str, list[tuple[re.Pattern[str], BaseRoute]]]:
-        """Maps each HTTP method to pairs of a path pattern and the top-level route or router that handles the path."""
-        entries: dict[str, list[tuple[re.Pattern[str], BaseRoute]]] = {}
+    def _routes_by_http_method(self) -> dict[str, list[tuple[re.Pattern[str], IndexedRoute]]]:
+        routes: dict[str, list[tuple[re.Pattern[str], IndexedRoute]]] = {}
         for entry in self._router.routes:
             for route in iter_route_contexts([entry]):
                 for method in route.methods or ():
-                    entries.setdefault(method, []).append((route.path_regex, entry))
-        return entries
+                    routes.setdefault(method, []).append((route.path_regex, IndexedRoute(route, entry)))
+        return routes
+
+    def iter_matches(self, method: str, path: str) -> Iterator[tuple[IndexedRoute, re.Match[str]]]:
+        for pattern, indexed in self._routes_by_http_method.get(method, ()):
+            if found := pattern.match(path):
+                yield indexed, found
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        for pattern, entry in self._route_patterns_by_http_method.get(scope.get("method", ""), ()):
-            if pattern.match(scope["path"]):
-                match, matched_scope = entry.matches(scope)
-                if match == Match.FULL:
-                    scope.update(matched_scope, router=self._router)
-                    return await entry.handle(scope, receive, send)
+        for indexed, found in self.iter_matches(scope.get("method", ""), scope.get("path", "")):
+            if indexed.direct and (response := await indexed.direct.answer(scope, receive, found.groupdict())):
+                return await response(scope, receive, send)
+            match, matched_scope = indexed.entry.matches(scope)
+            if match == Match.FULL:
+                scope.update(matched_scope, router=self._router)
+                return await indexed.entry.handle(scope, receive, send)
         return await self._router.app(scope, receive, send)

@@ -53,9 +53,9 @@ def list_time_limits(case: Case) -> list[TimeLimit]:
 
     The applicant's own limits, skipped actions and limits for an outcome that did not occur are left out.
     """
-    if case.cached_time_limits is None:
-        case.cached_time_limits = _calculate_time_limits(case)
-    return list(case.cached_time_limits)
+    if case.calculated.time_limits is None:
+        case.calculated.time_limits = _calculate_time_limits(case)
+    return list(case.calculated.time_limits)
 
 
 def _calculate_time_limits(case: Case) -> list[TimeLimit]:

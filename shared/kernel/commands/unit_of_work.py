@@ -27,6 +27,7 @@ from shared.kernel.store import documents
 from shared.kernel.store.event_store import EventAppendBatch, EventRow, EventStore, IdempotencyRecord, NewEventRow
 from shared.kernel.store.hash_chain import StreamHead, compute_event_hash, get_stream_head
 from shared.kernel.store.prefetch import PrefetchHint
+from shared.kernel.store.read_scope import ReadScope
 from shared.kernel.store.security_log import LoginWay, SecurityEntry, SecurityEntryKind, build_security_entry
 from shared.kernel.store.size_limit import check_event_size
 from shared.kernel.store.stream_locks import StreamLock
@@ -99,6 +100,7 @@ class UnitOfWork:
     - `idempotency_key`: the command's key. It is cleared after the check for a duplicate command.
     - `unencrypted_events`: the integration events whose sensitive fields stay readable, because an agency reads them.
     - `loaded_subjects`: objects built from integration events, such as cases, keyed by id.
+    - `read_scope`: what this request's other reads and dry runs have loaded. With it, nothing can be committed.
     """
 
     store: EventStore
@@ -111,6 +113,7 @@ class UnitOfWork:
     idempotency_key: IdempotencyKey | None = None
     unencrypted_events: Set[type[PublicFact]] = frozenset()
     loaded_subjects: dict[str, Any] = field(default_factory=dict)
+    read_scope: ReadScope | None = None
     pending_rows: list[NewEventRow] = field(default_factory=list)
     _pending_documents: list[tuple[UUID, bytes]] = field(default_factory=list)
     _security_entries: list[SecurityEntry] = field(default_factory=list)
@@ -176,6 +179,30 @@ class UnitOfWork:
             await self._fetch_events([], [])
 
     async def _fetch_events(self, subjects: list[str], streams: list[str]) -> None:
+        if self.read_scope:
+            await self._fetch_events_through_scope(self.read_scope, subjects, streams)
+        else:
+            await self._query_events(subjects, streams)
+
+    async def _fetch_events_through_scope(self, scope: ReadScope, subjects: list[str], streams: list[str]) -> None:
+        new_subjects = [subject for subject in subjects if subject not in scope.subjects]
+        new_streams = [stream for stream in streams if stream not in scope.streams]
+        if new_subjects or new_streams:
+            await self._query_events(new_subjects, new_streams)
+            scope.subjects |= {subject: self._prefetched[subject] for subject in new_subjects}
+            scope.streams |= {stream: (self._prefetched[stream], self._snapshots.get(stream)) for stream in new_streams}
+        self._keys = scope.keys
+        self._prefetched |= {subject: scope.subjects[subject].copy() for subject in subjects}
+        for stream in streams:
+            rows, snapshot = scope.streams[stream]
+            latest = cache.get_cached_snapshot(stream)
+            if latest and latest.is_valid_for(rows[-1:], self._keys):  # An earlier reader has replayed these rows.
+                rows, snapshot = rows[-1:], latest
+            self._prefetched[stream] = rows
+            if snapshot:
+                self._snapshots[stream] = snapshot
+
+    async def _query_events(self, subjects: list[str], streams: list[str]) -> None:
         key, self.idempotency_key = self.idempotency_key, None
         snapshots = {stream: snapshot for stream in streams if (snapshot := cache.get_cached_snapshot(stream))}
         since = {stream: snapshots[stream].aggregate.version if stream in snapshots else 1 for stream in streams}
@@ -189,7 +216,7 @@ class UnitOfWork:
                 self._snapshots[stream] = snapshot
             else:
                 cache.evict_from_cache(stream)
-                await self._fetch_events([], [stream])
+                await self._query_events([], [stream])
 
     async def load_events(self, subject: str) -> list[EventRow]:
         """Return all integration events in this service's event store about one subject, such as an application.
@@ -225,8 +252,13 @@ class UnitOfWork:
 
         Call this before writing about a person whose data has not been read here.
         """
+        scope = self.read_scope
+        self._keys = scope.keys if scope else self._keys
         if unknown := set(persons).difference(self._keys.person_ids):
-            self._keys = self._keys.merge(await self.vault.load_keys(unknown))
+            loaded = await self.vault.load_keys(unknown)
+            self._keys = self._keys.merge(loaded)
+            if scope:
+                scope.keys = self._keys = scope.keys.merge(loaded)
 
     async def create_person_key(self, person: UUID) -> None:
         """Create the key that encrypts this person's data."""
@@ -262,6 +294,7 @@ class UnitOfWork:
             _aggregates={stream: deepcopy(loaded) for stream, loaded in self._aggregates.items() if stream in changed},
             _stream_heads={stream: self._stream_heads[stream] for stream in changed},
             _keys=self._keys,
+            read_scope=self.read_scope,
         )
 
     # -- writing
@@ -322,6 +355,7 @@ class UnitOfWork:
 
         Raises Conflict, after which the handler must run again in a new unit of work.
         """
+        assert self.read_scope is None, "a unit of work with shared reads cannot commit"
         await documents.store_documents(self.store.pool, self._keys, self._pending_documents)
         cacheable = [aggregate for aggregate in self._aggregates.values() if aggregate and aggregate.is_cached]
         for stream in filter(

@@ -1,6 +1,7 @@
 """The access log: who read whose personal data. It is stored separately from events, for auditors and citizens."""
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import AsyncIterator, Collection, Iterable, Mapping, Sequence
+from contextlib import asynccontextmanager
 from datetime import datetime
 from typing import Annotated, NamedTuple
 from uuid import UUID
@@ -10,10 +11,12 @@ from pydantic_core import to_json
 
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.postgres.pool import DbPool
+from shared.kernel.store.read_scope import DataAccess, get_read_scope, open_read_scope
 from shared.pagination import Page, decode_cursor, encode_cursor
 
 INSERT_ACCESS_LOG_ENTRIES_SQL = (
-    "insert into openings(account, subject, route, roles) select $1, unnest($2::text[]), $3, $4::text[]"
+    "insert into openings(account, subject, route, roles) select account, unnest(subjects), route, roles"
+    " from json_to_recordset($1::text::json) as entry(account uuid, subjects text[], route text, roles text[])"
 )
 INSERT_AGENCY_ACCESS_LOG_ENTRIES_SQL = (
     "insert into openings(at, account, subject, route, agency, people)"
@@ -81,8 +84,30 @@ async def record_personal_data_access(
     Call this before the data is returned. `grants` are the reader's roles, from which the citizen learns who read.
     """
     roles = [f"{g.role}@{g.provider}" if g.provider else g.role.value for g in grants if g.role is not Role.APPLICANT]
-    if subject_ids := [str(subject) for subject in subjects]:
-        await pool.execute(INSERT_ACCESS_LOG_ENTRIES_SQL, account, subject_ids, route, roles)
+    access = DataAccess(account, [str(subject) for subject in subjects], route, roles)
+    if scope := get_read_scope():
+        scope.accesses.append(access)
+    else:
+        await _insert_access_log_entries(pool, [access])
+
+
+@asynccontextmanager
+async def share_reads(pool: DbPool) -> AsyncIterator[None]:
+    """Run the block in a `ReadScope`, unless one is open already, and then write its access log entries together.
+
+    Send nothing before the block has ended. If the log cannot be written, this raises, and nothing may be sent.
+    """
+    if get_read_scope():
+        yield
+        return
+    with open_read_scope() as scope:
+        yield
+    await _insert_access_log_entries(pool, scope.accesses)
+
+
+async def _insert_access_log_entries(pool: DbPool, accesses: Sequence[DataAccess]) -> None:
+    if any(access.subjects for access in accesses):
+        await pool.execute(INSERT_ACCESS_LOG_ENTRIES_SQL, to_json(accesses).decode())
 
 
 async def record_agency_access(

@@ -60,6 +60,15 @@ problems:
       kk: Сұрауды Reglament-Trial тақырыбынсыз жіберіңіз, сонда ол шынымен орындалады.
       ru: Отправьте запрос без заголовка Reglament-Trial, тогда действие будет выполнено на самом деле.
       en: Send the request without the Reglament-Trial header to carry it out.
+  route-cannot-be-batched:
+    title:
+      kk: Бұл мекенжайды басқалармен бірге оқуға болмайды
+      ru: Этот адрес нельзя прочитать вместе с другими
+      en: This address cannot be read in a batch
+    fix:
+      kk: Оны жеке сұраумен жіберіңіз. Топтамада тек осы API-дің JSON қайтаратын GET мекенжайлары оқылады.
+      ru: Отправьте его отдельным запросом. В пакете читаются только GET-адреса этого API, которые возвращают JSON.
+      en: Request it alone. A batch reads only this API's GET routes that return JSON.
   key-needed:
     title:
       kk: Команданың Idempotency-Key кілті жоқ

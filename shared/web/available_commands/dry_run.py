@@ -1,7 +1,6 @@
 """Dry-run a candidate command by sending it to its own route, inside the process."""
 
-import asyncio
-from collections.abc import Awaitable, Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from typing import Any, NamedTuple
 
 from fastapi import FastAPI, Request
@@ -10,12 +9,14 @@ from fastapi.routing import APIRoute, RouteContext, iter_route_contexts
 
 from shared.identity.tokens import Caller
 from shared.kernel.commands.dry_run import DryRunSucceeded
+from shared.kernel.store.access_log import share_reads
 from shared.refusal import DatabaseUnavailable, Forbidden, Refused
 from shared.texts.languages import Language
 from shared.web.access import RoleGuard, get_optional_caller
 from shared.web.available_commands.example import build_example_from_schema, encode_request_body
 from shared.web.available_commands.form import JsonSchemaDict, build_command_form_schema, get_request_body_media_type
 from shared.web.available_commands.offer import CandidateCommand
+from shared.web.command_execution import get_service_node
 from shared.web.command_router import get_declared_function
 from shared.web.idempotency import DRY_RUN_HEADER
 from shared.web.route_inspection import iter_dependencies
@@ -25,7 +26,7 @@ ASGI_SCOPE_KEYS_TO_DROP = ("starlette.exception_handlers", "route", "endpoint", 
 """ASGI scope entries that a dry-run request does not inherit from the real request.
 
 The exception handlers are dropped so that a command's error reaches the calling code as an exception, not as a
-response. FastAPI keeps the state of its routing under "fastapi", which concurrent dry runs must not share.
+response. FastAPI keeps the state of its routing under "fastapi", which belongs to the real request.
 """
 DryRunResult = DryRunSucceeded | Refused
 
@@ -55,7 +56,7 @@ async def dry_run_candidate_commands(
 ) -> list[CommandWithDryRunResult]:
     """Dry-run the commands that might be offered to the caller, leaving out those that the caller's roles do not allow.
 
-    The dry runs run concurrently, so that the event store answers their reads with one query.
+    They run one after another in one read scope, so that each finds what the earlier ones have loaded.
     """
     routes, caller = _index_routes_by_function(request.app), await get_optional_caller(request)
     admitted = [offer for offer in offers if caller is None or routes[offer.endpoint].allows_caller(caller)]
@@ -63,11 +64,11 @@ async def dry_run_candidate_commands(
         (offer, routes[offer.endpoint].route, build_command_form_schema(offer, language)) for offer in admitted
     ]
     run_keys = [offer.name if offer.shares_dry_run else index for index, offer in enumerate(admitted)]
-    runs: dict[str | int, Awaitable[DryRunResult]] = {}
-    for key, candidate in zip(run_keys, candidates, strict=True):
-        if key not in runs:
-            runs[key] = _dry_run_command(request, *candidate)
-    results = dict(zip(runs, await asyncio.gather(*runs.values()), strict=True))
+    results: dict[str | int, DryRunResult] = {}
+    async with share_reads(get_service_node(request).store.pool):
+        for key, candidate in zip(run_keys, candidates, strict=True):
+            if key not in results:
+                results[key] = await _dry_run_command(request, *candidate)
     return [
         CommandWithDryRunResult(*candidate, results[key]) for key, candidate in zip(run_keys, candidates, strict=True)
     ]

@@ -1,0 +1,79 @@
+"""What the reads and dry runs of one request have loaded, so that each event, key and case is loaded once.
+
+The scope ends with the request, so the next request notices new events and erased keys.
+
+Why: docs/decisions/0025-find-available-commands-by-dry-run.md
+"""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
+from dataclasses import dataclass, field
+from datetime import timedelta
+from typing import Any
+from uuid import UUID
+
+from shared.kernel.store.event_store import EventRow
+from shared.kernel.store.vault import KeyRing
+
+
+@dataclass(frozen=True, slots=True)
+class DataAccess:
+    """One read of personal data. The access log gets an entry for each subject."""
+
+    account: UUID
+    subjects: list[str]
+    route: str
+    roles: list[str]
+
+
+@dataclass(slots=True)
+class ReadScope:
+    """Its users run one after another, and never commit.
+
+    - `subjects`: the integration events about each subject.
+    - `streams`: each aggregate's events, as read, and the snapshot that they continue, if any.
+    - `built`: objects built from `subjects`, such as cases. A unit of work takes a copy.
+    - `awaited`: the results of waiting for read-your-writes tokens, by token and read model.
+    - `wait_until`: the event loop's time at which all such waits end.
+    - `accesses`: what must be written to the access log before the response is sent.
+    - `clock_offset`: the demo clock's offset.
+    """
+
+    subjects: dict[str, list[EventRow]] = field(default_factory=dict)
+    streams: dict[str, tuple[list[EventRow], Any]] = field(default_factory=dict)
+    built: dict[str, Any] = field(default_factory=dict)
+    keys: KeyRing = field(default_factory=lambda: KeyRing({}))
+    awaited: dict[tuple[str, str | None], bool] = field(default_factory=dict)
+    wait_until: float | None = None
+    accesses: list[DataAccess] = field(default_factory=list)
+    clock_offset: timedelta | None = None
+    is_open: bool = True
+
+    def forget_events(self) -> None:
+        self.subjects.clear()
+        self.streams.clear()
+        self.built.clear()
+
+
+_current_scope: ContextVar[ReadScope | None] = ContextVar("read_scope", default=None)
+
+
+def get_read_scope() -> ReadScope | None:
+    """Return the current scope. A task that inherited it gets None once the request has ended."""
+    scope = _current_scope.get()
+    return scope if scope and scope.is_open else None
+
+
+@contextmanager
+def open_read_scope() -> Iterator[ReadScope]:
+    """Use `share_reads` instead, which also writes the access log."""
+    scope = ReadScope()
+    token = _current_scope.set(scope)
+    try:
+        yield scope
+    finally:
+        scope.is_open = False
+        scope.forget_events()
+        scope.keys = KeyRing({})
+        _current_scope.reset(token)
