@@ -23,6 +23,7 @@ from shared.web.access import allow_roles
 from shared.web.available_commands import filter_available_commands
 from shared.web.available_commands.hearing import adapt_commands_to_hearing, has_prefilled_refusal_reasons
 from shared.web.available_commands.schemas import AvailableCommandResponse, format_confirmation_values
+from shared.web.available_commands.selection import SelectedCommands
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
 from shared.web.documents import is_demo_installation
 from shared.web.language import RequestLanguage, negotiate_language
@@ -41,7 +42,7 @@ router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["commands"], dependencies
     summary="Commands available to me for this application",
 )
 async def list_application_commands(
-    request: Request, application: UUID, caller: AnyCaller, language: RequestLanguage
+    request: Request, application: UUID, caller: AnyCaller, language: RequestLanguage, selection: SelectedCommands
 ) -> list[AvailableCommandResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
@@ -49,7 +50,7 @@ async def list_application_commands(
     offers = await adapt_commands_to_hearing(
         work, case, caller, offers, build_announce_refusal_commands(case), language
     )
-    commands = await filter_available_commands(request, offers, case)
+    commands = await filter_available_commands(request, selection.apply(offers, case), case)
     if has_prefilled_refusal_reasons(commands):
         await log_data_access(request, caller, [application])
     await _log_access_to_personal_data_in_forms(request, caller, commands)

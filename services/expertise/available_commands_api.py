@@ -18,6 +18,7 @@ from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
 from shared.web.available_commands import filter_available_commands
 from shared.web.available_commands.schemas import AvailableCommandResponse
+from shared.web.available_commands.selection import SelectedCommands
 from shared.web.available_commands.time_limits import list_suspend_resume_extend_commands
 from shared.web.command_execution import get_service_node
 from shared.web.language import RequestLanguage
@@ -36,6 +37,7 @@ async def list_application_commands(
     application: UUID,
     caller: Annotated[Caller, Depends(allow_roles(*ACCOUNT_ROLES))],
     language: RequestLanguage,
+    selection: SelectedCommands,
 ) -> list[AvailableCommandResponse]:
     work = await get_service_node(request).begin_unit_of_work()
     case = await load_case(work, application)
@@ -46,4 +48,4 @@ async def list_application_commands(
         offers += list_examination_commands(case, examination, own.drafts if own else {}, caller, language)
     if offers or case.is_this_service_responsible:
         offers += list_suspend_resume_extend_commands(case, language)
-    return await filter_available_commands(request, offers, case)
+    return await filter_available_commands(request, selection.apply(offers, case), case)

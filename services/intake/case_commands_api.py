@@ -22,6 +22,7 @@ from shared.case.loading import load_case
 from shared.web.available_commands import filter_available_commands
 from shared.web.available_commands.hearing import adapt_commands_to_hearing, has_prefilled_refusal_reasons
 from shared.web.available_commands.schemas import AvailableCommandResponse
+from shared.web.available_commands.selection import SelectedCommands
 from shared.web.command_execution import get_service_node
 from shared.web.command_request import log_data_access
 from shared.web.language import RequestLanguage
@@ -42,7 +43,7 @@ router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["commands"], dependencies=[De
     summary="List the commands available for this application",
 )
 async def list_application_commands(
-    request: Request, application: UUID, caller: AnyCaller, language: RequestLanguage
+    request: Request, application: UUID, caller: AnyCaller, language: RequestLanguage, selection: SelectedCommands
 ) -> list[AvailableCommandResponse]:
     work = await get_service_node(request).begin_unit_of_work()
     case = await load_case(work, application)
@@ -61,7 +62,7 @@ async def list_application_commands(
     offers = await adapt_commands_to_hearing(
         work, case, caller, offers, build_announce_refusal_commands(case), language
     )
-    commands = await filter_available_commands(request, offers, case)
+    commands = await filter_available_commands(request, selection.apply(offers, case), case)
     has_applicant_data = any(command.name in COMMAND_NAMES_WITH_APPLICANT_DATA for command in commands)
     if has_applicant_data or has_prefilled_refusal_reasons(commands):
         await log_data_access(request, caller, [application])

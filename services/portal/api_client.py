@@ -1,18 +1,20 @@
 """The portal's client for the public API. It makes every request on behalf of the logged-in user."""
 
 import base64
+import re
 from collections.abc import Awaitable, Mapping, Sequence
 from contextvars import ContextVar
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import lru_cache
-from typing import Any, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar
 from urllib.parse import quote, urlencode
 
 import httpx
 from pydantic import BaseModel
 from pydantic_core import from_json
 
+from services.portal.api_types import TypedReads
 from services.portal.formatting import DEFAULT_TIME_ZONE
 from services.portal.read_batches import BATCHABLE_ADDRESS_PATTERN, Read, ReadBatches
 from shared.identity.source_address import ACCESS_PROBE_HEADER, build_source_address_headers, get_signed_source_address
@@ -21,10 +23,10 @@ ResultT = TypeVar("ResultT")
 INTAKE_API_PATH = "/api/intake/v1"
 """The base path of the intake API, which also serves accounts and sessions."""
 CASE_HANDLING_SERVICES = ("intake", "expertise", "commission", "notification")
-"""The services that handle cases. Each lists an application's available commands under the same path."""
 ALL_SERVICES = (*CASE_HANDLING_SERVICES, "scoring")
 
 JSON_MEDIA_TYPE = "application/json"
+PATH_PARAMETER_PATTERN = re.compile(r"{(\w+)}")
 
 _is_api_request_optional = ContextVar("is_call_optional", default=False)
 
@@ -80,6 +82,11 @@ def encode_path_segment(text: str | None) -> str:
     return quote(text or "", safe="")
 
 
+def get_api_name(path: str) -> str:
+    """Return `intake` for `/api/intake/v1/…`."""
+    return path.split("/")[2]
+
+
 class _TokenClaims(BaseModel):
     """The access token's claims that the portal reads. The token comes from a cookie, so their types are checked."""
 
@@ -115,13 +122,23 @@ async def none_if_forbidden_or_not_found(api_call: Awaitable[ResultT]) -> Result
         _is_api_request_optional.reset(token)
 
 
+async def none_if_unavailable(api_call: Awaitable[ResultT]) -> ResultT | None:
+    """Await an API call. Return None if the service does not know the application yet or has nothing for this user."""
+    try:
+        return await none_if_forbidden_or_not_found(api_call)
+    except ApiError as problem:
+        if problem.status != 409:
+            raise
+        return None
+
+
 def _build_probe_header(is_optional: bool) -> dict[str, str]:
     signed = get_signed_source_address()
     return {ACCESS_PROBE_HEADER: signed} if is_optional and signed else {}
 
 
 @dataclass
-class ApiClient:
+class ApiClient(TypedReads):
     """Calls the public API on behalf of one portal user.
 
     - `browser`: the user's User-Agent, which is shown in their list of sessions.
@@ -148,6 +165,13 @@ class ApiClient:
     def today(self) -> str:
         """The ISO date in the default time zone by the API's clock, or an empty string before the first response."""
         return datetime.fromisoformat(self.now).astimezone(DEFAULT_TIME_ZONE).date().isoformat() if self.now else ""
+
+    if not TYPE_CHECKING:  # The type checker uses the signatures of `TypedReads`.
+
+        async def read(self, route: str, /, **values: object) -> object:
+            """Read a route of the API. `values` fill the route's `{parameters}`, and the others form the query."""
+            path = PATH_PARAMETER_PATTERN.sub(lambda name: encode_path_segment(str(values.pop(name[1]))), route)
+            return await self.get(path, **values)
 
     async def get(self, path: str, **params: Any) -> Any:
         """Read JSON. Reads that start together, as in `asyncio.gather`, reach each API in one request."""

@@ -15,8 +15,9 @@ from services.portal import eds, session
 from services.portal.agencies.questions import COMMANDS_SHOWING_AGENCY_ANSWERS, fetch_questions_to_agencies
 from services.portal.api_client import INTAKE_API_PATH, ApiError, none_if_forbidden_or_not_found
 from services.portal.attachments import copy_files_from_other_case, upload_chosen_files
-from services.portal.cases.case import fetch_case_commands, fetch_case_state
 from services.portal.cases.incomplete.prefill import prefill_missing_documents_form
+from services.portal.cases.state import fetch_case_commands, fetch_case_state
+from services.portal.document_ids import find_document
 from services.portal.expertise.forms import (
     DRAFT_KIND_BY_COMMAND,
     FORM_TEMPLATE_BY_COMMAND,
@@ -96,11 +97,9 @@ async def command_form_page(visit: PortalRequestContext) -> Response:
 
 
 async def download_document_to_sign(visit: PortalRequestContext) -> Response:
-    """Return one of the documents that a command signs, selected by its index. A protocol comes as its whole packet."""
-    offer, index = await _find_available_command(visit), visit.request.path_params["paper"]
-    if offer is None or index >= len(offer["papers"]):
-        raise ApiError(404, {})
-    paper = offer["papers"][index]
+    """Return one of the documents that a command signs, selected by its id. A protocol comes as its whole packet."""
+    offer = await _find_available_command(visit)
+    paper = find_document(offer["papers"] if offer else [], visit.request.path_params["paper"])
     is_protocol = paper["kind"] == "protocol"
     return await visit.proxy_file_download(
         paper["href"].removesuffix("paper") + "packet" if is_protocol else paper["href"]
@@ -130,7 +129,7 @@ async def _find_available_command(visit: PortalRequestContext, name: str | None 
     """
     params, item = visit.request.path_params, visit.request.query_params.get("item")
     if "application" in params:
-        commands = await fetch_case_commands(visit, params["application"])
+        commands: Any = await fetch_case_commands(visit, params["application"], name=name or params["command"])
     else:
         _, section, *path_parts = visit.request.url.path.rpartition(f"/{params['command']}")[0].split("/")
         path = "/".join([API_PATH_BY_PORTAL_SECTION[section], *path_parts, "commands"])

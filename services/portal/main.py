@@ -16,17 +16,11 @@ from services.portal import codes, live
 from services.portal.agencies import pages as agencies
 from services.portal.api_client import ApiError
 from services.portal.cases import case_file, draft
-from services.portal.cases.case import (
-    beneficiaries_page,
-    case_page,
-    download_attachment,
-    download_beneficiary_letters,
-    download_case_document,
-    download_receipt,
-    receipt_page,
-)
+from services.portal.cases.case import case_page
+from services.portal.cases.documents import download_attachment, download_case_document, download_receipt, receipt_page
 from services.portal.cases.incomplete import pages as incomplete
 from services.portal.cases.papers import document_by_verification_code_page, verify_document_page
+from services.portal.cases.people import beneficiaries_page, download_beneficiary_letters
 from services.portal.command import command_form_page, download_document_to_sign, download_table_template
 from services.portal.cookies import HostCookiesMiddleware
 from services.portal.demonstration import examples, playback, stories
@@ -120,7 +114,7 @@ ROUTES: tuple[PageRoute, ...] = (
     ("/cases/{application:uuid}/receipt/paper", download_receipt, ()),
     ("/cases/{application:uuid}/people", beneficiaries_page, ()),
     ("/cases/{application:uuid}/people/paper", download_beneficiary_letters, ()),
-    ("/cases/{application:uuid}/papers/{paper:number}", download_case_document, ()),
+    ("/cases/{application:uuid}/papers/{paper}", download_case_document, ()),
     ("/cases/{application:uuid}/documents/{digest}", download_attachment, ()),
     *case_file.ROUTES,
     *expertise.ROUTES,
@@ -128,7 +122,7 @@ ROUTES: tuple[PageRoute, ...] = (
     *competition.ROUTES,
     *((f"{page_path}/{{command}}", command_form_page, GET_AND_POST) for page_path in PAGE_PATHS_WITH_COMMAND_FORMS),
     *(
-        (f"{page_path}/{{command}}/papers/{{paper:number}}", download_document_to_sign, ())
+        (f"{page_path}/{{command}}/papers/{{paper}}", download_document_to_sign, ())
         for page_path in PAGE_PATHS_WITH_COMMAND_FORMS
     ),
     *(

@@ -16,6 +16,7 @@ from services.portal import formatting
 from services.portal.api_client import ApiClient, ApiError, read_token_claims
 from services.portal.compression import compress_long_page
 from services.portal.cookies import HOST_COOKIE_PREFIX, is_https_request
+from services.portal.document_ids import get_document_id
 from services.portal.downloads import DOWNLOAD_TIMEOUT_SECONDS, ProxiedDownloadResponse
 from services.portal.form_signing import ForgedForm, FormSigner
 from services.portal.help.links import find_help_section
@@ -242,6 +243,7 @@ class PortalRequestContext:
             "t": formatter.translate,
             "say": formatter,
             "languages": LANGUAGE_NAMES,
+            "document_id": get_document_id,
             "help_section": find_help_section(f"/{self.start_page}" if path == "/" else path, self.roles),
             "icon": FAVICON_DATA_URL,
             "style": STYLE_SHEET.url,

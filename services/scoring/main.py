@@ -26,8 +26,8 @@ from shared.kernel.commands.unit_of_work import ServiceDefinition
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.store.vault import KeyVault
-from shared.web.operations import build_operations_router
 from shared.web.batched_reads import add_batched_reads_route
+from shared.web.operations import build_operations_router
 from shared.web.service_app import create_app
 
 SERVICE = ServiceDefinition("scoring", EVENT_NAMES, publish)

@@ -21,6 +21,7 @@ from shared.web.access import allow_roles
 from shared.web.available_commands import filter_available_commands
 from shared.web.available_commands.offer import CandidateCommand
 from shared.web.available_commands.schemas import AvailableCommandResponse, format_confirmation_values
+from shared.web.available_commands.selection import SelectedCommands
 from shared.web.command_execution import get_service_node
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
@@ -34,6 +35,7 @@ async def list_application_commands(
     application: UUID,
     _: Annotated[Caller, Depends(allow_roles(*ACCOUNT_ROLES))],
     language: RequestLanguage,
+    selection: SelectedCommands,
 ) -> list[AvailableCommandResponse]:
     work = await get_service_node(request).begin_unit_of_work()
     case = await load_case(work, application)
@@ -45,7 +47,7 @@ async def list_application_commands(
     mailing = (
         [await build_choose_result_by_email_command(work, case)] if "mail" in get_service_node(request).loops else []
     )
-    commands = await filter_available_commands(request, [command_offer, *mailing], case)
+    commands = await filter_available_commands(request, selection.apply([command_offer, *mailing], case), case)
     for command in commands:
         if (
             command.name == "notify" and is_open and not command.blocked

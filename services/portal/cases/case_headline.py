@@ -5,8 +5,12 @@ been given. So the page of a running case shows the open step instead, unless a 
 waiting for.
 """
 
-from collections.abc import Mapping
-from typing import Any
+from services.portal.api_types import (
+    ApplicantMessageResponse,
+    ApplicationStateForOfficialResponse,
+    ApplicationStateResponse,
+)
+from services.portal.cases.state import CaseState
 
 NON_HEADLINE_MESSAGE_TEMPLATES = frozenset(
     {
@@ -22,13 +26,17 @@ NON_HEADLINE_MESSAGE_TEMPLATES = frozenset(
 """The kinds of message that say nothing about a case's progress, and so are never shown as its headline."""
 
 
-def select_message_for_case_page_headline(state: Mapping[str, Any]) -> Mapping[str, Any] | None:
+def select_message_for_case_page_headline(state: CaseState) -> ApplicantMessageResponse | None:
     """Return the latest message if it still describes the case. Otherwise return None, and the page shows the open step."""
-    messages = [m for m in state.get("messages", ()) if m["template"] not in NON_HEADLINE_MESSAGE_TEMPLATES]
+    if "messages" not in state:
+        return None
+    messages = [m for m in state["messages"] if m["template"] not in NON_HEADLINE_MESSAGE_TEMPLATES]
     return messages[-1] if messages and _does_message_still_describe_case(messages[-1]["template"], state) else None
 
 
-def _does_message_still_describe_case(template: str, state: Mapping[str, Any]) -> bool:
+def _does_message_still_describe_case(
+    template: str, state: ApplicationStateResponse | ApplicationStateForOfficialResponse
+) -> bool:
     if state["result"]:
         return True
     open_kinds = {step["kind"] for step in state["open"]}

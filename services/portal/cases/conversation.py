@@ -3,14 +3,13 @@
 import asyncio
 from collections.abc import Mapping, Sequence
 from operator import itemgetter
-from typing import Any
 from uuid import uuid4
 
-from services.portal.api_client import INTAKE_API_PATH, none_if_forbidden_or_not_found
+from services.portal.api_client import none_if_forbidden_or_not_found
+from services.portal.api_types import AvailableCommandResponse, PathValue
 from services.portal.forms import build_form_fields
 from services.portal.visit import PortalRequestContext
 
-Command = Mapping[str, Any]
 COMMANDS_WITH_INLINE_FORM = (
     "write-to-office",
     "write-to-applicant",
@@ -28,32 +27,47 @@ COMMANDS_SHOWN_IN_OWN_PAGE_SECTIONS = frozenset(
 ALWAYS_SHOWN_ENTRIES = 2
 
 
-async def fetch_conversation(visit: PortalRequestContext, application: str) -> dict[str, Any] | None:
+async def fetch_conversation(visit: PortalRequestContext, application: PathValue) -> dict[str, object] | None:
     """Return the messages between applicant and office, and the officials' notes, or None if the user may not read them."""
     is_insider = visit.handles_cases or "auditor" in visit.roles
     if not (is_insider or visit.is_applicant or visit.works_at_institute):
         return None
-    paths = [f"{INTAKE_API_PATH}/applications/{application}/{name}" for name in ("messages", "notes")]
-    calls = (none_if_forbidden_or_not_found(visit.api.get(path)) for path in (paths if is_insider else paths[:1]))
-    messages, *notes = await asyncio.gather(*calls)
+    reading = visit.api.read("/api/intake/v1/applications/{application}/messages", application=application)
+    messages, notes = await asyncio.gather(
+        none_if_forbidden_or_not_found(reading), _fetch_notes(visit, application, is_wanted=is_insider)
+    )
     if messages is None:
         return None
-    thread = sorted([*messages["items"], *messages["changes"]], key=itemgetter("position"))
+    thread: list[Mapping[str, object]] = [*messages["items"], *messages["changes"]]
+    thread.sort(key=itemgetter("position"))
+    with_expert = [message for message in messages["items"] if message["with_expert"]]
     return {
         **messages,
         "thread": thread,
         "earlier_count": count_earlier_entries([entry.get("from") for entry in thread]),
-        "notes": notes[0]["items"] if notes and notes[0] else None,
+        "is_expert_waiting": bool(with_expert) and with_expert[-1]["from"] == "office",
+        "notes": notes,
     }
 
 
-def count_earlier_entries(senders: Sequence[str | None]) -> int:
+async def _fetch_notes(visit: PortalRequestContext, application: PathValue, *, is_wanted: bool) -> object:
+    if not is_wanted:
+        return None
+    notes = await none_if_forbidden_or_not_found(
+        visit.api.read("/api/intake/v1/applications/{application}/notes", application=application)
+    )
+    return notes and notes["items"]
+
+
+def count_earlier_entries(senders: Sequence[object]) -> int:
     """Return how many entries the applicant's page folds. Whatever came after their last entry always shows."""
     last_own = max((index for index, sender in enumerate(senders) if sender == "applicant"), default=0)
     return max(0, min(last_own, len(senders) - ALWAYS_SHOWN_ENTRIES))
 
 
-async def prepare_inline_forms(visit: PortalRequestContext, commands: Sequence[Command]) -> dict[str, Any]:
+async def prepare_inline_forms(
+    visit: PortalRequestContext, commands: Sequence[AvailableCommandResponse]
+) -> dict[str, object]:
     """Return the commands whose forms appear directly on the case page, by name, each with its form fields."""
     return {
         command["name"]: {
@@ -67,7 +81,9 @@ async def prepare_inline_forms(visit: PortalRequestContext, commands: Sequence[C
     }
 
 
-def group_mistake_correction_commands(commands: Sequence[Command]) -> dict[str, list[Command]]:
+def group_mistake_correction_commands(
+    commands: Sequence[AvailableCommandResponse],
+) -> dict[str, list[AvailableCommandResponse]]:
     return {
         name: [c for c in commands if c["name"] == name and not c["blocked"]] for name in MISTAKE_CORRECTION_COMMANDS
     }

@@ -7,11 +7,11 @@ from typing import NamedTuple
 from starlette.responses import Response
 
 from services.portal.api_client import ApiError, none_if_forbidden_or_not_found
+from services.portal.api_types import PathValue
 from services.portal.outages import none_if_service_down
 from services.portal.visit import PortalRequestContext
 
 EXPERTISE_API_PATH = "/api/expertise/v1"
-CONCLUSION_DOCUMENT_KINDS = ("conclusion", "conclusion-copy")
 JsonObject = Mapping[str, object]
 
 
@@ -23,20 +23,22 @@ class CaseExpertise(NamedTuple):
 
 
 async def fetch_case_expertise(
-    visit: PortalRequestContext, application: str, papers: Sequence[JsonObject]
+    visit: PortalRequestContext, application: PathValue, *, may_be_concluded: bool
 ) -> CaseExpertise:
-    """Most cases have no expertise. Outside the institute, ask for it only if a conclusion is among the case's `papers`."""
-    if not any(paper["kind"] in CONCLUSION_DOCUMENT_KINDS for paper in papers):
+    """Outside the institute, the page shows the examination only once it is concluded."""
+    if not may_be_concluded:
         return CaseExpertise(await fetch_examination(visit, application) if visit.works_at_institute else None, [])
     return CaseExpertise(
         *await asyncio.gather(fetch_examination(visit, application), _fetch_conclusions(visit, application))
     )
 
 
-async def fetch_examination(visit: PortalRequestContext, application: str) -> JsonObject | None:
+async def fetch_examination(visit: PortalRequestContext, application: PathValue) -> JsonObject | None:
     if not (visit.works_at_institute or {"executor", "head", "auditor"} & set(visit.roles)):
         return None
-    return await none_if_forbidden_or_not_found(visit.api.get(f"{EXPERTISE_API_PATH}/expertises/{application}"))
+    return await none_if_forbidden_or_not_found(
+        visit.api.read("/api/expertise/v1/expertises/{application}", application=application)
+    )
 
 
 async def add_details_to_conclusions(
@@ -57,6 +59,6 @@ async def download_conclusion(visit: PortalRequestContext) -> Response:
     raise ApiError(404, {})
 
 
-async def _fetch_conclusions(visit: PortalRequestContext, application: str) -> Sequence[JsonObject]:
-    path = f"{EXPERTISE_API_PATH}/applications/{application}/conclusions"
-    return await none_if_forbidden_or_not_found(visit.api.get(path)) or []
+async def _fetch_conclusions(visit: PortalRequestContext, application: PathValue) -> Sequence[JsonObject]:
+    conclusions = visit.api.read("/api/expertise/v1/applications/{application}/conclusions", application=application)
+    return await none_if_forbidden_or_not_found(conclusions) or []

@@ -1,36 +1,57 @@
 """Fetches what a case's page shows about the applicant and about the office."""
 
 import asyncio
-from typing import Any
+from collections.abc import Awaitable
+from typing import NamedTuple, TypeVar
 
-from services.portal.api_client import INTAKE_API_PATH, none_if_forbidden_or_not_found
+from services.portal.api_client import none_if_forbidden_or_not_found
+from services.portal.api_types import ApplicationResponse
+from services.portal.cases.state import CaseState
 from services.portal.outages import none_if_service_down
 from services.portal.visit import PortalRequestContext
 
+AnswerT = TypeVar("AnswerT")
+
+
+class ApplicantAndOffice(NamedTuple):
+    """`application` has the applicant's contacts, `history` their earlier cases, and `office` the provider's contacts.
+
+    Each is None if the page does not show it, the user may not read it, or intake is down.
+    """
+
+    application: ApplicationResponse | None
+    history: object
+    office: object
+
 
 async def fetch_applicant_and_office(
-    visit: PortalRequestContext, application: str, after: str | None
-) -> dict[str, Any]:
-    """Fetch the data on the applicant and the office for a case's page.
-
-    The result has `application`, with the applicant's contacts; `history`, with the applicant's earlier cases; and
-    `office`, with the provider's contact details. Each is None if the user may not read it or intake is down.
-    """
-    path = f"{INTAKE_API_PATH}/applications/{application}"
-
-    async def fetch_if_wanted(url: str, *, is_wanted: bool, **params: str | None) -> Any:
-        if not is_wanted:
-            return None
-        return await none_if_service_down(none_if_forbidden_or_not_found(visit.api.get(url, **params)))
-
-    async def fetch_application_and_office() -> tuple[Any, Any]:
-        details = await fetch_if_wanted(path, is_wanted=visit.roles != ["operator"], after=after)
-        provider = details and details.get("provider")
-        is_shown = provider and (visit.is_applicant or "head" in visit.roles or details.get("remedies"))
-        return details, await fetch_if_wanted(f"{INTAKE_API_PATH}/offices/{provider}/details", is_wanted=bool(is_shown))
-
-    (details, office), history = await asyncio.gather(
-        fetch_application_and_office(),
-        fetch_if_wanted(f"{path}/history", is_wanted=visit.handles_cases or "auditor" in visit.roles),
+    visit: PortalRequestContext, state: CaseState, after: str | None, *, with_history: bool
+) -> ApplicantAndOffice:
+    if visit.roles == ["operator"]:
+        return ApplicantAndOffice(None, None, None)
+    details = visit.api.read("/api/intake/v1/applications/{application}", application=state["id"], after=after)
+    return ApplicantAndOffice(
+        *await asyncio.gather(
+            _none_if_missing(details), _fetch_history(visit, state, with_history), _fetch_office(visit, state)
+        )
     )
-    return {"application": details, "office": office, "history": history}
+
+
+async def _fetch_history(visit: PortalRequestContext, state: CaseState, is_wanted: bool) -> object:
+    if not (is_wanted and (visit.handles_cases or "auditor" in visit.roles)):
+        return None
+    return await _none_if_missing(
+        visit.api.read("/api/intake/v1/applications/{application}/history", application=state["id"])
+    )
+
+
+async def _fetch_office(visit: PortalRequestContext, state: CaseState) -> object:
+    """An ended case may show where to complain."""
+    if not (visit.is_applicant or "head" in visit.roles or state.get("result") or state.get("remedies")):
+        return None
+    office = state["provider"]["code"] if "status" in state else state["provider"]
+    return await _none_if_missing(visit.api.read("/api/intake/v1/offices/{office}/details", office=office))
+
+
+async def _none_if_missing(api_call: Awaitable[AnswerT]) -> AnswerT | None:
+    return await none_if_service_down(none_if_forbidden_or_not_found(api_call))

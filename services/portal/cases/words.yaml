@@ -59,6 +59,12 @@ thread-attach: {kk: "Құжатты тіркеу", ru: "Приложить до�
 case-notes: {kk: "Қызметтік жазбалар", ru: "Служебные заметки", en: "Internal notes"}
 case-notes-private: {kk: "Өтініш берушінің кабинетінде көрінбейді", ru: "В кабинете заявителя их не видно", en: "Not shown in the applicant's cabinet"}
 case-notes-add: {kk: "Жазба қосу", ru: "Добавить заметку", en: "Add a note"}
+case-show-documents: {kk: "Құжаттарды басып шығару", ru: "Распечатать документы", en: "Print documents"}
+case-show-commands: {kk: "Барлық әрекеттер", ru: "Все действия", en: "All actions"}
+case-show-commands-how:
+  kk: Қатені түзету, құжатты қайта сұрау және басқалары
+  ru: Исправить ошибку, запросить документ заново и другое
+  en: Correct a mistake, ask for a document again, and more
 undo-mistake: {kk: "Қатені түзету", ru: "Исправить ошибку", en: "Correct a mistake"}
 undo-details: {kk: "Аты-жөні, байланыс немесе өзге деректер", ru: "Имя, контакты или другие данные", en: "Name, contacts or other details"}
 undo-scan: {kk: "Бөтен құжатты алып тастау", ru: "Убрать чужой документ", en: "Remove a wrong document"}

@@ -54,6 +54,7 @@ commands:
       en: The application continues without these documents.
     done: {kk: "Құжаттардың түспегені белгіленді", ru: "Отмечено, что документы не поступили", en: "It is recorded that nothing was brought"}
   correct-registration:
+    routine: true
     title: {kk: "Тіркеудегі қатені түзету", ru: "Исправить ошибку в регистрации", en: "Correct a mistake in the registration"}
     effect:
       kk: Бұрынғы мәтін де, түзету себебі де істе сақталады.
@@ -69,6 +70,7 @@ commands:
         title: {kk: "Төлемнің жаңа тәсілі", ru: "Новый способ выплаты", en: "New way of payment"}
         hint: {kk: "Бұрынғысы дұрыс болса, бос қалдырыңыз", ru: "Если прежний верен, оставьте пустым", en: "Leave it empty if the present one is right"}
   name-representative:
+    routine: true
     title: {kk: "Өкілді ауыстыру", ru: "Сменить представителя", en: "Change the representative"}
     effect:
       kk: Өтініш берушінің атынан енді осы адам ғана әрекет етеді; өрістер бос қалса – ешкім. Бұл оған хабарланады.
@@ -80,6 +82,7 @@ commands:
         title: {kk: "Сенімхат қай күнге дейін жарамды", ru: "Последний день доверенности", en: "Last day of the power of attorney"}
         hint: {kk: "Бос болса, өкіл тек кеңседе әрекет етеді", ru: "Если не указан, представитель действует только в канцелярии", en: "If left empty, the representative can act only at the counter"}
   give-code:
+    routine: true
     title: {kk: "Кабинетке код беру", ru: "Выдать код для кабинета", en: "Give a code for the cabinet"}
     effect:
       kk: Код қолхатта тұрады және жеті күн жарамды. Онымен жаңа құпиясөз таңдалады; кодты кім және кімге бергені өтініш берушіге хабарланады. Кабинет басқа жерде де қолданылса, кодты екінші қызметкер растайды.
@@ -104,6 +107,7 @@ commands:
       en: The documents and the case go to the institute that examines them.
     done: {kk: "Материалдар сараптамаға жіберілді", ru: "Материалы направлены на экспертизу", en: "The materials are sent for expert review"}
   withdraw:
+    routine: true
     title: {kk: "Өтінімді кері қайтарып алу", ru: "Отозвать заявку", en: "Withdraw the application"}
     effect:
       kk: Өтінімді қарау тоқтатылады. Кейін жаңа өтінім беруге болады.

@@ -40,6 +40,7 @@ commands:
       text: {title: {kk: "Сарапшыға жауабыңыз", ru: "Ваш ответ эксперту", en: "Your answer to the expert"}}
       document: *document
   request-document:
+    routine: true
     title: {kk: "Құжатты қайта сұрату", ru: "Запросить документ заново", en: "Ask for a document again"}
     effect:
       kk: Өтініш беруші жаңа файлды кабинетте тіркей алады немесе құжатты кеңсеге әкеледі. Мерзімдер тоқтамайды.
@@ -57,6 +58,7 @@ commands:
       en: The new document takes the place of the earlier one. No deadline moves.
     done: {kk: "Жаңа құжат қабылданды", ru: "Новый документ принят", en: "The new document is received"}
   add-note:
+    routine: true
     title: {kk: "Жазбаны сақтау", ru: "Сохранить заметку", en: "Save the note"}
     effect:
       kk: Жазбаны осы іспен жұмыс істейтін қызметкерлер оқиды. Өтініш берушінің кабинетінде ол көрінбейді.

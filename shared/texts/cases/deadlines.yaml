@@ -1,5 +1,6 @@
 commands:
   suspend-case:
+    routine: true
     title: {kk: "Істі тоқтата тұру", ru: "Приостановить дело", en: "Suspend the case"}
     effect:
       kk: Көрсетілген күнге дейін барлық мерзім тоқтап тұрады, өтініш беруші себебін біледі.
@@ -14,6 +15,7 @@ commands:
       en: The time limits run again, and the applicant is notified.
     done: {kk: "Іс жалғастырылды", ru: "Дело возобновлено", en: "The case is resumed"}
   extend-term:
+    routine: true
     title: {kk: "Мерзімді ұзарту", ru: "Продлить срок", en: "Extend the time limit"}
     effect:
       kk: Жаңа мерзім бұрынғы сәттен бастап есептеледі, өтініш беруші себебін біледі.

@@ -1,5 +1,6 @@
 commands:
   remove-scan:
+    routine: true
     title: {kk: "Файлды істен алып тастау", ru: "Убрать файл из дела", en: "Remove the file from the case"}
     effect:
       kk: Бұл істе файлды енді ешкім аша алмайды, оны қалпына келтіру мүмкін емес. Істе оны кім және не үшін алып тастағаны сақталады.
@@ -10,6 +11,7 @@ commands:
       document: {title: {kk: "Құжат", ru: "Документ", en: "Document"}}
       reason: {title: {kk: "Файл неге артық", ru: "Почему файл лишний", en: "Why the file does not belong here"}}
   annul-registration:
+    routine: true
     title: {kk: "Тіркеудің күшін жою", ru: "Аннулировать регистрацию", en: "Annul the registration"}
     effect:
       kk: ЖСН-ді түзетуге болмайды. Бұл іс аяқталып, бөтен адамның кабинетінен, журналдан және есептерден алынады. Содан кейін кеңсе өтінімді дұрыс ЖСН-мен, бұрынғы қабылдау уақытымен қайта тіркейді.

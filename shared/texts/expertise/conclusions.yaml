@@ -43,6 +43,7 @@ commands:
       en: The conclusion and the case go to the commission. The applicant reads the text later, so name no expert in it.
     done: {kk: "Жалпы қорытынды ұсынылды", ru: "Общее заключение представлено", en: "The conclusion is filed"}
   correct-conclusion:
+    routine: true
     title: {kk: "Ұсынылған қорытындыны түзету", ru: "Исправить представленное заключение", en: "Correct the filed conclusion"}
     effect:
       kk: Қорытындының жаңа нұсқасы шығады, бұрынғысы істе қалады. Мәтінде сарапшыларды атамаңыз.

@@ -58,6 +58,7 @@ commands:
       members: {title: {kk: "Қатысқандар", ru: "Кто участвовал", en: "Who took part"}}
       findings: {title: {kk: "Не анықталды", ru: "Что установлено", en: "Findings"}}
   correct-report:
+    routine: true
     title: {kk: "Қорытындыны түзету", ru: "Исправить заключение", en: "Correct the report"}
     effect: &corrected
       kk: Жаңа нұсқа бұрынғысының орнына тұрады. Өтініш берушіге себебімен бірге хабарланады.
@@ -66,6 +67,7 @@ commands:
     done: {kk: "Қорытынды түзетілді", ru: "Заключение исправлено", en: "The report is corrected"}
     fields: *report
   correct-income:
+    routine: true
     title: {kk: "Табыс есебін түзету", ru: "Исправить расчёт дохода", en: "Correct the income"}
     effect: *corrected
     done: {kk: "Табыс есебі түзетілді", ru: "Расчёт дохода исправлен", en: "The income is corrected"}

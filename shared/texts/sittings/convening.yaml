@@ -9,6 +9,7 @@ commands:
     fields:
       sent_back: {title: {kk: "Қайта қарауға қайтарылды", ru: "Возвращено на повторное рассмотрение", en: "Sent back to be heard again"}}
   postpone-sitting:
+    routine: true
     title: {kk: "Отырысты басқа күнге ауыстыру", ru: "Перенести заседание", en: "Postpone the sitting"}
     effect:
       kk: Мүшелер мен өтініш берушілер жаңа күнін біледі.
@@ -18,6 +19,7 @@ commands:
     fields:
       starts_at: {title: {kk: "Жаңа күні мен уақыты", ru: "Новые дата и время", en: "New date and time"}}
   cancel-sitting:
+    routine: true
     title: {kk: "Отырысты болдырмау", ru: "Отменить заседание", en: "Cancel the sitting"}
     effect:
       kk: Мүшелерге хабар барады. Күн тәртібіндегі өтінімдер жаңа отырысты күтеді.
@@ -32,6 +34,7 @@ commands:
       en: The members see it on the agenda, and the applicant is told the date.
     done: {kk: "Өтінім күн тәртібіне қосылды", ru: "Заявка добавлена в повестку", en: "The application is on the agenda"}
   move-item:
+    routine: true
     title: {kk: "Басқа отырысқа ауыстыру", ru: "Перенести на другое заседание", en: "Move to another sitting"}
     effect:
       kk: Өтінім сол отырыстың күн тәртібіне өтеді, өтініш беруші жаңа күнін біледі.
@@ -39,6 +42,7 @@ commands:
       en: It goes to the agenda of that sitting, and the applicant is told the new date.
     done: {kk: "Мәселе басқа отырысқа ауыстырылды", ru: "Вопрос перенесён на другое заседание", en: "The item is moved to another sitting"}
   take-off-item:
+    routine: true
     title: {kk: "Күн тәртібінен алу", ru: "Снять с повестки", en: "Take off the agenda"}
     effect:
       kk: Өтінім жаңа отырысты күтеді.

@@ -4,13 +4,13 @@ import asyncio
 from collections.abc import Sequence
 
 from services.portal.api_client import ApiError, none_if_forbidden_or_not_found
-from services.portal.cases.case import fetch_case_commands, fetch_case_state
+from services.portal.cases.state import fetch_case_commands, fetch_case_state
 from services.portal.offices.selection.actions import SelectedCase, select_commands_allowed_in_bulk
 from services.portal.offices.selection.signing_table import COMMANDS_BY_TABLE
 from services.portal.visit import PortalRequestContext
 
 CASES_FETCHED_AT_ONCE = 3
-"""How many selected cases are fetched concurrently. Each takes five API requests, so more would crowd out other users."""
+"""How many selected cases are fetched concurrently. More would crowd out other users."""
 
 
 async def fetch_selected_cases(visit: PortalRequestContext, ids: Sequence[str]) -> list[SelectedCase]:
@@ -29,7 +29,7 @@ async def _fetch_case(visit: PortalRequestContext, application: str) -> Selected
     if state is None or "status" not in state:
         return None
     has_ended, name = bool(state.get("result")), state["applicant"]["name"]
-    offers = [] if has_ended else await fetch_case_commands(visit, application)
+    offers = [] if has_ended else [*map(dict, await fetch_case_commands(visit, application))]
     verdict = None
     if any(offer["name"] in COMMANDS_BY_TABLE["decide"] for offer in offers):
         path = f"/api/commission/v1/applications/{application}/verdict"

@@ -3,7 +3,7 @@
 from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, ApiError
-from services.portal.cases.case import fetch_case_state
+from services.portal.cases.state import fetch_case_state
 from services.portal.regulations.diagrams.editions import fetch_diagrams
 from services.portal.regulations.diagrams.figure import render_published_diagram_html
 from services.portal.regulations.diagrams.pictures import Picture, serve_picture

@@ -6,7 +6,7 @@ from typing import Any
 from starlette.responses import Response
 
 from services.portal.api_client import ApiError
-from services.portal.cases.case import fetch_case_state
+from services.portal.cases.state import fetch_case_state
 from services.portal.sittings.competition.points_form import Json, parse_points_from_form
 from services.portal.sittings.page import SITTINGS_API_PATH
 from services.portal.visit import PortalRequestContext

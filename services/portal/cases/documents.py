@@ -1,0 +1,83 @@
+"""Lists and downloads a case's documents, its scans and its receipt."""
+
+import asyncio
+from collections.abc import Collection
+from typing import Literal, get_args
+
+from starlette.responses import Response
+
+from services.portal.api_client import CASE_HANDLING_SERVICES, INTAKE_API_PATH, get_api_name, none_if_unavailable
+from services.portal.api_types import PathValue, PrintableDocumentListItem
+from services.portal.document_ids import find_document
+from services.portal.visit import PortalRequestContext
+
+CONTRACTS_PATH = "/api/commission/v1/contracts"
+DocumentsRoute = Literal[
+    "/api/intake/v1/applications/{application}/papers",
+    "/api/expertise/v1/applications/{application}/papers",
+    "/api/commission/v1/applications/{application}/papers",
+    "/api/notification/v1/applications/{application}/papers",
+    "/api/cabinet/v1/applications/{application}/papers",
+]
+DOCUMENTS_ROUTES: tuple[DocumentsRoute, ...] = get_args(DocumentsRoute)
+
+
+async def fetch_case_documents(
+    visit: PortalRequestContext, application: PathValue, services: Collection[str] = CASE_HANDLING_SERVICES
+) -> list[PrintableDocumentListItem]:
+    """Collect the documents that this user may print."""
+    apis = ["cabinet" if name == "notification" and not visit.is_official else name for name in services]
+    reads = [
+        none_if_unavailable(visit.api.read(route, application=application))
+        for route in DOCUMENTS_ROUTES
+        if get_api_name(route) in apis
+    ]
+    papers = [paper for documents in await asyncio.gather(*reads) for paper in documents or ()]
+    has_contract = any(paper["href"] == f"{CONTRACTS_PATH}/{application}/paper" for paper in papers)
+    return papers + (await _list_contract_scans(visit, application) if has_contract else [])
+
+
+async def _list_contract_scans(visit: PortalRequestContext, application: PathValue) -> list[PrintableDocumentListItem]:
+    """Return the files of the contract that the applicant signed on paper, if any."""
+    contract = await none_if_unavailable(
+        visit.api.read("/api/commission/v1/contracts/{application}", application=application)
+    )
+    signatures = contract["signatures"] if contract else []
+    count = sum(1 + len(signature["more_scans"]) for signature in signatures if signature["scan"])
+    title = visit.translate("contract-scan")
+    return [
+        {
+            "kind": "contract-scan",
+            "title": visit.translate("file-n-of").format(title, number, count) if count > 1 else title,
+            "href": f"{CONTRACTS_PATH}/{application}/scan?file={number}",
+        }
+        for number in range(1, count + 1)
+    ]
+
+
+async def download_case_document(visit: PortalRequestContext) -> Response:
+    params = visit.request.path_params
+    document = find_document(await fetch_case_documents(visit, params["application"]), params["paper"])
+    return await visit.proxy_file_download(document["href"])
+
+
+async def download_attachment(visit: PortalRequestContext) -> Response:
+    """Return an uploaded scan unchanged, for display inside a page."""
+    params = visit.request.path_params
+    path = f"{INTAKE_API_PATH}/applications/{params['application']}/documents/{params['digest']}"
+    return await visit.proxy_file_download(path)
+
+
+async def receipt_page(visit: PortalRequestContext) -> Response:
+    application = visit.request.path_params["application"]
+    receipt, details = await asyncio.gather(
+        visit.api.read("/api/intake/v1/applications/{application}/receipt", application=application),
+        none_if_unavailable(visit.api.read("/api/intake/v1/applications/{application}", application=application)),
+    )
+    return visit.render_page("cases/receipt.html", receipt=receipt, applicant=details and details["applicant"])
+
+
+async def download_receipt(visit: PortalRequestContext) -> Response:
+    return await visit.proxy_file_download(
+        f"{INTAKE_API_PATH}/applications/{visit.request.path_params['application']}/receipt/paper"
+    )

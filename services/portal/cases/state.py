@@ -1,0 +1,69 @@
+"""Fetches a case's state and its available commands, for every page about a case."""
+
+import asyncio
+from collections.abc import Collection
+from typing import Literal, get_args
+
+from services.portal.api_client import (
+    CASE_HANDLING_SERVICES,
+    get_api_name,
+    none_if_forbidden_or_not_found,
+    none_if_unavailable,
+)
+from services.portal.api_types import (
+    ApplicationResponse,
+    ApplicationStateForOfficialResponse,
+    ApplicationStateResponse,
+    AvailableCommandResponse,
+    PathValue,
+)
+from services.portal.visit import PortalRequestContext
+
+CaseState = ApplicationStateResponse | ApplicationStateForOfficialResponse | ApplicationResponse
+CommandsRoute = Literal[
+    "/api/intake/v1/applications/{application}/commands",
+    "/api/expertise/v1/applications/{application}/commands",
+    "/api/commission/v1/applications/{application}/commands",
+    "/api/notification/v1/applications/{application}/commands",
+]
+COMMANDS_ROUTES: tuple[CommandsRoute, ...] = get_args(CommandsRoute)
+
+
+async def fetch_case_state(visit: PortalRequestContext, application: PathValue, after: str | None = None) -> CaseState:
+    """Fetch an application's state, from the applicants' API or the officials' API, depending on the user.
+
+    Applicants use the cabinet (personal account) API, and the service provider's officials use the notification API.
+    The fallback is the intake API, which commission members and experts may read.
+    """
+    read = visit.api.read
+    if visit.is_applicant:
+        own = read("/api/cabinet/v1/applications/{application}", application=application, after=after)
+        if own_state := await none_if_forbidden_or_not_found(own):
+            return own_state
+    if visit.is_official:
+        of_office = read("/api/notification/v1/applications/{application}", application=application, after=after)
+        if office_state := await none_if_forbidden_or_not_found(of_office):
+            return office_state
+    return await read("/api/intake/v1/applications/{application}", application=application, after=after)
+
+
+async def fetch_case_commands(
+    visit: PortalRequestContext,
+    application: PathValue,
+    after: str | None = None,
+    *,
+    services: Collection[str] = CASE_HANDLING_SERVICES,
+    name: str | None = None,
+    part: str | None = None,
+) -> list[AvailableCommandResponse]:
+    """Collect the commands that the user can run on a case. A command with a `caution` is marked as blocked."""
+    reads = [
+        none_if_unavailable(visit.api.read(route, application=application, after=after, command=name, part=part))
+        for route in COMMANDS_ROUTES
+        if get_api_name(route) in services
+    ]
+    return [
+        command | {"blocked": command["blocked"] or command["caution"]}
+        for commands in await asyncio.gather(*reads)
+        for command in commands or ()
+    ]
