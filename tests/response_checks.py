@@ -4,6 +4,7 @@ It watches all httpx and WebSocket clients in the test process, including the po
 The responses are checked after the test, so that the check cannot change the test's timing or be caught by its code.
 """
 
+import json
 from collections.abc import Iterator
 from typing import Any
 
@@ -33,6 +34,14 @@ class ResponseLog:
         if ("X-Correlation-Id" in response.headers or is_served_problem) and request.method != "OPTIONS":
             body = None if is_streamed or request.method == "HEAD" else response.content
             self._add(ReceivedResponse(request.method, request.url.path, response.status_code, media_type, body))
+            if body and request.url.path.endswith("/v1/reads") and response.is_success:
+                self._add_parts_of_batch(response)
+
+    def _add_parts_of_batch(self, batch: httpx.Response) -> None:
+        for address, answer in zip(batch.request.url.params.get_list("path"), batch.json(), strict=True):
+            media_type = PROBLEM_MEDIA_TYPE if answer["status"] >= 400 else "application/json"
+            body = json.dumps(answer["body"]).encode()
+            self._add(ReceivedResponse("GET", httpx.URL(address).path, answer["status"], media_type, body))
 
     def add_websocket_message(self, path: str, message: str | bytes) -> None:
         self._add(ReceivedResponse("GET", path.partition("?")[0], 101, "application/json", message))

@@ -26,7 +26,7 @@ from shared.kernel.commands.unit_of_work import ServiceDefinition
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.store.vault import KeyVault
-from shared.web.batched_reads import add_batched_reads_route
+from shared.web.batched_reads import build_batched_reads_router
 from shared.web.operations import build_operations_router
 from shared.web.service_app import create_app
 
@@ -49,7 +49,7 @@ def app(node: ServiceNode, public_key: Ed25519PublicKey, secret: bytes) -> FastA
     """Build the scoring service's REST API."""
     api = create_app("Scoring", "1", API_PREFIX, public_key, secret)
     api.state.node, api.state.readiness = node, node.check_readiness
-    add_batched_reads_route(api, API_PREFIX)
+    api.include_router(build_batched_reads_router(API_PREFIX))
     for router in (
         bodies.router,
         body_handlers.router,

@@ -1,6 +1,7 @@
 """Answer several GET requests of one API at once. Each part runs its own route, with that route's access rule."""
 
 from collections.abc import Collection
+from functools import partial
 from typing import Annotated, Any
 from urllib.parse import unquote
 
@@ -49,56 +50,57 @@ class BatchedAnswer(BaseModel):
     body: Any = Field(description="The route's JSON, or a problem if the status is 400 or more", examples=[{}])
 
 
-def add_batched_reads_route(app: FastAPI, prefix: str) -> None:
-    """Add `GET {prefix}/reads` to a service's app."""
+def build_batched_reads_router(prefix: str) -> APIRouter:
     router = APIRouter(prefix=prefix, tags=["service"], dependencies=[Depends(allow_anyone)])
-    serve_part = _build_part_server(app, prefix)
-
-    @router.get(
+    router.get(
         "/reads",
         name="several_reads",
         summary="Read several resources in one request",
         description="The answers come in the order of the paths. Each part is checked and logged as if it were sent "
         "alone, with this request's token and language. Parts about one case share one load of it.",
         response_model=list[BatchedAnswer],
-    )
-    async def read_several(
-        request: Request,
-        path: Annotated[
-            list[PartAddress],
-            Query(max_length=MAX_PARTS, description="The path and query of a GET route of this API that returns JSON"),
-        ],
-        optional: Annotated[list[int], Query(max_length=MAX_PARTS, include_in_schema=False)] = [],  # noqa: B006
-    ) -> Response:
-        node = get_service_node(request)
-        async with share_reads(node.store.pool):
-            answers = [
-                await _answer_part(serve_part, request.scope, address, is_optional=position in optional)
-                for position, address in enumerate(path)
-            ]
-            now = await node.clock.now()
-        headers = {OFFICIAL_CLOCK_TIME_HEADER: now.isoformat(timespec="seconds"), "Vary": "Accept-Language"}
-        return Response(b"[%s]" % b",".join(answers), headers=headers, media_type=JSON_MEDIA_TYPE)
-
-    app.include_router(router)
+    )(_read_several)
+    return router
 
 
-def _build_part_server(app: FastAPI, prefix: str) -> ASGIApp:
-    """Return the app that serves one part, with its own span, log line and error handling."""
-    index = app.router.middleware_stack
+async def _read_several(
+    request: Request,
+    path: Annotated[
+        list[PartAddress],
+        Query(max_length=MAX_PARTS, description="The path and query of a GET route of this API that returns JSON"),
+    ],
+    optional: Annotated[tuple[int, ...], Query(max_length=MAX_PARTS, include_in_schema=False)] = (),
+) -> Response:
+    """`optional` has the positions of the parts that get the portal's `ACCESS_PROBE_HEADER`."""
+    node, serve_part = get_service_node(request), _get_part_server(request.app, request.scope["route"].path)
+    async with share_reads(node.store.pool):
+        answers = [
+            await _answer_part(serve_part, request.scope, address, is_optional=position in optional)
+            for position, address in enumerate(path)
+        ]
+        now = await node.read_clock()
+    headers = {OFFICIAL_CLOCK_TIME_HEADER: now.isoformat(timespec="seconds"), "Vary": "Accept-Language"}
+    return Response(b"[%s]" % b",".join(answers), headers=headers, media_type=JSON_MEDIA_TYPE)
+
+
+def _get_part_server(app: FastAPI, batch_path: str) -> ASGIApp:
+    """Return the app that serves one part, with its own span, log line and error handling. The first call builds it."""
+    if not hasattr(app.state, "part_server"):
+        serve = AsyncExitStackMiddleware(partial(_serve_json_route, app.router.middleware_stack, batch_path))
+        app.state.part_server = RequestContextMiddleware(ExceptionMiddleware(serve, dict(app.exception_handlers)))
+    part_server: ASGIApp = app.state.part_server
+    return part_server
+
+
+async def _serve_json_route(index: ASGIApp, batch_path: str, scope: Scope, receive: Receive, send: Send) -> None:
     assert isinstance(index, RouteIndex)
-
-    async def serve_json_route(scope: Scope, receive: Receive, send: Send) -> None:
-        path = scope["path"]
-        route = next((indexed.route for indexed, _ in index.iter_matches("GET", path)), None)
-        if route and not (returns_json(route) and path.startswith(prefix) and route.path != f"{prefix}/reads"):
-            scope["route"] = route.original_route  # the request log needs the route
-            return await build_problem_response(scope, RouteCannotBeBatched())(scope, receive, send)
-        return await index(scope, receive, send)
-
-    return RequestContextMiddleware(
-        ExceptionMiddleware(AsyncExitStackMiddleware(serve_json_route), dict(app.exception_handlers))
-    )
+    path = scope["path"]
+    route = next((indexed.route for indexed, _ in index.iter_matches("GET", path)), None)
+    is_of_this_api = path.startswith(batch_path.removesuffix("reads"))
+    if route and not (returns_json(route) and is_of_this_api and route.path != batch_path):
+        scope["route"] = route.original_route  # the request log needs the route
+        return await build_problem_response(scope, RouteCannotBeBatched())(scope, receive, send)
+    return await index(scope, receive, send)
 
 
 async def _answer_part(serve_part: ASGIApp, batch: Scope, address: str, *, is_optional: bool) -> bytes:

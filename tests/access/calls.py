@@ -82,16 +82,28 @@ def fits_scene(operation: Operation, scene: Scene) -> bool:
 async def call_operation(
     url: str, operation: Operation, scene: Scene, client: Client, *, dry_run: bool = False
 ) -> Answer:
+    address = _build_address(operation, scene)
+    if operation.method == "WEBSOCKET":
+        hello = {"application": scene.parameters["application"]} if operation.api == "cabinet" else {}
+        return await _read_first_frame(url.replace("http", "ws") + address.path, {"token": client.token, **hello})
+    content, media_type = _build_body(operation, scene)
+    request = client.http.build_request(operation.method, address, content=content)
+    return await send_as(client, request, media_type, dry_run=dry_run)
+
+
+async def call_as_part_of_batch(operation: Operation, scene: Scene, client: Client) -> Answer:
+    parts = {"path": str(_build_address(operation, scene))}
+    request = client.http.build_request("GET", f"/api/{operation.api}/v1/reads", params=parts)
+    [answer] = json.loads((await send_as(client, request, None)).text)
+    return Answer(answer["status"], json.dumps(answer["body"], ensure_ascii=False))
+
+
+def _build_address(operation: Operation, scene: Scene) -> httpx.URL:
     values = DEFAULT_PARAMETERS | scene.parameters
     path = f"/api/{operation.api}/v1" + re.sub(r"{(\w+)}", lambda name: values.get(name[1], UNUSED_ID), operation.path)
-    if operation.method == "WEBSOCKET":
-        hello = {"application": values["application"]} if operation.api == "cabinet" else {}
-        return await _read_first_frame(url.replace("http", "ws") + path, {"token": client.token, **hello})
     required = [p["name"] for p in operation.description.get("parameters", ()) if p["in"] == "query" and p["required"]]
     query = {name: values.get(name, UNUSED_ID) for name in required} | _choose_filters(operation, scene)
-    content, media_type = _build_body(operation, scene)
-    request = client.http.build_request(operation.method, path, params=query, content=content)
-    return await send_as(client, request, media_type, dry_run=dry_run)
+    return httpx.URL(path, params=query or None)
 
 
 async def send_as(client: Client, request: httpx.Request, media_type: str | None, *, dry_run: bool = False) -> Answer:
@@ -108,6 +120,8 @@ async def send_as(client: Client, request: httpx.Request, media_type: str | None
 
 def _choose_filters(operation: Operation, scene: Scene) -> dict[str, str]:
     """Return the query parameters that have no usable default."""
+    if operation.path == "/reads":
+        return {"path": f"/api/{operation.api}/v1/health"}
     if operation.path.startswith("/comparison"):
         return {"body": scene.parameters["body"]}
     return {"of": UNUSED_ID} if operation.path == "/facts" else {}

@@ -28,6 +28,7 @@ groups:
 shared:
   GET /health: public
   GET /ready: public
+  GET /reads: public
   POST /papers/codes/searches: public no-example
   POST /papers/codes/downloads: public
   GET /papers/codes/{code}: public no-example

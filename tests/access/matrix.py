@@ -42,6 +42,13 @@ class Operation:
     def is_read(self) -> bool:
         return self.method in ("GET", "WEBSOCKET") or self.path.endswith("/searches")
 
+    @property
+    def can_be_batched(self) -> bool:
+        has_json = (
+            self.description["responses"].get("200", {}).get("content", {}).get("application/json", {}).get("schema")
+        )
+        return self.method == "GET" and bool(has_json) and self.api != "agencies" and self.path != "/reads"
+
     @cached_property
     def pattern(self) -> re.Pattern[str]:
         return re.compile(re.sub(r"{\w+}", "[^/]+", f"/api/{self.api}/v1{self.path}"))

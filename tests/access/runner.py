@@ -1,20 +1,40 @@
 """Calls operations as the callers of the matrix, and compares the answers with `expectations.yaml`."""
 
+import json
+import re
 from collections import defaultdict
-from collections.abc import Collection
+from collections.abc import Awaitable, Callable, Collection
 from dataclasses import dataclass, field
 from functools import partial
+from typing import NamedTuple
 
 import httpx
 
 from reglament.client.client import Client
 from tests.access.callers import ANONYMOUS, BANK_ACCOUNT_INSIDERS, CASE_INSIDERS, STRANGER
-from tests.access.calls import Answer, call_operation, fits_scene, send_as
+from tests.access.calls import Answer, call_as_part_of_batch, call_operation, fits_scene, send_as
 from tests.access.matrix import Operation, get_expectation, iter_operations
 from tests.access.scenes import IBAN, Scene
 from tests.journeys.installation import Installation
 
 API_NAMES = ("intake", "expertise", "commission", "notification", "cabinet", "scoring", "agencies")
+NEW_ACCESS_LOG_ENTRIES_SQL = "select account, subject, route, roles, agency::text from openings where position > $1"
+MAX_COMPARISONS = 3
+"""Two answers may differ because the installation has moved on between them."""
+MOMENT_PATTERN = re.compile(r"\d{4}-\d\d-\d\dT[\d:.]+")
+
+
+class LoggedAnswer(NamedTuple):
+    answer: Answer
+    access_log_entries: list[tuple[object, ...]]
+
+    def matches(self, other: "LoggedAnswer") -> bool:
+        return self._get_lasting_content() == other._get_lasting_content()
+
+    def _get_lasting_content(self) -> object:
+        """Leave out the request's id, and times, because some are the time of the request."""
+        body = json.loads(MOMENT_PATTERN.sub("", self.answer.text))
+        return self.answer.status, body | {"correlation": None} if self.answer.code else body, self.access_log_entries
 
 
 @dataclass
@@ -64,9 +84,9 @@ class AccessMatrix:
     async def _call_as_selected_callers(self, operation: Operation, scene: Scene) -> None:
         """Callers who may send a command do not, because it would count."""
         expectation = get_expectation(operation)
-        for caller, client in self._select_clients(operation, scene).items():
+        for caller in self._select_clients(operation, scene):
             if (operation.is_read or not expectation.allows(caller)) and (str(operation), caller) not in self.settled:
-                answer = await call_operation(self.installation.url, operation, scene, client)
+                answer = await self._call_alone_and_batched(operation, scene, caller)
                 self._check_answer(operation, scene, caller, answer, is_refused=answer.is_reasoned_refusal)
 
     async def _call_until_admitted(self, operation: Operation, scene: Scene) -> None:
@@ -84,12 +104,37 @@ class AccessMatrix:
 
         Those that are safe to repeat refuse it even to a caller without a role, so they are really sent.
         """
+        if operation.is_read:
+            return await self._call_alone_and_batched(operation, scene, caller)
         call = partial(call_operation, self.installation.url, operation, scene)
-        answer = await call(scene.clients[caller], dry_run=not operation.is_read)
+        answer = await call(scene.clients[caller], dry_run=True)
         if answer.code != "not-to-be-tried" or get_expectation(operation).allows(ANONYMOUS):
             return answer
         checks_role_first = (await call(scene.clients[STRANGER], dry_run=True)).denies_access
         return answer if checks_role_first else await call(scene.clients[caller])
+
+    async def _call_alone_and_batched(self, operation: Operation, scene: Scene, caller: str) -> Answer:
+        """Call an operation. A read must answer and log the same when it is a part of a batch."""
+        client = scene.clients[caller]
+        call_alone = partial(call_operation, self.installation.url, operation, scene, client)
+        if not operation.can_be_batched:
+            return await call_alone()
+        call_batched = partial(call_as_part_of_batch, operation, scene, client)
+        for _ in range(MAX_COMPARISONS):
+            alone, batched = [await self._call_and_read_log(operation, call) for call in (call_alone, call_batched)]
+            if alone.matches(batched):
+                break
+        else:
+            self.problems.append(f"{operation} in {scene.name} as {caller} differs in a batch: {alone} {batched}")
+        return alone.answer
+
+    async def _call_and_read_log(self, operation: Operation, call: Callable[[], Awaitable[Answer]]) -> LoggedAnswer:
+        pool = self.installation.system.nodes[
+            "notification" if operation.api == "cabinet" else operation.api
+        ].store.pool
+        start = await pool.fetchval("select coalesce(max(position), 0) from openings")
+        answer = await call()
+        return LoggedAnswer(answer, sorted(map(tuple, await pool.fetch(NEW_ACCESS_LOG_ENTRIES_SQL, start))))
 
     def check_every_operation_was_tried(self) -> None:
         for operation in self.operations:

@@ -50,13 +50,21 @@ def fake_token(account="a1", role="head", seconds=900):
 def stub_api(**responses):
     """Return a stub API client and the list of requests that it receives.
 
-    `responses` is keyed by the last segment of the path. An integer is an error status, and a response object is sent
+    `responses` is keyed by a path or its last segment. An integer is an error status, and a response object is sent
     as is.
     """
 
     async def endpoint(request):
-        requests.append((request.method, request.url.path, dict(request.headers)))
-        configured = responses.get(request.url.path.rsplit("/", 1)[1], 404)
+        if not request.url.path.endswith("/v1/reads"):
+            return respond(request, request.url.path)
+        parts = [respond(request, httpx.URL(address).path) for address in request.query_params.getlist("path")]
+        answers = [{"status": p.status_code, "headers": dict(p.headers), "body": json.loads(p.body)} for p in parts]
+        headers = {name: value for p in parts for name, value in p.headers.items() if name.startswith("reglament-")}
+        return JSONResponse(answers, headers=headers)
+
+    def respond(request, path):
+        requests.append((request.method, path, dict(request.headers)))
+        configured = responses.get(path, responses.get(path.rsplit("/", 1)[1], 404))
         if isinstance(configured, JSONResponse):
             return configured
         if isinstance(configured, int):

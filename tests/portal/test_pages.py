@@ -218,6 +218,7 @@ async def test_case_page_shows_a_member_the_current_step_and_its_actor():
         "project": {"title": "Наубайхана"},
         "applicant": {"name": "А"},
         "way": [now],
+        "complaints": None,
     }
     api, _ = stub_api(commands=[], **{CASE_ID: {**case, "open": [{"step": "draw", "role": "secretary", "due": None}]}})
     response = await portal_browser(api, session=fake_token(role="member")).get(f"/cases/{CASE_ID}")
@@ -501,6 +502,9 @@ async def test_task_with_only_a_refusal_deadline_shows_that_deadline():
     assert text.index("/cases/a") < text.index("/cases/b")
 
 
+CONTRACT_PATH = f"/api/commission/v1/contracts/{CASE_ID}"
+
+
 @pytest.fixture
 def signed_case():
     return {
@@ -509,6 +513,7 @@ def signed_case():
         "project": {"title": "Пекарня", "amount": "3000000.00"},
         "applicant": {"name": "Алия"},
         "procedure": {"short": "Грант"},
+        "provider": {"code": "karaganda"},
         "status": {"title": "Договор заключён"},
         "messages": [
             {
@@ -523,14 +528,14 @@ def signed_case():
         "result": {
             "event": "ContractSigned",
             "outcome": "contract",
-            "href": f"/api/commission/v1/contracts/{CASE_ID}x",
+            "href": CONTRACT_PATH,
         },
     }
 
 
 async def test_case_page_shows_the_terms_of_the_signed_contract(signed_case):
     says = [{"title": "Сумма", "value": "2500000.00", "format": "money"}]
-    api, _ = stub_api(**{CASE_ID: signed_case, f"{CASE_ID}x": {"says": says}, "commands": []})
+    api, _ = stub_api(**{CASE_ID: signed_case, CONTRACT_PATH: {"says": says}, "commands": []})
     visitor = portal_browser(api, session=fake_token(role="applicant"))
     text = (await visitor.get(f"/cases/{CASE_ID}", headers={"Accept-Language": "ru"})).text
     assert "<summary>Договор</summary>" in text
@@ -540,7 +545,7 @@ async def test_case_page_shows_the_terms_of_the_signed_contract(signed_case):
 @pytest.mark.parametrize("status", [403, 404])
 async def test_case_page_omits_a_contract_that_the_visitor_cannot_read(signed_case, status):
     """The API returns 404 to an official who is also an applicant."""
-    api, _ = stub_api(**{CASE_ID: signed_case, f"{CASE_ID}x": status, "commands": []})
+    api, _ = stub_api(**{CASE_ID: signed_case, CONTRACT_PATH: status, "commands": []})
     response = await portal_browser(api, session=fake_token(role="head")).get(
         f"/cases/{CASE_ID}", headers={"Accept-Language": "ru"}
     )

@@ -27,7 +27,6 @@ from services.portal.disputes.complaint import COMPLAINT_COMMANDS, fetch_complai
 from services.portal.disputes.hearing import HEARING_COMMANDS
 from services.portal.payments.contracts import CONTRACT_MONEY_COMMANDS, fetch_contract_money
 from services.portal.visit import PortalRequestContext
-from shared.procedure.kinds import STEP_KINDS
 
 SERVICES_ASKED_AFTER_STATE = ("intake", "expertise", "commission")
 ROLES_THAT_SEE_VERDICT = {"head", "executor", "chancellery", "auditor"}
@@ -52,11 +51,8 @@ class _CaseView:
         return await fetch_case_documents(self.visit, self.application, services) if self.is_whole or is_needed else []
 
     def list_services_to_ask(self, state: CaseState) -> list[str]:
-        if self.is_whole or "timeline" not in state:
-            return [*SERVICES_ASKED_AFTER_STATE]
-        kinds = {step["kind"] for step in state["open"]} | {entry["kind"] for entry in state["timeline"]}
-        reached = {"intake"} | {STEP_KINDS[kind].service for kind in kinds}
-        return [service for service in SERVICES_ASKED_AFTER_STATE if service in reached]
+        active = state["active_services"] if "active_services" in state and not self.is_whole else None
+        return [service for service in SERVICES_ASKED_AFTER_STATE if active is None or service in active]
 
     async def fetch_notice_channels(self) -> object:
         """Return the channels through which messages reach the applicant, or None if the user may not know them."""
@@ -119,7 +115,9 @@ async def case_page(visit: PortalRequestContext) -> Response:
     commands, papers, person, conversation, money, sections = await asyncio.gather(
         view.fetch_commands(*services),
         view.fetch_documents(*services, is_needed=links_to_documents),
-        fetch_applicant_and_office(visit, state, view.after, with_history=view.is_whole or not state.get("result")),
+        fetch_applicant_and_office(
+            visit, application, state, view.after, with_history=view.is_whole or not state.get("result")
+        ),
         fetch_conversation(visit, application),
         fetch_contract_money(visit, application, is_signed=_has_signed_contract(state)),
         view.fetch_result_sections(state),

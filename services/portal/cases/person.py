@@ -3,6 +3,7 @@
 import asyncio
 from collections.abc import Awaitable
 from typing import NamedTuple, TypeVar
+from uuid import UUID
 
 from services.portal.api_client import none_if_forbidden_or_not_found
 from services.portal.api_types import ApplicationResponse
@@ -25,23 +26,23 @@ class ApplicantAndOffice(NamedTuple):
 
 
 async def fetch_applicant_and_office(
-    visit: PortalRequestContext, state: CaseState, after: str | None, *, with_history: bool
+    visit: PortalRequestContext, application: UUID, state: CaseState, after: str | None, *, with_history: bool
 ) -> ApplicantAndOffice:
     if visit.roles == ["operator"]:
         return ApplicantAndOffice(None, None, None)
-    details = visit.api.read("/api/intake/v1/applications/{application}", application=state["id"], after=after)
+    details = visit.api.read("/api/intake/v1/applications/{application}", application=application, after=after)
     return ApplicantAndOffice(
         *await asyncio.gather(
-            _none_if_missing(details), _fetch_history(visit, state, with_history), _fetch_office(visit, state)
+            _none_if_missing(details), _fetch_history(visit, application, with_history), _fetch_office(visit, state)
         )
     )
 
 
-async def _fetch_history(visit: PortalRequestContext, state: CaseState, is_wanted: bool) -> object:
+async def _fetch_history(visit: PortalRequestContext, application: UUID, is_wanted: bool) -> object:
     if not (is_wanted and (visit.handles_cases or "auditor" in visit.roles)):
         return None
     return await _none_if_missing(
-        visit.api.read("/api/intake/v1/applications/{application}/history", application=state["id"])
+        visit.api.read("/api/intake/v1/applications/{application}/history", application=application)
     )
 
 

@@ -11,7 +11,6 @@ import asyncpg
 from pydantic_core import from_json
 
 from shared.kernel.postgres.pool import DatabaseConnectionPool
-from shared.kernel.store.read_scope import get_read_scope
 
 CREATE_TABLES_SQL = """
     create table if not exists clock (
@@ -73,7 +72,7 @@ class DemonstrationClock:
     Its shared time is the system time plus an offset, which is stored in a separate database. The demo's offices work
     years apart, so each has a `ClockPeriod`.
 
-    Every request reads the offsets, so all processes see a change at once. The clock keeps running after it is set. It
+    Every call reads the offsets, so all processes see a change at once. The clock keeps running after it is set. It
     stops while the installation is off, so a user who returns weeks later finds every case unchanged.
     """
 
@@ -110,10 +109,7 @@ class DemonstrationClock:
         if monotonic() > self._next_heartbeat_at:
             self._next_heartbeat_at = monotonic() + HEARTBEAT_INTERVAL_SECONDS
             await self.pool.execute(UPDATE_LAST_READ_SQL)
-        scope = get_read_scope()
-        offset = scope.clock_offset if scope and scope.clock_offset is not None else await self._read_offsets()
-        if scope:
-            scope.clock_offset = offset
+        offset = await self._read_offsets()
         return datetime.now(UTC) + offset
 
     async def set_time(self, moment: datetime) -> None:

@@ -2,14 +2,14 @@
 
 The scope ends with the request, so the next request notices new events and erased keys.
 
-Why: docs/decisions/0025-find-available-commands-by-dry-run.md
+Why: docs/decisions/0042-share-one-load-among-a-pages-reads.md
 """
 
 from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, field
-from datetime import timedelta
+from datetime import datetime
 from typing import Any
 from uuid import UUID
 
@@ -37,7 +37,7 @@ class ReadScope:
     - `awaited`: the results of waiting for read-your-writes tokens, by token and read model.
     - `wait_until`: the event loop's time at which all such waits end.
     - `accesses`: what must be written to the access log before the response is sent.
-    - `clock_offset`: the demo clock's offset.
+    - `now`: the legal time, by account, because the demo's offices have their own clocks.
     """
 
     subjects: dict[str, list[EventRow]] = field(default_factory=dict)
@@ -47,7 +47,7 @@ class ReadScope:
     awaited: dict[tuple[str, str | None], bool] = field(default_factory=dict)
     wait_until: float | None = None
     accesses: list[DataAccess] = field(default_factory=list)
-    clock_offset: timedelta | None = None
+    now: dict[UUID | None, datetime] = field(default_factory=dict)
     is_open: bool = True
 
     def forget_events(self) -> None:

@@ -202,12 +202,8 @@ DEAD_LETTER = {
 
 
 async def test_dead_letter_is_retried_by_its_button():
-    async def only_in_notification(request):
-        if request.url.path == "/api/notification/v1/parked":
-            request.url = request.url.copy_with(path="/held")
-
-    api, requests = stub_api(**HEALTHY_SYSTEM_RESPONSES, held=[DEAD_LETTER], retry={})
-    api.event_hooks["request"] = [only_in_notification]
+    parked = {"/api/notification/v1/parked": [DEAD_LETTER]}
+    api, requests = stub_api(**HEALTHY_SYSTEM_RESPONSES, **parked, retry={})
     operator = portal_browser(api, session=fake_token(role="operator"))
     form = (await operator.get("/system")).text.split('<form method="post">')[1].partition("</form>")[0]
     response = await operator.post("/system", data=dict(re.findall(r'name="(\w+)" value="([^"]+)"', form)))

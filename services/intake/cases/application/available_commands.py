@@ -79,7 +79,7 @@ def list_available_commands(
         path_params,
         choices={"executor": executors},
         example=example,
-        step_kind="assign",
+        step_kind="assign" if any(opened.step.kind == "assign" for opened in case.progress.open_steps) else None,
     )
     yield _build_send_materials_command(case, language)
     yield CandidateCommand(
