@@ -514,6 +514,7 @@ def signed_case():
         "applicant": {"name": "Алия"},
         "procedure": {"short": "Грант"},
         "provider": {"code": "karaganda"},
+        "complaints": None,
         "status": {"title": "Договор заключён"},
         "messages": [
             {

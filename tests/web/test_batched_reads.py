@@ -151,6 +151,7 @@ async def test_nothing_is_sent_if_the_access_log_cannot_be_written(read, node, m
     assert response.status_code == 503
 
 
-async def test_a_part_cannot_commit_what_it_decided_on_shared_reads(read, node):
-    [answer] = (await read(f"{API}/cases/{uuid4()}/changing")).json()
-    assert (answer["status"], await node.store.pool.fetchval("select count(*) from events")) == (500, 0)
+async def test_a_part_that_runs_a_command_decides_on_fresh_data_and_later_parts_see_its_event(read):
+    path = f"{API}/cases/{(case := uuid4())}"
+    answers = (await read(path, f"{path}/changing", f"{path}/changing", path)).json()
+    assert [answer["body"] for answer in answers] == [0, f"intake:{case}@1", f"intake:{case}@2", 2]

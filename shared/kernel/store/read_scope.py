@@ -29,7 +29,7 @@ class DataAccess:
 
 @dataclass(slots=True)
 class ReadScope:
-    """Its users run one after another, and never commit.
+    """Its users run one after another. A real command leaves it.
 
     - `subjects`: the integration events about each subject.
     - `streams`: each aggregate's events, as read, and the snapshot that they continue, if any.
@@ -77,3 +77,15 @@ def open_read_scope() -> Iterator[ReadScope]:
         scope.forget_events()
         scope.keys = KeyRing({})
         _current_scope.reset(token)
+
+
+@contextmanager
+def leave_read_scope() -> Iterator[None]:
+    """Run a real command, such as a read's record of delivery, on fresh data. Later reads then see its events."""
+    scope, token = get_read_scope(), _current_scope.set(None)
+    try:
+        yield
+    finally:
+        _current_scope.reset(token)
+        if scope:
+            scope.forget_events()
