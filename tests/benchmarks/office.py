@@ -91,10 +91,12 @@ async def time_in_turns(calls: dict[str, TimedCall], rounds: int) -> dict[str, l
     return {name: values[1:] for name, values in timings.items()}
 
 
-async def start_demonstration(stack: AsyncExitStack, home: InstallationHome) -> tuple[int, str]:
+async def start_demonstration(
+    stack: AsyncExitStack, home: InstallationHome, release: Path = CHECKOUT
+) -> tuple[int, str]:
     """Run the installation until the stack closes. Return the id of its process and its URL."""
     command, environment = ("reglament", "run", "--demo"), {"REGLAMENT_HOME": str(home.path), "PORT": "0"}
-    process = await stack.enter_async_context(start_process(*command, release=CHECKOUT, stdout=DEVNULL, **environment))
+    process = await stack.enter_async_context(start_process(*command, release=release, stdout=DEVNULL, **environment))
     while not (serving := home.read_running_server_info()):
         assert process.returncode is None
         await asyncio.sleep(0.05)
@@ -108,11 +110,11 @@ async def fill_office(operator: Client, case_count: int) -> None:
     assert state == "ended"
 
 
-async def create_filled_home(folder: Path, case_count: int) -> None:
+async def create_filled_home(folder: Path, case_count: int, release: Path = CHECKOUT) -> None:
     home = InstallationHome.open(folder, demonstration=True)
     home.mark_sample_case_played()
     async with AsyncExitStack() as stack:
-        _, url = await start_demonstration(stack, home)
+        _, url = await start_demonstration(stack, home, release)
         http = await stack.enter_async_context(httpx.AsyncClient(base_url=url, timeout=600))
         await fill_office(Client(http, home.issue_operator_token()), case_count)
 

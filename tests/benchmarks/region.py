@@ -1,54 +1,78 @@
 """Benchmark: a working day of a region on `reglament stack`, with the figures from which an installation is sized."""
 
+import os
 import sys
 import time
 from collections import Counter
 from contextlib import AsyncExitStack
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from functools import partial
+from pathlib import Path
 from statistics import median
 
 from shared.web.connection_capacity import raise_open_file_limit
-from tests.benchmarks.framework import Metric, Report, RunOptions, percentile
+from tests.benchmarks.framework import DEFAULT_BASELINE_NAME, Goal, Metric, Report, RunOptions, percentile
 from tests.benchmarks.office import fill_office
 from tests.benchmarks.postgres import temporary_folder
 from tests.benchmarks.region_agencies import AGENCY_COUNT, Agencies
 from tests.benchmarks.region_archive import measure_table_bytes, store_copies
 from tests.benchmarks.region_day import COMMAND_MIX, PAGE_MIX, WorkingDay, create_officials
 from tests.benchmarks.region_stack import RunningStack, run_stack
-from tests.benchmarks.region_trial import CABINET_TIMEOUT_SECONDS, PERCENTILE, Trial, run_trial, search_rates
+from tests.benchmarks.region_trial import CABINET_TIMEOUT_SECONDS, PERCENTILE, RateSearch, Trial, run_trial
+from tests.benchmarks.releases import CHECKOUT, build_speed_goal, extract_release
 from tests.support.webhooks import run_receiver
 
-API_PROCESS_TITLES = {1: "one API process", 2: "two API processes"}
-WARM_UP_RATE = 4
+COST_RATE = 2.5
+"""The rate at which the releases' CPU time is compared. Reloads and batches make a request's cost depend on the rate."""
+WARM_UP_REQUEST_COUNT = 20
+FIRST_TRIAL_CPU_SHARE = 0.8
+HIGHEST_RATE, REQUEST_CPU, IDLE_CPU, MEMORY = "highest rate", "CPU per request", "CPU without requests", "memory"
+GOALS = {
+    HIGHEST_RATE: Goal(3, 7),
+    REQUEST_CPU: Goal(0.45, 0.25, lower_is_better=True),
+    IDLE_CPU: Goal(0.7, 0.35, lower_is_better=True),
+    MEMORY: Goal(1, 0.8, lower_is_better=True),
+}
 
 
 @dataclass(frozen=True)
 class RegionSize:
+    """`idle_seconds` is a multiple of the sockets' heartbeat interval, and `cost_seconds` gives whole sets of 20 requests."""
+
     officials: int
     cabinets: int
     real_cases: int
     stored_cases: int
-    first_rate: float
-    trial_seconds: float
-    max_trials: int
+    idle_seconds: float
+    cost_seconds: float
+    search: RateSearch
 
 
-FULL_SIZE = RegionSize(200, 2_000, 60, 100_000, first_rate=4, trial_seconds=30, max_trials=5)
-QUICK_SIZE = RegionSize(10, 20, 12, 1_000, first_rate=4, trial_seconds=5, max_trials=2)
+FULL_SIZE = RegionSize(200, 2_000, 60, 100_000, 20, 80, RateSearch(500, 45, lowest_rate=1.5, budget_seconds=270))
+QUICK_SIZE = RegionSize(10, 20, 12, 1_000, 3, 8, RateSearch(16, 3, lowest_rate=4, budget_seconds=0))
 
 
 @dataclass
-class RateSearch:
-    """The trials with one number of API processes. `idle` had the open connections but no requests."""
+class MeasuredDay:
+    """One release's results. `idle` had the open connections but no requests, and `cost` ran at COST_RATE."""
 
-    title: str
     idle: Trial
-    trials: list[Trial]
+    cost: Trial
     memory_megabytes: Counter[str]
+    trials: list[Trial] = field(default_factory=list)
+    disk: list[Metric] = field(default_factory=list)
 
     @property
     def best(self) -> Trial | None:
         return max((trial for trial in self.trials if trial.has_passed), key=lambda trial: trial.rate, default=None)
+
+    @property
+    def idle_cpu(self) -> float:
+        """Milliseconds per second."""
+        return self.idle.cpu_milliseconds.total() / self.idle.duration_seconds
+
+    def compute_request_cpu(self, trial: Trial) -> float:
+        return (trial.cpu_milliseconds.total() - self.idle_cpu * trial.duration_seconds) / trial.request_count
 
 
 def _announce(stage: str) -> None:
@@ -81,14 +105,13 @@ async def store_ended_cases(stack: RunningStack, agencies: Agencies, case_count:
     assert stack.read_kafka_event_bytes() - bytes_before < case_count * 100, "the copies reached Kafka"
 
 
-async def search_highest_rate(day: WorkingDay, agencies: Agencies, size: RegionSize, apis: int) -> RateSearch:
-    await day.stack.scale_apis(apis)
+async def run_working_day(day: WorkingDay, agencies: Agencies, size: RegionSize) -> MeasuredDay:
     async with day.connect_everybody() as count_lost_connections:
 
-        async def run_with_agencies(rate: float, seconds: float = size.trial_seconds) -> Trial:
+        async def run(rate: float, seconds: float, *, ends_at_failure: bool = False) -> Trial:
             await agencies.catch_up()  # The workers have then finished with the previous trial.
             async with agencies.poll_feeds() as polls:
-                trial = await run_trial(day, rate, seconds)
+                trial = await run_trial(day, rate, seconds, ends_at_failure=ends_at_failure)
                 lost = {
                     "feed poll failed": sum(poll.done() for poll in polls),
                     "connection lost": count_lost_connections(),
@@ -96,70 +119,21 @@ async def search_highest_rate(day: WorkingDay, agencies: Agencies, size: RegionS
             trial.errors += Counter(lost)
             return trial
 
-        await run_with_agencies(WARM_UP_RATE * apis, size.trial_seconds / 3)
-        idle = await run_with_agencies(0, size.trial_seconds / 3)
-        trials = await search_rates(run_with_agencies, size.first_rate, size.max_trials)
-        return RateSearch(API_PROCESS_TITLES[apis], idle, trials, day.stack.read_memory_megabytes())
+        _announce("measuring the CPU time without requests, and per request")
+        idle = await run(0, size.idle_seconds)  # First, because reloads follow a change for some time.
+        await run(COST_RATE, WARM_UP_REQUEST_COUNT / COST_RATE)
+        measured = MeasuredDay(idle, await run(COST_RATE, size.cost_seconds), day.stack.read_memory_megabytes())
+        _announce("searching for the highest rate")
+        spare_cpu = 1000 * (os.cpu_count() or 1) * FIRST_TRIAL_CPU_SHARE - measured.idle_cpu
+        first_rate = spare_cpu / measured.compute_request_cpu(measured.cost)
+        measured.trials = await size.search.run(partial(run, ends_at_failure=True), first_rate)
+        return measured
 
 
-def build_metrics(search: RateSearch) -> list[Metric]:
-    idle_cpu, best = search.idle.cpu_milliseconds.total() / search.idle.duration_seconds, search.best
-    figures = [("highest rate", "requests/s", best.rate if best else 0)]
-    if best:
-        commands = best.list_seconds(*COMMAND_MIX)
-        requests = len(best.list_seconds(*PAGE_MIX)) + len(commands)
-        figures += [
-            ("a page, median", "ms", 1000 * median(best.list_seconds(*PAGE_MIX))),
-            ("a page, 99th percentile", "ms", 1000 * best.page_percentile_seconds),
-            ("a command, 99th percentile", "ms", 1000 * percentile(commands, PERCENTILE)),
-            ("from a command to the cabinet, median", "ms", 1000 * median(best.cabinet_seconds or [0])),
-            ("CPU per request", "ms", (best.cpu_milliseconds.total() - idle_cpu * best.duration_seconds) / requests),
-            ("CPU of the load generator", "ms per second", best.generator_cpu_milliseconds / best.duration_seconds),
-        ]
-    figures += [("CPU without requests", "ms per second", idle_cpu), ("memory", "MB", search.memory_megabytes.total())]
-    return [Metric(f"{search.title}: {name}", unit, product_values=[value]) for name, unit, value in figures]
-
-
-def describe_search(search: RateSearch) -> list[str]:
-    memory = ", ".join(f"{name} {megabytes}" for name, megabytes in search.memory_megabytes.most_common())
-    notes = [
-        f"Trials with {search.title}, with a page's 99th percentile: {'; '.join(map(Trial.describe, search.trials))}.",
-        f"Memory with {search.title}, in MB: {memory}.",
-    ]
-    if best := search.best:
-        total = best.cpu_milliseconds.total()
-        shares = ", ".join(f"{name} {used / total:.0%}" for name, used in best.cpu_milliseconds.most_common())
-        notes.append(f"Shares of the CPU time with {search.title}: {shares}.")
-    return notes
-
-
-def build_report(size: RegionSize, searches: list[RateSearch], disk: list[Metric]) -> Report:
-    mix = ", ".join(f"{share} × {name}" for share, name in (PAGE_MIX | COMMAND_MIX).values())
-    return Report(
-        "A working day of a region",
-        "",
-        f"`reglament stack` with one broker, one worker per service and {size.stored_cases:,} ended cases of one office. "
-        f"{size.officials} officials each have a live page open and work on {size.cabinets:,} running cases, whose cabinets "
-        f"are open. {AGENCY_COUNT} agencies get webhooks and poll the feed every second.",
-        [*(metric for search in searches for metric in build_metrics(search)), *disk],
-        [
-            f"Of 20 requests: {mix}. Pages come from the portal, and commands go to the API.",
-            f"Requests arrive at random for {size.trial_seconds:g} s per trial, and are timed from when they were due. A trial "
-            "passes if a page's 99th percentile is under a second, nothing fails, and each changed cabinet is updated within "
-            f"{CABINET_TIMEOUT_SECONDS:g} s. The other figures are those of the best trial.",
-            "CPU per request covers all processes, less their CPU without requests. The load generator shares their cores.",
-            f"Disk per case is the growth of the compacted tables over {size.real_cases} real cases, with few scans.",
-            *(note for search in searches for note in describe_search(search)),
-        ],
-    )
-
-
-async def measure(scale: RunOptions) -> Report:
-    size, searches = QUICK_SIZE if scale.quick else FULL_SIZE, []
-    raise_open_file_limit()
+async def measure_release(release: Path, size: RegionSize) -> MeasuredDay:
     async with AsyncExitStack() as exits:
         receiver = await exits.enter_async_context(run_receiver())
-        stack = await exits.enter_async_context(run_stack(exits.enter_context(temporary_folder()) / "home"))
+        stack = await exits.enter_async_context(run_stack(exits.enter_context(temporary_folder()) / "home", release))
         agencies = await Agencies.add(stack.operator, receiver)
         _announce(f"running {size.real_cases} real cases")
         disk = await fill_with_real_cases(stack, agencies, size.real_cases)
@@ -168,7 +142,93 @@ async def measure(scale: RunOptions) -> Report:
         _announce(f"registering {size.cabinets:,} running cases")
         day = WorkingDay(stack, await create_officials(exits, stack, size.officials))
         await day.register_cases(size.cabinets)
-        for apis, title in API_PROCESS_TITLES.items():
-            _announce(f"searching for the highest rate with {title}")
-            searches.append(await search_highest_rate(day, agencies, size, apis))
-    return build_report(size, searches, disk)
+        measured = await run_working_day(day, agencies, size)
+        measured.disk = disk
+        return measured
+
+
+def list_compared_figures(day: MeasuredDay) -> list[tuple[str, str, float]]:
+    """If no trial passed, the highest rate is the lowest one tried, which is an upper bound."""
+    return [
+        (HIGHEST_RATE, "requests/s", day.best.rate if day.best else min(trial.rate for trial in day.trials)),
+        (REQUEST_CPU, "ms", day.compute_request_cpu(day.cost)),
+        (IDLE_CPU, "ms per second", day.idle_cpu),
+        (MEMORY, "MB", day.memory_megabytes.total()),
+        *((metric.name, metric.unit, metric.value) for metric in day.disk),
+    ]
+
+
+def build_metrics(today: MeasuredDay, earlier: MeasuredDay | None, beside: str) -> list[Metric]:
+    metrics = [
+        Metric(
+            name, unit, build_speed_goal(beside, GOALS.get(name, Goal())), [], [value], beside or DEFAULT_BASELINE_NAME
+        )
+        for name, unit, value in list_compared_figures(today)
+    ]
+    if earlier:
+        for metric, (*_, value) in zip(metrics, list_compared_figures(earlier), strict=True):
+            metric.baseline_values.append(value)
+    if best := today.best:
+        figures = [
+            ("a page, median", "ms", 1000 * median(best.list_seconds(*PAGE_MIX))),
+            ("a page, 99th percentile", "ms", 1000 * best.page_percentile_seconds),
+            ("a command, 99th percentile", "ms", 1000 * percentile(best.list_seconds(*COMMAND_MIX), PERCENTILE)),
+            ("from a command to the cabinet, median", "ms", 1000 * median(best.cabinet_seconds or [0])),
+            (REQUEST_CPU, "ms", today.compute_request_cpu(best)),
+            ("CPU of the load generator", "ms per second", best.generator_cpu_milliseconds / best.duration_seconds),
+        ]
+        metrics += [Metric(f"at the highest rate: {name}", unit, product_values=[n]) for name, unit, n in figures]
+    return metrics
+
+
+def describe_day(title: str, day: MeasuredDay) -> list[str]:
+    def describe_shares(trial: Trial) -> str:
+        used = trial.cpu_milliseconds
+        return ", ".join(f"{name} {share / used.total():.0%}" for name, share in used.most_common())
+
+    memory = ", ".join(f"{name} {megabytes}" for name, megabytes in day.memory_megabytes.most_common())
+    verdict = "" if day.best else " None passed, so the highest rate is below the one in the table."
+    return [
+        f"{title}, slow pages in each trial: {'; '.join(map(Trial.describe, day.trials))}.{verdict}",
+        f"{title}, slow pages at {day.cost.describe()}. Browsers reloaded {day.cost.reloads} more pages. "
+        f"Shares of the CPU time: {describe_shares(day.cost)}.",
+        f"{title}, shares of the CPU time without requests: {describe_shares(day.idle)}.",
+        f"{title}, memory in MB: {memory}.",
+    ]
+
+
+def build_report(size: RegionSize, today: MeasuredDay, earlier: MeasuredDay | None, beside: str) -> Report:
+    mix = ", ".join(f"{share} × {name}" for share, name in (PAGE_MIX | COMMAND_MIX).values())
+    return Report(
+        "A working day of a region",
+        "",
+        f"`reglament stack` with one broker, one process of each kind and {size.stored_cases:,} ended cases of one office. "
+        f"{size.officials} officials each have a live page open and work on {size.cabinets:,} running cases, whose cabinets "
+        f"are open. {AGENCY_COUNT} agencies get webhooks and poll the feed every second.",
+        build_metrics(today, earlier, beside),
+        [
+            f"Of 20 requests: {mix}. Pages come from the portal, and commands go to the API.",
+            "Browsers also reload a live page after each change that the portal announces. Nobody waits for these reloads, so "
+            "they are not timed and do not count as requests, but their CPU time is included.",
+            f"Requests arrive at random, and are timed from when they were due. A trial has at least {size.search.min_pages} "
+            "pages. It passes if 99 % of them take under a second, nothing fails, and each changed cabinet is updated within "
+            f"{CABINET_TIMEOUT_SECONDS:g} s. It ends as soon as it has failed.",
+            f"CPU per request and memory are measured at {COST_RATE:g} requests a second. The CPU time is that of all "
+            "processes, less what they use without requests. The load generator shares their cores.",
+            f"Disk per case is the growth of the compacted tables over {size.real_cases} real cases, with few scans.",
+            *(["The releases run one after the other, because even an idle stack takes CPU time."] if earlier else []),
+            *describe_day("Reglament", today),
+            *(describe_day(beside, earlier) if earlier else []),
+        ],
+    )
+
+
+async def measure(scale: RunOptions) -> Report:
+    size, earlier = QUICK_SIZE if scale.quick else FULL_SIZE, None
+    raise_open_file_limit()
+    today = await measure_release(CHECKOUT, size)
+    if scale.beside:
+        _announce(f"starting {scale.beside}")
+        with extract_release(scale.beside) as release:
+            earlier = await measure_release(release, size)
+    return build_report(size, today, earlier, scale.beside)

@@ -1,14 +1,14 @@
 """Part of the `region` benchmark: the officials, their running cases, and the requests of a working day."""
 
 import asyncio
-from collections import deque
+from collections import Counter, deque
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import AsyncExitStack, asynccontextmanager
 from dataclasses import dataclass, field
 from itertools import count, cycle
 from random import Random
 from typing import Any
-from uuid import UUID, uuid4
+from uuid import UUID
 
 import httpx
 
@@ -21,6 +21,7 @@ from shared.kernel.runtime.cancellation import cancel_and_wait
 from tests.benchmarks.case_copies import connect_to_service
 from tests.benchmarks.costs import run_cases
 from tests.benchmarks.crowd import ClientPool, RawSocketClient
+from tests.benchmarks.region_browser import Official
 from tests.benchmarks.region_stack import RunningStack
 from tests.benchmarks.sample_case import next_unused_iin
 from tests.benchmarks.town import make_access_token
@@ -34,30 +35,6 @@ CONCURRENT_REGISTRATIONS = 16
 REQUEST_TIMEOUT_SECONDS = 60
 CABINET_CREATION_TIMEOUT_SECONDS = 300
 CABINET_ACCOUNTS_SQL = "select subject, account from views.cabinet where subject = any($1)"
-
-
-@dataclass
-class Official:
-    account: str
-    role: Role
-    browser: httpx.AsyncClient
-
-    async def open_page(self, path: str, form: dict[str, str] | None = None) -> None:
-        """Load a page. Only a form may redirect, so that being sent to the login page counts as an error."""
-        response = await self.browser.request("POST" if form else "GET", path, data=form)
-        while form and response.next_request and response.next_request.url.path.startswith(path):
-            response = await self.browser.send(response.next_request)
-        response.raise_for_status()
-
-    async def send_command(self, path: str, body: dict[str, Any]) -> str:
-        headers = {"Authorization": f"Bearer {self.browser.cookies['session']}", "Idempotency-Key": str(uuid4())}
-        return str((await self.browser.post(path, json=body, headers=headers)).raise_for_status().json()["id"])
-
-    async def watch_page(self, path: str, opened: asyncio.Event) -> None:
-        """Keep a page's stream of live updates open until the server ends it."""
-        async with self.browser.stream("GET", path, headers={"Accept": "text/event-stream"}, timeout=None) as response:
-            async for _ in response.raise_for_status().aiter_raw():
-                opened.set()
 
 
 @dataclass
@@ -75,6 +52,7 @@ class WorkingDay:
     stack: RunningStack
     officials: list[Official]
     cases: list[RunningCase] = field(default_factory=list)
+    reload_outcomes: Counter[str] = field(default_factory=Counter)
     _unassigned: deque[RunningCase] = field(default_factory=deque)
     _unsent: deque[RunningCase] = field(default_factory=deque)
     _random: Random = field(default_factory=lambda: Random(1))
@@ -97,8 +75,10 @@ class WorkingDay:
         try:
             await asyncio.wait_for(cabinets.open(), CABINET_CREATION_TIMEOUT_SECONDS)
             for official in self.officials:
-                path = "/live" if official.role == Role.CHANCELLERY else f"/cases/{self._pick_case().id}/live"
-                streams.append(asyncio.create_task(official.watch_page(path, opened := asyncio.Event())))
+                case = f"/cases/{self._pick_case().id}"
+                page, stream = ("/work", "/live") if official.role == Role.CHANCELLERY else (case, f"{case}/live")
+                watching = official.watch_page(page, stream, opened := asyncio.Event(), self.reload_outcomes)
+                streams.append(asyncio.create_task(watching))
                 await asyncio.wait_for(opened.wait(), REQUEST_TIMEOUT_SECONDS)
             yield lambda: sum(s.done() for s in streams) + sum(c.transport is None for c in cabinets.readers)
         finally:

@@ -1,4 +1,4 @@
-"""Part of the `region` benchmark: start `reglament stack`, scale it, and read its use of CPU, memory and disk."""
+"""Part of the `region` benchmark: start `reglament stack` and read its use of CPU, memory and disk."""
 
 import asyncio
 import re
@@ -13,10 +13,9 @@ import httpx
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.client.client import Client
-from reglament.stack.control import ProcessStatus, SupervisorRequest, read_stack_state, send_supervisor_request
+from reglament.stack.control import ProcessStatus, read_stack_state
 from reglament.storage.home import InstallationHome
 from tests.benchmarks.processes import list_process_tree, read_cpu_milliseconds, start_process
-from tests.benchmarks.releases import CHECKOUT
 
 START_TIMEOUT_SECONDS = 300
 POLL_SECONDS = 0.2
@@ -38,15 +37,6 @@ class RunningStack:
 
     def list_processes(self) -> list[ProcessStatus]:
         return read_stack_state(self.home.path).processes
-
-    async def scale_apis(self, count: int) -> None:
-        """Run this many API processes of each service and of the portal, and wait until they are ready."""
-        names = {_get_group(process) for process in self.list_processes() if process.role == "api"}
-        for name in names:
-            send_supervisor_request(self.home.path, SupervisorRequest(do="scale", name=name, count=count))
-        async with asyncio.timeout(START_TIMEOUT_SECONDS):
-            while sum(p.ready for p in self.list_processes() if p.role == "api") != count * len(names):
-                await asyncio.sleep(POLL_SECONDS)
 
     def read_cpu_milliseconds(self) -> Counter[str]:
         return self._sum_by_group(read_cpu_milliseconds)
@@ -87,11 +77,11 @@ def _read_memory_megabytes(pid: int) -> float:
 
 
 @asynccontextmanager
-async def run_stack(folder: Path) -> AsyncIterator[RunningStack]:
+async def run_stack(folder: Path, release: Path) -> AsyncIterator[RunningStack]:
     """Run a demonstration as `make stack` does, with one broker and one process of each kind."""
     home = InstallationHome.open(folder, demonstration=True)
     environment = {"REGLAMENT_HOME": str(folder), "HOST": "127.0.0.1", "PORT": "0", "DEMO": "1"}
-    async with start_process("reglament", "stack", release=CHECKOUT, stdout=DEVNULL, **environment) as process:
+    async with start_process("reglament", "stack", release=release, stdout=DEVNULL, **environment) as process:
         async with asyncio.timeout(START_TIMEOUT_SECONDS):
             while not (serving := home.read_running_server_info()):
                 assert process.returncode is None, "the stack did not start"

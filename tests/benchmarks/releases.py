@@ -12,11 +12,18 @@ CHECKOUT = Path(__file__).parents[2]
 PRODUCT_PACKAGES = ("reglament", "services", "shared", "deploy")
 GOALS_RELEASE_COMMIT = "dd443b40"
 """The release against which the goals for protocols and lists were set."""
+SPEED_GOALS_RELEASE_COMMIT = "6d8ba1e1"
+"""The release against which the goals for pages and for a region were set."""
 
 
 def build_release_goal(beside: str, at_most: float, aim: float) -> Goal:
     """Return the goal for a cost's ratio to the release `beside`. It is empty for any other release than the goals' own."""
     return Goal(at_most, aim, lower_is_better=True) if beside == GOALS_RELEASE_COMMIT else Goal()
+
+
+def build_speed_goal(beside: str, goal: Goal) -> Goal:
+    """Return a page's or a region's goal, or an empty one if `beside` is not the release against which it was set."""
+    return goal if beside == SPEED_GOALS_RELEASE_COMMIT else Goal()
 
 
 @contextmanager

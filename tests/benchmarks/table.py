@@ -6,14 +6,17 @@
 import asyncio
 from collections.abc import AsyncIterator
 from datetime import UTC, datetime, timedelta
+from pathlib import Path
 from typing import Annotated, Any, Literal
 from uuid import UUID, uuid4
 
 import jwt
 import uvloop
 from fastapi import Depends, FastAPI, Header, HTTPException, Request
+from fastapi.responses import HTMLResponse
+from jinja2 import Template
 from pydantic import AwareDatetime, BaseModel, Field
-from sqlalchemy import DateTime, ForeignKey, select
+from sqlalchemy import DateTime, ForeignKey, func, select
 from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.ext.asyncio import AsyncSession, async_sessionmaker, create_async_engine
 from sqlalchemy.orm import DeclarativeBase, Mapped, mapped_column
@@ -24,6 +27,7 @@ from tests.benchmarks.postgres import server
 SECRET = "a secret of the benchmarks, long enough"
 STEPS = ("registration", "admission", "sitting", "roll-call", "discussion", "vote-1", "vote-2", "vote-3", "decision")
 STEP_TIME_LIMIT = timedelta(days=10)
+CASE_PAGE = Template(Path(__file__).with_name("table_page.html").read_text(), autoescape=True)
 
 
 class Base(DeclarativeBase):
@@ -45,6 +49,14 @@ class JournalEntry(Base):
     step: Mapped[str]
     official: Mapped[str]
     given: Mapped[dict[str, Any]]
+    at: Mapped[datetime]
+
+
+class Opening(Base):
+    __tablename__ = "openings"
+    id: Mapped[int] = mapped_column(primary_key=True)
+    case: Mapped[UUID] = mapped_column(ForeignKey("cases.id"), index=True)
+    official: Mapped[str]
     at: Mapped[datetime]
 
 
@@ -128,6 +140,22 @@ async def state(id: UUID, by: Official, session: Session) -> dict[str, Any]:
     journal = await session.scalars(select(JournalEntry).where(JournalEntry.case == id).order_by(JournalEntry.id))
     steps = [{"step": entry.step, "official": entry.official, "at": entry.at} for entry in journal]
     return {"id": id, "package": case.package, "due": case.due, "steps": steps}
+
+
+@app.get("/pages/cases/{id}")
+async def show_case(id: UUID, by: Official, session: Session) -> HTMLResponse:
+    """Render a case's page from five queries, and log the access."""
+    case, now = await session.get(Case, id), datetime.now(UTC)
+    if case is None:
+        raise HTTPException(404)
+    journal = await session.scalars(select(JournalEntry).where(JournalEntry.case == id).order_by(JournalEntry.id))
+    openings = await session.scalars(select(Opening).where(Opening.case == id).order_by(Opening.id.desc()).limit(10))
+    others = await session.scalars(select(Case).order_by(Case.due).limit(50))
+    overdue = await session.scalar(select(func.count()).select_from(Case).where(Case.due < now))
+    page = CASE_PAGE.render(case=case, journal=journal, openings=openings, others=others, overdue=overdue, official=by)
+    session.add(Opening(case=id, official=by, at=now))
+    await session.commit()
+    return HTMLResponse(page)
 
 
 async def main() -> None:

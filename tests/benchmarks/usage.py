@@ -27,15 +27,15 @@ class Cost(NamedTuple):
 
 async def measure_cost(meter: CpuMeter, work: Awaitable[object]) -> Cost:
     """Await `work` once the installation is idle. The CPU time that it would have used anyway is not counted."""
-    cpu_before, started_at = await _wait_until_idle(meter.pid), time.perf_counter()
+    cpu_before, started_at = await wait_until_idle(meter.pid), time.perf_counter()
     await work
     wait_seconds = time.perf_counter() - started_at
-    used = await _wait_until_idle(meter.pid) - cpu_before
+    used = await wait_until_idle(meter.pid) - cpu_before
     idle = meter.idle_milliseconds_per_second * (time.perf_counter() - started_at)
     return Cost(wait_seconds, (used - idle) / 1000)
 
 
-async def _wait_until_idle(pid: int) -> float:
+async def wait_until_idle(pid: int) -> float:
     """Wait until a process tree is idle, and return its CPU milliseconds so far."""
     used = read_cpu_milliseconds(pid)
     for _ in range(MAX_IDLE_CHECKS):

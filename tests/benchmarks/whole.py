@@ -128,8 +128,8 @@ class Installation:
         return case
 
 
-async def run_baseline_case(http: httpx.AsyncClient) -> None:
-    """Run the same case against the conventional baseline app."""
+async def run_baseline_case(http: httpx.AsyncClient) -> str:
+    """Run the same case against the conventional baseline app, and return its path."""
     package, officials = build_registration_json(), [f"official {number}" for number in range(len(table.STEPS))]
     headers = [{"Authorization": f"Bearer {jwt.encode({'sub': who}, table.SECRET)}"} for who in officials]
     registered = (await http.post("/cases", json=package, headers=headers[0])).raise_for_status()
@@ -139,6 +139,7 @@ async def run_baseline_case(http: httpx.AsyncClient) -> None:
         (await http.post(f"{case}/{step}", json=step_body, headers=official)).raise_for_status()
     state = (await http.get(case, headers=headers[0])).raise_for_status().json()
     assert len(state["steps"]) == len(table.STEPS)
+    return case
 
 
 async def _start_baseline(stack: AsyncExitStack, count: int) -> RoundRunner:
