@@ -10,10 +10,22 @@ import pytest
 from services.portal.http_client import create_http_client
 from shared import http_pool
 from shared.http_pool import HttpConnectionPool
-from tests.support.waiting import TEST_TIMEOUT_SECONDS
+from tests.support.waiting import TEST_TIMEOUT_SECONDS, eventually
 
 HEAD = b"HTTP/1.1 200 OK\r\nSet-Cookie: user=first\r\nContent-Length: 2\r\n\r\n"
-ANSWERS = {b"/": HEAD + b"ok", b"/silent": b"", b"/half": HEAD + b"o", b"/cut": HEAD + b"o"}
+LARGE_BODY = b"x" * 3_000_000
+ANSWERS = {
+    b"/": HEAD + b"ok",
+    b"/silent": b"",
+    b"/half": HEAD + b"o",
+    b"/cut": HEAD + b"o",
+    b"/interim": b"HTTP/1.1 100 Continue\r\n\r\n" + HEAD + b"ok",
+    b"/chunked": b"HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n1\r\no\r\n1\r\nk\r\n0\r\nX-Sum: 1\r\n\r\n",
+    b"/unframed": b"HTTP/1.1 200 OK\r\n\r\nok",
+    b"/twice": HEAD + b"ok" + HEAD + b"no",
+    b"/garbage": b"hello",
+    b"/large": b"HTTP/1.1 200 OK\r\nContent-Length: %d\r\n\r\n%b" % (len(LARGE_BODY), LARGE_BODY),
+}
 
 
 class Server:
@@ -24,7 +36,7 @@ class Server:
         self.connections.append(writer)
         with closing(writer), suppress(asyncio.IncompleteReadError, ConnectionError):
             path = b""
-            while path != b"/cut":
+            while path not in (b"/cut", b"/unframed"):
                 self.requests.put_nowait(request := await reader.readuntil(b"\r\n\r\n"))
                 writer.write(ANSWERS[path := request.split()[1]])
 
@@ -93,6 +105,46 @@ async def test_a_response_that_breaks_off_gives_its_turn_back_without_being_clos
     with pytest.raises(httpcore.RemoteProtocolError):
         await response.aread()
     assert await fetch(pool, server.url) == b"ok"
+
+
+@pytest.mark.parametrize(("path", "connections"), [("/interim", 1), ("/chunked", 1), ("/unframed", 2), ("/twice", 2)])
+async def test_a_response_never_spills_into_the_next_one(pool, server, path, connections):
+    assert [await fetch(pool, server.url + each) for each in (path, "/")] == [b"ok", b"ok"]
+    assert len(server.connections) == connections
+
+
+async def test_an_invalid_response_is_an_error(pool, server):
+    with pytest.raises(httpcore.RemoteProtocolError):
+        await fetch(pool, f"{server.url}/garbage")
+
+
+async def test_a_silent_server_times_out(pool, server):
+    with pytest.raises(httpcore.ReadTimeout):
+        await pool.request("GET", f"{server.url}/silent", extensions={"timeout": {"read": 0.01}})
+
+
+async def test_a_large_response_waits_for_its_reader(pool, server):
+    async with pool.stream("GET", f"{server.url}/large") as response:
+        [connection] = pool._in_use
+        await eventually(lambda: asyncio.sleep(0, not connection._transport.is_reading()))
+        assert await response.aread() == LARGE_BODY
+    assert (await fetch(pool, server.url), len(server.connections)) == (b"ok", 1)
+
+
+@pytest.mark.parametrize(
+    ("target", "headers", "content"),
+    [
+        (b"/a b", {}, None),
+        (b"/", {"User-Agent": "a\r\nX-Other: b"}, None),
+        (b"/", {"A: b": "c"}, None),
+        (b"/", {"Content-Length": "1"}, b"too long"),
+    ],
+)
+async def test_a_request_that_could_be_misread_is_refused(pool, server, target, headers, content):
+    url = httpcore.URL(server.url)
+    url.target = target
+    with pytest.raises(httpcore.LocalProtocolError):
+        await pool.request("POST", url, headers=headers, content=content)
 
 
 async def test_the_portal_reuses_its_connection_and_sends_no_cookie_back(server):
