@@ -44,6 +44,7 @@ async def serve_app(
         timeout_keep_alive=15,  # Longer than the clients' keep-alive, so they never write to a closing connection.
         ws="websockets-sansio",
         ws_max_size=16_384,
+        ws_ping_interval=None,  # The sockets send heartbeats of their own, and end when their tokens expire.
         backlog=4096,
         ssl_context_factory=(lambda *_: tls) if tls else None,
     )

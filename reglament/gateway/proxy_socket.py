@@ -13,6 +13,7 @@ from websockets.typing import Subprotocol
 
 from reglament.gateway.upstreams import UpstreamUrls, load_upstream_tls_context
 from shared.refusal import DatabaseUnavailable, ServiceOverloaded
+from shared.socket_client import read_frames_until_silent
 from shared.web.connection_capacity import has_connection_capacity
 from shared.web.problem import build_problem_response
 
@@ -74,6 +75,7 @@ async def _connect_upstream(
                 open_timeout=5,
                 max_size=None,
                 compression=None,
+                ping_interval=None,
                 proxy=None,
                 ssl=load_upstream_tls_context() if url.startswith("https:") else None,
             )
@@ -110,7 +112,7 @@ async def _forward_to_client(socket: ClientConnection, send: Send) -> None:
 
     That connection is also closed when the client disconnects, so the forwarding ends then too.
     """
-    async for frame in _read_frames(socket):
+    async for frame in read_frames_until_silent(socket):
         await send({"type": "websocket.send", "text" if isinstance(frame, str) else "bytes": frame})
     code = socket.close_code or WEBSOCKET_CLOSE_ABNORMAL
     close_fields = {
@@ -122,12 +124,6 @@ async def _forward_to_client(socket: ClientConnection, send: Send) -> None:
     }
     with suppress(RuntimeError, OSError):  # the caller closed first
         await send({"type": "websocket.close", **close_fields, "reason": socket.close_reason or ""})
-
-
-async def _read_frames(socket: ClientConnection) -> Any:
-    with suppress(ConnectionClosed):
-        async for frame in socket:
-            yield frame
 
 
 def _get_frame_content(message: Any) -> str | bytes:

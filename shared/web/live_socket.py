@@ -10,29 +10,29 @@ client too slow.
 
 import asyncio
 from collections.abc import Awaitable, Callable, Coroutine, Mapping
-from contextlib import suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from time import monotonic
-from typing import Any, ClassVar, Protocol, TypeVar
+from typing import Any, ClassVar, Literal, Protocol, TypeVar
 
 from fastapi import WebSocket, WebSocketDisconnect
 from pydantic import AwareDatetime, BaseModel, ConfigDict, Field, ValidationError
 
 from shared.contracts.schema_names import published_as
 from shared.identity.tokens import Caller, TokenExpired, TokenInvalid
-from shared.kernel.store.event_store import EventStore
 from shared.kernel.subscriptions.notify import wait_for_wakeup
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS
 from shared.refusal import Refused
 from shared.telemetry.metrics import OPEN_WEBSOCKETS_GAUGE
 from shared.texts.languages import Language
 from shared.web.access import authenticate, get_revocation_list, require_human_user
+from shared.web.live_poller import RETRY_DELAY_SECONDS, LivePoller
 from shared.web.refusal_log import log_denied_access
 
 CLOSE_CODE_BAD_FIRST_MESSAGE = 4400
 CLOSE_CODE_TOKEN_EXPIRED = 4401
 CLOSE_CODE_CLIENT_TOO_SLOW = 4408
+HEARTBEAT_BATCHES = 10
 
 
 class WebSocketTimingSettings(BaseModel):
@@ -45,15 +45,35 @@ class WebSocketTimingSettings(BaseModel):
     close_seconds: float = Field(10, gt=0)
     hello_seconds: float = Field(10, gt=0)
 
+    def compute_heartbeat_delay(self) -> float:
+        """Return the seconds until the heartbeat after a frame that is sent now.
 
-@published_as("Hello")
+        It is rounded down to a moment that many sockets share, so that the processes wake once for all of them.
+        """
+        return self.heartbeat_seconds - monotonic() % (self.heartbeat_seconds / HEARTBEAT_BATCHES)
+
+
 class WebSocketLoginMessage(BaseModel):
-    """The client's first WebSocket message, which carries its access token."""
+    """The fields that the first message has on every WebSocket."""
 
     model_config = ConfigDict(extra="forbid")
 
     token: str
     language: Language | None = None
+
+
+@published_as("Hello")
+class WebSocketWatchMessage(WebSocketLoginMessage):
+    """The client's first WebSocket message, which carries its access token."""
+
+    only: Literal["version"] | None = Field(None, description="Get only the version, instead of the whole state")
+
+
+@published_as("Latest")
+class WebSocketVersionMessage(BaseModel):
+    """The version of the watched state, for a client that asked only for that. Read the state again when it differs."""
+
+    latest: str
 
 
 @published_as("Renewed")
@@ -84,6 +104,9 @@ class ClientTooSlow(Exception):
 class WebSocketUpdateSource(Protocol):
     """Provides the data that is pushed to one WebSocket client whenever it changes."""
 
+    changed: asyncio.Event
+    """Set when there may be something to send."""
+
     async def authorize(self, caller: Caller) -> None:
         """Raise `Refused` if this caller may not receive these live updates.
 
@@ -91,10 +114,11 @@ class WebSocketUpdateSource(Protocol):
         """
 
     async def poll_for_update(self) -> str | None:
-        """Return the complete current state as JSON, or None if it has not changed since the last call."""
+        """Return the next frame, or None if there is none. It is called after `changed` and before a heartbeat."""
 
 
 FirstMessageT = TypeVar("FirstMessageT", bound=WebSocketLoginMessage)
+SourceT = TypeVar("SourceT", bound=WebSocketUpdateSource)
 
 
 async def without_a_socket() -> None:
@@ -241,17 +265,12 @@ class LiveUpdateWebSocket:
 
 async def stream_changes_over_websocket(
     websocket: WebSocket,
-    store: EventStore,
-    hello_model: type[FirstMessageT],
-    create_watcher: Callable[[FirstMessageT, Caller], WebSocketUpdateSource],
-    interval_seconds: float,
+    poller: LivePoller[SourceT],
+    create_watcher: Callable[[WebSocketWatchMessage, Caller], SourceT],
 ) -> None:
-    """Serve a live-update WebSocket from the first message to the close.
-
-    The watched state is read after each commit, but at most once per `interval_seconds`.
-    """
+    """Serve a live-update WebSocket from the first message to the close. The poller sets the watcher's `changed`."""
     socket = LiveUpdateWebSocket(websocket, websocket.app.state.sockets)
-    if (greeting := await socket.accept_and_authenticate(hello_model)) is None:
+    if (greeting := await socket.accept_and_authenticate(WebSocketWatchMessage)) is None:
         return
     watcher = create_watcher(*greeting)
     try:
@@ -259,36 +278,27 @@ async def stream_changes_over_websocket(
     except Refused as refused:
         await socket.refuse(refused)
         return
-    with OPEN_WEBSOCKETS_GAUGE.labels(store.service).track_inprogress():
-        close_status = await socket.serve(
-            greeting[1], _send_updates_and_heartbeats(socket, store, watcher, interval_seconds), watcher.authorize
-        )
+    with OPEN_WEBSOCKETS_GAUGE.labels(websocket.app.state.node.store.service).track_inprogress(), poller.serve(watcher):
+        close_status = await socket.serve(greeting[1], _send_updates_and_heartbeats(socket, watcher), watcher.authorize)
     if close_status:
         await socket.close(*close_status)
 
 
-async def _send_updates_and_heartbeats(
-    socket: LiveUpdateWebSocket, store: EventStore, watcher: WebSocketUpdateSource, interval_seconds: float
-) -> None:
-    """Send each changed state, and a heartbeat when nothing was sent for a while.
-
-    Unrelated commits do not delay the heartbeat.
-    """
-    wakeup, heartbeat, last_sent_at = asyncio.Event(), socket.settings.heartbeat_seconds, monotonic()
-    store.reader_wakeups.add(wakeup)
-    try:
-        while True:
-            wakeup.clear()
+async def _send_updates_and_heartbeats(socket: LiveUpdateWebSocket, watcher: WebSocketUpdateSource) -> None:
+    """Send each changed state, and a heartbeat when nothing was sent for a while."""
+    heartbeat_at, is_heartbeat_due = monotonic() + socket.settings.compute_heartbeat_delay(), False
+    while True:
+        watcher.changed.clear()
+        try:
+            frame = await watcher.poll_for_update()
+        except TRANSIENT_ERRORS:
             frame = None
-            with suppress(*TRANSIENT_ERRORS):
-                frame = await watcher.poll_for_update()
-            if frame or monotonic() >= last_sent_at + heartbeat:
-                await socket.send_frame(frame or WebSocketHeartbeatMessage(ping=datetime.now(UTC)).model_dump_json())
-                last_sent_at = monotonic()
-            await asyncio.sleep(interval_seconds)
-            await wait_for_wakeup(wakeup, max(0.0, last_sent_at + heartbeat - monotonic()))
-    finally:
-        store.reader_wakeups.discard(wakeup)
+            asyncio.get_running_loop().call_later(RETRY_DELAY_SECONDS, watcher.changed.set)
+        if frame or is_heartbeat_due:
+            await socket.send_frame(frame or WebSocketHeartbeatMessage(ping=datetime.now(UTC)).model_dump_json())
+            heartbeat_at = monotonic() + socket.settings.compute_heartbeat_delay()
+        is_woken = await wait_for_wakeup(watcher.changed, heartbeat_at - monotonic())
+        is_heartbeat_due = not is_woken or monotonic() >= heartbeat_at
 
 
 def _is_same_account_and_portal_session(renewed: Caller, current: Caller) -> bool:

@@ -66,6 +66,7 @@ def test_frontend_imports_only_text_date_digest_and_drawing_helpers_from_shared(
         "shared.identity.source_address",
         "shared.telemetry.http_client",
         "shared.http_pool",
+        "shared.socket_client",
     )
     violations = {
         str(s): forbidden_imports(s, *forbidden, allowed=allowed) for s in list_sources(f"services/{frontend}")

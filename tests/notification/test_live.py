@@ -208,8 +208,8 @@ class TestLiveCabinet:
     ) -> None:
         async with server.open_socket() as ws:
             await receive_frame(ws)
-            assert server.dispatcher._task
-            server.dispatcher._task.cancel()
+            assert server.dispatcher.poller._task
+            server.dispatcher.poller._task.cancel()
             await story.admit()
             async with server.open_socket() as another:
                 await receive_frame(another)
@@ -298,6 +298,16 @@ class TestLiveCabinet:
         assert set(ping) == {"ping", "cursor"}
         assert ping["cursor"] == last["cursor"]
 
+    async def test_ping_moves_the_cursor_past_other_peoples_changes(self, harness: NotificationHarness) -> None:
+        async with serve_cabinet(harness, FAST_HEARTBEAT_SETTINGS) as busy, busy.open_socket() as ws:
+            while "ping" in (last := await receive_frame(ws)):
+                pass
+            await (await harness.new_story()).register()
+            async with asyncio.timeout(60):
+                while (ping := await receive_frame(ws))["cursor"] == last["cursor"]:
+                    pass
+        assert set(ping) == {"ping", "cursor"}
+
     async def test_slow_client_is_disconnected_with_a_resume_cursor(self, harness: NotificationHarness) -> None:
         huge_state_sql = """('{"fat":"' || repeat('x', 2000000) || '",' || substr(state, 2))"""
         await harness.store.pool.execute(f"update views.cabinet set state = {huge_state_sql}")
@@ -309,7 +319,7 @@ class TestLiveCabinet:
                     await bump_version(harness, version)
 
                 async def is_disconnected() -> bool:
-                    return impatient.dispatcher.subscriber_count == 0
+                    return not impatient.dispatcher.poller.watchers
 
                 await eventually(is_disconnected)
                 ws.transport.resume_reading()

@@ -64,11 +64,23 @@ async def test_idle_queue_socket_gets_pings(app):
 
 async def test_socket_gets_pings_while_only_other_queues_change(app, monkeypatch):
     async def always_notified(*_):
+        await asyncio.sleep(0.01)
         return True
 
     monkeypatch.setattr("shared.web.live_socket.wait_for_wakeup", always_notified)
     async with open_live_socket(app, SOCKET_PATH, token=make_token(ERLAN, Role.EXECUTOR)) as socket:
         assert [list(await receive_frame(socket)) for _ in range(2)] == [["items", "next", "counts"], ["ping"]]
+
+
+async def test_client_may_ask_for_versions_only(app, story):
+    async with open_live_socket(app, SOCKET_PATH, token=make_token(ERLAN, Role.EXECUTOR), only="version") as socket:
+        assert await receive_frame(socket) == {"latest": "0"}
+        await story.register()
+        async with asyncio.timeout(60):
+            while "ping" in (frame := await receive_frame(socket)):
+                pass
+    assert frame.keys() == {"latest"}
+    assert frame["latest"] != "0"
 
 
 async def test_role_without_a_queue_is_refused(app):
@@ -78,4 +90,4 @@ async def test_role_without_a_queue_is_refused(app):
 
 async def test_malformed_first_message_closes_the_queue_socket(app):
     async with open_live_socket(app, SOCKET_PATH, application="x") as socket:
-        assert await wait_for_close(socket) == (4400, "first message: {token, language?}")
+        assert await wait_for_close(socket) == (4400, "first message: {token, language?, only?}")

@@ -102,6 +102,14 @@ class TestNoUpstreamAvailable:
 
 
 class TestWhenTheProcessDies:
+    async def test_silent_upstream_closes_the_socket_with_the_restart_code(
+        self, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        monkeypatch.setattr("shared.socket_client.MAX_SILENCE_SECONDS", 0.01)
+        async with connect_through_gateway(EchoSocketApp()) as socket:
+            await socket.wait_closed()
+        assert socket.close_code == 1012
+
     async def test_upstream_crash_closes_the_socket_with_an_error_or_restart_code(self) -> None:
         async def crash_after_message(scope: Scope, receive: Receive, send: Send) -> None:
             await receive()

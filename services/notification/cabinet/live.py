@@ -176,7 +176,8 @@ class ApplicationStateSender:
             self.mailbox.has_pending.clear()
             while row := self.mailbox.peek_next_state():
                 await self._send_application_state(row)
-            if not await wait_for_wakeup(self.mailbox.has_pending, self.socket.settings.heartbeat_seconds):
+            if not await wait_for_wakeup(self.mailbox.has_pending, self.socket.settings.compute_heartbeat_delay()):
+                self.mailbox.enqueue_newer_application_states((), self.shared.dispatcher.position)
                 ping = {"ping": datetime.now(UTC), "cursor": self.mailbox.cursor.encode(self.store_id)}
                 await self.socket.send_frame(to_json(ping).decode())
 

@@ -3,6 +3,7 @@
 It has one row per absence and holds no personal data.
 """
 
+from collections.abc import Sequence
 from datetime import datetime, time
 from typing import Any
 from uuid import UUID
@@ -18,15 +19,23 @@ CREATE_TABLE_SQL = """create table {table}(
   primary key (subject, provider, since)
 );
 create index on {table}(deputy, until)"""
-SELECT_ABSENT_COLLEAGUES_SQL = "select subject from views.deputies where deputy = $1 and since <= $2 and until > $2"
+SELECT_ABSENT_COLLEAGUES_SQL = (
+    "select deputy, subject from views.deputies where deputy = any($1::uuid[]) and since <= $2 and until > $2"
+)
+
+
+async def fetch_absent_officials_by_deputy(
+    store: EventStore, deputies: Sequence[UUID], now: datetime
+) -> dict[UUID, list[UUID]]:
+    """Return the absent officials for whom these accounts act as deputies today, by the clock used for legal deadlines."""
+    absent = dict[UUID, list[UUID]]()
+    for row in await store.pool.fetch(SELECT_ABSENT_COLLEAGUES_SQL, deputies, date_in_default_zone(now)):
+        absent.setdefault(row["deputy"], []).append(UUID(row["subject"]))
+    return absent
 
 
 async def fetch_absent_officials_covered_by_deputy(store: EventStore, deputy: UUID, now: datetime) -> list[UUID]:
-    """Return the absent officials for whom this account acts as deputy today, by the clock used for legal deadlines."""
-    return [
-        UUID(row["subject"])
-        for row in await store.pool.fetch(SELECT_ABSENT_COLLEAGUES_SQL, deputy, date_in_default_zone(now))
-    ]
+    return (await fetch_absent_officials_by_deputy(store, [deputy], now)).get(deputy, [])
 
 
 async def fetch_officials_newly_covered_by_deputy(
@@ -35,7 +44,7 @@ async def fetch_officials_newly_covered_by_deputy(
     """Return the absent officials whose tasks passed to this deputy between `since` and `until` (system time)."""
     rows = await store.pool.fetch(
         f"{SELECT_ABSENT_COLLEAGUES_SQL} and handed > $3 and handed <= $4",
-        deputy,
+        [deputy],
         date_in_default_zone(now),
         since,
         until,

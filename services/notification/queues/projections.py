@@ -54,6 +54,7 @@ create table {table}(
   person uuid,
   applicant text, -- apart from `shown`, because reading it is logged
   shown json not null,
+  digest bigint not null, -- of what a queue shows of the task
   primary key (subject, step, part)
 );
 create index on {table}(office, role, holder, first, subject, step, part);

@@ -2,9 +2,12 @@
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import UTC, datetime
+from hashlib import blake2b
 from itertools import groupby
 from typing import Any
 from uuid import UUID
+
+from pydantic_core import to_json
 
 from services.notification.cabinet.projections import SERVICE_NAME
 from services.notification.deadline.domain import (
@@ -73,6 +76,8 @@ FAR_FUTURE_DEADLINE = datetime(9999, 1, 1, tzinfo=UTC)
 UNASSIGNED_ACCOUNT_ID = UUID(int=0)
 TASK_ASSIGNMENT_EVENT_TYPES = (ExecutorAssigned, ExpertsNamed)
 """The events that assign a task to a specific person."""
+DIGESTED_COLUMNS = ("shown", "applicant", "holder", "due", "escalated", "reminded")
+DIGEST_BYTES = 6
 
 
 def build_task_read_model_rows(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
@@ -84,11 +89,17 @@ def build_task_read_model_rows(subject: str, rows: list[EventRow], context: Proj
         for o in case.progress.open_steps
         for part in list_task_participants(case, o)
     ]
-    return [
+    tasks = [
         *step_rows,
         *_iter_complaint_and_payment_task_rows(case, recorded),
         *_iter_revocation_task_rows(case, recorded),
     ]
+    return [task | {"digest": _compute_task_digest(task)} for task in tasks]
+
+
+def _compute_task_digest(task: Mapping[str, object]) -> int:
+    shown = to_json([task.get(column) for column in DIGESTED_COLUMNS], fallback=str)
+    return int.from_bytes(blake2b(shown, digest_size=DIGEST_BYTES).digest())
 
 
 def _build_task_row(

@@ -45,6 +45,18 @@ async def test_member_sees_the_roll_call_and_discussion_live(office, app):
         assert (await receive_frame(socket))["items"][0]["note"] == "heard"
 
 
+async def test_member_may_ask_for_versions_only(office, app):
+    sitting = await office.convene_sitting(await office.create_admitted_application())
+    path, token = f"{PREFIX}/sittings/{sitting}/live", make_role_token(MEMBERS[2], Role.MEMBER)
+    async with (
+        open_live_socket(app, path, token=token, only="version") as versions,
+        open_live_socket(app, path, token=token) as states,
+    ):
+        assert await receive_frame(versions) == {"latest": str((await receive_frame(states))["version"])}
+        await office.begin_sitting(sitting)
+        assert await receive_frame(versions) == {"latest": str((await receive_frame(states))["version"])}
+
+
 async def test_watcher_is_recorded_once_in_the_access_log(office, app):
     application, watcher = await office.create_admitted_application(), EXECUTOR
     sitting = await office.convene_sitting(application)
