@@ -8,7 +8,7 @@ import asyncio
 import sys
 from collections import deque
 from collections.abc import AsyncIterator, Callable
-from contextlib import AbstractAsyncContextManager
+from contextlib import AbstractAsyncContextManager, nullcontext
 from functools import partial
 from ssl import SSLContext
 from time import monotonic
@@ -57,7 +57,7 @@ class HttpConnectionPool(httpcore.AsyncConnectionInterface, AbstractAsyncContext
 
     async def _wait_for_slot(self, timeout_seconds: float | None) -> None:
         try:
-            async with asyncio.timeout(timeout_seconds if self._slots.locked() else None):
+            async with asyncio.timeout(timeout_seconds) if self._slots.locked() else nullcontext():
                 await self._slots.acquire()
         except TimeoutError:
             raise httpcore.PoolTimeout from None

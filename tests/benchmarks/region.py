@@ -110,6 +110,7 @@ async def run_working_day(day: WorkingDay, agencies: Agencies, size: RegionSize)
 
         async def run(rate: float, seconds: float, *, ends_at_failure: bool = False) -> Trial:
             await agencies.catch_up()  # The workers have then finished with the previous trial.
+            await day.wait_for_reloads()
             async with agencies.poll_feeds() as polls:
                 trial = await run_trial(day, rate, seconds, ends_at_failure=ends_at_failure)
                 lost = {
@@ -208,7 +209,8 @@ def build_report(size: RegionSize, today: MeasuredDay, earlier: MeasuredDay | No
         build_metrics(today, earlier, beside),
         [
             f"Of 20 requests: {mix}. Pages come from the portal, and commands go to the API.",
-            "Browsers also reload a live page after each change that the portal announces. Nobody waits for these reloads, so "
+            "Browsers also reload a live page after each change that the portal announces. A fifth of the officials are "
+            "clerks, who watch one queue and take their steps from its top. Nobody waits for these reloads, so "
             "they are not timed and do not count as requests, but their CPU time is included.",
             f"Requests arrive at random, and are timed from when they were due. A trial has at least {size.search.min_pages} "
             "pages. It passes if 99 % of them take under a second, nothing fails, and each changed cabinet is updated within "

@@ -18,6 +18,7 @@ class Official:
     account: str
     role: Role
     browser: httpx.AsyncClient
+    running_reloads: int = 0
 
     async def open_page(self, path: str, form: dict[str, str] | None = None) -> None:
         """Load a page. Only a form may redirect, so that being sent to the login page counts as an error."""
@@ -48,8 +49,11 @@ class Official:
                     opened.set()
 
     async def _reload(self, path: str, outcomes: Counter[str]) -> None:
+        self.running_reloads += 1
         try:
             await self.open_page(path)
             outcomes[RELOADED] += 1
         except httpx.HTTPError as error:
             outcomes[f"a reload raised {type(error).__name__}"] += 1
+        finally:
+            self.running_reloads -= 1

@@ -35,6 +35,7 @@ CONCURRENT_REGISTRATIONS = 16
 REQUEST_TIMEOUT_SECONDS = 60
 CABINET_CREATION_TIMEOUT_SECONDS = 300
 CABINET_ACCOUNTS_SQL = "select subject, account from views.cabinet where subject = any($1)"
+CASES_BY_URGENCY_SQL = "select subject from views.queue where subject = any($1) order by first, subject"
 
 
 @dataclass
@@ -85,6 +86,10 @@ class WorkingDay:
             cabinets.drop()
             await cancel_and_wait(*streams)
 
+    async def wait_for_reloads(self) -> None:
+        while any(official.running_reloads for official in self.officials):
+            await asyncio.sleep(1)
+
     async def _prepare_cabinets(self) -> ClientPool:
         connection = await connect_to_service(self.stack.postgres, "notification")
         try:
@@ -93,6 +98,9 @@ class WorkingDay:
                 while len(rows := await connection.fetch(CABINET_ACCOUNTS_SQL, ids)) < len(ids):
                     await asyncio.sleep(1)
             accounts = {row["subject"]: row["account"] for row in rows}
+            # Clerks take their work from the top of the queue, so each step changes the page that they all watch.
+            ranks = {row[0]: rank for rank, row in enumerate(await connection.fetch(CASES_BY_URGENCY_SQL, ids))}
+            self._unsent = deque(sorted(self._unsent, key=lambda case: ranks[case.id]))
         finally:
             await connection.close()
         key = self.stack.home.private_key

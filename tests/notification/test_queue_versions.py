@@ -6,7 +6,7 @@ from uuid import UUID, uuid4
 
 import pytest
 
-from services.notification.queues import live
+from services.notification.queues import live, versions
 from services.notification.queues.live import LiveWorkQueues, WorkQueueWatcher
 from services.notification.queues.sweep import escalate_overdue_actions
 from shared.contracts.intake import Absence, AbsencesRecorded, ExecutorAssigned
@@ -60,6 +60,17 @@ async def test_change_concerns_only_the_queues_that_show_it(office, story):
     assert await office.check() == {ERLAN}
     await assign(story, ERLAN)  # The row is written again, and looks the same.
     assert await office.check() == set()
+
+
+async def test_task_beyond_the_first_page_matters_only_while_it_is_counted(office, harness, monkeypatch):
+    monkeypatch.setattr(
+        versions, "SUMMARISE_LANES_SQL", versions.SUMMARISE_LANES_SQL.replace("rank <= 50", "rank <= 1")
+    )
+    monkeypatch.setattr(versions, "MAX_TASKS_TO_COUNT", 2)
+    await office.watch(ERLAN)
+    for concerned in ({ERLAN}, set()):
+        await (await harness.new_story()).register(shift=timedelta(days=1))
+        assert await office.check() == concerned
 
 
 async def test_officials_own_case_does_not_change_their_version(office, harness):

@@ -54,7 +54,7 @@ class ApplicationUpdatesDispatcher:
     def __init__(self, store: EventStore, clock: Clock) -> None:
         self.store, self.clock, self.position = store, clock, START_POSITION
         self.poller = LivePoller[ApplicationUpdatesSubscriber](store, self._dispatch_changes)
-        self._by_account_or_application = dict[UUID | str, set[ApplicationUpdatesSubscriber]]()
+        self._by_account_or_application = dict[UUID | str | None, set[ApplicationUpdatesSubscriber]]()
         self._lock = asyncio.Lock()
 
     @asynccontextmanager
@@ -76,7 +76,7 @@ class ApplicationUpdatesDispatcher:
 
     @contextmanager
     def _index(self, subscriber: ApplicationUpdatesSubscriber) -> Iterator[None]:
-        key = subscriber.account or str(subscriber.application)
+        key = subscriber.account or subscriber.application
         subscribers = self._by_account_or_application.setdefault(key, set())
         subscribers.add(subscriber)
         try:
@@ -91,8 +91,8 @@ class ApplicationUpdatesDispatcher:
         rows, position = await projections.fetch_changed_applications(self.store, self.position, now)
         changes = dict[ApplicationUpdatesSubscriber, list[ApplicationStateRow]]()
         for row in rows:
-            for key in {row.application, row.account, row.representative}:
-                for subscriber in self._by_account_or_application.get(key, ()) if key else ():
+            for key in set[UUID | str | None]((row.application, row.account, row.representative)):
+                for subscriber in self._by_account_or_application.get(key, ()):
                     if subscriber.may_see(row, now):
                         changes.setdefault(subscriber, []).append(row)
         for subscriber, changed in changes.items():

@@ -31,6 +31,7 @@ from shared.pagination import decode_cursor
 from shared.texts.languages import Language
 
 TaskListFilter = Literal["all", "overdue", "late", "today", "colleagues"]
+FIRST_PAGE_SIZE = 50
 END_OF_TIME = datetime.max.replace(tzinfo=FAR_FUTURE_DEADLINE.tzinfo)
 
 
@@ -40,7 +41,7 @@ async def load_open_tasks_page(
     language: Language,
     part: TaskListFilter = "all",
     cursor: str | None = None,
-    limit: int = 50,
+    limit: int = FIRST_PAGE_SIZE,
     *,
     with_names: bool = False,
 ) -> MyOpenTasksPage:
