@@ -63,9 +63,7 @@ async def test_change_concerns_only_the_queues_that_show_it(office, story):
 
 
 async def test_task_beyond_the_first_page_matters_only_while_it_is_counted(office, harness, monkeypatch):
-    monkeypatch.setattr(
-        versions, "SUMMARISE_LANES_SQL", versions.SUMMARISE_LANES_SQL.replace("rank <= 50", "rank <= 1")
-    )
+    monkeypatch.setattr(versions, "FIRST_PAGE_SIZE", 1)
     monkeypatch.setattr(versions, "MAX_TASKS_TO_COUNT", 2)
     await office.watch(ERLAN)
     for concerned in ({ERLAN}, set()):

@@ -117,6 +117,31 @@ COUNT_OVERDUE_STEPS_SQL = (
     "select (select count(*) from views.queue where escalated) as escalated,"
     " (select count(*) from views.queue where not escalated and untold < $1) as untold"
 )
+RANKED_TASK_COLUMNS_SQL = """office, role, holder, parties, digest, first, earliest, due, missed,
+  row_number() over (order by first, subject, step, part) as rank"""
+IS_VISIBLE_SQL = "(escalated_at is null or missed < $6)"
+SUMMARISE_LANES_SQL = f"""select office, role, holder, escalated_at,
+  case when (select jsonb_object($5::text[], $5::text[])) ?| parties then parties end as parties,
+  coalesce(sum(digest * (1 + (first < $6)::int + (earliest < $6)::int + ((due < $6) is true)::int))
+    filter (where {IS_VISIBLE_SQL} and rank <= $8), 0) as digest,
+  count(*) filter (where {IS_VISIBLE_SQL}) as total,
+  count(*) filter (where {IS_VISIBLE_SQL} and first < $6) as overdue,
+  count(*) filter (where {IS_VISIBLE_SQL} and earliest < $6) as late,
+  count(*) filter (where {IS_VISIBLE_SQL} and first >= $6 and first < $7) as today,
+  min(least(case when first >= $6 then first end, case when earliest >= $6 then earliest end,
+    case when due >= $6 then due end, case when missed >= $6 then missed end, $7)) as valid_until
+from (
+  select null as escalated_at, task.* from unnest($1::text[], $2::text[], $3::uuid[]) lane(office, role, holder), lateral (
+    select {RANKED_TASK_COLUMNS_SQL} from views.queue q
+    where q.office = lane.office and q.role = lane.role and q.holder = lane.holder and not at_sitting) task
+  union all select told.provider, task.* from unnest($4::text[]) told(provider), lateral (
+    select {RANKED_TASK_COLUMNS_SQL} from views.queue q where escalated and q.provider = told.provider) task
+) task group by 1, 2, 3, 4, 5"""
+"""Counts each lane's tasks, and sums the digests of the first ones. A digest is multiplied as the task's deadlines pass.
+
+The tasks of a case to which any of the officials is a party get a row of their own. The officials' keys are looked up
+in a JSON object, because `&&` would compare every task with every key.
+"""
 
 
 WORK_QUEUE_PROJECTION = Projection(
@@ -213,6 +238,19 @@ async def fetch_new_tasks(
     A task enters the queue when it is opened, assigned or escalated. Both times are system time.
     """
     return await store.pool.fetch(SELECT_NEW_TASKS_SQL, *scope.build_sql_query_args(MAX_TASKS_TO_COUNT), since, until)
+
+
+async def summarise_lanes(
+    store: EventStore, scopes: Sequence[WorkQueueFilter], now: datetime, day_ends: datetime, page_size: int
+) -> list[EventRow]:
+    """Return the rows of SUMMARISE_LANES_SQL for all these queues together."""
+    lanes = list({lane for scope in scopes for lane in scope.lanes})
+    offices, roles, holders = ([lane[n] for lane in lanes] for n in range(3))
+    providers = list({provider for scope in scopes for provider in scope.escalation_providers})
+    party_keys = list({key for scope in scopes for key in scope.party_keys})
+    return await store.pool.fetch(
+        SUMMARISE_LANES_SQL, offices, roles, holders, providers, party_keys, now, day_ends, page_size
+    )
 
 
 async def fetch_next_deadline(store: EventStore, now: datetime) -> EventRow | None:
