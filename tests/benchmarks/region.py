@@ -121,7 +121,10 @@ async def run_working_day(day: WorkingDay, agencies: Agencies, size: RegionSize)
             return trial
 
         _announce("measuring the CPU time without requests, and per request")
-        idle = await run(0, size.idle_seconds)  # First, because reloads follow a change for some time.
+        # First, because reloads follow a change for some time. Twice, because a vacuum may follow the filling.
+        idle = min(
+            [await run(0, size.idle_seconds) for _ in range(2)], key=lambda trial: trial.cpu_milliseconds.total()
+        )
         await run(COST_RATE, WARM_UP_REQUEST_COUNT / COST_RATE)
         measured = MeasuredDay(idle, await run(COST_RATE, size.cost_seconds), day.stack.read_memory_megabytes())
         _announce("searching for the highest rate")
