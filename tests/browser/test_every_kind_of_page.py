@@ -63,7 +63,7 @@ PAGES_SHOWING_INPUT = {
     "complaint-of-official",
 }
 NON_PAGE_ROUTE_SUFFIXES = (
-    *("/live", "/documents/{digest}", "/paper", "/papers/{paper:number}", "/file", "/password/code", "/login/resume"),
+    *("/live", "/documents/{digest}", "/paper", "/papers/{paper}", "/file", "/password/code", "/login/resume"),
     *(".zip", ".xlsx", "/sheet.{kind}", ".{format}", ".css", ".js", ".webp", ".svg"),
     *("/help/", "/help/{language}", "/help/{language}/"),
 )

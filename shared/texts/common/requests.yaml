@@ -66,9 +66,9 @@ problems:
       ru: Этот адрес нельзя прочитать вместе с другими
       en: This address cannot be read in a batch
     fix:
-      kk: Оны жеке сұраумен жіберіңіз. Топтамада тек осы API-дің JSON қайтаратын GET мекенжайлары оқылады.
-      ru: Отправьте его отдельным запросом. В пакете читаются только GET-адреса этого API, которые возвращают JSON.
-      en: Request it alone. A batch reads only this API's GET routes that return JSON.
+      kk: Оны жеке сұраумен жіберіңіз. Топтамада файлдар мен басқа топтамалар оқылмайды.
+      ru: Отправьте его отдельным запросом. В пакете нельзя прочитать файл или другой пакет.
+      en: Request it alone. A batch cannot read a file or another batch.
   key-needed:
     title:
       kk: Команданың Idempotency-Key кілті жоқ

@@ -128,7 +128,7 @@ async def sign_and_file_application(
     response's `after` field is then empty. A draft that lacks documents is refused and, if the applicant has consented,
     leaves a record in `/incomplete-packages/mine`.
     """
-    at = await get_service_node(request).clock.now()
+    at = await get_service_node(request).read_clock()
     try:
         return await by.execute(filing.sign_and_submit_application, draft, command, at, by.document_issuer)
     except CertificateRevocationStatusUnknown:
