@@ -43,6 +43,9 @@ async def compare_read_model_with_events(
         if not await wait_until_subscriptions_caught_up(projector.store, view, projector.projection.event_filter):
             return [ConsistencyProblem("view", view, "the subscription lags behind the event store")], None
         differences = await _find_read_model_differences(projector, sorted(differences))
+    totals = projector.projection.totals
+    if totals and last is None and await pool.fetchval(totals.format_check_sql(view)):
+        differences["totals"] = "the totals do not match the read model's rows"
     return [
         ConsistencyProblem("view", f"{view}/{subject}", message) for subject, message in sorted(differences.items())
     ], last

@@ -14,6 +14,7 @@ from typing import Any
 from shared.contracts.intake import ApplicantErased
 from shared.kernel.postgres.pool import DbConnection
 from shared.kernel.projections.fold import EventsToRowsFunction, JsonRows, compute_read_model_rows_from_events
+from shared.kernel.projections.totals import Totals
 from shared.kernel.store.event_store import INTEGRATION_EVENTS_FILTER, EventRow, EventStore
 from shared.kernel.store.vault import KeyVault
 from shared.kernel.subscriptions import held_events
@@ -60,6 +61,7 @@ class Projection:
     - `inputs_version`: returns the version of any other data that the rows depend on. A change also causes a rebuild.
     - `stream_kind`: set it if the subjects are the service's own aggregates, such as `organisation` for streams named
       `organisation:…`.
+    - `totals`: counts and sums of the rows that are kept in a second table.
     """
 
     name: str
@@ -71,6 +73,7 @@ class Projection:
     fold_version: int = 1
     inputs_version: Callable[[], str] | None = None
     stream_kind: str | None = None
+    totals: Totals | None = None
 
     @property
     def event_filter(self) -> str:
@@ -94,7 +97,8 @@ class Projection:
     def definition_fingerprint(self) -> str:
         """A hash of the projection's definition. Rows that were built with another fingerprint are not served."""
         inputs_version = f"\n{self.inputs_version()}" if self.inputs_version else ""
-        return hashlib.sha256(f"{self.fold_version}\n{self.table_ddl}{inputs_version}".encode()).hexdigest()
+        totals_ddl = self.totals.format_swap_sql(self.name) if self.totals else ""
+        return hashlib.sha256(f"{self.fold_version}\n{self.table_ddl}{totals_ddl}{inputs_version}".encode()).hexdigest()
 
 
 @dataclass(frozen=True, slots=True)

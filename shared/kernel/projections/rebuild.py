@@ -84,9 +84,13 @@ async def _build_and_swap_read_model(projector: Projector) -> int:
         count = await _fill_shadow_table(projector, shadow_table, progress)
     # without statistics, queries are planned as if the table were empty until autovacuum runs
     await store.pool.execute(f"analyze {shadow_table}")
+    if projection.totals:
+        await store.pool.execute(projection.totals.format_create_sql(name))
     async with store.pool.acquire() as connection, connection.transaction():
         await connection.execute(f"drop table if exists views.{name}")
         await connection.execute(f"alter table {shadow_table} set schema views")
+        if projection.totals:
+            await connection.execute(projection.totals.format_swap_sql(name))
         await connection.execute(DELETE_HELD_BACK_EVENTS_SQL, name)
         await connection.execute(MOVE_HELD_BACK_EVENTS_TO_SUBSCRIPTION_SQL, name, shadow_table)
         await connection.execute(SAVE_PROJECTION_FINGERPRINT_SQL, name, projection.definition_fingerprint)
