@@ -34,7 +34,6 @@ GROWTH_FACTOR, QUICK_GROWTH_FACTOR = 100, 5
 REQUESTS_PER_ROUND = 5
 PAGE_ROUND_MILLISECONDS = 500
 """A page is opened again and again for this long, because the kernel counts CPU time in steps of 10 ms."""
-PAGE_GROWTH_GOAL = Goal(1.5, 1.1, lower_is_better=True)
 PLAIN_AGGREGATE_SQL = """select outcome, count(*), count(*) filter (where late_after < $4), count(*) filter (where due < $4),
   sum(sum), sum(proposed) from views.register where provider = $1 and received_on between $2 and $3 group by outcome"""
 EXPORT_LIMIT_SQL = "select received_on - 1 from views.register order by received_on offset $1 limit 1"
@@ -137,7 +136,7 @@ async def measure_growth(small: RunningOffice, large: RunningOffice, rounds: int
     """Open each page in both offices by turns, after a round that warms up caches and query plans."""
     lines = []
     for page in await list_office_pages(small.intake, load_demo_office().provider):
-        line = Metric(page.title, "ms", Goal() if page.is_report else PAGE_GROWTH_GOAL, beside=beside)
+        line = Metric(page.title, "ms", Goal(page.minimum, page.target, lower_is_better=True), beside=beside)
         sides = [(small, line.baseline_values), (large, line.product_values)]
         for number in range(-1, rounds):
             for office, values in sides[:: 1 if number % 2 else -1]:

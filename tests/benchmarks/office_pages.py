@@ -9,12 +9,13 @@ OPERATOR = "operator"
 
 
 class OfficePage(NamedTuple):
-    """A report counts every case of its period, so it has no goal. With `sought`, the page is a search form's result."""
+    """`minimum` and `target` limit how much its cost may grow. With `sought`, the page is a search form's result."""
 
     title: str
     visitor: str
     address: str
-    is_report: bool = False
+    minimum: float = 1.5
+    target: float = 1.1
     sought: str = ""
 
 
@@ -46,7 +47,8 @@ OFFICE_PAGES = (
     OfficePage("a case's history", OPERATOR, "/cases/{granted}/history"),
     OfficePage("who opened a case", OPERATOR, "/cases/{granted}/openings"),
     OfficePage("the System page", OPERATOR, "/system"),
-    OfficePage("the overview", "office-head", "/overview", is_report=True),
+    OfficePage("the overview", "office-head", "/overview", minimum=2, target=1.2),
+    OfficePage("the overview of a year", "office-head", "/overview?from=2016-01-01&to=2016-12-31"),
 )
 CASE_AT_STEP_SQL = (
     "(select subject from views.register where provider = $1 and outcome = 'running'"

@@ -159,6 +159,10 @@ diagram-load-how:
   en: >-
     Each running case counts once, at its most urgent step. A median covers the actions completed from {0} to {1}, in working
     time and without pauses. The bottleneck is the action at which most cases wait.
+diagram-load-sample:
+  kk: Медианалар кездейсоқ таңдалған {0} іс бойынша есептелген.
+  ru: Медианы рассчитаны по случайной выборке из {0} дел.
+  en: The medians come from a random sample of {0} cases.
 diagram-as-table: {kk: Сандар кесте түрінде, ru: Показатели в виде таблицы, en: The numbers as a table}
 diagram-action: {kk: Іс-қимыл, ru: Действие, en: Action}
 diagram-waiting-heading: {kk: Күтуде, ru: Ждут, en: Waiting}

@@ -56,3 +56,11 @@ async def test_waiting_cases_equal_the_register_and_medians_cover_90_days(counte
     of_akim = (await counter.get(REPORT_PATH, Role.HEAD, provider="akim/shu")).json()["actions"]
     assert (sum(line["waiting"] for line in of_akim), of_akim[1]["median_minutes"]) == (1, 60)
     assert (await counter.get(f"{REPORT_PATH}s", Role.HEAD, provider=SOZAK)).status_code == 404
+
+
+async def test_report_says_when_its_medians_come_from_a_sample(counter: IntakeClient) -> None:
+    recent = [build_visited_row(outcome, "2019-11-12", 60, step="sit") for outcome in ("running", "running", "granted")]
+    await insert_rows(counter, *recent, build_visited_row("granted", "2019-01-10", 1))
+    reports = [await fetch_as_head(counter, REPORT_PATH, sample=size) for size in ("2", "4")]
+    assert [(report["sample"], report["actions"][1]["completed"]) for report in reports] == [(2, 2), (None, 3)]
+    assert [sum(line["waiting"] for line in report["actions"]) for report in reports] == [2, 2]

@@ -83,6 +83,25 @@ async def test_every_number_equals_the_registers_total(counter: IntakeClient, by
             assert found["total"] == line[name], (filters, name)
 
 
+@pytest.mark.parametrize("has_case_that_is_not_yet_late", [False, True])
+async def test_totals_answer_like_the_rows(counter: IntakeClient, has_case_that_is_not_yet_late: bool) -> None:
+    """The totals have no filter by procedure, so that filter makes the same cases be counted one by one."""
+    rng, long_ago = random.Random(3), YESTERDAY - timedelta(days=5)
+    rows = [build_random_row(rng) | {"unanswered": rng.random() < 0.2} for _ in range(60)]
+    rows += [
+        build_row("granted", sum="10.50", late_after=long_ago, revoked_on="2019-11-22"),
+        build_row("running", proposed="7.25", refuse_from=TOMORROW),
+    ]
+    if has_case_that_is_not_yet_late:  # A demo's clock was set back.
+        rows.append(build_row("refused", late_after=TOMORROW, ended_at=TOMORROW + timedelta(days=1)))
+    await insert_rows(counter, *rows)
+    november = {"from": "2019-11-01", "to": "2019-11-30"}
+    for filters in ({}, november, november | {"by": "ended"}, {"by": "ended"}, {"late": "now"}, {"unanswered": "true"}):
+        for path in ("/register", "/register/counts", "/register/report"):
+            from_rows = await fetch_as_head(counter, path, **filters, procedure=HARDSHIP)
+            assert await fetch_as_head(counter, path, **filters) == from_rows, (path, filters)
+
+
 async def test_report_and_workbook_add_up_the_sums_that_the_caller_may_read(counter: IntakeClient) -> None:
     await insert_rows(
         counter,

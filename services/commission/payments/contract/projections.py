@@ -16,7 +16,7 @@ CREATE_TABLE_SQL = """create table {table}(
 create index on {table}(provider, number)"""
 COUNT_TASKS_SQL = """select count(*) filter (where not is_ordered) as contracts,
   count(*) filter (where is_ordered) as ordered_contracts
-from views.contract_tasks where provider = $1"""
+from views.contract_tasks where provider = (select $1::text)"""
 LIST_TASKS_SQL = """select subject from views.contract_tasks where provider = $1 and is_ordered = $2
 order by number limit $3 offset $4"""
 MONEY_EVENTS = (ContractSigned, ContractBalanceChanged, ContractPaymentReturned, PaymentConfirmed)

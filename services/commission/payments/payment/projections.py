@@ -24,6 +24,7 @@ from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.money import ShareChanged, Standing
 from shared.contracts.payment_details import PaymentDetails
 from shared.kernel.projections.projection import Projection, ReadModelRows
+from shared.kernel.projections.totals import Totals
 from shared.kernel.store.event_store import EventRow, EventStore
 
 CREATE_TABLE_SQL = """create table {table}(
@@ -32,7 +33,25 @@ CREATE_TABLE_SQL = """create table {table}(
   goods boolean not null, due date[] not null, owed numeric not null, stopped boolean not null, changed timestamptz not null,
   person uuid not null, is_disputed boolean not null, primary key (subject, entitlement)
 );
-create index on {table}(provider)"""
+create index on {table}(provider, number, entitlement);
+create index on {table}(entitlement);
+create index on {table}(provider) where not (has_details or goods)"""
+ENTITLEMENT_TOTALS = Totals(
+    """{rows} left join lateral (
+      select *, row_number() over (order by day) > 1 as is_later from unnest(due, sums) as month(day, unpaid)
+    ) month on true, lateral (select (is_later is not true)::int as once) counted""",
+    keys={"provider": "provider", "day": "day", "goods": "goods"},
+    sums={
+        "entries": "1",
+        "unpaid": "coalesce(unpaid, 0)",
+        "entitlements": "once",
+        "stopped": "once * stopped::int",
+        "owing": "once * (owed > 0)::int",
+        "owed": "once * owed",
+        "disputed": "once * is_disputed::int * owed",
+    },
+)
+"""The unpaid sums by the day on which they become due. An entitlement itself counts once, on its first such day."""
 HAS_PAYMENT_DETAILS_SQL = (
     "(has_details or exists(select from events where stream = 'entitlement:' || entitlement"
     " and (type in ('entitlement.account-named', 'entitlement.details-set')"
@@ -71,16 +90,26 @@ SQL_FILTER_BY_ENTITLEMENT_CATEGORY: Mapping[EntitlementCategory, str] = {
     "stopped": "stopped",
     "owing": "owed > 0",
 }
-FROM_PROVIDER_ENTITLEMENTS_SQL = (
-    "from views.entitlements, lateral"
+JOIN_SUM_AND_TRANSFER_STATE_SQL = (
+    ", lateral"
     " (select count(*) as months, sum(unpaid) as sum from unnest(due, sums) as month(day, unpaid) where day <= $2) by_today,"
     # Without `offset 0`, PostgreSQL would repeat the state's lookups wherever a query uses the column.
     f" lateral (select {BANK_TRANSFER_READINESS_SQL} as transfer_state offset 0) transfer"
-    " where provider = $1"
 )
+FROM_PROVIDER_ENTITLEMENTS_SQL = f"from views.entitlements{JOIN_SUM_AND_TRANSFER_STATE_SQL} where provider = $1"
+FROM_POSSIBLY_HELD_ENTITLEMENTS_SQL = f"""from (
+  select * from views.entitlements where provider = $1 and not (has_details or goods)
+  union all
+  select entitlements.* from (
+    select distinct stream from events where type in ('entitlement.sent-back', 'entitlement.account-held')
+  ) returned, lateral (
+    select * from views.entitlements where entitlement = split_part(stream, ':', 2)::uuid offset 0
+  ) entitlements where provider = $1 and has_details
+) possibly_held{JOIN_SUM_AND_TRANSFER_STATE_SQL}"""
+"""Reads only the few entitlements that can be `unbanked` or `returned`."""
 BENEFITS_ON_HOLD_WITHOUT_NOTICE_SQL = (
     # `case` makes PostgreSQL look up the events only for the few benefits that are on hold.
-    f"select entitlement {FROM_PROVIDER_ENTITLEMENTS_SQL} and case when transfer_state in ('unbanked', 'returned')"
+    f"select entitlement {FROM_POSSIBLY_HELD_ENTITLEMENTS_SQL} where case when transfer_state in ('unbanked', 'returned')"
     " then (select type from events where stream = 'entitlement:' || entitlement"
     " and type in ('entitlement.held', 'entitlement.details-set', 'entitlement.paid', 'entitlement.hold-lifted')"
     " order by version desc limit 1)"
@@ -101,15 +130,19 @@ CONTRADICTED_RETURNS_SQL = f"""select distinct split_part(latest.stream, ':', 2)
   ) latest
   join events granted on granted.stream = latest.stream and granted.version = 1 {JOIN_REGISTRATION_EVENT_SQL}
   where latest.type = 'entitlement.sent-back-contradicted' and registered.data::jsonb ->> 'provider' = $1 order by 1"""
-COUNT_ENTITLEMENTS_BY_CATEGORY_SQL = ", ".join(
-    f"count(*) filter (where {where}) as {part}" for part, where in SQL_FILTER_BY_ENTITLEMENT_CATEGORY.items()
-)
-PAYMENT_TOTALS_SQL = (
-    f"select {COUNT_ENTITLEMENTS_BY_CATEGORY_SQL}, coalesce(sum(sum) filter (where not goods), 0) as sum,"
-    f" coalesce(sum(sum) filter (where {SQL_FILTER_BY_ENTITLEMENT_CATEGORY['payable']}), 0) as payable_sum,"
-    f" coalesce(sum(owed), 0) as owed, coalesce(sum(owed) filter (where is_disputed), 0) as disputed"
-    f" {FROM_PROVIDER_ENTITLEMENTS_SQL}"
-)
+PAYMENT_TOTALS_SQL = f"""select *, due - unbanked - returned as payable, sum - held_sum as payable_sum from (
+  select count(*) filter (where transfer_state = 'unbanked') as unbanked,
+    count(*) filter (where transfer_state = 'returned') as returned, coalesce(sum(sum), 0) as held_sum
+  {FROM_POSSIBLY_HELD_ENTITLEMENTS_SQL} where transfer_state in ('unbanked', 'returned')
+) held, (
+  select coalesce(sum(entitlements) filter (where day <= $2 and not goods), 0)::int as due,
+    coalesce(sum(entitlements) filter (where day <= $2 and goods), 0)::int as goods,
+    coalesce(sum(entitlements) filter (where day is not null), 0)::int as running,
+    coalesce(sum(stopped), 0)::int as stopped, coalesce(sum(owing), 0)::int as owing,
+    coalesce(sum(unpaid) filter (where day <= $2 and not goods), 0) as sum,
+    coalesce(sum(owed), 0) as owed, coalesce(sum(disputed), 0) as disputed
+  from views.entitlements_totals where provider = $1
+) totals"""
 
 
 def is_entitlement_projection_event(row: EventRow) -> bool:
@@ -165,6 +198,7 @@ ENTITLEMENTS_PROJECTION = Projection(
     load_projection_context,
     project_entitlements,
     person_column="person",
+    totals=ENTITLEMENT_TOTALS,
 )
 
 

@@ -27,6 +27,7 @@ from services.intake.offices.register.schemas import (
     build_counts_response,
     build_register_row_responses,
 )
+from services.intake.offices.register.totals.projections import format_totals_sql
 from services.intake.offices.search.conditions import build_search_condition
 from shared.case.people.read_access import (
     CasePart,
@@ -87,7 +88,7 @@ async def count_register(
 ) -> RegisterCounts:
     work = await begin_unit_of_work_for_reading(request, caller)
     predicate = await build_case_register_sql_condition(work, caller, filters)
-    return build_counts_response(await projections.count_cases_by_status(work.store, predicate, work.now))
+    return build_counts_response(await projections.count_cases_by_status(work, predicate, filters))
 
 
 @router.get("/choices", summary="List the values of the register's filters, with their titles")
@@ -126,9 +127,8 @@ async def _build_register_page(
     asked: RegisterPageParameters,
     language: Language,
 ) -> RegisterPage:
-    found = await projections.fetch_register_page(
-        work.store, predicate, _choose_permitted_sort_order(caller, asked), asked.cursor, asked.limit
-    )
+    sort, totals_sql = _choose_permitted_sort_order(caller, asked), format_totals_sql(predicate, asked)
+    found = await projections.fetch_register_page(work.store, predicate, sort, asked.cursor, asked.limit, totals_sql)
     items = await build_register_row_responses(work, caller, found.rows, language)
     await log_data_access(request, caller, [item.id for item in items if item.applicant])
     return RegisterPage(items=items, next=found.next, total=found.total)

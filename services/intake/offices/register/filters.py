@@ -99,6 +99,7 @@ class RegisterSqlCondition:
     - `receipt_bounds` repeat the period filter as limits on `received_at`, so that the index scan can skip newer cases.
     - `has_search` is true if a condition is a text search. That is costly, so it runs once for both the page and the
       total.
+    - `has_other_offices` is true if the scope includes the cases that reached an office other than their provider.
     """
 
     conditions: list[str] = field(default_factory=list)
@@ -106,6 +107,7 @@ class RegisterSqlCondition:
     scope_sql: str = "true"
     receipt_bounds: list[str] = field(default_factory=list)
     has_search: bool = False
+    has_other_offices: bool = False
     table: str = "views.register"
 
     @property
@@ -156,6 +158,7 @@ async def format_readable_cases_sql(
     alternatives = [f"provider = {predicate.bind(office)}" for office in offices if office in providers]
     if other_offices := [office for office in offices if office not in providers]:
         alternatives.append(f"offices && {predicate.bind(other_offices)}::text[]")
+        predicate.has_other_offices = True
     return f"({' or '.join(alternatives) or 'false'})"
 
 

@@ -1,11 +1,10 @@
-"""The read model and queries of the register of cases. It has one small row per application, so exact counts are cheap.
+"""The read model and queries of the register of cases. It has one small row per application, and totals for counting.
 
 The texts of a case (number, name and title) stay in the search index, `views.applications`, and are joined to a page.
 A projection cannot read the clock, so the row stores deadlines and each query compares them with the current time.
 """
 
 from collections.abc import Sequence
-from datetime import datetime
 from typing import NamedTuple
 from uuid import UUID
 
@@ -13,20 +12,29 @@ from pydantic import AwareDatetime
 
 from services.intake.offices.register.commands import RegisterSort
 from services.intake.offices.register.filters import (
+    RegisterFilters,
     RegisterSqlCondition,
     format_case_is_overdue_sql,
     format_case_missed_time_limit_sql,
 )
 from services.intake.offices.register.rows import build_case_register_rows
+from services.intake.offices.register.totals.projections import (
+    ENDED_LATE_SQL,
+    REGISTER_TOTALS,
+    can_totals_count_late_cases,
+    format_totals_sql,
+)
 from services.intake.offices.search.context import load_register_projection_context
 from services.intake.offices.search.projections import SearchCondition
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.projections import is_case_event
+from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.projections.projection import Projection
 from shared.kernel.store.event_store import EventRow, EventStore
 from shared.pagination import decode_cursor, encode_cursor
 
 DEADLINE_SORT_KEY_SQL = "coalesce(due, '9999-01-01 00:00Z')"
+END_DAY_SQL = "coalesce(ended_on, 'infinity')"
 CREATE_TABLE_SQL = f"""create table {{table}}(
   person uuid not null,
   executor uuid,
@@ -51,7 +59,7 @@ CREATE_TABLE_SQL = f"""create table {{table}}(
   sum numeric, -- tenge granted, once the case has ended
   proposed numeric, -- tenge that a body has supported and the head has yet to decide on
   offices text[] not null, -- the offices beside the provider that the case has reached
-  subject text primary key,
+  subject text,
   edition text not null,
   name_key text not null,
   earlier_cases text[], -- the cases of this application whose decisions were cancelled
@@ -59,7 +67,8 @@ CREATE_TABLE_SQL = f"""create table {{table}}(
   limits json, -- the limits that were not kept or are still running, by deadline
   done_actions text[], -- the completed actions; the next two arrays have the same order
   done_on date[],
-  done_minutes int[] -- the working time that the case spent at the action
+  done_minutes int[], -- the working time that the case spent at the action
+  primary key (subject) include (provider, received_at) -- a search counts and sorts its matches from this index alone
 );
 create index on {{table}}(provider, outcome, procedure, unit, executor, step, unanswered);
 create index on {{table}}(provider, received_at, subject);
@@ -67,17 +76,19 @@ create index on {{table}}(provider, ({DEADLINE_SORT_KEY_SQL}), subject);
 create index on {{table}}(provider, name_key, subject);
 create index on {{table}}(provider, due) where due is not null;
 create index on {{table}}(provider, late_after) where late_after is not null;
+create index on {{table}}(late_after) where {ENDED_LATE_SQL};
 create index on {{table}}(provider, ended_on, received_on);
+create index on {{table}}(procedure, subject, ({END_DAY_SQL}));
 create index on {{table}}(provider, executor) where executor is not null;
 create index on {{table}}(provider) where unanswered;
 create index on {{table}}(provider) where refuse_from is not null;
-create index on {{table}} using gin (earlier_cases) where earlier_cases is not null;
+create index on {{table}}(provider) where earlier_cases is not null;
 create index on {{table}}(received_at);
 create index on {{table}} using gin (offices);
 create index on {{table}}(person)"""
 """The SQL that creates the table and indexes of the register of cases.
 
-The first index has few distinct keys, so it is small. Totals are counted from that index alone.
+The first index has few distinct keys, so it is small. A count that the totals cannot give uses that index alone.
 """
 
 REGISTER_PROJECTION = Projection(
@@ -89,6 +100,7 @@ REGISTER_PROJECTION = Projection(
     person_column="person",
     fold_version=3,
     inputs_version=get_all_calendar_data_versions,
+    totals=REGISTER_TOTALS,
 )
 
 
@@ -112,29 +124,37 @@ SORT_ORDERS: dict[RegisterSort, SortOrder] = {
 JOIN_CASE_NUMBER_NAME_AND_TITLE_SQL = """join lateral (
   select number, applicant, about from views.applications a where (a.subject, a.office) = (r.subject, r.provider) limit 1
 ) texts on true"""
-SELECT_PAGE_SQL = f"""with matched as {{materialized}} (select * from {{table}} where {{matches}})
-select total, page.* from (select count(*) as total from matched) counted
-left join (
-  select * from (select *, {{key}} as sort_key from matched where {{on_page}} order by {{order}} limit {{limit}}) r
+SELECT_PAGE_SQL = f"""with matched as {{materialized}} (
+  select subject, {{key}} as sort_key, {{on_page}} as is_on_page from {{table}} where {{matches}}
+) select total, page.* from (
+  select r.*, texts.*, sort_key
+  from (select * from matched where is_on_page order by sort_key {{direction}}, subject {{direction}} limit {{limit}}) listed
+  join lateral (select * from {{table}} where subject = listed.subject limit 1) r on true
   {JOIN_CASE_NUMBER_NAME_AND_TITLE_SQL}
-) page on true order by sort_key {{direction}}, subject {{direction}}"""
+) page right join ({{total}}) counted(total) on true order by sort_key {{direction}}, subject {{direction}}"""
 SELECT_ROWS_BY_ID_SQL = f"""select r.*, texts.* from unnest($1::text[]) with ordinality asked(subject, place)
 join {{table}} r using (subject) {JOIN_CASE_NUMBER_NAME_AND_TITLE_SQL} order by place"""
-COUNT_SQL = """select outcome as name, count(*) from views.register where {matches} group by outcome
-union all select 'overdue', count(*) from views.register where {matches} and {overdue}
-union all select 'late', count(*) from views.register where {matches} and {late}
-union all select 'unanswered', count(*) from views.register where {matches} and unanswered
-union all select 'in_hearing', count(*) from views.register where {matches} and refuse_from is not null"""
+COUNT_SQL = """with counted as {counted}
+select outcome as name, {count} as count from counted group by outcome
+union all select 'overdue', {count} from counted where {overdue}
+union all select 'late', {count} from counted where {late}
+union all select 'unanswered', {count} from counted where unanswered
+union all select 'in_hearing', {count} from counted where refuse_from is not null"""
+SUM_OF_CASES_SQL = "coalesce(sum(cases), 0)::int"
 SELECT_IDS_SQL = """select array_agg(subject order by {order}) as matched,
   array_agg(subject) filter (where {named}) as named from {table} where {matches}"""
 SEARCH_CONDITION_SQL = """subject = any(array(
   with found as materialized (select subject from views.applications where {found} and office = provider)
   select subject from found
-  union all select subject from views.register where earlier_cases && array(select subject from found)))"""
-"""The SQL condition for a text search. A match on a case with a cancelled decision also finds the case that replaced it."""
+  union all select subject from views.register, unnest(earlier_cases) earlier
+    where earlier_cases is not null and (earlier in (select subject from found)) is true))"""
+"""The SQL condition for a text search. A match on a case with a cancelled decision also finds the case that replaced it.
+
+`is true` makes PostgreSQL hash the matches. As a join, it could read all successors again for each match.
+"""
 DISTINCT_EXECUTORS_SQL = """with recursive e as (
   select provider, (select executor from views.register where provider = asked.provider and executor is not null
-    order by executor limit 1) from unnest($1::text[]) asked(provider)
+    order by executor limit 1) from unnest((select $1::text[])) asked(provider)
   union all
   select provider, (select executor from views.register where provider = e.provider and executor > e.executor
     order by executor limit 1) from e where executor is not null
@@ -151,11 +171,16 @@ class PageOfRegisterRows(NamedTuple):
 
 
 async def fetch_register_page(
-    store: EventStore, predicate: RegisterSqlCondition, sort: RegisterSort, cursor: str | None, limit: int
+    store: EventStore,
+    predicate: RegisterSqlCondition,
+    sort: RegisterSort,
+    cursor: str | None,
+    limit: int,
+    totals_sql: str | None = None,
 ) -> PageOfRegisterRows:
     """Fetch one page of the register's cases and count all matches, in one statement so that both agree.
 
-    Raises InvalidPaginationCursor.
+    With `totals_sql`, the count comes from the totals. Raises InvalidPaginationCursor.
     """
     order, bound = SORT_ORDERS[sort], predicate.copy()
     after_cursor = _format_after_cursor_sql(bound, sort, cursor) if cursor else "true"
@@ -163,9 +188,11 @@ async def fetch_register_page(
         materialized="materialized" if predicate.has_search else "not materialized",
         table=predicate.table,
         matches=predicate.sql,
+        total=f"select {SUM_OF_CASES_SQL} {totals_sql} and edition is null"
+        if totals_sql
+        else "select count(*) from matched",
         on_page=" and ".join([after_cursor, *predicate.receipt_bounds]),
         key=order.key_sql,
-        order=order.sql,
         direction=order.direction,
         limit=limit + 1,
     )
@@ -191,16 +218,23 @@ def _format_after_cursor_sql(predicate: RegisterSqlCondition, sort: RegisterSort
     return f"({order.key_sql}, subject) {order.after_operator} ({key}, {subject})"
 
 
-async def count_cases_by_status(store: EventStore, predicate: RegisterSqlCondition, now: datetime) -> dict[str, int]:
+async def count_cases_by_status(
+    work: UnitOfWork, predicate: RegisterSqlCondition, filters: RegisterFilters
+) -> dict[str, int]:
     """Count the matching cases by outcome, and count those that are overdue, late, unanswered or in a hearing."""
-    counted = predicate.copy()
-    now_placeholder = counted.bind(now)
+    totals_sql, bound = format_totals_sql(predicate, filters), predicate.copy()
+    if totals_sql and await can_totals_count_late_cases(work, predicate):
+        counted, count = f"(select * {totals_sql} and edition is null)", SUM_OF_CASES_SQL
+    else:
+        counted, count = f"not materialized (select * from views.register where {predicate.sql})", "count(*)"
+    now = bound.bind(work.now)
     statement = COUNT_SQL.format(
-        matches=counted.sql,
-        overdue=format_case_is_overdue_sql(now_placeholder),
-        late=format_case_missed_time_limit_sql(now_placeholder),
+        counted=counted,
+        count=count,
+        overdue=format_case_is_overdue_sql(now),
+        late=format_case_missed_time_limit_sql(now),
     )
-    return {row["name"]: row["count"] for row in await store.pool.fetch(statement, *counted.params)}
+    return {row["name"]: row["count"] for row in await work.store.pool.fetch(statement, *bound.params)}
 
 
 async def count_cases_matching_filters(store: EventStore, predicate: RegisterSqlCondition) -> int:

@@ -9,7 +9,7 @@ from services.intake.offices.register.filters import (
     RegisterFilters,
     build_case_register_sql_condition,
 )
-from services.intake.offices.report.projections import query_waiting_cases_and_median_durations
+from services.intake.offices.report.projections import count_waiting_cases, query_median_durations
 from services.intake.offices.report.schemas import ActionReportLine, ActionReportResponse, WaitingCasesLine
 from services.intake.regulations.edition.editions import load_regulation_editions, select_current_edition
 from shared.identity.tokens import Caller
@@ -27,7 +27,7 @@ DAYS_COVERED_BY_MEDIAN_DURATIONS = 90
 
 
 async def build_action_backlog_and_duration_report(
-    work: UnitOfWork, caller: Caller, code: str, provider: str | None, language: Language
+    work: UnitOfWork, caller: Caller, code: str, provider: str | None, sample_size: int | None, language: Language
 ) -> ActionReportResponse:
     """Return how many cases wait at each action of a procedure, and each action's median duration.
 
@@ -44,7 +44,8 @@ async def build_action_backlog_and_duration_report(
     providers = sorted({procedure.provider.code for procedure in procedures.values()})
     predicate.conditions.append(f"provider = any({predicate.bind(providers)}::text[])")  # The indexes begin with it.
     first_day = today - timedelta(days=DAYS_COVERED_BY_MEDIAN_DURATIONS - 1)
-    waiting, medians = await query_waiting_cases_and_median_durations(work, predicate, first_day, today)
+    waiting = await count_waiting_cases(work, predicate)
+    medians = await query_median_durations(work.store, predicate, first_day, today, sample_size)
     actions = _list_report_line_for_each_action(current.edition.procedure, waiting, medians, language)
     listed_steps = {step for line in actions for step in line.step.split(",")}
     return ActionReportResponse(
@@ -52,6 +53,7 @@ async def build_action_backlog_and_duration_report(
         edition=current.digest,
         first_day=first_day,
         last_day=today,
+        sample=sample_size if medians and medians[0]["case_count"] == sample_size else None,
         working_day_minutes=_count_minutes_in_working_day(current.edition),
         actions=actions,
         elsewhere=_list_report_lines_for_steps_outside_current_actions(

@@ -28,6 +28,7 @@ from shared.web.language import RequestLanguage
 from shared.web.openapi import describe_file_response
 from shared.web.read_your_writes import ReadYourWrites
 
+MAX_SAMPLE_SIZE = 100_000
 READ_YOUR_WRITES_DEPENDENCIES = [Depends(ReadYourWrites("register")), Depends(ReadYourWrites("complaints"))]
 OptionalYear = Annotated[
     Annotated[int, Field(ge=1991, le=9999)] | None, BeforeValidator(lambda year: None if year == "" else year)
@@ -62,13 +63,18 @@ async def get_action_report(
     act: str,
     procedure: str,
     provider: Annotated[FilterText | None, Query(description="Only this provider's cases")] = None,
+    sample: Annotated[
+        int | None, Query(ge=1, le=MAX_SAMPLE_SIZE, description="Take the medians from at most this many random cases")
+    ] = None,
 ) -> ActionReportResponse:
     """Return the number of waiting cases and the median duration for each action of a procedure.
 
     Only cases that the caller can list in the register are counted. Median durations cover the last 90 days.
     """
     work = await begin_unit_of_work_for_reading(request, caller)
-    return await build_action_backlog_and_duration_report(work, caller, f"{act}/{procedure}", provider, language)
+    return await build_action_backlog_and_duration_report(
+        work, caller, f"{act}/{procedure}", provider, sample, language
+    )
 
 
 @router.get(

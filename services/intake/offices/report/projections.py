@@ -12,6 +12,14 @@ from services.intake.offices.register.filters import (
     format_case_is_overdue_sql,
     format_case_missed_time_limit_sql,
 )
+from services.intake.offices.register.projections import END_DAY_SQL
+from services.intake.offices.register.totals.projections import (
+    CASES_AS_TOTALS_SQL,
+    FROM_TOTALS_SQL,
+    can_totals_count_late_cases,
+    covers_whole_months,
+    format_totals_sql,
+)
 from shared.case.people.read_access import CasePart, list_offices_where_caller_reads_all_cases
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -29,21 +37,22 @@ REPORT_SQL_TEMPLATE = """select edition, step, executor, unit, outcome = 'runnin
   coalesce(sum(cases) filter (where late), 0)::int as late,
   coalesce(sum(cases) filter (where overdue), 0)::int as overdue,
   sum(cases - portal)::int as paper, sum(portal)::int as portal, sum(heard)::int as heard, sum(anew)::int as anew,
-  sum(revoked)::int as revoked, coalesce(sum(revoked_sum), 0) as revoked_sum,
-  coalesce(sum(sum), 0) as sum, coalesce(sum(proposed), 0) as proposed, bool_and(readable) as are_sums_readable
+  sum(revoked)::int as revoked, sum(revoked_sum) as revoked_sum,
+  sum(sum) as sum, sum(proposed) as proposed, bool_and(readable) as are_sums_readable
 from (
   select edition, step, executor, unit, day, outcome, late, overdue,
-    count(*) filter (where channel = 'portal') as portal, count(*) filter (where heard) as heard, count(anew_of) as anew,
-    count(revoked_on) as revoked, sum(sum) filter (where revoked_on is not null) as revoked_sum,
-    count(*) as cases, sum(sum) as sum, sum(proposed) as proposed, {readable} as readable
-  from (
-    select *, {by}_on as day, {late} as late, {overdue} as overdue from views.register where {predicate}
-  ) matching
+    sum(portal_cases) as portal, sum(heard_cases) as heard, sum(anew_cases) as anew, sum(revoked_cases) as revoked,
+    sum(revoked_sum) as revoked_sum, sum(cases) as cases, sum(granted_sum) as sum, sum(proposed_sum) as proposed,
+    {readable} as readable
+  from (select *, {late} as late, {overdue} as overdue from ({counted}) counted) matching
   group by outcome, late, overdue, grouping sets ((edition, step, executor, unit), (day))
 ) grouped
 group by edition, step, executor, unit, is_running, week, month"""
+REPORTED_CASES_SQL = f"select *, {{by}}_on as day, {CASES_AS_TOTALS_SQL} from views.register where {{predicate}}"
+REPORTED_TOTALS_SQL = "select *, case when edition is null then {by}_on end as day {totals}"
+"""The monthly totals fill the report's groups by edition, and the daily ones its weeks and months."""
 FORCE_CUSTOM_QUERY_PLAN_SQL = f"{ALLOW_SEQSCAN_SQL}; set local plan_cache_mode = force_custom_plan"
-"""Makes PostgreSQL plan each report query anew, because an index suits a short period and a table scan suits a long one."""
+"""Makes PostgreSQL plan a query on the cases anew, because an index suits a short period and a table scan a long one."""
 MIN_DECISIONS_FOR_PUBLIC_STATISTICS = 10
 """The fewest decisions in a year for which a service's statistics are published. Fewer could identify people."""
 YEARLY_DECISION_STATISTICS_SQL = f"""select extract(year from ended_on)::int as year, provider, procedure, count(*) as decisions,
@@ -53,17 +62,22 @@ YEARLY_DECISION_STATISTICS_SQL = f"""select extract(year from ended_on)::int as 
   group by year, provider, procedure having count(*) >= {MIN_DECISIONS_FOR_PUBLIC_STATISTICS}
   order by provider, decisions desc, procedure"""
 
-COUNT_WAITING_CASES_SQL = """select edition, step, count(*) as waiting, count(*) filter (where {overdue}) as overdue
-from views.register where {predicate} and outcome = 'running' group by edition, step"""
-MEDIAN_ACTION_DURATIONS_SQL = """select action, count(*) as completed,
-  percentile_cont(0.5) within group (order by minutes) as minutes
-from (
+COUNT_WAITING_CASES_SQL = """select edition, step, sum({cases})::int as waiting,
+  coalesce(sum({cases}) filter (where {overdue}), 0)::int as overdue
+{source} and outcome = 'running' group by edition, step"""
+MEDIAN_ACTION_DURATIONS_SQL = """with recent as ({recent})
+select action, count(*) as completed, percentile_cont(0.5) within group (order by minutes) as minutes,
+  (select count(*) from recent) as case_count
+from recent, unnest(done_actions, done_on, done_minutes) done(action, day, minutes)
+where day between {first_day} and {last_day} group by action"""
+"""Selects the median duration of each action completed in a period."""
+RECENT_CASES_SQL = """
   select done_actions, done_on, done_minutes from views.register where {predicate} and outcome = 'running'
   union all
-  select done_actions, done_on, done_minutes from views.register where {predicate} and ended_on >= {first_day}
-) recent, unnest(done_actions, done_on, done_minutes) done(action, day, minutes)
-where day between {first_day} and {last_day} group by action"""
-"""Selects the median duration of each action completed in a period. Cases that ended before the period are skipped."""
+  select done_actions, done_on, done_minutes from views.register where {predicate} and ended_on >= {first_day}"""
+SAMPLE_OF_RECENT_CASES_SQL = f"""select done_actions, done_on, done_minutes from views.register
+  where {{predicate}} and {END_DAY_SQL} >= {{first_day}} order by subject limit {{sample_size}}"""
+"""The id of a case says nothing about its course, so the cases with the lowest ids are a fair sample."""
 
 
 class GroupedReportRows(NamedTuple):
@@ -83,24 +97,27 @@ class GroupedReportRows(NamedTuple):
 async def query_grouped_report_rows(work: UnitOfWork, caller: Caller, filters: RegisterFilters) -> GroupedReportRows:
     """Query grouped counts and sums of the cases that match the filters and that the caller may see."""
     predicate = await build_case_register_sql_condition(work, caller, filters)
-    now, offices = predicate.bind(work.now), list_offices_where_caller_reads_all_cases(caller, CasePart.SUMMARY)
-    readable = "true"
-    if offices != list_offices_where_caller_reads_all_cases(
-        caller, CasePart.PROGRESS
-    ):  # An operator counts cases but reads no sums.
+    offices = list_offices_where_caller_reads_all_cases(caller, CasePart.SUMMARY)
+    reads_all_sums = offices == list_offices_where_caller_reads_all_cases(caller, CasePart.PROGRESS)
+    totals_sql = format_totals_sql(predicate, filters) if reads_all_sums and covers_whole_months(filters) else None
+    uses_totals = totals_sql and await can_totals_count_late_cases(work, predicate)
+    now, readable = predicate.bind(work.now), "true"
+    if not reads_all_sums:  # An operator counts cases but reads no sums.
         own_offices = f"{predicate.bind(offices)}::text[]"
         readable = f"bool_and(provider = any({own_offices}) or offices && {own_offices})"
     sql = REPORT_SQL_TEMPLATE.format(
-        by=filters.by,
+        counted=REPORTED_TOTALS_SQL.format(by=filters.by, totals=totals_sql)
+        if uses_totals
+        else REPORTED_CASES_SQL.format(by=filters.by, predicate=predicate.sql),
         late=format_case_missed_time_limit_sql(now),
         overdue=format_case_is_overdue_sql(now),
         readable=readable,
-        predicate=predicate.sql,
     )
     kept_sql, kept_params = await build_kept_sums_query(work, caller, filters)
     # An erasure moves a sum from one table to the other, so both are read from one snapshot.
     async with work.store.pool.acquire() as connection, connection.transaction(isolation="repeatable_read"):
-        await connection.execute(FORCE_CUSTOM_QUERY_PLAN_SQL)
+        if not uses_totals:
+            await connection.execute(FORCE_CUSTOM_QUERY_PLAN_SQL)
         rows, kept = await connection.fetch(sql, *predicate.params), await connection.fetch(kept_sql, *kept_params)
     complaints = (
         await count_complaints_by_edition_and_state(work, caller, filters)
@@ -120,17 +137,31 @@ async def query_yearly_decision_statistics(store: EventStore) -> list[EventRow]:
     return rows
 
 
-async def query_waiting_cases_and_median_durations(
-    work: UnitOfWork, predicate: RegisterSqlCondition, first_day: date, last_day: date
-) -> tuple[list[EventRow], list[EventRow]]:
-    """Count the running cases by edition and step, and find the median time of the actions completed in a period."""
-    now, days = predicate.copy(), predicate.copy()
-    waiting_sql = COUNT_WAITING_CASES_SQL.format(
-        predicate=now.sql, overdue=format_case_is_overdue_sql(now.bind(work.now))
+async def count_waiting_cases(work: UnitOfWork, predicate: RegisterSqlCondition) -> list[EventRow]:
+    """Count the running cases by edition and step. `predicate` must name a procedure, which only monthly totals have."""
+    bound = predicate.copy()
+    cases, source = "cases", FROM_TOTALS_SQL.format(matches=bound.sql, by="received")
+    if predicate.has_other_offices:
+        cases, source = "1", f"from views.register where {bound.sql}"
+    overdue = format_case_is_overdue_sql(bound.bind(work.now))
+    statement = COUNT_WAITING_CASES_SQL.format(cases=cases, source=source, overdue=overdue)
+    return await work.store.pool.fetch(statement, *bound.params)
+
+
+async def query_median_durations(
+    store: EventStore, predicate: RegisterSqlCondition, first_day: date, last_day: date, sample_size: int | None
+) -> list[EventRow]:
+    """Find the median time of each action completed in a period, among all cases or a sample of them.
+
+    Cases that ended before the period are skipped.
+    """
+    bound = predicate.copy()
+    first, last = f"{bound.bind(first_day)}::date", bound.bind(last_day)
+    recent = (SAMPLE_OF_RECENT_CASES_SQL if sample_size else RECENT_CASES_SQL).format(
+        predicate=bound.sql, first_day=first, sample_size=sample_size
     )
-    medians_sql = MEDIAN_ACTION_DURATIONS_SQL.format(
-        predicate=days.sql, first_day=days.bind(first_day), last_day=days.bind(last_day)
-    )
-    async with work.store.pool.acquire() as connection, connection.transaction():
+    async with store.pool.acquire() as connection, connection.transaction():
         await connection.execute(FORCE_CUSTOM_QUERY_PLAN_SQL)
-        return await connection.fetch(waiting_sql, *now.params), await connection.fetch(medians_sql, *days.params)
+        statement = MEDIAN_ACTION_DURATIONS_SQL.format(recent=recent, first_day=first, last_day=last)
+        rows: list[EventRow] = await connection.fetch(statement, *bound.params)
+    return rows

@@ -113,6 +113,9 @@ class ActionReportResponse(BaseModel):
     edition: str = Field(description="The digest of today's edition, whose actions are listed")
     first_day: date
     last_day: date
+    sample: int | None = Field(
+        None, description="Set if `completed` and the medians cover only this many cases, as the request allowed"
+    )
     working_day_minutes: int = Field(description="The length of the provider's working day", examples=[480])
     actions: list[ActionReportLine] = Field(description="The actions at which a case can wait, in the act's order")
     elsewhere: list[WaitingCasesLine] = Field(

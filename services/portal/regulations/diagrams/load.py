@@ -16,6 +16,7 @@ from shared.diagrams.marks import Mark
 from shared.diagrams.model import Diagram
 
 MIN_WAITING_CASES_FOR_BOTTLENECK = 2
+MAX_CASES_FOR_MEDIANS = 500
 
 
 async def fetch_public_service_workload(
@@ -31,7 +32,9 @@ async def fetch_public_service_workload(
         return None
     chosen = visit.request.query_params.get("procedure", "")
     procedure = chosen if chosen in services else next(iter(services))
-    report = await visit.api.get(f"{INTAKE_API_PATH}/register/report/actions/{procedure}", **scope)
+    report = await visit.api.get(
+        f"{INTAKE_API_PATH}/register/report/actions/{procedure}", **scope, sample=MAX_CASES_FOR_MEDIANS
+    )
     say, bottleneck = visit.build_formatter(), find_bottleneck(report["actions"])
     for line in report["actions"]:
         line["median"] = format_working_duration(say, line["median_minutes"], report["working_day_minutes"])
