@@ -5,6 +5,7 @@ itself.
 """
 
 import os
+from collections.abc import Mapping
 from functools import cache
 from typing import NamedTuple
 
@@ -24,16 +25,45 @@ from shared.texts.texts import get_display_name_for_code, load_display_names
 class DisplayNames(NamedTuple):
     """The names that users see for one procedure, its documents and its form fields.
 
-    - `service`: the public service's name in the legal act.
-    - `documents`: the name of every document, by code.
-    - `fields`: the names of only those form fields that the act's `words.yaml` lists.
+    Each is looked up when it is used, because a list needs only one for each of its rows.
     """
 
-    short: TrilingualName
-    service: TrilingualName
-    provider: TrilingualName
-    documents: dict[str, DisplayNameWithHint]
-    fields: dict[str, DisplayNameWithHint]
+    edition: RegulationEdition
+    wording: DisplayNamesFile
+
+    @property
+    def short(self) -> TrilingualName:
+        return self._choose_procedure_name(self.wording.procedures)
+
+    @property
+    def service(self) -> TrilingualName:
+        """The public service's name in the legal act."""
+        return self._choose_procedure_name(self.wording.services)
+
+    @property
+    def provider(self) -> TrilingualName:
+        provider = self.edition.procedure.provider
+        return self.wording.providers.get(provider.code, provider.title)
+
+    @property
+    def documents(self) -> dict[str, DisplayNameWithHint]:
+        """The name of every document, by code."""
+        names = self.wording.documents
+        return {
+            d.code: names.get(d.code) or DisplayNameWithHint(title=d.title) for d in self.edition.procedure.documents
+        }
+
+    @property
+    def fields(self) -> dict[str, DisplayNameWithHint]:
+        """The names of only those form fields that the act's `words.yaml` lists."""
+        names = self.wording.fields
+        return {
+            name: names[name] for name in self.edition.procedure.form.project.get("properties", {}) if name in names
+        }
+
+    def _choose_procedure_name(self, names: Mapping[str, TrilingualName]) -> TrilingualName:
+        procedure = self.edition.procedure
+        return _add_example_suffix_for_fictional_legal_act(self.edition, names.get(procedure.code, procedure.title))
 
 
 def compute_display_names_digest() -> str:
@@ -54,22 +84,7 @@ def get_display_names(edition: RegulationEdition) -> DisplayNames:
     Prefer the names stored in the edition. Next, try the names that were in the legal act's folder at startup. Finally,
     use the official names.
     """
-    wording = get_custom_display_names(edition)
-    procedure = edition.procedure
-    form_fields = procedure.form.project.get("properties", {})
-    return DisplayNames(
-        short=_add_example_suffix_for_fictional_legal_act(
-            edition, wording.procedures.get(procedure.code, procedure.title)
-        ),
-        service=_add_example_suffix_for_fictional_legal_act(
-            edition, wording.services.get(procedure.code, procedure.title)
-        ),
-        provider=wording.providers.get(procedure.provider.code, procedure.provider.title),
-        documents={
-            d.code: wording.documents.get(d.code) or DisplayNameWithHint(title=d.title) for d in procedure.documents
-        },
-        fields={name: wording.fields[name] for name in form_fields if name in wording.fields},
-    )
+    return DisplayNames(edition, get_custom_display_names(edition))
 
 
 def _add_example_suffix_for_fictional_legal_act(edition: RegulationEdition, name: TrilingualName) -> TrilingualName:

@@ -3,7 +3,7 @@
 import json
 from datetime import timedelta
 
-from shared.contracts.intake import AnyApplicant, AnyRegistered
+from shared.contracts.intake import AnyApplicant, AnyRegistered, ApplicantErased, WithdrawalRequested
 from tests.notification.fake_smtp import FakeSmtpServer
 from tests.notification.harness import NotificationHarness
 from tests.notification.sitting import CONVENED_AT, SittingScenario
@@ -26,3 +26,28 @@ async def test_agenda_omits_the_title_of_a_citizens_application(harness: Notific
     text = mail.get_body(("plain",))
     assert text is not None
     assert text.get_content().splitlines()[-2:] == ["Agenda:", "1. KRG/2019/000001 · Grant for a new business idea"]
+
+
+async def test_stored_title_follows_correction_annulment_and_erasure(
+    harness: NotificationHarness, story: CaseStory
+) -> None:
+    async def read_title() -> str | None:
+        await harness.wait_until_idle()
+        row = await harness.store.pool.fetchrow(
+            "select title from views.agenda_lines where subject = $1", story.subject
+        )
+        assert row
+        return row["title"]
+
+    await story.register()
+    await story.correct_registration("project.title", "Наубайхана  №2")
+    assert await read_title() == "Наубайхана №2"
+    annulment = WithdrawalRequested(happened_at=CONVENED_AT, asked_through="cabinet", mistake=True)
+    request = await story.add_event("intake", annulment)
+    assert await read_title() is None
+    await story.decline_withdrawal(request, CONVENED_AT)
+    assert await read_title() == "Наубайхана №2"
+    await story.vault.delete_key(story.person)
+    erased = ApplicantErased(happened_at=CONVENED_AT)
+    await story.deliver(story._build_row("intake", str(story.person), 1, erased, await story.keys()))
+    assert await read_title() is None

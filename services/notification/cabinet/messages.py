@@ -65,6 +65,7 @@ from shared.contracts.notification import ActionEscalated, ApplicantNotified, Es
 from shared.contracts.payment_details import PaymentHeld
 from shared.contracts.result import ResultIssued
 from shared.procedure.display_names import get_display_names, get_participant_title
+from shared.procedure.format import Procedure
 from shared.procedure.messages import load_built_in_messages
 from shared.texts.amounts import format_money
 from shared.texts.commands import load_command_texts
@@ -116,7 +117,7 @@ def _build_document_request_message(case: Case, turn: StartedApplicantStep) -> d
         join_document_titles(case.procedure, turn.step.documents),
     )
     due = {"due": case.format_local_time(turn.due)} if turn.due else {}
-    content = build_message_content(case, "papers-asked", {"at": at, "documents": documents, **due})
+    content = build_message_content(case.procedure, "papers-asked", {"at": at, "documents": documents, **due})
     return {"id": str(uuid5(case.application, turn.step.code)), "at": at, "event": turn.started_by.name, **content}
 
 
@@ -150,16 +151,16 @@ def _build_applicant_message(case: Case, event: CaseEvent, sent_at: datetime) ->
         "id": str(event.id),
         "at": at,
         "event": event.name,
-        **build_message_content(case, template, {"at": at, **params}),
+        **build_message_content(case.procedure, template, {"at": at, **params}),
     }
 
 
-def build_message_content(case: Case, template: str, params: MessageTemplateParams) -> dict[str, Any]:
+def build_message_content(procedure: Procedure, template: str, params: MessageTemplateParams) -> dict[str, Any]:
     """Return the data needed to render a message: its template and parameters.
 
     If the procedure overrides the message's text, that text is included under the key `says`.
     """
-    custom_text = case.procedure.messages.get(template)
+    custom_text = procedure.messages.get(template)
     return {"template": template, "params": params, **({"says": custom_text.model_dump()} if custom_text else {})}
 
 

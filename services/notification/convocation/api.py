@@ -8,14 +8,13 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request
 
-from services.notification.convocation.projections import list_letters_for_member
+from services.notification.convocation.projections import fetch_agenda_lines, list_letters_for_member
 from services.notification.convocation.schemas import CommissionMemberLetterResponse, build_letter_response
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.pagination import Cursor, Page, PageSize, decode_cursor, encode_cursor
 from shared.web.access import allow_roles
 from shared.web.command_execution import get_service_node
-from shared.web.command_request import begin_unit_of_work_for_reading
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
 
@@ -38,7 +37,8 @@ async def list_my_letters_about_sittings(
     after = decode_cursor(cursor, tuple[datetime, UUID]) if cursor else None
     node = get_service_node(request)
     rows = await list_letters_for_member(node.store, caller.account, await node.clock.now(), after, limit + 1)
-    work, page = await begin_unit_of_work_for_reading(request, caller), rows[:limit]
-    items = [letter for row in page if (letter := await build_letter_response(work, row, language))]
+    page = rows[:limit]
+    lines = await fetch_agenda_lines(node.store, page)
+    items = [letter for row in page if (letter := build_letter_response(row, lines, language))]
     last = page[-1] if len(rows) > limit else None
     return Page(items=items, next=encode_cursor(last["goes_at"], last["id"]) if last else None)

@@ -10,7 +10,7 @@ from uuid import UUID
 
 from services.notification.convocation.letter_text import render_letter_about_sitting
 from services.notification.convocation.letters import is_cancellation_template
-from services.notification.convocation.projections import FIRST_PAGE_KEY, fetch_unsent_letters
+from services.notification.convocation.projections import FIRST_PAGE_KEY, fetch_agenda_lines, fetch_unsent_letters
 from services.notification.mail import contact
 from services.notification.mail.pending import PendingMail
 from services.notification.mail.smtp import compose_email
@@ -43,7 +43,8 @@ async def compose_letter_email(work: UnitOfWork, settings: MailSettings, letter:
     member_contact = await contact.load_account_contact(work, letter["member"])
     if member_contact is None or not member_contact.email.text:
         return None
-    texts = await render_letter_about_sitting(work, letter, member_contact.language)
+    lines = await fetch_agenda_lines(work.store, [letter])
+    texts = render_letter_about_sitting(letter, lines, member_contact.language)
     text = "\n\n".join(
         [texts["text"], *([f"{base_url}/sittings/{letter.subject}"] if (base_url := get_public_base_url()) else [])]
     )

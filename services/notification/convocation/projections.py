@@ -1,18 +1,27 @@
-"""The read model of letters to commission members about sittings (meetings), such as invitations and reminders.
+"""The read models of letters to commission members about sittings (meetings), such as invitations and reminders.
 
-It serves each member's list of letters, and tells the mail loop which letters are still unsent.
+`letters` serves each member's list of letters, and tells the mail loop which letters are still unsent. `agenda_lines`
+holds what a letter says about each case on the agenda.
 """
 
+from collections.abc import Iterable
 from dataclasses import asdict
 from datetime import UTC, datetime
+from typing import NamedTuple
 from uuid import UUID
 
 from services.notification.convocation.letters import SittingEvent, derive_letters_about_sitting
 from services.notification.convocation.rules import load_sitting_reminder_settings
+from shared.case.annulment import is_annulment_pending_or_done
+from shared.case.loading import load_regulation_editions
+from shared.case.projections import ProjectionContext, load_projection_context
+from shared.contracts.case import WithdrawalDeclined
 from shared.contracts.commission import SittingCancelled, SittingScheduled
+from shared.contracts.intake import AnyRegistered, RegistrationCorrected, WithdrawalRequested
 from shared.contracts.notification import ConvocationDelivered, ConvocationNotDelivered
 from shared.kernel.projections.projection import Projection, ReadModelRows, load_empty_projection_context
 from shared.kernel.store.event_store import EventRow, EventStore
+from shared.procedure.act import RegulationEdition
 
 CREATE_TABLE_SQL = """
 create table {table}(
@@ -38,6 +47,18 @@ SITTING_SCHEDULE_EVENT_TYPES: dict[str, type[SittingScheduled | SittingCancelled
 EMAIL_DELIVERY_EVENT_TYPES: dict[str, type[ConvocationDelivered | ConvocationNotDelivered]] = {
     event.name(): event for event in (ConvocationDelivered, ConvocationNotDelivered)
 }
+CREATE_AGENDA_LINES_SQL = """create table {table}(
+  subject text primary key, edition text not null, number text not null,
+  title text, -- only of a business's project
+  person uuid -- set with the title
+);
+create index on {table}(person) where person is not null"""
+SELECT_AGENDA_LINES_SQL = """select subject, edition, number, title from views.agenda_lines
+where subject = any((select $1::text[])::text[])"""
+AGENDA_LINE_EVENT_NAMES = frozenset(
+    e.name() for e in (AnyRegistered, RegistrationCorrected, WithdrawalRequested, WithdrawalDeclined)
+)
+"""An annulment is a request to withdraw the application."""
 
 
 def does_event_affect_member_letters(row: EventRow) -> bool:
@@ -90,3 +111,51 @@ async def fetch_unsent_letters(
     Letters about a sitting that has started are not sent.
     """
     return await store.pool.fetch(SELECT_UNSENT_LETTERS_SQL, now, *after)
+
+
+class AgendaLine(NamedTuple):
+    edition: RegulationEdition
+    number: str
+    title: str | None
+
+
+def affects_agenda_line(row: EventRow) -> bool:
+    return row.type in AGENDA_LINE_EVENT_NAMES
+
+
+def build_agenda_line_rows(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
+    """An e-mail cannot be erased later, and reading it leaves no entry in the access log.
+
+    So a line names no person and no sum. It also omits the title of a citizen's application, which may reveal a medical
+    diagnosis.
+    """
+    case = context.get_case("notification", subject, rows)
+    if case.procedure.body is None:
+        return []
+    row = {"subject": subject, "edition": case.digest, "number": case.registered.number}
+    if case.data_owner.is_private or case.is_erased or is_annulment_pending_or_done(case):
+        return [row]
+    title = case.corrected_fields.get("project.title") or case.registered.project.title
+    return [{**row, "title": " ".join(title.split()), "person": case.person}]
+
+
+AGENDA_LINES_PROJECTION = Projection(
+    "agenda_lines",
+    CREATE_AGENDA_LINES_SQL,
+    affects_agenda_line,
+    load_projection_context,
+    build_agenda_line_rows,
+    person_column="person",
+)
+
+
+async def fetch_agenda_lines(store: EventStore, letters: Iterable[EventRow]) -> dict[UUID, AgendaLine]:
+    """Return the lines of the cases that these letters name. A case that has not reached the read model is left out."""
+    applications = {one for letter in letters for one in (letter["application"], *(letter["agenda"] or ()))}
+    by_subject = {str(application): application for application in applications}
+    rows = await store.pool.fetch(SELECT_AGENDA_LINES_SQL, list(by_subject))
+    editions = await load_regulation_editions(store, {row["edition"] for row in rows})
+    return {
+        by_subject[row["subject"]]: AgendaLine(editions[row["edition"]].edition, row["number"], row["title"])
+        for row in rows
+    }

@@ -1,15 +1,15 @@
 """The response schema of a letter to a member about a sitting."""
 
+from collections.abc import Mapping
 from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
 from services.notification.convocation.letter_text import render_letter_about_sitting
+from services.notification.convocation.projections import AgendaLine
 from shared.case.refusals import UnknownApplication
 from shared.contracts.schema_names import published_as
-from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
-from shared.kernel.subscriptions.subscription import EventDependencyMissing
 from shared.texts.languages import Language
 
 
@@ -30,8 +30,8 @@ class CommissionMemberLetterResponse(BaseModel):
     text: str
 
 
-async def build_letter_response(
-    work: UnitOfWork, row: EventRow, language: Language
+def build_letter_response(
+    row: EventRow, lines: Mapping[UUID, AgendaLine], language: Language
 ) -> CommissionMemberLetterResponse | None:
     """Render a letter to a commission member as an API response.
 
@@ -39,8 +39,8 @@ async def build_letter_response(
     service yet.
     """
     try:
-        texts = await render_letter_about_sitting(work, row, language)
-    except (UnknownApplication, EventDependencyMissing):
+        texts = render_letter_about_sitting(row, lines, language)
+    except UnknownApplication:
         return None
     return CommissionMemberLetterResponse(
         id=row["id"],
