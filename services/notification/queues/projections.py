@@ -56,9 +56,9 @@ create table {table}(
   shown json not null,
   primary key (subject, step, part)
 );
-create index on {table}(office, role, holder, first, subject, step, part);
+create index on {table}(office, role, holder, at_sitting, first, subject, step, part);
 create index on {table}(provider, first, subject, step, part) where escalated;
-create index on {table}(office, role, holder, earliest);
+create index on {table}(office, role, holder, at_sitting, earliest);
 create index on {table}(office, role, holder, came);
 create index on {table}(provider, alarmed) where alarmed is not null;
 create index on {table}(untold, subject) where untold is not null;
@@ -69,34 +69,59 @@ create index on {table}(person) where person is not null;
 """
 # Each lane (office, role, assignee) is one index range. An escalated task also appears in the queue of the role that it
 # was escalated to, unless a demo's clock has since been set back before the missed deadline.
-VISIBLE_TASKS_SQL_TEMPLATE = """(select row.* \
-from unnest($1::text[], $2::text[], $3::uuid[]) lane(office, role, holder), lateral (
-  select * from views.queue q where q.office = lane.office and q.role = lane.role and q.holder = lane.holder
-    and not (at_sitting and $4) and not parties && $7::text[] and {own} order by first, subject, step, part limit $5) row
-  union all select row.* from unnest($6::text[]) told(provider), lateral (
-  select * from views.queue q where escalated and q.provider = told.provider and not parties && $7::text[] and {escalated}
-    and (office, role, holder) not in (select * from unnest($1::text[], $2::text[], $3::uuid[]))
-    order by first, subject, step, part limit $5) row)"""
+# The subselects hide the parameters' values, so that PostgreSQL plans each query once.
+LANES_SQL = "unnest((select $1::text[]), (select $2::text[]), (select $3::uuid[]))"
+IS_NOT_OWN_CASE_SQL = "not parties && (select $7::text[])"
+ORDER_BY_URGENCY_SQL = "order by first, subject, step, part"
+VISIBLE_TASKS_SQL_TEMPLATE = f"""(select row.*
+  from {LANES_SQL} lane(office, role, holder), unnest((select $4::bool[])) kind(at_sitting), lateral (
+  select * from {{tasks}} q where (q.office, q.role, q.holder) = (lane.office, lane.role, lane.holder)
+    and q.at_sitting = kind.at_sitting and {IS_NOT_OWN_CASE_SQL} and {{own}} {{order}} limit (select $5::int)) row
+  union all select row.* from unnest((select $6::text[])) told(provider), lateral (
+  select * from {{tasks}} q where escalated and q.provider = told.provider and {IS_NOT_OWN_CASE_SQL} and {{escalated}}
+    and (office, role, holder) not in (select * from {LANES_SQL}) {ORDER_BY_URGENCY_SQL} limit (select $5::int)) row)"""
 DeadlineColumn = Literal["first", "earliest"]
-TASK_PAGE_FILTER_SQL = "(first, subject, step, part) > ($8, $9, $10, $11) and {deadline} < $12 and {cases}"
-SELECT_TASKS_SQL_TEMPLATE = (
-    f"{VISIBLE_TASKS_SQL_TEMPLATE.format(own=TASK_PAGE_FILTER_SQL, escalated=f'{TASK_PAGE_FILTER_SQL} and missed < $13')}"
-    " order by first, subject, step, part limit $5"
+IS_ESCALATED_BY_NOW_SQL = "missed < (select $13::timestamptz)"
+TASK_PAGE_FILTER_SQL = (
+    "(first, subject, step, part) > ((select $8::timestamptz), (select $9::text), (select $10::text), (select $11::text))"
+    " and {deadline} < (select $12::timestamptz)"
 )
-ALL_TASKS_FILTER_SQL = "true"
-CHOSEN_CASES_FILTER_SQL = "subject = any($14::text[])"
-OVERDUE_FILTER_SQL = "first < $8"
-CASE_HAS_OVERDUE_DEADLINE_FILTER_SQL = "earliest < $8"
-DUE_TODAY_FILTER_SQL = "first >= $8 and first < $9"
-COUNT_TASKS_SQL = "select " + ",\n".join(
-    f"(select count(*) from {VISIBLE_TASKS_SQL_TEMPLATE.format(own=tab, escalated=f'{tab} and missed < $8')} counted)"
-    for tab in (ALL_TASKS_FILTER_SQL, OVERDUE_FILTER_SQL, CASE_HAS_OVERDUE_DEADLINE_FILTER_SQL, DUE_TODAY_FILTER_SQL)
+SELECT_TASKS_SQL_TEMPLATE = "select * from {} visible {} limit (select $5::int)".format(
+    VISIBLE_TASKS_SQL_TEMPLATE.format(
+        tasks="{tasks}",
+        own=TASK_PAGE_FILTER_SQL,
+        escalated=f"{TASK_PAGE_FILTER_SQL} and {IS_ESCALATED_BY_NOW_SQL}",
+        order=ORDER_BY_URGENCY_SQL,
+    ),
+    ORDER_BY_URGENCY_SQL,
 )
+WITH_CHOSEN_CASES_SQL = "with chosen as (select * from views.queue where subject = any((select $14::text[])::text[]))"
+NOW_SQL = "(select $8::timestamptz)"
+COUNT_ALL_SQL, COUNT_OVERDUE_SQL, COUNT_LATE_SQL, COUNT_DUE_TODAY_SQL = (
+    "(select count(*) from (select from {} visible limit (select $5::int)) counted)".format(
+        VISIBLE_TASKS_SQL_TEMPLATE.format(
+            tasks="views.queue", own=tab, escalated=f"{tab} and missed < {NOW_SQL}", order=f"order by {indexed_column}"
+        )
+    )
+    for indexed_column, tab in (
+        ("first", "true"),
+        ("first", f"first < {NOW_SQL}"),
+        ("earliest", f"earliest < {NOW_SQL}"),
+        ("first", f"first >= {NOW_SQL} and first < (select $9::timestamptz)"),
+    )
+)
+COUNT_TASKS_SQL = f"""with late_tasks as materialized (
+  select overdue, case when overdue = $5::int then overdue else {COUNT_LATE_SQL} end as late
+  from (select {COUNT_OVERDUE_SQL} as overdue offset 0) overdue_tasks
+) select case when late = $5::int then late else {COUNT_ALL_SQL} end, overdue, late, {COUNT_DUE_TODAY_SQL} from late_tasks"""
+"""An overdue task is also late. So once one count has reached the limit, the wider ones need not be made."""
 NEWLY_ESCALATED_FILTER_SQL = "alarmed > $8 and alarmed <= $9"
 NEW_TASK_FILTER_SQL = f"(came > $8 and came <= $9 or provider = any($6::text[]) and {NEWLY_ESCALATED_FILTER_SQL})"
-SELECT_NEW_TASKS_SQL = (
-    f"select * from {VISIBLE_TASKS_SQL_TEMPLATE.format(own=NEW_TASK_FILTER_SQL, escalated=NEWLY_ESCALATED_FILTER_SQL)} new"
-    " order by first, subject, step, part"
+SELECT_NEW_TASKS_SQL = "select * from {} new {}".format(
+    VISIBLE_TASKS_SQL_TEMPLATE.format(
+        tasks="views.queue", own=NEW_TASK_FILTER_SQL, escalated=NEWLY_ESCALATED_FILTER_SQL, order=ORDER_BY_URGENCY_SQL
+    ),
+    ORDER_BY_URGENCY_SQL,
 )
 NEXT_DEADLINE_SQL_TEMPLATE = """(select shown, {0} as at from views.queue where {0} > $1 and {0} < '9999-01-01'
   order by {0}, subject, step, part limit 1)"""
@@ -158,7 +183,8 @@ class WorkQueueFilter:
     def build_sql_query_args(self, limit: int) -> tuple[object, ...]:
         """Return the first seven parameters of a query that is built from VISIBLE_TASKS_SQL_TEMPLATE."""
         offices, roles, holders = ([lane[n] for lane in self.lanes] for n in range(3))
-        return offices, roles, holders, not self.include_sittings, limit, self.escalation_providers, self.party_keys
+        at_sitting = [False, True] if self.include_sittings else [False]
+        return offices, roles, holders, at_sitting, limit, self.escalation_providers, self.party_keys
 
 
 class TaskCounts(NamedTuple):
@@ -188,11 +214,11 @@ async def fetch_open_tasks(
 
     With `applications`, return only the tasks of those cases.
     """
-    cases, arguments = ALL_TASKS_FILTER_SQL, [*scope.build_sql_query_args(limit), *after, until, now]
+    arguments = [*scope.build_sql_query_args(limit), *after, until, now]
+    sql = SELECT_TASKS_SQL_TEMPLATE.format(deadline=deadline, tasks="chosen" if applications else "views.queue")
     if applications:
-        cases = CHOSEN_CASES_FILTER_SQL
+        sql = f"{WITH_CHOSEN_CASES_SQL} {sql}"
         arguments.append([str(application) for application in applications])
-    sql = SELECT_TASKS_SQL_TEMPLATE.format(deadline=deadline, cases=cases)
     return cast("list[EventRow]", await connection.fetch(sql, *arguments))
 
 
@@ -201,7 +227,7 @@ async def count_tasks(
 ) -> TaskCounts:
     """Count all tasks, and those that are overdue, late or due later today. Each count stops at MAX_TASKS_TO_COUNT."""
     [row] = await connection.fetch(COUNT_TASKS_SQL, *scope.build_sql_query_args(MAX_TASKS_TO_COUNT), now, day_ends)
-    return TaskCounts(*(min(count, MAX_TASKS_TO_COUNT) for count in row))
+    return TaskCounts(*row)
 
 
 async def fetch_new_tasks(
