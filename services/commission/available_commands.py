@@ -110,11 +110,13 @@ async def offer_sitting_commands(
     offers += await offer_scoring_commands(work, sitting, items, caller.account, language)
     if body.is_secretary(caller.account, sitting.to_local_date(work.now)):
         names = defaultdict(lambda: "–", {a: name.text for a, name in body.names.items() if name.text})
-        docket = await query_commission_case_entries(work.store, sitting.items)
+        decided = [item for item in sitting.active_agenda_items if item.vote_count]
+        docket = await query_commission_case_entries(work.store, [item.application for item in (*items, *decided)])
         titles = defaultdict(
             lambda: "–", {a: format_case_label_for_agenda_choice(e.summary, language) for a, e in docket.items()}
         )
-        benefit_choices = await _load_benefit_choices(work, sitting, docket, language)
+        current = {item.application: docket[item.application] for item in items if item.application in docket}
+        benefit_choices = await _load_benefit_choices(work, sitting, current, language)
         offers += offer_secretary_commands(sitting, items, names, titles, benefit_choices, body.without_account)
         offers += await offer_commands_to_propose_grant_sum(work, sitting, items)
         offers += await offer_ranking_commands(work, sitting, selected_item, names, language)

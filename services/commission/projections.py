@@ -6,6 +6,7 @@ contract.
 
 from collections.abc import Iterable
 from dataclasses import dataclass
+from functools import cached_property
 from typing import Any
 from uuid import UUID
 
@@ -28,6 +29,7 @@ from shared.identity.tokens import Caller
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.store.event_store import EventRow, EventStore
 from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT_PARTY, STEP_KINDS
+from shared.texts.languages import Language
 
 COMMISSION_SERVICE_NAME = "commission"
 CONVENE_SITTING_STEP_KIND = "convene"
@@ -39,7 +41,7 @@ CREATE_TABLE_SQL = """create table {table}(
   sitting uuid, open text[] not null, parties text[] not null, due timestamptz, shown json not null
 );
 create index on {table}(provider, terms, due, subject) where open @> array['convene'];
-create index on {table}(provider) where sitting is not null
+create index on {table}(provider, sitting, due) where sitting is not null
   and open && array['sit', 'decide', 'draw-protocol', 'sign-protocol', 'approve-protocol'];
 create index on {table}(provider, due, subject) where open @> array['sign-contract'];
 create index on {table}(applicant) where parties <> '{{}}';
@@ -49,7 +51,8 @@ create index on {table}(person)"""
 PostgreSQL uses a partial index only for a query that repeats its condition literally.
 """
 MAX_CASES_PER_QUERY = 200
-COMMISSION_CASES_BY_APPLICATION_SQL = "select * from views.docket where subject = any($1::text[])"
+COMMISSION_CASES_BY_APPLICATION_SQL = "select * from views.docket where subject = any((select $1::text[])::text[])"
+BODY_TITLES_SQL = f"select subject, shown -> 'body' ->> $2 as title from ({COMMISSION_CASES_BY_APPLICATION_SQL}) cases"
 CASES_AWAITING_SITTING_SQL = (
     "select * from views.docket where provider = $1 and terms = $2 and open @> array['convene']"
     " order by due nulls last, subject limit $3"
@@ -57,31 +60,39 @@ CASES_AWAITING_SITTING_SQL = (
 IS_ON_AGENDA_SQL = (
     "sitting is not null and open && array['sit', 'decide', 'draw-protocol', 'sign-protocol', 'approve-protocol']"
 )
-SITTINGS_WITH_UNAPPROVED_PROTOCOL_SQL = (
-    f"select sitting from views.docket where provider = any($1::text[]) and {IS_ON_AGENDA_SQL}"
-    " group by sitting order by min(due) nulls last, sitting"
-)
-CASES_ON_AGENDA_SQL = f"{COMMISSION_CASES_BY_APPLICATION_SQL} and {IS_ON_AGENDA_SQL} order by due nulls last, subject"
+SITTINGS_WITH_UNAPPROVED_PROTOCOL_SQL = f"""with recursive found(provider, sitting, due) as (
+  select provider, '{UUID(int=0)}'::uuid, null::timestamptz from unnest((select $1::text[])) asked(provider)
+  union all
+  select next.* from found, lateral (
+    select provider, sitting, due from views.docket
+    where provider = found.provider and sitting > found.sitting and {IS_ON_AGENDA_SQL} order by sitting, due limit 1
+  ) next
+) select sitting from found where sitting > '{UUID(int=0)}' order by due, sitting"""
+"""Skips through an index from each sitting's most urgent case to the next sitting's, without reading the other cases."""
+CASES_ON_AGENDA_SQL = f"""with chosen as materialized ({COMMISSION_CASES_BY_APPLICATION_SQL})
+select * from chosen where {IS_ON_AGENDA_SQL} order by due nulls last, subject"""
 UNSIGNED_CONTRACTS_SQL = (
-    "select party, docket.* from views.docket, unnest($1::text[], $2::text[]) held(party, of)"
+    "select party, docket.* from views.docket, unnest((select $1::text[]), (select $2::text[])) held(party, of)"
     " where open @> array['sign-contract'] and party = any(parties) and provider = of"
     " union all select 'applicant', docket.* from views.docket where applicant = $3"
     " and parties <> '{}' and parties @> array['applicant']"
-    " order by due nulls last, subject limit $4"
+    f" order by due nulls last, subject limit {MAX_CASES_PER_QUERY}"
 )
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class CommissionCaseEntry:
-    """One row of the commission service's read model of cases, which is called the docket.
-
-    `summary` holds the case's display data and, under `steps`, its open commission steps by kind.
-    """
+    """One row of the commission service's read model of cases, which is called the docket."""
 
     application: UUID
     executor: UUID | None
     sitting: UUID | None
-    summary: dict[str, Any]
+    summary_json: str
+
+    @cached_property
+    def summary(self) -> dict[str, Any]:
+        """The case's display data and, under `steps`, its open commission steps by kind. Parsing it is slow."""
+        return dict(from_json(self.summary_json))
 
 
 def project_commission_case_row(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
@@ -193,6 +204,12 @@ async def query_commission_case_entries(
     return {e.application: e for e in map(_parse_commission_case_entry, rows)}
 
 
+async def query_body_titles(store: EventStore, applications: Iterable[UUID], language: Language) -> dict[UUID, str]:
+    """Return the title that each application's procedure gives to its commission or council."""
+    rows = await store.pool.fetch(BODY_TITLES_SQL, [str(application) for application in applications], language)
+    return {UUID(row["subject"]): row["title"] for row in rows}
+
+
 async def query_cases_awaiting_sitting(store: EventStore, provider: str, terms: str) -> list[CommissionCaseEntry]:
     """Return the provider's cases that wait for a sitting and can share one agenda, most urgent first."""
     return [
@@ -223,9 +240,9 @@ async def query_unsigned_contracts(store: EventStore, caller: Caller) -> list[tu
         if g.role == role and p != APPLICANT_PARTY_CODE
     }
     parties, providers = [party for party, _ in held], [provider for _, provider in held]
-    rows = await store.pool.fetch(UNSIGNED_CONTRACTS_SQL, parties, providers, caller.account, MAX_CASES_PER_QUERY)
+    rows = await store.pool.fetch(UNSIGNED_CONTRACTS_SQL, parties, providers, caller.account)
     return [(row["party"], _parse_commission_case_entry(row)) for row in rows]
 
 
 def _parse_commission_case_entry(row: EventRow) -> CommissionCaseEntry:
-    return CommissionCaseEntry(UUID(row["subject"]), row["holder"], row["sitting"], from_json(row["shown"]))
+    return CommissionCaseEntry(UUID(row["subject"]), row["holder"], row["sitting"], row["shown"])

@@ -1,8 +1,6 @@
 """Load the scoring service's aggregates, and map their events to stored names."""
 
-import json
 from collections.abc import Sequence
-from typing import TypeVar
 from uuid import UUID
 
 from services.scoring.body import domain as bodies
@@ -13,10 +11,10 @@ from services.scoring.evaluation.domain import Evaluation
 from services.scoring.organisation import domain as organisations
 from services.scoring.organisation.domain import ManagedOrganisation
 from services.scoring.refusals import UnknownEvaluation, UnknownOrganisation, UnknownStateBody
-from shared.kernel.commands.aggregate import Aggregate, EventRegistry, build_event_envelope, replay_events
+from shared.kernel.commands.aggregate import EventRegistry
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow, EventStore
-from shared.kernel.store.vault import KeyRing, KeyVault
+from shared.kernel.store.vault import KeyVault
 
 EVENT_NAMES = EventRegistry(
     bodies.EVENT_CLASSES_BY_STORED_NAME,
@@ -24,9 +22,6 @@ EVENT_NAMES = EventRegistry(
     evaluations.EVENT_CLASSES_BY_STORED_NAME,
     organisations.EVENT_CLASSES_BY_STORED_NAME,
 )
-EMPTY_ENCRYPTION_KEY_RING = KeyRing({})
-"""Empty key set: scoring events hold no personal data, so nothing needs decrypting."""
-AggregateT = TypeVar("AggregateT", bound=Aggregate)
 
 
 async def load_state_body(work: UnitOfWork, body: UUID) -> StateBody:
@@ -60,20 +55,3 @@ def accept_every_event(_: EventRow) -> bool:
 
 async def load_empty_projection_context(_: EventStore, __: KeyVault, ___: Sequence[EventRow]) -> None:
     """Context loader for projections that need nothing except the aggregate's own events."""
-
-
-def replay_aggregate(cls: type[AggregateT], rows: list[EventRow]) -> AggregateT:
-    """Rebuild an aggregate from all rows of its stream, for use in a projection."""
-    events = (
-        EVENT_NAMES.deserialize_event(
-            row.type,
-            json.loads(row.meta)["class_version"],
-            row.data,
-            build_event_envelope(cls, row.stream, row.version, row.at),
-            EMPTY_ENCRYPTION_KEY_RING,
-        )
-        for row in rows
-    )
-    aggregate = replay_events(cls, events)
-    assert aggregate
-    return aggregate

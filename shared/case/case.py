@@ -177,6 +177,8 @@ class Case:
         steps = self.get_steps_of_kind(kind)
         if not steps:
             raise refusals.NoSuchStep
+        if len(steps) == 1:  # spares calculating the progress
+            return steps[0]
         incomplete = [s for s in steps if not self.progress.get_step_completion(s.code)]
         return next(
             (s for s in steps if self.progress.get_open_step(s.code)), incomplete[0] if incomplete else steps[-1]

@@ -28,6 +28,10 @@ from shared.kernel.store.vault import KeyVault
 from shared.kernel.subscriptions.subscription import get_or_create_checkpoint
 from shared.procedure.editions import PublishedEdition, load_all_editions, parse_edition
 from shared.transport.inbox_insert import insert_events_from_other_services
+from tests.support.aggregate_read_models import (
+    are_read_models_of_aggregates_current,
+    list_read_models_of_integration_events,
+)
 from tests.support.stores import FixedClock
 from tests.support.waiting import eventually
 
@@ -199,7 +203,7 @@ class CommissionDriver:
         """Wait until every subscription has reached the end of the event store, including rows that an older
         transaction hides.
         """
-        readers = [*(v.name for v in self.node.projections), self.node.event_handler_runner.name]
+        readers = [*list_read_models_of_integration_events(self.node), self.node.event_handler_runner.name]
 
         async def is_caught_up() -> bool:
             end = await self.store.pool.fetchrow(LAST_POSITION_SQL)
@@ -208,6 +212,7 @@ class CommissionDriver:
             )
 
         await eventually(is_caught_up)
+        await eventually(lambda: are_read_models_of_aggregates_current(self.node))
 
     async def deliver_event(
         self, source: str, subject: str, event: PublicFact, *persons: UUID, author: UUID | None = None

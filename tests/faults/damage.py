@@ -19,6 +19,10 @@ from shared.kernel.subscriptions import held_events
 from shared.kernel.subscriptions.subscription import find_checkpoint
 from shared.transport.dead_letters import list_dead_letters
 from tests.faults.journal import SentCommand
+from tests.support.aggregate_read_models import (
+    are_read_models_of_aggregates_current,
+    list_read_models_of_integration_events,
+)
 
 SELECT_ALL_EVENTS_SQL = "select * from events order by tx, position"
 COUNT_EVENTS_SQL = "select count(*) from events"
@@ -137,11 +141,13 @@ async def list_lagging(nodes: Mapping[str, ServiceNode]) -> list[str]:
             (r.global_position for r in events_by_service[name] if r.subject is not None), default=START_POSITION
         )
         for reader in [
-            *(v.name for v in node.projections),
+            *list_read_models_of_integration_events(node),
             *([node.event_handler_runner.name] if node.reactions else []),
         ]:
             if (await find_checkpoint(node.store, reader) or START_POSITION) < last:
                 problems.append(f"{name}: {reader} is behind")
+        if not await are_read_models_of_aggregates_current(node):
+            problems.append(f"{name}: a read model of aggregates is behind")
     for name, node in nodes.items():
         if await node.store.pool.fetchval(COUNT_EVENTS_SQL) != len(events_by_service[name]):
             problems.append(f"{name} goes on writing")

@@ -23,6 +23,10 @@ from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.procedure.editions import load_all_editions
 from shared.texts.languages import Language
 from tests.journeys.links import PartitionableSystem
+from tests.support.aggregate_read_models import (
+    are_read_models_of_aggregates_current,
+    list_read_models_of_integration_events,
+)
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 RETRYABLE_ERROR_CODES = {"unknown-application", "step-not-open-yet", "not-open-yet", "not-told-yet", "not-found"}
@@ -185,9 +189,10 @@ class Installation:
 
         Until then, return a random id, which matches no other service's result.
         """
-        subscriptions = [f"{node.service.name}-reactions", *[view.name for view in node.projections]]
+        subscriptions = [f"{node.service.name}-reactions", *list_read_models_of_integration_events(node)]
         rows = await node.store.pool.fetch(SUBJECT_EVENTS_SQL, subject, subscriptions)
-        return tuple(r["id"] for r in rows) if all(r["seen"] for r in rows) else (uuid4(),)
+        is_processed = all(r["seen"] for r in rows) and await are_read_models_of_aggregates_current(node)
+        return tuple(r["id"] for r in rows) if is_processed else (uuid4(),)
 
 
 def parse_karaganda_time(moment: str) -> datetime:

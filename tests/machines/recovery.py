@@ -18,6 +18,10 @@ from tests.faults import damage
 from tests.faults.bank import read_whole_feed
 from tests.faults.journal import Journal, RetryingTransport
 from tests.support.agencies import AddedAgency
+from tests.support.aggregate_read_models import (
+    are_read_models_of_aggregates_current,
+    list_read_models_of_integration_events,
+)
 
 POLL_SECONDS = 0.1
 MAX_WAIT_SECONDS = 60.0
@@ -148,7 +152,10 @@ class Observer:
 
         async def has_caught_up(service: str) -> bool:
             node = self.nodes[service]
-            names = [p.name for p in node.projections] + ([node.event_handler_runner.name] if node.reactions else [])
+            names = list_read_models_of_integration_events(node)
+            names += [node.event_handler_runner.name] if node.reactions else []
+            if not await are_read_models_of_aggregates_current(node):
+                return False
             rows = await node.store.pool.fetch(SELECT_CHECKPOINTS_SQL, names)
             return len(rows) == len(names) and all(r.global_position >= last[service].global_position for r in rows)
 

@@ -10,6 +10,7 @@ from services.commission.benefits.entitlement.refusals import NoBenefitProposed
 from services.commission.body.access import can_see_deciding_body, load_deciding_body, require_deciding_body_access
 from services.commission.body.domain import DecidingBody
 from services.commission.sitting.model.domain import Sitting
+from services.commission.sitting.projections import SittingSummary
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.people.assignees import is_account_allowed_by_case_assignment
@@ -67,20 +68,20 @@ async def load_sitting_for_reader(work: UnitOfWork, sitting_id: UUID, caller: Ca
     return sitting, body
 
 
-async def can_read_sitting(work: UnitOfWork, sitting: Sitting, caller: Caller) -> bool:
+async def can_read_sitting(work: UnitOfWork, sitting: Sitting | SittingSummary, caller: Caller) -> bool:
     """Return whether the caller may read the sitting: by role, or as a member of its commission today or on its date."""
     days = sitting.to_local_date(work.now), sitting.to_local_date(sitting.starts_at)
     return can_see_deciding_body(caller, await load_deciding_body(work, sitting.body), *days)
 
 
 async def load_sitting_as_convener(
-    work: UnitOfWork, sitting_id: UUID, acting: ActorContext
+    work: UnitOfWork, sitting_id: UUID, acting: ActorContext, only: Collection[UUID] | None = None
 ) -> tuple[Sitting, DecidingBody]:
     """Load a sitting and its commission or council, for the official who convenes sittings.
 
     Raises CallerLacksRoleInGovernmentOffice.
     """
-    sitting = await load_sitting(work, sitting_id, acting)
+    sitting = await load_sitting(work, sitting_id, acting, only)
     body = await load_deciding_body(work, sitting.body)
     acting.caller.require_service_provider_role(sitting.terms.convener, provider=body.provider)
     acting.set_actor_role(work, sitting.terms.convener, provider=body.provider)

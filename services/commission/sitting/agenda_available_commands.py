@@ -16,11 +16,10 @@ from services.commission.projections import (
     query_cases_awaiting_sitting,
 )
 from services.commission.sitting import convening
-from services.commission.sitting.access import load_sittings
 from services.commission.sitting.commands import MAX_AGENDA_ITEMS
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.model.state import AgendaItem
-from services.commission.sitting.projections import query_sittings
+from services.commission.sitting.projections import query_sittings_of_bodies
 from shared.calendar.reason import format_day
 from shared.case.case import Case
 from shared.case.loading import load_case
@@ -79,8 +78,7 @@ async def _load_last_sitting_place_as_form_default(work: UnitOfWork, bodies: Ite
 
     The result is a JSON Schema fragment with `default`. It is empty if there is no sitting yet.
     """
-    rows = await query_sittings(work.store.pool, bodies=[UUID(body) for body in bodies], after=None, limit=1)
-    sittings = await load_sittings(work, [UUID(row["subject"]) for row in rows])
+    sittings, _ = await query_sittings_of_bodies(work, [UUID(body) for body in bodies], limit=1)
     return {"default": sittings[0].place} if sittings else {}
 
 
@@ -140,10 +138,11 @@ async def _offer_to_move_or_remove_agenda_items(
     work: UnitOfWork, sitting: Sitting, items: Iterable[AgendaItem], language: Language
 ) -> list[CandidateCommand]:
     """Return the commands that move an undecided item to another sitting or take it off the agenda."""
-    offers = []
-    for item in [item for item in items if item.vote_count is None]:
+    offers, undecided = [], [item for item in items if item.vote_count is None]
+    others = await _load_choices_of_other_upcoming_sittings(work, sitting, language) if undecided else {}
+    for item in undecided:
         item_params, item_id = {"sitting": sitting.sitting, "application": item.application}, str(item.application)
-        if others := await _load_choices_of_other_upcoming_sittings(work, sitting, language):
+        if others:
             offers.append(
                 CandidateCommand(
                     "move-item",
@@ -180,12 +179,10 @@ async def _load_choices_of_other_upcoming_sittings(
     work: UnitOfWork, sitting: Sitting, language: Language
 ) -> ChoiceLabelsByValue:
     """Return, as form choices, the other sittings of the same commission or council that have not begun."""
-    rows = await query_sittings(
-        work.store.pool, bodies=[sitting.body], after=None, limit=MAX_SITTINGS_OFFERED_TO_MOVE_ITEM_TO
-    )
+    sittings, _ = await query_sittings_of_bodies(work, [sitting.body], MAX_SITTINGS_OFFERED_TO_MOVE_ITEM_TO)
     return {
         str(other.sitting): f"{format_day(at.date(), language)}, {at:%H:%M}, {other.place}"
-        for other in await load_sittings(work, [UUID(r["subject"]) for r in rows])
-        if other.sitting != sitting.sitting and not (other.end_reason or other.roll)
+        for other in sittings
+        if other.sitting != sitting.sitting and other.state == "scheduled"
         for at in [sitting.terms.to_local_time(other.starts_at)]
     }

@@ -99,7 +99,7 @@ async def cancel_sitting(work: UnitOfWork, acting: ActorContext, sitting_id: UUI
 )
 async def add_agenda_item(work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: AddAgendaItem) -> str:
     at = command.resolve_action_time(work)
-    sitting, body = await load_sitting_as_convener(work, sitting_id, acting)
+    sitting, body = await load_sitting_as_convener(work, sitting_id, acting, only=())
     case = await load_case(work, command.application)
     body.require_matching_kind_and_provider(case.procedure.deciding_body.kind, case.registered.provider)
     if case.application not in {item.application for item in sitting.active_agenda_items}:
@@ -118,7 +118,7 @@ async def add_agenda_item(work: UnitOfWork, acting: ActorContext, sitting_id: UU
     name="take_off",
 )
 async def remove_agenda_item(work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID) -> str:
-    sitting, _ = await load_sitting_as_convener(work, sitting_id, acting)
+    sitting, _ = await load_sitting_as_convener(work, sitting_id, acting, [application])
     await require_may_schedule_cases(work, acting, [await load_case(work, application)], work.now)
     sitting.remove_agenda_item(application, "taken-off", work.now)
     work.save_aggregate(sitting)
@@ -139,8 +139,8 @@ async def move_item_to_another_sitting(
     Steps of the case that depended on its place on the old agenda must be done again. Repeating the same move changes
     nothing.
     """
-    sitting, body = await load_sitting_as_convener(work, sitting_id, acting)
-    target, case = await load_sitting(work, command.sitting), await load_case(work, application)
+    sitting, body = await load_sitting_as_convener(work, sitting_id, acting, [application])
+    target, case = await load_sitting(work, command.sitting, only=()), await load_case(work, application)
     if sitting.get_agenda_item_removal_reason(application) == "moved" and application in {
         item.application for item in target.active_agenda_items
     }:

@@ -1,51 +1,144 @@
-"""The read model that finds sittings by commission or council, or by invited member.
+"""The read model of sittings: what the lists of sittings and of invitations show.
 
-A sitting's details come from its aggregate.
+The lists take no `after` token, so a sitting that has changed since its row was written is loaded instead.
 """
 
-from datetime import datetime
-from typing import Any
+from datetime import UTC, date, datetime
+from typing import NamedTuple
 from uuid import UUID
+from zoneinfo import ZoneInfo
 
-from shared.contracts.commission import SittingScheduled
-from shared.kernel.postgres.pool import DbPool
-from shared.kernel.projections.projection import Projection, load_empty_projection_context
+from pydantic import AwareDatetime, BaseModel
+
+from services.commission.sitting.model.domain import EVENT_CLASSES_BY_STORED_NAME, Sitting
+from shared.kernel.commands.aggregate import EventRegistry
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.projections.projection import Projection, ReadModelRows, load_empty_projection_context
 from shared.kernel.store.event_store import EventRow
 
 CREATE_TABLE_SQL = """create table {table}(
-  subject text primary key, body uuid not null, starts_at timestamptz not null, members uuid[] not null
+  subject text primary key, body uuid not null, starts_at timestamptz not null, members uuid[] not null,
+  version int not null, -- of the last event that can change the row
+  summary json not null
 );
 create index on {table}(body, starts_at desc, subject);
 create index on {table} using gin (members)"""
-LIST_SITTINGS_SQL = (
-    "select * from views.sittings where ($1::uuid[] is null or body = any($1))"
-    " and ($2::uuid is null or members @> array[$2])"
-    " and ($3::timestamptz is null or (starts_at, subject) < ($3, $4)) order by starts_at desc, subject desc limit $5"
+EVENT_REGISTRY = EventRegistry(EVENT_CLASSES_BY_STORED_NAME)
+EVENT_NAMES_THAT_CHANGE_NO_SUMMARY = (
+    "sitting.recused",
+    "sitting.discussed",
+    "sitting.help-proposed",
+    "sitting.sum-proposed",
+    "sitting.voted",
+    "sitting.vote-recorded",
+    "sitting.decided",
+    "sitting.points-given",
+    "sitting.points-recorded",
 )
+"""The frequent events of a sitting under way. Replaying the sitting after each would be wasted work."""
+LIST_SITTINGS_SQL = f"""select subject, summary, exists(
+  select from events where stream = listed.subject and events.version > listed.version
+    and type not in {EVENT_NAMES_THAT_CHANGE_NO_SUMMARY}
+) as is_outdated, starts_at from (
+  select * from views.sittings where {{matches}}
+    and (starts_at, subject) < ((select $2::timestamptz), (select $3::text)) order by starts_at desc, subject desc
+    limit (select $4::int)
+) listed order by starts_at desc, subject desc"""
+SittingSortKey = tuple[datetime, str]
+FIRST_PAGE_KEY: SittingSortKey = datetime(9999, 1, 1, tzinfo=UTC), ""
 
 
-def is_sitting_scheduled_event(row: EventRow) -> bool:
-    return row.type == SittingScheduled.name()
+class SittingSummary(BaseModel):
+    """`starts_at` is in the local time of `zone`. `first_application` may have left the `agenda`."""
+
+    sitting: UUID
+    body: UUID
+    starts_at: AwareDatetime
+    zone: ZoneInfo
+    place: str
+    state: str
+    agenda: list[UUID]
+    first_application: UUID
+    members: list[UUID]
+    delivered_to: list[UUID]
+    read_by: list[UUID]
+
+    def to_local_date(self, at: datetime) -> date:
+        return at.astimezone(self.zone).date()
 
 
-def project_sitting(subject: str, rows: list[EventRow], _context: None) -> list[dict[str, Any]]:
-    scheduled = [SittingScheduled.model_validate_json(r.data) for r in rows if is_sitting_scheduled_event(r)]
-    return [s.model_dump(include={"body", "starts_at", "members"}) | {"subject": subject} for s in scheduled[-1:]]
+class PageOfSittings(NamedTuple):
+    """`next` is the sort key after which the next page starts."""
+
+    sittings: list[SittingSummary]
+    next: SittingSortKey | None
+
+
+def summarize_sitting(sitting: Sitting) -> SittingSummary:
+    return SittingSummary(
+        sitting=sitting.sitting,
+        body=sitting.body,
+        starts_at=sitting.terms.to_local_time(sitting.starts_at),
+        zone=ZoneInfo(sitting.terms.zone),
+        place=sitting.place,
+        state=sitting.state,
+        agenda=[item.application for item in sitting.active_agenda_items],
+        first_application=next(iter(sitting.items)),
+        members=list(sitting.composition.members),
+        delivered_to=sorted(sitting.delivered_to),
+        read_by=sorted(sitting.read_by),
+    )
+
+
+def can_change_summary(row: EventRow) -> bool:
+    return row.type not in EVENT_NAMES_THAT_CHANGE_NO_SUMMARY
+
+
+def project_sitting(subject: str, rows: list[EventRow], _context: None) -> ReadModelRows:
+    summary = summarize_sitting(EVENT_REGISTRY.replay_without_keys(Sitting, rows))
+    version = max(row.version for row in rows if can_change_summary(row))
+    sought_by = summary.model_dump(include={"body", "starts_at", "members"})
+    return [{"subject": subject, **sought_by, "version": version, "summary": summary.model_dump(mode="json")}]
 
 
 SITTINGS_PROJECTION = Projection(
-    "sittings", CREATE_TABLE_SQL, is_sitting_scheduled_event, load_empty_projection_context, project_sitting
+    "sittings",
+    CREATE_TABLE_SQL,
+    can_change_summary,
+    load_empty_projection_context,
+    project_sitting,
+    stream_kind="sitting",
 )
 
 
-async def query_sittings(
-    pool: DbPool,
-    *,
-    bodies: list[UUID] | None = None,
-    member: UUID | None = None,
-    after: tuple[datetime, str] | None,
-    limit: int,
-) -> list[EventRow]:
-    """Return sitting rows, newest first. `after` is the sort key of the last row of the previous page."""
-    rows: list[EventRow] = await pool.fetch(LIST_SITTINGS_SQL, bodies, member, *(after or (None, None)), limit)
-    return rows
+async def query_sittings_of_bodies(
+    work: UnitOfWork, bodies: list[UUID] | None, limit: int, after: SittingSortKey | None = None
+) -> PageOfSittings:
+    """Return one page of the sittings of these bodies or, for None, of all bodies. The latest come first."""
+    matches = "$1::uuid[] is null" if bodies is None else "body = any((select $1::uuid[])::uuid[])"
+    return await _query_sittings(work, matches, bodies, limit, after)
+
+
+async def query_sittings_of_member(
+    work: UnitOfWork, member: UUID, limit: int, after: SittingSortKey | None
+) -> PageOfSittings:
+    """Return one page of the sittings to which a member is invited. The latest come first."""
+    page = await _query_sittings(work, "members @> array[$1::uuid]", member, limit, after)
+    return page._replace(sittings=[sitting for sitting in page.sittings if member in sitting.members])
+
+
+async def _query_sittings(
+    work: UnitOfWork, matches: str, sought: object, limit: int, after: SittingSortKey | None
+) -> PageOfSittings:
+    starts_at, sitting = after or FIRST_PAGE_KEY
+    statement = LIST_SITTINGS_SQL.format(matches=matches)
+    rows = await work.store.pool.fetch(statement, sought, starts_at, f"sitting:{sitting}", limit + 1)
+    await work.prefetch_events((), [row["subject"] for row in rows[:limit] if row["is_outdated"]])
+    sittings = [
+        summarize_sitting(await work.load_aggregate(Sitting, row["subject"]))
+        if row["is_outdated"]
+        else SittingSummary.model_validate_json(row["summary"])
+        for row in rows[:limit]
+    ]
+    has_more = len(rows) > limit
+    return PageOfSittings(sittings, (rows[limit - 1]["starts_at"], str(sittings[-1].sitting)) if has_more else None)

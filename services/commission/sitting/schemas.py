@@ -9,12 +9,13 @@ from pydantic import AwareDatetime, BaseModel, Field
 
 from services.commission.body.access import load_deciding_body
 from services.commission.body.domain import DecidingBody, DecidingBodyMembership
-from services.commission.projections import CommissionCaseEntry, query_commission_case_entries
+from services.commission.projections import CommissionCaseEntry, query_body_titles, query_commission_case_entries
 from services.commission.sitting.conclusions import list_expert_conclusion_versions
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.model.protocol_text import build_protocol_content, build_protocol_json_to_sign
 from services.commission.sitting.model.state import AgendaItem
 from services.commission.sitting.model.voting import MemberVoteChoice, VoteCountResult
+from services.commission.sitting.projections import SittingSummary
 from services.commission.sitting.tenge import convert_to_tenge, load_monthly_calculation_index_by_act
 from shared.case.case import Case
 from shared.case.checklist import ChecklistResponse, build_checklist_response
@@ -248,13 +249,13 @@ def build_sitting_response(
         number=body.sittings[sitting.sitting].number,
         starts_at=sitting.terms.to_local_time(sitting.starts_at),
         place=sitting.place,
-        state=get_sitting_state(sitting),
+        state=sitting.state,
         composition=roll.composition if roll else sitting.composition,
         delivered=sorted(sitting.delivered_to),
         read=sorted(sitting.read_by),
         present=list(roll.present) if roll else None,
         quorum=roll.quorum if roll else None,
-        state_name=get_display_name_for_code("sitting-states", get_sitting_state(sitting), language),
+        state_name=get_display_name_for_code("sitting-states", sitting.state, language),
         title=title and title[language],
         names={account: name.text for account, name in body.names.items()},
         items=[
@@ -275,38 +276,32 @@ def build_sitting_response(
 
 
 async def load_sitting_list_entries(
-    work: UnitOfWork, sittings: Sequence[Sitting], language: Language
+    work: UnitOfWork, sittings: Sequence[SittingSummary], language: Language
 ) -> list[SittingListItem]:
-    cases = await query_commission_case_entries(work.store, [next(iter(sitting.items)) for sitting in sittings])
-    entries = []
-    for sitting in sittings:
-        body, case = await load_deciding_body(work, sitting.body), cases.get(next(iter(sitting.items)))
-        title = case.summary["body"] if case else None
-        entries.append(_build_sitting_list_entry(sitting, body, title[language] if title else None))
-    return entries
+    titles = await query_body_titles(work.store, [sitting.first_application for sitting in sittings], language)
+    return [
+        SittingListItem(
+            number=(await load_deciding_body(work, sitting.body)).sittings[sitting.sitting].number,
+            title=titles.get(sitting.first_application),
+            id=sitting.sitting,
+            body=sitting.body,
+            starts_at=sitting.starts_at,
+            place=sitting.place,
+            agenda=sitting.agenda,
+            state=sitting.state,
+        )
+        for sitting in sittings
+    ]
 
 
-def _build_sitting_list_entry(sitting: Sitting, body: DecidingBody, title: str | None) -> SittingListItem:
-    return SittingListItem(
-        number=body.sittings[sitting.sitting].number,
-        title=title,
-        id=sitting.sitting,
-        body=sitting.body,
-        starts_at=sitting.terms.to_local_time(sitting.starts_at),
-        place=sitting.place,
-        agenda=[item.application for item in sitting.active_agenda_items],
-        state=get_sitting_state(sitting),
-    )
-
-
-def build_invitation_response(sitting: Sitting, member: UUID) -> SittingInvitationResponse:
+def build_invitation_response(sitting: SittingSummary, member: UUID) -> SittingInvitationResponse:
     return SittingInvitationResponse(
         sitting=sitting.sitting,
         body=sitting.body,
-        starts_at=sitting.terms.to_local_time(sitting.starts_at),
+        starts_at=sitting.starts_at,
         place=sitting.place,
-        agenda=[item.application for item in sitting.active_agenda_items],
-        state=get_sitting_state(sitting),
+        agenda=sitting.agenda,
+        state=sitting.state,
         delivered=member in sitting.delivered_to,
         read=member in sitting.read_by,
     )
@@ -347,15 +342,6 @@ def build_expert_conclusion_responses(case: Case, item: AgendaItem) -> list[Expe
         )
         for index, version in enumerate(filed)
     ]
-
-
-def get_sitting_state(sitting: Sitting) -> str:
-    if sitting.end_reason:
-        return sitting.end_reason
-    if sitting.protocol:
-        final = "approved" if sitting.protocol.is_approved else "signed"
-        return final if sitting.protocol.is_final else "recorded"
-    return "begun" if sitting.roll else "scheduled"
 
 
 def _build_agenda_item_response(

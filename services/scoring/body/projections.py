@@ -4,7 +4,7 @@ from uuid import UUID
 
 from pydantic import BaseModel
 
-from services.scoring.aggregates import accept_every_event, load_empty_projection_context, replay_aggregate
+from services.scoring.aggregates import EVENT_NAMES, accept_every_event, load_empty_projection_context
 from services.scoring.body.domain import StateBody, StateBodyKind
 from shared.contracts.schema_names import published_as
 from shared.kernel.postgres.pool import DbPool
@@ -37,7 +37,7 @@ async def list_state_bodies(pool: DbPool, body_ids: list[UUID] | None) -> list[S
 
 
 def build_state_body_read_model_row(subject: str, rows: list[EventRow], _: None) -> ReadModelRows:
-    body = replay_aggregate(StateBody, rows)
+    body = EVENT_NAMES.replay_without_keys(StateBody, rows)
     name = body.name.model_dump(mode="json")
     return [{"subject": subject, "id": body.body, "bin": body.bin, "name": name, "kind": body.kind}]
 

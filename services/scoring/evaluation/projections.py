@@ -6,7 +6,7 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field, TypeAdapter
 
-from services.scoring.aggregates import accept_every_event, load_empty_projection_context, replay_aggregate
+from services.scoring.aggregates import EVENT_NAMES, accept_every_event, load_empty_projection_context
 from services.scoring.evaluation.domain import Evaluation, Stage
 from services.scoring.evaluation.figures import ScoredSheetRow
 from services.scoring.organisation.projections import count_incomplete_organisations
@@ -208,7 +208,7 @@ def get_effective_next_step(
 
 
 def build_evaluation_read_model_row(subject: str, rows: list[EventRow], _: None) -> ReadModelRows:
-    evaluation = replay_aggregate(Evaluation, rows)
+    evaluation = EVENT_NAMES.replay_without_keys(Evaluation, rows)
     approval = evaluation.approvals[-1] if evaluation.approvals else None
     figures = approval.signed_sheet.figures if approval else None
     return [

@@ -12,7 +12,7 @@ from uuid import UUID
 
 from pydantic import BaseModel, Field
 
-from services.scoring.aggregates import accept_every_event, replay_aggregate
+from services.scoring.aggregates import EVENT_NAMES, accept_every_event
 from services.scoring.edition.adopted import load_scoring_rules_editions
 from services.scoring.organisation.domain import ManagedOrganisation
 from services.scoring.organisation.required_facts import summarise_missing_reported_data
@@ -152,7 +152,7 @@ async def load_scoring_editions_for_events(
 def build_organisation_read_model_row(
     subject: str, rows: list[EventRow], editions: dict[str, ScoringRulesEdition]
 ) -> ReadModelRows:
-    organisation = replay_aggregate(ManagedOrganisation, rows)
+    organisation = EVENT_NAMES.replay_without_keys(ManagedOrganisation, rows)
     scoring_input, edition = organisation.scoring_input, editions[organisation.edition]
     facts = resolve_conflicting_reported_facts(scoring_input.facts)
     verdicts = {

@@ -4,7 +4,7 @@ This covers other services that have stopped sending, subscriptions that lag, mi
 other services, open database transactions, and events that were lost when a backup was restored.
 """
 
-from collections.abc import Iterable
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from typing import Annotated
@@ -14,7 +14,7 @@ from pydantic import Field
 from shared.contracts.schema_names import published_as
 from shared.contracts.topics import READERS
 from shared.kernel.checks.stream_gaps import find_stream_gaps
-from shared.kernel.store.event_store import INTEGRATION_EVENTS_FILTER, START_POSITION, EventStore
+from shared.kernel.store.event_store import START_POSITION, EventStore
 from shared.kernel.store.restore_guard import COUNT_MISSING_EVENTS_SQL
 from shared.kernel.subscriptions.subscription import find_checkpoint
 
@@ -22,7 +22,7 @@ EVENT_PROCESSING_DELAY_THRESHOLD = timedelta(seconds=5)
 """A service's delay that is shorter than this is normal and is not reported to the operator."""
 SELECT_NEXT_EVENT_TIME_SQL = (
     "select at from events where (tx, position) > ($1, $2) and tx < pg_snapshot_xmin(pg_current_snapshot())"
-    f" and {INTEGRATION_EVENTS_FILTER} order by tx, position limit 1"
+    " and {} order by tx, position limit 1"
 )
 SELECT_SOURCE_SERVICE_WATERMARKS_SQL = "select source, at from watermarks"
 # This transaction delays every subscription in the cluster: no event that is newer than it can be read.
@@ -63,13 +63,15 @@ class OldestOpenTransaction:
     state: str | None
 
 
-async def find_event_processing_delays(store: EventStore, subscriptions: Iterable[str]) -> list[EventProcessingDelay]:
+async def find_event_processing_delays(
+    store: EventStore, filter_by_subscription: Mapping[str, str]
+) -> list[EventProcessingDelay]:
     """Return every delay that is longer than EVENT_PROCESSING_DELAY_THRESHOLD."""
     limit = datetime.now(UTC) - EVENT_PROCESSING_DELAY_THRESHOLD
     delays = [
         *await _find_events_lost_by_restore(store),
         *await _list_delivery_delays_by_source_service(store),
-        *[await _find_subscription_delay(store, name) for name in subscriptions],
+        *[await _find_subscription_delay(store, *subscription) for subscription in filter_by_subscription.items()],
         *await _find_stream_version_gaps(store),
     ]
     return [entry for entry in delays if entry and (entry.since is None or entry.since < limit)]
@@ -102,9 +104,11 @@ async def _list_delivery_delays_by_source_service(store: EventStore) -> list[Eve
     ]
 
 
-async def _find_subscription_delay(store: EventStore, name: str) -> EventProcessingDelay | None:
+async def _find_subscription_delay(store: EventStore, name: str, event_filter: str) -> EventProcessingDelay | None:
     """Return the subscription's delay, measured by the first event that it has not read."""
-    row = await store.pool.fetchrow(SELECT_NEXT_EVENT_TIME_SQL, *(await find_checkpoint(store, name) or START_POSITION))
+    row = await store.pool.fetchrow(
+        SELECT_NEXT_EVENT_TIME_SQL.format(event_filter), *(await find_checkpoint(store, name) or START_POSITION)
+    )
     return EventProcessingDelay("reader", name, None, row["at"]) if row else None
 
 

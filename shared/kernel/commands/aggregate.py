@@ -15,6 +15,8 @@ from pydantic import BaseModel, ConfigDict
 
 from shared.contracts.personal import Keys
 from shared.contracts.sensitive import DataOwner, EncryptionContext
+from shared.kernel.store.event_store import EventRow
+from shared.kernel.store.vault import KeyRing
 
 EVENT_ENVELOPE_FIELDS = {"originator_id", "originator_version", "originator_topic", "timestamp"}
 PLACEHOLDER_TIMESTAMP = datetime(1970, 1, 1, tzinfo=UTC)
@@ -112,6 +114,22 @@ class EventRegistry:
         for old_version in range(version, cls.class_version):
             getattr(cls, f"upcast_v{old_version}_v{old_version + 1}")(fields)
         return cls.model_validate({**fields, **envelope}, context=keys)
+
+    def replay_without_keys(self, cls: type[AggregateT], rows: Iterable[EventRow]) -> AggregateT:
+        """Rebuild an aggregate from all rows of its stream, for a projection. Its encrypted fields read as erased."""
+        events = (
+            self.deserialize_event(
+                row.type,
+                json.loads(row.meta)["class_version"],
+                row.data,
+                build_event_envelope(cls, row.stream, row.version, row.at),
+                KeyRing({}),
+            )
+            for row in rows
+        )
+        aggregate = replay_events(cls, events)
+        assert aggregate
+        return aggregate
 
 
 def replay_events(

@@ -24,6 +24,7 @@ from shared.kernel.checks.reaction_effects import find_events_handled_twice, fin
 from shared.kernel.checks.read_models import compare_read_model_with_events
 from shared.kernel.checks.signed_documents import find_documents_with_missing_file
 from shared.kernel.checks.stream_integrity import HashChainLink, check_stream_integrity
+from shared.kernel.store.event_store import INTEGRATION_EVENTS_FILTER
 from shared.pagination import Cursor, decode_cursor, encode_cursor
 from shared.refusal import NotFound
 from shared.web.command_execution import get_service_node
@@ -201,12 +202,13 @@ async def _get_event_digest(
 async def _list_event_processing_delays(request: Request, _: OperatorOrAuditorCaller) -> EventProcessingDelaysResponse:
     node = get_service_node(request)
     subscriptions = [
-        *(view.name for view in node.projections),
         *[name for name, model in node.sequential_read_models.items() if await model.is_active()],
         *([node.event_handler_runner.name] if node.reactions else []),
     ]
+    filters = {view.name: view.event_filter for view in node.projections}
+    filters |= dict.fromkeys(subscriptions, INTEGRATION_EVENTS_FILTER)
     return EventProcessingDelaysResponse(
-        late=await find_event_processing_delays(node.store, subscriptions),
+        late=await find_event_processing_delays(node.store, filters),
         oldest_transaction=await find_oldest_transaction(node.store),
     )
 

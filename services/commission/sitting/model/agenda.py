@@ -204,6 +204,15 @@ class SittingAgenda(Aggregate):
         return member in self.composition.members
 
     @property
+    def state(self) -> str:
+        if self.end_reason:
+            return self.end_reason
+        if self.protocol:
+            final = "approved" if self.protocol.is_approved else "signed"
+            return final if self.protocol.is_final else "recorded"
+        return "begun" if self.roll else "scheduled"
+
+    @property
     def active_agenda_items(self) -> list[AgendaItem]:
         return [item for item in self.items.values() if not item.removal_reason]
 

@@ -10,6 +10,7 @@ from uuid import UUID
 from pydantic import BaseModel, Field
 
 from services.commission.benefits.entitlement.budget import YearlyBudget
+from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.recipient import BenefitRecipient
 from services.commission.benefits.entitlement.updates import load_benefit_recipients
@@ -82,11 +83,16 @@ async def load_table_for_entering_sitting_results(
     recipients = await load_benefit_recipients(
         work, body.provider, [mark for case in cases for mark in _list_household_pseudonyms(case)]
     )
+    earlier = {key for recipient in recipients.values() for key in recipient.applications | recipient.households}
+    await work.prefetch_events(map(str, earlier), map(Entitlement.create_id, earlier))
+    one_case_by_edition = {case.digest: case for case in cases}
+    options = {
+        digest: _list_benefit_options(case, index_by_act, language) for digest, case in one_case_by_edition.items()
+    }
     rows = {}
     for case in cases:
-        act, benefits = case.edition.act.code, case.procedure.gives.what if case.procedure.gives else ()
         rows[case.application] = SittingTableRow(
-            options=[_build_benefit_option(benefit, index_by_act.get(act), language) for benefit in benefits],
+            options=options[case.digest],
             earlier_help=await _list_benefits_granted_in_year(work, case, recipients, day.year, language),
             total=await calculate_total_granted_for_item(work, case, sitting.items[case.application], day),
             grounds=list_refusal_ground_choices(case, language, work.now),
@@ -94,7 +100,8 @@ async def load_table_for_entering_sitting_results(
         )
     totals = {application: Decimal(row.total or 0) for application, row in rows.items()}
     budget = await work.find_aggregate(YearlyBudget, YearlyBudget.create_id(body.provider, day.year))
-    unreserved = sum(totals[case.application] for case in cases if _is_budget_reservation_still_pending(case))
+    granted = [case for case in cases if totals[case.application]]
+    unreserved = sum(totals[case.application] for case in granted if _is_budget_reservation_still_pending(case))
     return SittingTableResponse(
         sitting=await load_sitting_response(work, sitting, body, language),
         rows=rows,
@@ -114,6 +121,11 @@ def _is_budget_reservation_still_pending(case: Case) -> bool:
     """Return whether the case's benefit needs budget money that is not reserved yet, because an official must still decide."""
     gives = case.procedure.gives
     return bool(gives and gives.budget) and not (case.progress.ended or case.get_latest_event(ApplicationDetermined))
+
+
+def _list_benefit_options(case: Case, index_by_act: Mapping[str, Decimal], language: Language) -> list[BenefitOption]:
+    benefits, index = case.procedure.gives.what if case.procedure.gives else (), index_by_act.get(case.edition.act.code)
+    return [_build_benefit_option(benefit, index, language) for benefit in benefits]
 
 
 def _build_benefit_option(benefit: BenefitDefinition, index: Decimal | None, language: Language) -> BenefitOption:

@@ -1,0 +1,85 @@
+"""A route that lists things across cases reads a read model, and loads no whole case or sitting.
+
+The test follows the names that each route's code uses, so it needs no data and covers every new route.
+"""
+
+import inspect
+from collections.abc import Callable, Iterator
+from types import CodeType, FunctionType, ModuleType
+from typing import Any, get_origin
+
+from fastapi.routing import APIRoute, iter_route_contexts
+
+from services.commission.sitting.model.domain import Sitting
+from shared.case.loading import build_case, load_case
+from tests.support.service_apps import APPS
+
+LOADERS = (load_case, build_case, Sitting)
+PARAMETERS_OF_ONE_OBJECT = {"application", "sitting", "entitlement", "draft", "confirmation"}
+ALLOWED_LOADS = {
+    "_query_sittings": "only a sitting that has changed since its row was written",
+    "mark_invitations_delivered": "a command, on the sittings that the member sees for the first time",
+    "list_my_tasks": "unfinished sittings, whose tasks change with every vote",
+    "load_call_budget": "only a call whose budget is not stored yet",
+    "list_counter_requests": "the few requests that have not expired",
+    "list_my_disclosures": "the caller's own cases",
+    "list_my_benefits": "the caller's own cases",
+    "load_entitlements_with_cases": "one page; sums and payees come from the aggregates that pay them",
+    "list_contract_tasks": "one page; sums and payees come from the aggregates that pay them",
+    "_describe_origin": "one page; the journal stores no names",
+    "_load_names_of_listed_people": "one page; the journal stores no names",
+    "_find_blank_values_for_erased_fields": "one page of stored events, which must hide what was erased",
+}
+"""The functions that may load cases or sittings for a list, with the reason."""
+
+
+def is_list_across_cases(route: APIRoute, path: str) -> bool:
+    model = route.response_model
+    is_list = get_origin(model) is list or "items" in getattr(model, "model_fields", ())
+    is_read = "GET" in (route.methods or ()) or path.endswith("/searches")
+    is_about_one_object = any(f"{{{name}}}" in path for name in PARAMETERS_OF_ONE_OBJECT)
+    return is_list and is_read and not is_about_one_object and not path.endswith("/commands")
+
+
+def iter_names(code: CodeType) -> Iterator[str]:
+    yield from code.co_names
+    for constant in code.co_consts:
+        if isinstance(constant, CodeType):
+            yield from iter_names(constant)
+
+
+def list_used_objects(function: FunctionType) -> list[Any]:
+    """Return the globals that a function names, and what it takes from the modules among them."""
+    names = set(iter_names(function.__code__))
+    used = [function.__globals__[name] for name in names if name in function.__globals__]
+    return used + [
+        vars(one)[name] for one in used if isinstance(one, ModuleType) for name in names if name in vars(one)
+    ]
+
+
+def find_loads(endpoint: Callable[..., Any]) -> set[str]:
+    """Return the functions through which a route loads a case or a sitting. The search stops at an allowed one."""
+    found, seen, waiting = set(), set(), [inspect.unwrap(endpoint)]
+    while waiting:
+        function = waiting.pop()
+        if not isinstance(function, FunctionType) or function in seen:
+            continue
+        seen.add(function)
+        used = list_used_objects(function)
+        if function.__name__ in ALLOWED_LOADS or any(one is loader for one in used for loader in LOADERS):
+            found.add(function.__name__)
+        elif function.__module__.startswith(("services.", "shared.")):
+            waiting += [inspect.unwrap(one) for one in used if isinstance(one, FunctionType)]
+    return found
+
+
+def test_lists_load_no_cases_or_sittings() -> None:
+    loads = {
+        (route.path, function)
+        for _, app in APPS
+        for route in iter_route_contexts(app.routes)
+        if isinstance(route.original_route, APIRoute) and is_list_across_cases(route.original_route, route.path)
+        for function in find_loads(route.original_route.endpoint)
+    }
+    assert sorted(load for load in loads if load[1] not in ALLOWED_LOADS) == []
+    assert ALLOWED_LOADS.keys() - {function for _, function in loads} == set()
