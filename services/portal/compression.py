@@ -8,11 +8,13 @@ from starlette.responses import HTMLResponse
 from services.portal.cookies import is_https_request
 
 MAX_UNCOMPRESSED_PAGE_BYTES = 40_000
+COMPRESSION_LEVEL = 3
+"""The higher levels take twice as long, and save less than a tenth of a page's bytes."""
 
 
 def compress_long_page(request: Request, page: HTMLResponse) -> HTMLResponse:
     if len(page.body) > MAX_UNCOMPRESSED_PAGE_BYTES and _may_compress(request):
-        page.body = gzip.compress(page.body, compresslevel=5, mtime=0)
+        page.body = gzip.compress(page.body, compresslevel=COMPRESSION_LEVEL, mtime=0)
         page.headers.update({"Content-Encoding": "gzip", "Content-Length": str(len(page.body))})
     return page
 

@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date, datetime
 from decimal import Decimal
+from functools import lru_cache
 from typing import Any
 from uuid import uuid4
 from zoneinfo import ZoneInfo
@@ -22,12 +23,30 @@ from shared.texts.texts import get_display_name_for_code
 DEFAULT_TIME_ZONE = ZoneInfo("Asia/Almaty")
 """The time zone for displaying timestamps that are not already in the local time of a legal act."""
 DATE_WITH_YEAR_FORMATS = {"kk": "y\u202f'ж.' d MMMM", "ru": "d MMMM y\u202f'г.'", "en": "d MMMM y"}
+MAX_CACHED_FORMATTED_VALUES = 2048
+"""Babel formats slowly, and pages repeat the same few dates and numbers."""
 
 
 def preferred_language(request: Request) -> str:
     """Return the first supported language in the browser's Accept-Language header, or Kazakh."""
     tags = [tag.strip()[:2].lower() for tag in request.headers.get("accept-language", "").split(",")]
     return next((tag for tag in tags if tag in BABEL_LOCALES), "kk")
+
+
+@lru_cache(MAX_CACHED_FORMATTED_VALUES)
+def _format_day(day: date, pattern: str, language: Language) -> str:
+    return format_date(day, pattern, locale=BABEL_LOCALES[language])
+
+
+@lru_cache(MAX_CACHED_FORMATTED_VALUES, typed=True)
+def _format_number(value: float | str, language: Language) -> str:
+    return format_decimal(value, "#,##0.##", locale=BABEL_LOCALES[language])
+
+
+@lru_cache(MAX_CACHED_FORMATTED_VALUES)
+def _choose_plural_form(number: str, language: Language) -> int:
+    """Return the index of the number's grammatical form among a text's forms."""
+    return {"one": 0, "few": 1}.get(Locale.parse(BABEL_LOCALES[language]).plural_form(Decimal(number)), -1)
 
 
 @dataclass(frozen=True)
@@ -48,11 +67,10 @@ class PageFormatter:
         A text that depends on a number lists its grammatical forms with `|` between them: one, few and many in Russian,
         and one and other in English. The first value chooses the form, as in «2 документа» and «5 документов».
         """
-        forms = self.words[name].split("|")
-        if len(forms) == 1:
-            return forms[0].format(*values)
-        category = Locale.parse(BABEL_LOCALES[self.language]).plural_form(Decimal(str(values[0])))
-        return forms[{"one": 0, "few": 1}.get(category, -1)].format(*values)
+        text = self.words[name]
+        if "|" in text:
+            text = text.split("|")[_choose_plural_form(str(values[0]), self.language)]
+        return text.format(*values)
 
     def format_relative_date(self, text: str) -> str:
         """Return "today", "tomorrow", "yesterday" or the date. The year is shown only if it is not the current one."""
@@ -61,11 +79,11 @@ class PageFormatter:
         if near:
             return self.words[near]
         pattern = "d MMMM" if today and today.year == at.year else DATE_WITH_YEAR_FORMATS[self.language]
-        return format_date(at, pattern, locale=BABEL_LOCALES[self.language])
+        return _format_day(at.date(), pattern, self.language)
 
     def format_full_date(self, text: str) -> str:
         """Format a date, always with its year."""
-        return format_date(datetime.fromisoformat(text), "long", locale=BABEL_LOCALES[self.language])
+        return _format_day(datetime.fromisoformat(text).date(), "long", self.language)
 
     @staticmethod
     def format_numeric_date(text: str) -> str:
@@ -78,11 +96,11 @@ class PageFormatter:
 
     def format_month(self, text: str) -> str:
         """Format a date as its month and year."""
-        return format_date(date.fromisoformat(text), "LLLL y", locale=BABEL_LOCALES[self.language])
+        return _format_day(date.fromisoformat(text), "LLLL y", self.language)
 
     def format_month_in_sentence(self, text: str) -> str:
         """Format a month and year in the form that follows a preposition, such as «с декабря 2015»."""
-        return format_date(date.fromisoformat(text), "MMMM y", locale=BABEL_LOCALES[self.language])
+        return _format_day(date.fromisoformat(text), "MMMM y", self.language)
 
     def format_day_and_time(self, text: str) -> str:
         return f"{self.format_relative_date(text)}, {text[11:16]}"
@@ -105,7 +123,7 @@ class PageFormatter:
     def get_day_and_short_month(self, text: str) -> tuple[str, str]:
         """Return the day and the abbreviated month, for a calendar icon."""
         at = datetime.fromisoformat(text)
-        return str(at.day), format_date(at, "MMM", locale=BABEL_LOCALES[self.language]).rstrip(".")
+        return str(at.day), _format_day(at.date(), "MMM", self.language).rstrip(".")
 
     def get_deadline_urgency(self, text: str | None) -> str:
         """Return "late" for a past deadline, "soon" for one later today, and "" otherwise."""
@@ -137,7 +155,7 @@ class PageFormatter:
 
     def format_number(self, value: float | str) -> str:
         """Format a number with at most two decimals."""
-        return format_decimal(value, "#,##0.##", locale=BABEL_LOCALES[self.language])
+        return _format_number(value, self.language)
 
     def localise(self, names: Any) -> str:
         """Given a name in three languages, return the version in the user's language.
@@ -155,7 +173,7 @@ class PageFormatter:
     def format_full_datetime(self, text: str) -> str:
         """Format an instant with its full date and time, in the default time zone."""
         at = datetime.fromisoformat(text).astimezone(DEFAULT_TIME_ZONE)
-        return f"{format_date(at, 'long', locale=BABEL_LOCALES[self.language])}, {at:%H:%M}"
+        return f"{_format_day(at.date(), 'long', self.language)}, {at:%H:%M}"
 
     def format_day_and_time_in_default_zone(self, text: str) -> str:
         return self.format_day_and_time(datetime.fromisoformat(text).astimezone(DEFAULT_TIME_ZONE).isoformat())

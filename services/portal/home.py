@@ -24,6 +24,13 @@ from services.portal.offices.selection.actions import STEP_KINDS_WITH_BULK_ACTIO
 from services.portal.outages import none_if_service_down
 from services.portal.payments.pages import PAYMENTS_PATH
 from services.portal.regulations.catalogue import catalogue_page
+from services.portal.role_reads import (
+    CONFIRMING_ROLES,
+    PAYMENT_READER_ROLES,
+    SITTING_PARTICIPANT_ROLES,
+    SITTING_READER_ROLES,
+    fetch_if_role_allows,
+)
 from services.portal.visit import PortalRequestContext
 
 ROWS_PER_PAGE = 30
@@ -101,12 +108,12 @@ async def _render_work_queue(visit: PortalRequestContext) -> Response:
     page = {"part": API_FILTER_BY_QUEUE_TAB[part], "cursor": cursor, "limit": ROWS_PER_PAGE}
     queue, waiting, sittings, payers, applications, counter_requests, switched_off, unanswered = await asyncio.gather(
         none_if_forbidden_or_not_found(visit.api.get("/api/notification/v1/work", **page, names="true")),
-        none_if_forbidden_or_not_found(visit.api.get("/api/commission/v1/waiting")),
+        fetch_if_role_allows(visit, SITTING_PARTICIPANT_ROLES, "/api/commission/v1/waiting"),
         # Sittings are listed latest first, so the first page includes the upcoming ones.
-        none_if_forbidden_or_not_found(visit.api.get("/api/commission/v1/sittings", mine="true")),
-        none_if_forbidden_or_not_found(visit.api.get(PAYMENTS_PATH, ordered="true")),
+        fetch_if_role_allows(visit, SITTING_READER_ROLES, "/api/commission/v1/sittings", mine="true"),
+        fetch_if_role_allows(visit, PAYMENT_READER_ROLES, PAYMENTS_PATH, ordered="true"),
         _fetch_own_applications(visit),
-        _fetch_account_change_requests(visit),
+        fetch_if_role_allows(visit, CONFIRMING_ROLES, f"{INTAKE_API_PATH}/counter-requests"),
         fetch_recently_switched_off_policies(visit),
         _count_cases_with_unanswered_message(visit),
     )
@@ -169,16 +176,6 @@ async def _count_cases_with_unanswered_message(visit: PortalRequestContext) -> i
     request = visit.api.get(f"{CASE_REGISTER_API_PATH}/counts", unanswered="true")
     counts = await none_if_service_down(none_if_forbidden_or_not_found(request))
     return int(counts["all"]) if counts else 0
-
-
-async def _fetch_account_change_requests(visit: PortalRequestContext) -> Any:
-    """Fetch the requested changes to people's accounts that await confirmation by a second official.
-
-    Return None unless the user is the head of an office or a clerk.
-    """
-    if "head" not in visit.roles and "chancellery" not in visit.roles:
-        return None
-    return await none_if_forbidden_or_not_found(visit.api.get(f"{INTAKE_API_PATH}/counter-requests"))
 
 
 async def _fetch_own_applications(visit: PortalRequestContext) -> dict[str, Any]:

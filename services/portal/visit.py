@@ -5,10 +5,9 @@ from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, cast
-from urllib.parse import quote
+from urllib.parse import quote, urlencode
 
 import httpx
-from jinja2 import Environment, FunctionLoader
 from starlette.requests import Request
 from starlette.responses import HTMLResponse, RedirectResponse, Response
 
@@ -19,7 +18,8 @@ from services.portal.cookies import HOST_COOKIE_PREFIX, is_https_request
 from services.portal.downloads import DOWNLOAD_TIMEOUT_SECONDS, ProxiedDownloadResponse
 from services.portal.form_signing import ForgedForm, FormSigner
 from services.portal.help.links import find_help_section
-from services.portal.static_files import SCRIPT, STYLE_SHEET, read_minified
+from services.portal.static_files import SCRIPT, STYLE_SHEET
+from services.portal.templating import TEMPLATES
 from services.portal.text_cipher import TextCipher
 from shared.texts.bundled_yaml import load_bundled_yaml
 from shared.texts.languages import Language
@@ -56,11 +56,6 @@ FIELD_LABEL_KEYS = {
 }
 """The translation keys of the field labels in the portal's own forms."""
 FAVICON_DATA_URL = "data:image/svg+xml," + quote((PORTAL_DIR / "static" / "icon.svg").read_text())
-TEMPLATES = Environment(
-    loader=FunctionLoader(lambda name: (read_minified(PORTAL_DIR / "templates" / name), name, None)),
-    autoescape=True,
-    trim_blocks=True,
-)
 NCALAYER_URL = "wss://127.0.0.1:13579"
 """The address of NCALayer, the signing program on the user's own machine. A demonstration simulates it."""
 PAGE_RESPONSE_HEADERS = {
@@ -213,8 +208,10 @@ class PortalRequestContext:
 
         The message is passed in the URL and signed, so that a crafted link cannot display its own text.
         """
+        if not (signed := self.request.query_params.get("done")):
+            return None
         try:
-            return str(self.signer.verify(self.account_id, self.request.query_params.get("done", "")))
+            return str(self.signer.verify(self.account_id, signed))
         except ForgedForm:
             return None
 
@@ -225,8 +222,9 @@ class PortalRequestContext:
 
     def build_query_string_with(self, **changes: str | None) -> str:
         """Return this page's query string with some parameters changed. A value of None removes the parameter."""
-        url = self.request.url.remove_query_params(["done", "after", *changes])
-        return url.include_query_params(**{name: value for name, value in changes.items() if value}).query
+        dropped = {"done", "after", *changes}
+        kept = [(name, value) for name, value in self.request.query_params.multi_items() if name not in dropped]
+        return urlencode(kept + [(name, value) for name, value in changes.items() if value])
 
     async def read_form(self) -> dict[str, str]:
         """Return the values of the submitted form, by field name."""

@@ -318,7 +318,9 @@ async def test_sitting_tasks_are_merged_by_deadline_and_a_contract_is_listed_onc
     api, _ = stub_api(
         work=queue_page(contract, task_row("a", due=day[12]) | TASK_DEFAULTS), waiting=waiting, sittings={"items": []}
     )
-    text = (await portal_browser(api, session=fake_token()).get("/", headers={"Accept-Language": "ru"})).text
+    text = (
+        await portal_browser(api, session=fake_token(role="chair")).get("/", headers={"Accept-Language": "ru"})
+    ).text
     assert text.index("/cases/c") < text.index(f"/sittings/{CASE_ID}") < text.index("/cases/a")
     assert text.count("data-kind") == 3
     assert 'Все <b class="num">3</b>' in text

@@ -17,9 +17,9 @@ from starlette.responses import Response, StreamingResponse
 
 from services.portal.api_client import INTAKE_API_PATH, ApiError, none_if_forbidden_or_not_found
 from services.portal.downloads import DOWNLOAD_TIMEOUT_SECONDS
+from services.portal.templating import TEMPLATES
 from services.portal.visit import (
     FILE_RESPONSE_HEADERS,
-    TEMPLATES,
     PageRoute,
     PortalRequestContext,
 )

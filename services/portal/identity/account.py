@@ -1,5 +1,6 @@
 """The account page, where users change their e-mail address and password and end their sessions."""
 
+import asyncio
 from collections.abc import Awaitable, Callable, Mapping
 from typing import Any
 
@@ -33,9 +34,11 @@ async def _render_account(
     visit: PortalRequestContext, problem: ApiError | None = None, form: FormValues | None = None
 ) -> Response:
     """Render the account page. `form` holds rejected input, to fill the form in again."""
-    me = await visit.api.get(MY_ACCOUNT_PATH)
-    sessions = await visit.api.get(f"{INTAKE_API_PATH}/sessions")
-    security = await fetch_login_limits_and_account_notices(visit)
+    me, sessions, security = await asyncio.gather(
+        visit.api.get(MY_ACCOUNT_PATH),
+        visit.api.get(f"{INTAKE_API_PATH}/sessions"),
+        fetch_login_limits_and_account_notices(visit),
+    )
     details = visit.describe_error(problem) if problem else None
     return visit.render_page(
         "identity/account.html",

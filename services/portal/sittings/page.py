@@ -68,8 +68,7 @@ async def render_sitting(
         "sitting_url": f"/sittings/{sitting_id}",
         "items": items,
         "now": current_item,
-        "conclusions": await _fetch_expert_conclusions(visit, path, current_item),
-        "refused": {row["application"]: row for row in await _fetch_refused_agenda_items(visit, path, sitting)},
+        **await _fetch_item_details(visit, path, sitting, current_item),
         "commands": [c for c in commands if c is not vote and c not in barred],
         "barred": barred,
         "vote": vote,
@@ -87,6 +86,13 @@ async def _fetch_sitting_with_voting_results(visit: PortalRequestContext, path: 
     is_secretary = "secretary" in visit.roles
     table = await none_if_forbidden_or_not_found(visit.api.get(f"{path}/results")) if is_secretary else None
     return table or {"sitting": await visit.api.get(path)}
+
+
+async def _fetch_item_details(visit: PortalRequestContext, path: str, sitting: Json, current_item: Json | None) -> Json:
+    conclusions, refused = await asyncio.gather(
+        _fetch_expert_conclusions(visit, path, current_item), _fetch_refused_agenda_items(visit, path, sitting)
+    )
+    return {"conclusions": conclusions, "refused": {row["application"]: row for row in refused}}
 
 
 async def _fetch_refused_agenda_items(visit: PortalRequestContext, path: str, sitting: Json) -> Any:

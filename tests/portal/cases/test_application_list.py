@@ -3,7 +3,8 @@
 import pytest
 
 from services.portal.formatting import PageFormatter
-from services.portal.visit import TEMPLATES, TRANSLATIONS
+from services.portal.templating import TEMPLATES
+from services.portal.visit import TRANSLATIONS
 
 LISTED = {
     "id": "1",

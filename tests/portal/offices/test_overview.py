@@ -21,14 +21,14 @@ def make_period(first: str, last: str) -> Period:
     return Period(date.fromisoformat(first), date.fromisoformat(last))
 
 
-def make_token(role: str, office: str) -> str:
-    claims = {"sub": "a1", "exp": 2**40, "grants": [{"role": role, "provider": office}]}
+def make_token(roles: str, office: str) -> str:
+    claims = {"sub": "a1", "exp": 2**40, "grants": [{"role": role, "provider": office} for role in roles.split()]}
     return f"x.{base64.urlsafe_b64encode(json.dumps(claims).encode()).decode().rstrip('=')}.x"
 
 
 def open_portal(role: str = "head", office: str = "abai", **responses):
     report = JSONResponse(EMPTY_REPORT, headers={"Reglament-Now": "2016-01-31T20:00:00+00:00"})
-    browser = portal_browser(stub_api(report=report, **responses)[0], session=make_token(role, office))
+    browser = portal_browser(stub_api(report=report, counts=COUNTS, **responses)[0], session=make_token(role, office))
     browser.headers["Accept-Language"] = "en"
     return browser
 
@@ -97,7 +97,7 @@ async def test_only_the_head_of_an_office_above_a_settlement_starts_at_the_overv
 
 
 async def test_overview_opens_on_the_local_month_while_other_services_are_down():
-    page = (await open_portal(work=503, waiting=503, payments=503).get("/")).text
+    page = (await open_portal("head chair", work=503, waiting=503, payments=503).get("/")).text
     assert "February 2016: applications received" in page
     assert page.count('href="/work"') == 2
 
@@ -115,7 +115,7 @@ async def test_budget_shows_what_the_supported_cases_would_leave():
     report = JSONResponse(
         EMPTY_REPORT | {"by_provider": [line]}, headers={"Reglament-Now": "2016-01-13T05:00:00+00:00"}
     )
-    api, _ = stub_api(report=report, payments=[payer], abai=payer | {"budgets": budgets})
+    api, _ = stub_api(report=report, counts=COUNTS, payments=[payer], abai=payer | {"budgets": budgets})
     page = (await portal_browser(api, session=make_token("head", "abai")).get("/?lang=en")).text
     assert 'Short by</dt>\n<dd class="late">150\u00a0₸' in page
     assert "Waiting for confirmation: 2" in page
@@ -124,5 +124,5 @@ async def test_budget_shows_what_the_supported_cases_would_leave():
 async def test_tasks_due_today_include_those_at_sittings():
     deadlines = ("2016-01-29T18:30:00+06:00", "2016-02-01T18:30:00+06:00", "2016-02-02T18:30:00+06:00", None)
     waiting = {"items": [{"sitting": "s", "due": due} for due in deadlines]}
-    browser = open_portal(work={"counts": {"all": 9, "today": 2}}, waiting=waiting)
+    browser = open_portal("head chair", work={"counts": {"all": 9, "today": 2}}, waiting=waiting)
     assert "3 are due today" in (await browser.get("/")).text

@@ -22,6 +22,7 @@ from services.portal.outages import none_if_service_down
 from services.portal.payments.budgets import BUDGETS_API_PATH
 from services.portal.payments.pages import PAYMENTS_PATH
 from services.portal.regulations.diagrams.load import fetch_public_service_workload
+from services.portal.role_reads import CONFIRMING_ROLES, SITTING_PARTICIPANT_ROLES, fetch_if_role_allows
 from services.portal.visit import PageRoute, PortalRequestContext
 
 CASE_STATISTICS_REPORT_API_PATH = f"{INTAKE_API_PATH}/register/report"
@@ -31,12 +32,16 @@ REPORT_FILTER_NAMES = ("from", "to", "by", "provider")
 async def overview_page(visit: PortalRequestContext) -> Response:
     query = visit.request.query_params
     scope = {"provider": query["provider"]} if query.get("provider") else {}
-    running, unanswered, payers, switched_off = await asyncio.gather(
+    running, unanswered, payers, own_work, grant_budgets, switched_off = await asyncio.gather(
         visit.api.get(CASE_STATISTICS_REPORT_API_PATH, **scope, outcome="running"),
-        visit.api.get(CASE_STATISTICS_REPORT_API_PATH, **scope, unanswered="true"),
+        visit.api.get(f"{INTAKE_API_PATH}/register/counts", **scope, unanswered="true"),
         _fetch_if_available(visit, PAYMENTS_PATH),
+        _count_users_own_tasks(visit),
+        _fetch_grant_budgets(visit, scope),
         fetch_recently_switched_off_policies(visit),
     )
+    if own_work and ("head" in visit.roles or "executor" in visit.roles):
+        own_work["confirmations"] += sum(payer["unconfirmed"] for payer in payers or ())
     today = datetime.fromisoformat(visit.api.now or "").astimezone(DEFAULT_TIME_ZONE).date()
     try:
         period, is_period_invalid = parse_period(query, today), False
@@ -44,15 +49,13 @@ async def overview_page(visit: PortalRequestContext) -> Response:
         period, is_period_invalid = Period.around(today, 1), True
     by = "ended" if query.get("by") == "ended" else "received"
     budget_holders = [p["provider"] for p in payers or () if p["provider"] == scope.get("provider", p["provider"])]
-    received, ended, own_work, budgets, grant_budgets = await asyncio.gather(
+    received, ended, budgets = await asyncio.gather(
         visit.api.get(CASE_STATISTICS_REPORT_API_PATH, **scope, **period.filters),
         visit.api.get(CASE_STATISTICS_REPORT_API_PATH, **scope, **period.filters, by="ended"),
-        _count_users_own_tasks(visit, payers or []),
         asyncio.gather(*(_fetch_budget(visit, provider, today, running) for provider in budget_holders)),
-        _fetch_grant_budgets(visit, scope),
     )
     report = ended if by == "ended" else received
-    urgent = {"running": running, "unanswered": unanswered["totals"]["all"], "own_work": own_work}
+    urgent = {"running": running, "unanswered": unanswered["all"], "own_work": own_work}
     return visit.render_page(
         "offices/overview/overview.html",
         422 if is_period_invalid else 200,
@@ -77,23 +80,22 @@ async def _fetch_if_available(visit: PortalRequestContext, path: str, **params: 
     return await none_if_service_down(none_if_forbidden_or_not_found(visit.api.get(path, **params)))
 
 
-async def _count_users_own_tasks(visit: PortalRequestContext, payers: list[dict[str, Any]]) -> dict[str, Any] | None:
-    """Count the user's open tasks, tasks due today and pending confirmations. Return None if the user has no work queue."""
+async def _count_users_own_tasks(visit: PortalRequestContext) -> dict[str, Any] | None:
+    """Count the user's open tasks, tasks due today and requests to confirm. Return None if the user has no work queue."""
     if not visit.has_work_queue:
         return None
     queue, waiting, requests = await asyncio.gather(
         _fetch_if_available(visit, "/api/notification/v1/work", limit=1),
-        _fetch_if_available(visit, "/api/commission/v1/waiting"),
-        _fetch_if_available(visit, f"{INTAKE_API_PATH}/counter-requests"),
+        none_if_service_down(fetch_if_role_allows(visit, SITTING_PARTICIPANT_ROLES, "/api/commission/v1/waiting")),
+        none_if_service_down(fetch_if_role_allows(visit, CONFIRMING_ROLES, f"{INTAKE_API_PATH}/counter-requests")),
     )
     at_sittings = [task for task in (waiting or {"items": []})["items"] if task["sitting"]]
     formatter = PageFormatter(visit.language, visit.api.now, {})
     urgencies = [formatter.get_deadline_urgency(formatter.earliest_deadline(task)) for task in at_sittings]
-    may_confirm_payments = "head" in visit.roles or "executor" in visit.roles
     return {
         "tasks": queue["counts"]["all"] + len(at_sittings) if queue else None,
         "today": queue["counts"]["today"] + urgencies.count("soon") if queue else 0,
-        "confirmations": len(requests or ()) + sum(payer["unconfirmed"] for payer in payers if may_confirm_payments),
+        "confirmations": len(requests or ()),
     }
 
 

@@ -8,7 +8,8 @@ from functools import lru_cache
 from markupsafe import Markup
 
 from services.portal.regulations.diagrams.pictures import LAYOUTS, Picture, build_diagram_image_urls
-from services.portal.visit import TEMPLATES, TRANSLATIONS, PortalRequestContext
+from services.portal.templating import TEMPLATES
+from services.portal.visit import TRANSLATIONS, PortalRequestContext
 from shared.diagrams.legend import build_legend_of_step_states, build_symbol_legend
 from shared.diagrams.marks import Mark, Marks
 from shared.diagrams.model import Diagram
