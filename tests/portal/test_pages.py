@@ -319,7 +319,7 @@ async def test_sitting_tasks_are_merged_by_deadline_and_a_contract_is_listed_onc
         work=queue_page(contract, task_row("a", due=day[12]) | TASK_DEFAULTS), waiting=waiting, sittings={"items": []}
     )
     text = (
-        await portal_browser(api, session=fake_token(role="chair")).get("/", headers={"Accept-Language": "ru"})
+        await portal_browser(api, session=fake_token(role="member")).get("/", headers={"Accept-Language": "ru"})
     ).text
     assert text.index("/cases/c") < text.index(f"/sittings/{CASE_ID}") < text.index("/cases/a")
     assert text.count("data-kind") == 3
