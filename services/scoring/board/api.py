@@ -20,4 +20,4 @@ router = APIRouter(prefix=API_PREFIX, tags=["evaluations"])
 async def get_board(request: Request, caller: CallerWithReadAccess, period: YearQuery = None) -> Board:
     """If `period` is absent or has no evaluations, the board shows the latest year that has some."""
     node = get_service_node(request)
-    return await read_board(node.store.pool, caller, period, await node.clock.now())
+    return await read_board(node.store.pool, caller, period, await node.read_clock())

@@ -86,7 +86,7 @@ async def list_printable_documents(
     language: RequestLanguage,
     scope: DocumentListScope = "printable",
 ) -> list[PrintableDocumentListItem]:
-    case, now = await load_case_without_access_check(request, application), await get_service_node(request).clock.now()
+    case, now = await load_case_without_access_check(request, application), await get_service_node(request).read_clock()
     await require_read_access(get_service_node(request).store, case, caller, now)
     links = _list_issued_document_links(case, language)
     links += list_preliminary_decision_links(
@@ -156,7 +156,7 @@ async def download_refusal_document(request: Request, application: UUID, caller:
 @router.get("/{application}/correspondence/paper", summary="The messages and objections to print", **PDF_ROUTE_OPTIONS)
 async def download_correspondence(request: Request, application: UUID, caller: CallerAllowedToReadCases) -> Response:
     case = await load_case_with_access_check(request, application, caller)
-    if not can_act_for_applicant(case, caller, await get_service_node(request).clock.now()):
+    if not can_act_for_applicant(case, caller, await get_service_node(request).read_clock()):
         require_may_read_case_part(caller, CasePart.CONVERSATION, CaseAccessScope.from_case(case))
     return await serve_pdf(request, build_correspondence_document(case, is_demo_installation(request)), None)
 

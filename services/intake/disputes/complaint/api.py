@@ -68,7 +68,7 @@ async def download_complaint_answer(
 async def _load_case_if_caller_may_read_complaints(request: Request, application: UUID, caller: Caller) -> Case:
     """Load the case if the caller may read its complaints, and write an official's access to the access log."""
     case = await load_case_without_access_check(request, application)
-    if not can_act_for_applicant(case, caller, await get_service_node(request).clock.now()):
+    if not can_act_for_applicant(case, caller, await get_service_node(request).read_clock()):
         require_may_read_case_part(caller, CasePart.CONVERSATION, CaseAccessScope.from_case(case))
         await log_data_access(request, caller, [application])
     return case
