@@ -26,6 +26,15 @@ async def scratch_database(postgres: EmbeddedPostgres) -> ScratchDatabase:
     return await create_scratch_database(postgres)
 
 
+async def test_built_in_types_are_looked_up_by_one_connection_only(scratch_database: ScratchDatabase) -> None:
+    for _ in range(2):
+        connection = await connections.connect(scratch_database.dsn)
+        assert await connection.fetchval("select $1::int2[]", [1]) == [1]
+        statements = await connection.fetch("select statement from pg_prepared_statements")
+        await connection.close()
+    assert not any("typeinfo_tree" in row["statement"] for row in statements)
+
+
 async def test_session_timeouts_override_the_servers_settings(scratch_database: ScratchDatabase) -> None:
     admin = await asyncpg.connect(scratch_database.postgres.build_database_dsn("postgres"))
     name = get_database_name(scratch_database.name)

@@ -3,7 +3,7 @@
 import asyncio
 import fcntl
 import termios
-from collections.abc import Callable, Coroutine
+from collections.abc import Callable, Collection, Coroutine
 from contextlib import suppress
 from datetime import datetime
 from functools import wraps
@@ -17,6 +17,10 @@ CONNECTION_ERRORS = (OSError, asyncpg.PostgresError, asyncpg.InterfaceError, asy
 """What a request can raise when its connection or the server is gone."""
 PING_SQL = "select 'ping'"
 IDENTIFY_SESSION_SQL = "select pid, backend_start from pg_stat_get_activity(pg_backend_pid())"
+FIRST_CUSTOM_TYPE_OID = 10_000
+"""Types with a lower id are built in, and the same in every database."""
+
+_built_in_types_by_oids = dict[frozenset[int], Any]()
 
 
 class ServerSession(NamedTuple):
@@ -117,6 +121,18 @@ class WatchedConnection(asyncpg.Connection):
             self.abandon()
         else:
             super().terminate()
+
+    async def _introspect_types(self, typeoids: Collection[int], timeout: float | None) -> Any:  # noqa: ASYNC109 - asyncpg's signature
+        """Look up built-in types, such as `uuid[]`, once per process. asyncpg would ask on every connection.
+
+        That query takes longer than connecting, and leaves 2 MB of catalogue in the server's session.
+        """
+        look_up = super()._introspect_types  # type: ignore[misc]
+        if max(typeoids) >= FIRST_CUSTOM_TYPE_OID:
+            return await look_up(typeoids, timeout)
+        if (oids := frozenset(typeoids)) not in _built_in_types_by_oids:
+            _built_in_types_by_oids[oids] = await look_up(typeoids, timeout)
+        return _built_in_types_by_oids[oids]
 
     async def identify_server_session(self) -> None:
         """Ask the server which session belongs to this connection. Close the connection if that fails."""
