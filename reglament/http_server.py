@@ -4,11 +4,36 @@ import asyncio
 import socket
 import ssl
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
+from types import FrameType
 
 import uvicorn
 
 from shared.web.security_headers import SecurityHeadersMiddleware
+
+DATE_HEADER_REFRESH_SECONDS = 1.0
+
+
+class _QuietServer(uvicorn.Server):
+    """A server that wakes only to refresh its `Date` header. Uvicorn's own checks ten times a second whether to stop."""
+
+    def __init__(self, config: uvicorn.Config) -> None:
+        super().__init__(config)
+        self._loop, self._stop_requested = asyncio.get_running_loop(), asyncio.Event()
+
+    async def main_loop(self) -> None:
+        while not await self.on_tick(0):
+            with suppress(TimeoutError):
+                async with asyncio.timeout(DATE_HEADER_REFRESH_SECONDS):
+                    await self._stop_requested.wait()
+
+    def handle_exit(self, sig: int, frame: FrameType | None) -> None:
+        super().handle_exit(sig, frame)
+        self._loop.call_soon_threadsafe(self.stop)
+
+    def stop(self) -> None:
+        self.should_exit = True
+        self._stop_requested.set()
 
 
 def bind_socket(host: str, port: int) -> socket.socket:
@@ -47,12 +72,12 @@ async def serve_app(
         backlog=4096,
         ssl_context_factory=(lambda *_: tls) if tls else None,
     )
-    server = uvicorn.Server(config)
+    server = _QuietServer(config)
     serving = asyncio.ensure_future(server.serve(sockets=[listener]))
     while not server.started and not serving.done():  # noqa: ASYNC110 - Uvicorn offers only this flag
         await asyncio.sleep(0.01)
     try:
         yield serving
     finally:
-        server.should_exit = True
+        server.stop()
         await serving

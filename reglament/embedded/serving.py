@@ -33,7 +33,7 @@ from shared.transport.cluster import KafkaCluster
 from shared.web.connection_capacity import raise_open_file_limit
 
 RunMode = Literal["embedded", "kafka"]
-SERVER_CHECK_INTERVAL_SECONDS = 0.2
+SERVER_CHECK_INTERVAL_SECONDS = 1.0
 FAILED_RESTART_DELAY_SECONDS = 3.0
 TaskToRunWhileServing = Callable[[str], Awaitable[None]]
 """Function that runs while the installation serves at the given URL. The installation stops when it returns."""

@@ -40,7 +40,12 @@ from reglament.stack.control import (
 from reglament.stack.secret_files import write_secrets
 from reglament.stack.servers import LocalServers
 from reglament.stack.spawning import preload_service_code
-from reglament.stack.supervisor import SUPERVISOR_LOOP_INTERVAL_SECONDS, UPSTREAM_URL_FILES_FOLDER, Supervisor
+from reglament.stack.supervisor import (
+    IDLE_LOOP_INTERVAL_SECONDS,
+    SUPERVISOR_LOOP_INTERVAL_SECONDS,
+    UPSTREAM_URL_FILES_FOLDER,
+    Supervisor,
+)
 from reglament.storage.home import InstallationHome, WrongInstallationKind
 from reglament.storage.home_folder import InstallationHomeUnusable
 from reglament.storage.log_files import LogRotator
@@ -193,7 +198,7 @@ def _run_supervisor_iteration(servers: LocalServers, supervisor: Supervisor) -> 
     HOME_DISK_MONITOR.alert_if_disk_state_changed()
     supervisor.run_iteration()
     servers.restart_dead_servers(time.monotonic())
-    time.sleep(SUPERVISOR_LOOP_INTERVAL_SECONDS)
+    time.sleep(IDLE_LOOP_INTERVAL_SECONDS if supervisor.is_ready else SUPERVISOR_LOOP_INTERVAL_SECONDS)
 
 
 def _choose_gateway_port() -> int:

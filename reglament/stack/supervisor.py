@@ -24,6 +24,8 @@ from shared.progress import track_progress
 from shared.telemetry.log import log
 
 SUPERVISOR_LOOP_INTERVAL_SECONDS = 0.05
+IDLE_LOOP_INTERVAL_SECONDS = 0.25
+"""The interval while every process is ready."""
 UPSTREAM_URL_FILES_FOLDER = "upstreams"
 PROMETHEUS_TARGETS_FILE = "prometheus-targets.json"
 """The processes' addresses, in the format of Prometheus's file-based service discovery."""
