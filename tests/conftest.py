@@ -14,7 +14,6 @@ from pathlib import Path
 from pkgutil import resolve_name
 from typing import Any
 
-import asyncpg
 import httpx
 import pytest
 import uvloop
@@ -36,7 +35,6 @@ from tests.support.warm_stores import WarmStores
 
 GC_THRESHOLD_OBJECTS = 100_000
 """Higher than the product's, because tests need no short pauses."""
-FIRST_CUSTOM_TYPE_OID = 10_000
 MAX_PAUSE_SECONDS = 5
 SHORT_TIMEOUTS = (
     "services.intake.agencies.feed.api.MAX_WAIT_SECONDS",
@@ -53,6 +51,8 @@ QUICK_KAFKA_INTERVALS = {
     "shared.transport.receiver.FETCH_MAX_WAIT_MS": 100,
     "shared.transport.receiver.RETRY_DELAY_SECONDS": 0.05,
     "shared.transport.relay.WATERMARK_INTERVAL_SECONDS": 0.2,
+    "shared.transport.relay.WATERMARK_RETRY_SECONDS": 0.2,
+    "shared.transport.watermark_tracker.WATERMARK_RETRY_SECONDS": 0.05,
     "shared.transport.stalled_consumer.CLUSTER_POLL_SECONDS": 0.1,
     "shared.transport.cluster.CLUSTER_POLL_SECONDS": 0.1,  # after the module that copies it when it is imported
 }
@@ -98,23 +98,6 @@ def _asyncio_loop_factory() -> Callable[[], asyncio.AbstractEventLoop]:
 
 
 @pytest.fixture(scope="session", autouse=True)
-def built_in_types_looked_up_once() -> Iterator[None]:
-    """Share what asyncpg learns about types such as `uuid[]`. Asking costs more than opening the connection."""
-    look_up, answers = asyncpg.Connection._introspect_types, {}
-
-    async def look_up_once(connection: asyncpg.Connection, oids: set[int], seconds: float | None) -> Any:
-        if max(oids) >= FIRST_CUSTOM_TYPE_OID:
-            return await look_up(connection, oids, seconds)
-        if (key := frozenset(oids)) not in answers:
-            answers[key] = await look_up(connection, oids, seconds)
-        return answers[key]
-
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(asyncpg.Connection, "_introspect_types", look_up_once)
-        yield
-
-
-@pytest.fixture(scope="session", autouse=True)
 def fast_password_hashing() -> Iterator[None]:
     """Make password hashing cheap. Only the password tests use the real, slow parameters."""
     with pytest.MonkeyPatch.context() as patch:
@@ -149,6 +132,14 @@ def timeouts_that_outlast_a_pause() -> Iterator[None]:
         for name in SHORT_TIMEOUTS:
             patch.setattr(name, resolve_name(name) + MAX_PAUSE_SECONDS)
         patch.setitem(DEFAULT_TIMEOUTS_SECONDS, "connect", DEFAULT_TIMEOUTS_SECONDS["connect"] + MAX_PAUSE_SECONDS)
+        yield
+
+
+@pytest.fixture(scope="session", autouse=True)
+def projections_without_pauses() -> Iterator[None]:
+    """Switch off the pauses between batches. A test is a steady load that waits for each batch, so it would gain nothing."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr("shared.kernel.subscriptions.pacing.MAX_PAUSE_SECONDS", 0)
         yield
 
 

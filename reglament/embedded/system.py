@@ -33,7 +33,8 @@ from shared.contracts.topics import READERS, SERVICES, topics_read_by
 from shared.eds.notary import SignatureVerifier
 from shared.kernel.node import ServiceNode
 from shared.transport.cluster import KafkaCluster, create_topics
-from shared.transport.copying import copy_delivery_watermarks_forever, copy_events_forever
+from shared.transport.copying import copy_events_forever
+from shared.transport.copying_watermarks import copy_watermarks_forever
 from shared.transport.dead_letters import DeadLetterCipher
 from shared.transport.receiver import run_kafka_event_receiver
 from shared.transport.relay import run_outbox_relay
@@ -45,6 +46,8 @@ EMBEDDED_POOL_SIZE = 5
 
 All services share one core here, so more connections would not make them faster.
 """
+POOL_SIZE_BY_SERVICE = {"expertise": 3}
+"""Expertise needs fewer, because it has no report or import that holds a connection for long."""
 
 
 @dataclass
@@ -93,7 +96,9 @@ class EmbeddedSystem:
 
     async def _build_service_node(self, service: str, clock: Clock) -> ServiceNode:
         store, vault = (
-            await stores.open_event_store(self.postgres, service, EMBEDDED_POOL_SIZE),
+            await stores.open_event_store(
+                self.postgres, service, POOL_SIZE_BY_SERVICE.get(service, EMBEDDED_POOL_SIZE)
+            ),
             await stores.open_encryption_key_vault(self.postgres, service),
         )
         self._close_callbacks += [store.close, vault.close]
@@ -109,9 +114,8 @@ class EmbeddedSystem:
             for source, reader in [(s, r) for s in SERVICES for r in READERS[s]]:
                 event_stores = self.nodes[source].store, self.nodes[reader].store
                 self.nodes[reader].loops[f"copy:{source}"] = partial(copy_events_forever, *event_stores, seal)
-                self.nodes[reader].loops[f"watermark:{source}"] = partial(
-                    copy_delivery_watermarks_forever, *event_stores
-                )
+            all_stores = {service: node.store for service, node in self.nodes.items()}
+            self.nodes["notification"].loops["watermarks"] = partial(copy_watermarks_forever, all_stores)
             return
         try:
             await create_topics(self.cluster)

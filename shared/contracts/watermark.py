@@ -6,11 +6,13 @@ A watermark is not an event. A consumer can conclude that an event did not happe
 from shared.contracts.common import Contract, Instant
 from shared.contracts.topics import SERVICES, topics_of, topics_read_by
 
+WATERMARK_INTERVAL_SECONDS = 5.0
+
 
 class Watermark(Contract):
     """States that the service has published all integration events that it recorded up to the time `until`.
 
-    Each service sends a watermark every second, on a topic of its own.
+    Each service sends a watermark every few seconds, on a topic of its own.
     """
 
     until: Instant

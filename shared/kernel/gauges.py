@@ -3,7 +3,6 @@
 Cheap queries run every few seconds in the background, never during a scrape.
 """
 
-import asyncio
 from collections.abc import Awaitable, Callable, Iterable
 from dataclasses import dataclass
 from time import monotonic
@@ -11,19 +10,21 @@ from time import monotonic
 from shared.kernel.runtime.cancellation import raise_if_cancelled
 from shared.kernel.store import restore_guard
 from shared.kernel.store.event_store import START_POSITION, EventStore
+from shared.kernel.subscriptions.notify import sleep_longer_while_idle
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, find_checkpoint
 from shared.telemetry import metrics
 
 GAUGE_REFRESH_INTERVAL_SECONDS = 5.0
+IDLE_GAUGE_REFRESH_INTERVAL_SECONDS = 20.0
+"""The interval while the service commits nothing."""
 SELECT_SUBSCRIPTION_LAG_SQL = (
     "select count(*) as facts, extract(epoch from now() - min(at))::float8 as seconds from ("
     "select at from events where (tx, position) > ($1, $2) and %s order by tx, position limit 10000) later"
 )
 COUNT_HELD_BACK_EVENTS_SQL = (
-    "select count(*) filter (where error is not null) as parked,"
-    " count(*) filter (where awaits <> '{}') as waiting from held"
+    "select count(*) filter (where error is not null) as parked, count(*) filter (where awaits <> '{}') as waiting,"
+    f" (select count(*) from parked_records) as records, ({restore_guard.COUNT_MISSING_EVENTS_SQL}) as missing from held"
 )
-COUNT_DEAD_LETTER_RECORDS_SQL = "select count(*) from parked_records"
 SELECT_SOURCE_SERVICE_LAG_SQL = "select source, extract(epoch from now() - at)::float8 as seconds from watermarks"
 SELECT_OLDEST_TRANSACTION_SQL = (
     "select pg_snapshot_xmin(now) as oldest, pg_snapshot_xmin(now) < pg_snapshot_xmax(now) as open"
@@ -72,17 +73,15 @@ async def refresh_gauges_forever(store: EventStore, extra_updaters: Iterable[Gau
             metrics.mark_gauges_refreshed(store.service)
         except TRANSIENT_ERRORS:
             raise_if_cancelled()
-        await asyncio.sleep(GAUGE_REFRESH_INTERVAL_SECONDS)
+        await sleep_longer_while_idle(store, GAUGE_REFRESH_INTERVAL_SECONDS, IDLE_GAUGE_REFRESH_INTERVAL_SECONDS)
 
 
 async def _update_gauges_of_held_back_events(store: EventStore) -> None:
     [counts] = await store.pool.fetch(COUNT_HELD_BACK_EVENTS_SQL)
     metrics.DEAD_LETTER_EVENTS.labels(store.service).set(counts["parked"])
     metrics.DEFERRED_EVENTS.labels(store.service).set(counts["waiting"])
-    metrics.DEAD_LETTER_RECORDS.labels(store.service).set(await store.pool.fetchval(COUNT_DEAD_LETTER_RECORDS_SQL))
-    metrics.EVENTS_LOST_BY_RESTORE_GAUGE.labels(store.service).set(
-        await store.pool.fetchval(restore_guard.COUNT_MISSING_EVENTS_SQL)
-    )
+    metrics.DEAD_LETTER_RECORDS.labels(store.service).set(counts["records"])
+    metrics.EVENTS_LOST_BY_RESTORE_GAUGE.labels(store.service).set(counts["missing"])
 
 
 async def _update_lag_gauge_per_source_service(store: EventStore) -> None:

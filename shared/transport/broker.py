@@ -44,7 +44,7 @@ def create_publishing_broker(cluster: KafkaCluster) -> KafkaBroker:
         max_batch_size=MAX_BATCH_BYTES,
         retry_backoff_ms=50,
         request_timeout_ms=5000,
-        metadata_max_age_ms=5000,
+        metadata_max_age_ms=30_000,  # an error refreshes the metadata at once
         id_generator=lambda: "",  # without an id, FastStream adds no `correlation_id` header
         logger=None,
     )

@@ -36,7 +36,7 @@ RETRY_DELAY_SECONDS = 0.3
 FETCH_MAX_WAIT_MS = 1500
 """How long Kafka holds a fetch request open when it has no records.
 
-Services send a progress timestamp (watermark) every second, so a record normally arrives before this time is up.
+After a rebalance or a seek, the next fetch may have to wait this long for the previous one.
 """
 
 

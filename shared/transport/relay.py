@@ -9,11 +9,11 @@ from aiokafka.structs import RecordMetadata
 from faststream.kafka import KafkaBroker, KafkaPublishMessage
 from opentelemetry.trace import INVALID_SPAN, Span
 
-from shared.contracts.watermark import Watermark, watermark_topic
+from shared.contracts.watermark import WATERMARK_INTERVAL_SECONDS, Watermark, watermark_topic
 from shared.kernel.runtime import failpoints
 from shared.kernel.runtime.cancellation import raise_if_cancelled, run_until_first_coroutine_ends
 from shared.kernel.store.event_store import OWN_INTEGRATION_EVENTS_FILTER, EventRow, EventStore
-from shared.kernel.subscriptions.subscription import run_subscription
+from shared.kernel.subscriptions.subscription import find_checkpoint, run_subscription
 from shared.telemetry.log import log_failure
 from shared.telemetry.metrics import BACKGROUND_LOOP_FAILURES_COUNTER
 from shared.telemetry.spans import trace_events
@@ -21,7 +21,7 @@ from shared.telemetry.tracing import format_traceparent
 from shared.transport.broker import create_publishing_broker, ignore_future_error, wait_for_acknowledgements
 from shared.transport.cluster import KafkaCluster, cluster_id, wait_until_kafka_cluster_id_changes
 from shared.transport.tracing import build_kafka_offset_span_attributes, describe_kafka_producer_span
-from shared.transport.watermark import WATERMARK_INTERVAL_SECONDS, compute_event_delivery_watermark
+from shared.transport.watermark import WATERMARK_RETRY_SECONDS, read_watermark_candidate
 from shared.transport.wire import encode_event
 
 ACK_TIMEOUT_SECONDS = 20.0
@@ -100,23 +100,38 @@ async def _send_event_to_kafka(
 
 
 async def _publish_watermarks(store: EventStore, checkpoint_name: str, broker: KafkaBroker, prefix: str) -> None:
-    """Publish a watermark every second: the time up to which all events were sent and acknowledged.
+    """Publish a watermark every few seconds: the time up to which all events were sent and acknowledged.
 
-    All services publish at the start of a second, so a consumer of several sources is woken only once.
+    All services publish at the same instants, so a consumer of several sources is woken only once.
     """
+    is_published = False
     while True:
-        await asyncio.sleep(WATERMARK_INTERVAL_SECONDS - time.time() % WATERMARK_INTERVAL_SECONDS)
+        interval = WATERMARK_INTERVAL_SECONDS if is_published else WATERMARK_RETRY_SECONDS
+        await asyncio.sleep(interval - time.time() % interval)
         try:
-            if until := await compute_event_delivery_watermark(store, store, checkpoint_name):
-                payload = Watermark(until=until).model_dump_json().encode()
-                # A watermark has no headers. `publish` would add an empty `content-type`; `publish_batch` adds nothing.
-                sending = await broker.publish_batch(
-                    KafkaPublishMessage(payload, key=store.service.encode()),
-                    topic=prefix + watermark_topic(store.service),
-                    partition=0,
-                    no_confirm=True,
-                )
-                sending.add_done_callback(ignore_future_error)
-        except Exception as error:  # the next watermark follows in a second
+            is_published = await _publish_watermark_if_reached(store, checkpoint_name, broker, prefix)
+        except Exception as error:
             raise_if_cancelled()
+            is_published = False
             log_failure("watermark-failed", error, service=store.service)
+
+
+async def _publish_watermark_if_reached(
+    store: EventStore, checkpoint_name: str, broker: KafkaBroker, prefix: str
+) -> bool:
+    """Return whether a watermark was sent, and acknowledged in time."""
+    until, head = await read_watermark_candidate(store)
+    checkpoint = await find_checkpoint(store, checkpoint_name)
+    if checkpoint is None or checkpoint < head:
+        store.wake_waiting_readers()  # the notification may have been lost, and an idle subscription polls rarely
+        return False
+    # A watermark has no headers. `publish` would add an empty `content-type`; `publish_batch` adds nothing.
+    sending = await broker.publish_batch(
+        KafkaPublishMessage(Watermark(until=until).model_dump_json().encode(), key=store.service.encode()),
+        topic=prefix + watermark_topic(store.service),
+        partition=0,
+        no_confirm=True,
+    )
+    sending.add_done_callback(ignore_future_error)
+    await asyncio.wait([sending], timeout=WATERMARK_RETRY_SECONDS)
+    return bool(sending.done() and not sending.cancelled() and sending.exception() is None)

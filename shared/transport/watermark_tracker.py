@@ -15,7 +15,7 @@ from shared.contracts.topics import topics_read_by
 from shared.kernel.runtime.cancellation import raise_if_cancelled
 from shared.telemetry.log import log_failure
 from shared.transport.offsets import ConsumerOffsets
-from shared.transport.watermark import save_event_delivery_watermarks
+from shared.transport.watermark import WATERMARK_RETRY_SECONDS, save_event_delivery_watermarks
 
 WATERMARK_BATCHING_DELAY_SECONDS = 0.05
 """How long to collect watermarks (progress timestamps from other services) before processing them.
@@ -59,9 +59,11 @@ class WatermarkTracker:
             try:
                 await self._fetch_end_offsets(consumer)
                 await self._save_watermarks_of_consumed_events()
-            except Exception as error:  # the next watermark arrives in a second
+            except Exception as error:
                 raise_if_cancelled()
                 log_failure("watermark-failed", error, service=self.offsets.store.service)
+                await asyncio.sleep(WATERMARK_RETRY_SECONDS)
+                self.batch_stored.set()
 
     async def _fetch_end_offsets(self, consumer: AIOKafkaConsumer) -> None:
         found = {

@@ -30,7 +30,8 @@ from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.store.vault import KeyVault
 from shared.procedure.editions import load_all_editions
-from shared.transport.copying import copy_delivery_watermarks_forever, copy_events_forever
+from shared.transport.copying import copy_events_forever
+from shared.transport.copying_watermarks import copy_watermarks_forever
 from shared.transport.dead_letters import DeadLetterCipher
 
 PROCEDURE = "karaganda-2019/new-business-ideas"
@@ -142,7 +143,8 @@ def _add_copy_loops(nodes: dict[str, ServiceNode], seal: DeadLetterCipher) -> No
     for source, reader in [(s, r) for s in SERVICES for r in READERS[s]]:
         logs = nodes[source].store, nodes[reader].store
         nodes[reader].loops[f"copy:{source}"] = partial(copy_events_forever, *logs, seal)
-        nodes[reader].loops[f"watermark:{source}"] = partial(copy_delivery_watermarks_forever, *logs)
+    stores = {service: node.store for service, node in nodes.items()}
+    nodes["notification"].loops["watermarks"] = partial(copy_watermarks_forever, stores)
 
 
 async def _reject_unknown_path(*_: object) -> None:

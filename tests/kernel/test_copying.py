@@ -9,9 +9,11 @@ from uuid import uuid4
 import asyncpg
 import pytest
 
-from shared.kernel.store.event_store import EventRow, EventStore, NewEventRow
+from shared.kernel.store.event_store import START_POSITION, EventRow, EventStore, NewEventRow
 from shared.kernel.store.vault import KeyVault
+from shared.kernel.subscriptions.subscription import get_or_create_checkpoint
 from shared.transport.copying import build_event_copy, copy_events_forever
+from shared.transport.copying_watermarks import copy_watermarks
 from shared.transport.dead_letters import DeadLetterCipher, list_dead_letters
 from shared.transport.inbox_insert import (
     INSERT_EVENT_COPIES_SQL,
@@ -105,6 +107,23 @@ class TestCopyingBetweenStores:
             await eventually(lambda: has_event_count(other_connection, 2))
         assert [r.stream for r in await read_all_events(other_connection)] == ["archive:abai", "archive:auezov"]
         assert [p.location.cluster for p in await list_dead_letters(other_connection)] == ["log:archive"]
+
+
+async def test_watermark_is_saved_only_after_the_events_are_copied(
+    store: EventStore, other_connection: EventStore, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("shared.transport.copying_watermarks.READERS", {"archive": ("library",), "library": ()})
+    stores, select_sources = {"archive": store, "library": other_connection}, "select array_agg(source) from watermarks"
+    await get_or_create_checkpoint(other_connection, "copy:archive")
+    await append_rows(store, build_row("archive:abai", 1, "abai"))
+    await eventually(lambda: store.read_events_after_position(START_POSITION))
+    store.own_event_wakeups.add(copying_wakeup := asyncio.Event())
+    assert not await copy_watermarks(stores)
+    assert copying_wakeup.is_set()
+    assert await other_connection.pool.fetchval(select_sources) is None
+    async with run_in_background(copy_events_forever(store, other_connection, CIPHER)):
+        await eventually(lambda: copy_watermarks(stores))
+    assert await other_connection.pool.fetchval(select_sources) == ["archive"]
 
 
 class TestDivergedHistory:

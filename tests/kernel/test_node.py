@@ -20,6 +20,7 @@ from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, ExistingEventsNotR
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import (
     ALL_EVENTS_FILTER,
+    POLL_EVENTS_SQL,
     START_POSITION,
     EventAppendBatch,
     EventRow,
@@ -31,7 +32,7 @@ from shared.kernel.store.restore_guard import IncompleteRestoreGuard, RestoredBe
 from shared.kernel.store.vault import KeyVault
 from shared.kernel.subscriptions import held_events
 from shared.kernel.subscriptions.held_events import EventHoldBackRequest
-from shared.kernel.subscriptions.subscription import POLL_EVENTS_SQL, EventDependencyMissing
+from shared.kernel.subscriptions.subscription import EventDependencyMissing
 from shared.refusal import DatabaseUnavailable, IdempotencyKeyReused, NotFound, ProcedureStepNotOpenYet
 from tests.kernel.loan_projection import LOANS
 from tests.kernel.samples import (

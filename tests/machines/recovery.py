@@ -29,7 +29,7 @@ SELECT_LAST_EVENT_SQL = (
 COUNT_SESSIONS_SQL = "select count(*) from pg_stat_activity where host(client_addr) = any($1::text[])"
 
 Watermarks = dict[tuple[str, str], datetime]
-"""The stored watermarks, by source and reader. One moves every second while its whole path works."""
+"""The stored watermarks, by source and reader. One moves every few seconds while its whole path works."""
 
 
 class TrackingTransport(RetryingTransport):

@@ -1,6 +1,5 @@
-"""The escalation loop: every second it escalates overdue actions, unless events from another service are delayed."""
+"""The escalation loop: it escalates overdue actions, unless events from another service are delayed."""
 
-import asyncio
 from collections.abc import Sequence
 from datetime import UTC, datetime, timedelta
 
@@ -18,12 +17,15 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.kernel.store.event_store import OWN_INTEGRATION_EVENTS_FILTER, START_POSITION, Conflict, EventStorePosition
+from shared.kernel.subscriptions.notify import sleep_longer_while_idle
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, find_checkpoint
 from shared.telemetry.log import log_failure
 from shared.telemetry.metrics import OVERDUE_STEPS
 from shared.telemetry.spans import start_span
 
 POLL_SECONDS = 1.0
+IDLE_POLL_SECONDS = 5.0
+"""The interval while no event is stored. A demo does not slow down, because its clock can jump."""
 COUNT_UP_TO_DATE_SERVICES_SQL = "select count(*) from watermarks where source = any($1::text[]) and at > $2"
 
 
@@ -40,7 +42,9 @@ async def run_escalation_loop(node: ServiceNode) -> None:
                 if await escalate_overdue_actions(node)
                 else None
             )
-        await asyncio.sleep(POLL_SECONDS)
+        await sleep_longer_while_idle(
+            node.store, POLL_SECONDS, POLL_SECONDS if node.is_demonstration else IDLE_POLL_SECONDS
+        )
 
 
 async def _has_work_queue_projection_caught_up(node: ServiceNode, written_position: EventStorePosition) -> bool:

@@ -13,6 +13,7 @@ from pydantic import Field
 
 from shared.contracts.schema_names import published_as
 from shared.contracts.topics import READERS
+from shared.contracts.watermark import WATERMARK_INTERVAL_SECONDS
 from shared.kernel.checks.stream_gaps import find_stream_gaps
 from shared.kernel.store.event_store import INTEGRATION_EVENTS_FILTER, START_POSITION, EventStore
 from shared.kernel.store.restore_guard import COUNT_MISSING_EVENTS_SQL
@@ -94,11 +95,13 @@ async def _find_events_lost_by_restore(store: EventStore) -> list[EventProcessin
 
 
 async def _list_delivery_delays_by_source_service(store: EventStore) -> list[EventProcessingDelay]:
+    """Leave out a source whose watermark is only as old as the interval between two watermarks explains."""
     watermarks = {r["source"]: r["at"] for r in await store.pool.fetch(SELECT_SOURCE_SERVICE_WATERMARKS_SQL)}
+    limit = datetime.now(UTC) - EVENT_PROCESSING_DELAY_THRESHOLD - timedelta(seconds=WATERMARK_INTERVAL_SECONDS)
     return [
         EventProcessingDelay("source", source, None, watermarks.get(source))
         for source, readers in READERS.items()
-        if store.service in readers
+        if store.service in readers and (source not in watermarks or watermarks[source] < limit)
     ]
 
 

@@ -91,7 +91,7 @@ async def _build_and_swap_read_model(projector: Projector) -> int:
         await connection.execute(MOVE_HELD_BACK_EVENTS_TO_SUBSCRIPTION_SQL, name, shadow_table)
         await connection.execute(SAVE_PROJECTION_FINGERPRINT_SQL, name, projection.definition_fingerprint)
         await connection.execute(SET_CHECKPOINT_SQL, name, *head)
-    store.notify_commit(has_new_events=False)
+    store.notify_commit()  # the subscription must replay the events since `head`
     return count
 
 

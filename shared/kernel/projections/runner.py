@@ -26,6 +26,7 @@ from shared.kernel.runtime import failpoints
 from shared.kernel.store.event_store import PERSON_ERASED_NOTIFY_PAYLOAD, EventRow, EventStore
 from shared.kernel.subscriptions import held_events
 from shared.kernel.subscriptions.held_events import EventHoldBackRequest, HeldBackEvent
+from shared.kernel.subscriptions.pacing import BatchPacer
 from shared.kernel.subscriptions.reactions import EventHandlerRunner
 from shared.kernel.subscriptions.subscription import (
     CheckpointMovedByAnotherWorker,
@@ -38,12 +39,12 @@ from shared.telemetry.spans import EventSpanSpec, cache_application_numbers_from
 
 MOVE_CHECKPOINTS_SQL = """with ready as (
   select from cursors now join cursors seen on now.name = seen.name and now.xmin = seen.xmin
-  where now.name = any($1::text[]) and now.tx = $2 and now.position = $3 for update of now
+  where now.name = any((select $1::text[])::text[]) and now.tx = $2 and now.position = $3 for update of now
 ), moved as (
   update cursors set tx = $4, position = $5
-  where name = any($1::text[]) and (select count(*) from ready) = cardinality($1::text[]) returning true
+  where name = any((select $1::text[])::text[]) and (select count(*) = cardinality($1::text[]) from ready) returning true
 ), released as (
-  delete from held using unnest($6::text[], $7::text[]) folded(reader, subject)
+  delete from held using unnest((select $6::text[]), (select $7::text[])) folded(reader, subject)
   where (held.reader, held.subject) = (folded.reader, folded.subject) and exists(select from moved)
 )"""
 """SQL that moves the checkpoints of several subscriptions: either all of them or none.
@@ -52,9 +53,12 @@ More SQL is appended to write the read model rows. That part writes nothing if t
 
 Every writer of read model rows also updates the checkpoint's row, even if the position stays the same. This SQL
 compares that row's version (`xmin`) to detect a concurrent writer.
+
+The subselects hide the arrays' lengths from the planner, which would otherwise plan the statement every time.
 """
 REPLACE_READ_MODEL_ROWS_SQL = """, gone_{view} as (
-  delete from views.{view} where subject = any(${gone}::text[]) and exists(select from moved) returning true
+  delete from views.{view} where subject = any((select ${gone}::text[])::text[]) and exists(select from moved)
+  returning true
 ), come_{view} as (
   {insert} where exists(select from moved) and (select count(*) from gone_{view}) >= 0
 )"""
@@ -75,7 +79,9 @@ class _ReadModelChange:
     holds: list[EventHoldBackRequest]
 
 
-async def run_projections(projectors: Sequence[Projector], reactor: EventHandlerRunner | None = None) -> None:
+async def run_projections(
+    projectors: Sequence[Projector], reactor: EventHandlerRunner | None = None, pacer: BatchPacer | None = None
+) -> None:
     """Keep the read models up to date, and run the event handlers (reactions) after each batch of events.
 
     An error in any of them stops all. All projections must use the same event filter.
@@ -106,7 +112,8 @@ async def run_projections(projectors: Sequence[Projector], reactor: EventHandler
             store.notify_commit(has_new_events=False)
 
     names = [*by_name, *([reactor.name] if reactor else [])]
-    await run_subscriptions(store, names, process_batch, event_filter=projectors[0].projection.event_filter)
+    event_filter = projectors[0].projection.event_filter
+    await run_subscriptions(store, names, process_batch, event_filter=event_filter, pacer=pacer)
 
 
 async def _apply_batch_to_read_models(

@@ -43,6 +43,7 @@ class SequentialTables:
             await connection.execute(self.ddl)
             await connection.execute(DELETE_HELD_BACK_EVENTS_SQL, self.name)
             await connection.execute(SAVE_PROJECTION_FINGERPRINT_SQL, self.name, self.fingerprint)
+        store.notify_commit()
 
 
 class CheckpointWatcher:

@@ -20,6 +20,7 @@ from shared.kernel.postgres.connections import open_pool
 from shared.kernel.postgres.pool import DbPoolOrConnection
 from shared.kernel.runtime import failpoints
 from shared.kernel.store.append_sql import build_append_query
+from shared.kernel.store.awaited_versions import AwaitedVersion, find_reached_versions
 from shared.kernel.store.group_commit import GroupCommit
 from shared.kernel.store.prefetch import PrefetchHints
 from shared.kernel.store.read_batching import ReadBatcher
@@ -51,15 +52,34 @@ SELECT_HEAD_POSITION_SQL = (
     "select tx, position from events where tx < pg_snapshot_xmin(pg_current_snapshot()) and %s"
     " order by tx desc, position desc limit 1"
 )
+HAS_EVENTS_BEHIND_OPEN_TRANSACTION_SQL = (
+    "select exists(select from events where tx >= pg_snapshot_xmin(pg_current_snapshot())) as hidden"
+)
+"""Tests for committed events that cannot be read yet, because an older transaction is still open."""
+HAS_HELD_BACK_EVENTS_SQL = "select exists(select from held) as holding"
+POLL_EVENTS_SQL = (
+    f"select facts.*, hidden, holding from ({HAS_EVENTS_BEHIND_OPEN_TRANSACTION_SQL}) h cross join ({HAS_HELD_BACK_EVENTS_SQL}) o"
+    f" left join ({READ_AFTER_POSITION_SQL}) facts on true order by tx, position"
+)
+"""SQL that reads a subscription's next events, along with two flags.
+
+- `holding`: the processing of some events has been postponed.
+- `hidden`: some committed events cannot be read yet, because an older transaction is still open.
+
+All parts use one database snapshot, so the `hidden` flag cannot miss an event.
+"""
 POOL_SIZE = 8
 NEW_EVENTS_NOTIFY_PAYLOAD = "facts"
 """Notification payload: new events were committed."""
+DOMAIN_EVENTS_NOTIFY_PAYLOAD = "domain"
+"""Notification payload: only domain events were committed."""
 READ_MODELS_CHANGED_NOTIFY_PAYLOAD = "views"
 """Notification payload: only read models changed."""
 PERSON_ERASED_NOTIFY_PAYLOAD = "erased"
 """Notification payload: a person was erased."""
 DISK_FULL_NOTIFY_PAYLOAD = "disk-full"
 """Notification payload: the database refuses writes for lack of space."""
+READER_WAITS_SIGNAL = "reader-waits"
 
 
 class Conflict(Exception):
@@ -142,6 +162,12 @@ class NewEventRow(NamedTuple):
     origin: str | None = None
 
 
+class _PollRequest(NamedTuple):
+    after: EventStorePosition
+    event_filter: str
+    limit: int
+
+
 class IdempotencyRecord(NamedTuple):
     """The stored response to a command with an Idempotency-Key: the HTTP status and the id of the result."""
 
@@ -211,13 +237,18 @@ class EventStore:
     def __init__(self, service: str, dsn: str, pool_size: int = POOL_SIZE) -> None:
         self.service, self.dsn, self.pool_size = service, dsn, pool_size
         self.subscription_wakeups, self.reader_wakeups = set[asyncio.Event](), set[asyncio.Event]()
-        self.own_event_wakeups = set[asyncio.Event]()  # for subscriptions that ignore events copied from other services
+        self.integration_event_wakeups = set[asyncio.Event]()  # for subscriptions that ignore domain events
+        self.own_event_wakeups = set[asyncio.Event]()  # for those that also ignore events copied from other services
         self.subscriptions: dict[tuple[str, str], tuple[EventStore, str, str]] = {}
         self.commit_signal, self.pending_notifications = asyncio.Event(), set[str]()
         self.change_signals = defaultdict[str, asyncio.Event](asyncio.Event)
         self.disk_full_notified_at = float("-inf")  # by another process, on the clock of the event loop
         self.prefetch_hints = PrefetchHints()
         self._read_batcher = ReadBatcher(self._fetch_events_for_read_requests)
+        self._poll_batcher = ReadBatcher(self._run_distinct_polls)
+        self.awaited_versions = ReadBatcher[AwaitedVersion, set[AwaitedVersion]](
+            lambda awaited: find_reached_versions(self.pool, awaited)
+        )
         self._append_timer = EVENT_APPEND_SECONDS_HISTOGRAM.labels(service)
         self.group_commit = GroupCommit(self._commit_batches_together)
 
@@ -230,16 +261,17 @@ class EventStore:
         await self.group_commit.wait_for_queued_writes()
         await self.pool.close()
 
-    def notify_commit(self, has_new_events: bool = True, only_copies: bool = False) -> None:
+    def notify_commit(
+        self, has_new_events: bool = True, only_copies: bool = False, only_domain_events: bool = False
+    ) -> None:
         """Wake the tasks that wait for a commit. Other processes are notified too, if LISTEN/NOTIFY is running.
 
         Pass `has_new_events=False` if only read models changed.
         """
-        self.pending_notifications.add(
-            NEW_EVENTS_NOTIFY_PAYLOAD if has_new_events else READ_MODELS_CHANGED_NOTIFY_PAYLOAD
-        )
+        payload = DOMAIN_EVENTS_NOTIFY_PAYLOAD if only_domain_events else NEW_EVENTS_NOTIFY_PAYLOAD
+        self.pending_notifications.add(payload if has_new_events else READ_MODELS_CHANGED_NOTIFY_PAYLOAD)
         self.commit_signal.set()
-        self.wake_waiting_readers(has_new_events, only_copies)
+        self.wake_waiting_readers(has_new_events, only_copies, only_domain_events)
 
     def wake_aggregate_watchers(self, signal: str) -> None:
         """Wake the background loops that wait for a change to one kind of aggregate.
@@ -250,14 +282,21 @@ class EventStore:
         self.commit_signal.set()
         self.change_signals[signal].set()
 
-    def wake_waiting_readers(self, has_new_events: bool = True, only_copies: bool = False) -> None:
-        """Wake this process's waiting readers after a commit. If there are new events, wake its subscriptions too."""
-        subscription_wakeups = (
-            (self.subscription_wakeups if only_copies else self.subscription_wakeups | self.own_event_wakeups)
-            if has_new_events
-            else set()
-        )
-        for wakeup in subscription_wakeups | self.reader_wakeups:
+    def hurry_read_models(self) -> None:
+        """Shorten the pause between the projections' batches, in every process, because a reader waits for them."""
+        self.wake_aggregate_watchers(READER_WAITS_SIGNAL)
+
+    def wake_waiting_readers(
+        self, has_new_events: bool = True, only_copies: bool = False, only_domain_events: bool = False
+    ) -> None:
+        """Wake this process's waiting readers after a commit, and the subscriptions that read its kind of events."""
+        wakeups = set(self.reader_wakeups)
+        if has_new_events:
+            wakeups |= self.subscription_wakeups
+        if has_new_events and not only_domain_events:
+            wakeups |= self.integration_event_wakeups
+            wakeups.update(() if only_copies else self.own_event_wakeups)
+        for wakeup in wakeups:
             wakeup.set()
 
     async def append(self, batch: EventAppendBatch) -> None:
@@ -279,7 +318,7 @@ class EventStore:
             is_winner.append(claimed_versions.isdisjoint(versions))
             claimed_versions.update(versions if is_winner[-1] else ())
         errors = iter(await self._commit_batches_splitting_on_failure([*compress(group, is_winner)]))
-        self.notify_commit()
+        self.notify_commit(only_domain_events=not any(row.subject for batch in group for row in batch.rows))
         return [next(errors) if tried else Conflict() for tried in is_winner]
 
     async def _commit_batches_splitting_on_failure(self, batches: list[EventAppendBatch]) -> list[Exception | None]:
@@ -312,6 +351,21 @@ class EventStore:
         self, after: EventStorePosition, event_filter: str = ALL_EVENTS_FILTER, limit: int = 500
     ) -> list[EventRow]:
         return await self.pool.fetch(READ_AFTER_POSITION_SQL % event_filter, *after, limit)
+
+    async def poll_events(
+        self, after: EventStorePosition, event_filter: str, limit: int
+    ) -> tuple[list[EventRow], bool, bool]:
+        """Return a subscription's next events, and the flags `hidden` and `holding` of POLL_EVENTS_SQL.
+
+        The loops that copy this service's events to each of the others wake together, so they share one query.
+        """
+        request = _PollRequest(after, event_filter, limit)
+        is_shared = event_filter == OWN_INTEGRATION_EVENTS_FILTER
+        rows = (await (self._poll_batcher.read(request) if is_shared else self._run_distinct_polls([request])))[request]
+        return [row for row in rows if row["id"]], rows[0]["hidden"], rows[0]["holding"]
+
+    async def _run_distinct_polls(self, requests: Sequence[_PollRequest]) -> dict[_PollRequest, list[EventRow]]:
+        return {r: await self.pool.fetch(POLL_EVENTS_SQL % r.event_filter, *r.after, r.limit) for r in set(requests)}
 
     async def read_stream(self, stream: str) -> list[EventRow]:
         return await self.pool.fetch(READ_STREAM_SQL, stream)

@@ -1,21 +1,16 @@
 """Check whether an event has reached this service's event store, or one of its read models."""
 
+from shared.kernel.store.awaited_versions import AwaitedVersion
 from shared.kernel.store.event_store import EventStore
-
-STORE_HAS_VERSION_SQL = "select count(*) = $2 from events where stream = $1 and version <= $2"
-READ_MODEL_HAS_VERSION_SQL = (
-    "select count(*) = $2 and not exists(select from held where reader = $4 and subject = $3)"
-    " from events e, cursors c where c.name = $4 and e.stream = $1 and e.version <= $2"
-    " and (e.tx, e.position) <= (c.tx, c.position)"
-)
 
 
 async def has_reached_stream_version(store: EventStore, projection_name: str | None, stream: str, version: int) -> bool:
-    """Return True if the named read model has processed all of the stream's events up to `version`.
+    """Return True if the named read model has processed all of the stream's events up to `version`, or else hurry it.
 
     If `projection_name` is None, return True if the event store contains those events.
     """
-    if projection_name is None:
-        return bool(await store.pool.fetchval(STORE_HAS_VERSION_SQL, stream, version))
-    subject = stream.partition(":")[2]
-    return bool(await store.pool.fetchval(READ_MODEL_HAS_VERSION_SQL, stream, version, subject, projection_name))
+    awaited = AwaitedVersion(stream, version, projection_name)
+    is_reached = awaited in await store.awaited_versions.read(awaited)
+    if projection_name and not is_reached:
+        store.hurry_read_models()
+    return is_reached

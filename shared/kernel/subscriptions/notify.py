@@ -1,11 +1,11 @@
 """Wake subscribers in other processes after a commit, using PostgreSQL LISTEN/NOTIFY.
 
 The notification is sent after the commit, on a separate connection. Inside the writing transaction, NOTIFY would
-serialise all commits in the cluster. A notification may be lost, so subscribers also poll once a second.
+serialise all commits in the cluster. A notification may be lost, so subscribers also poll.
 """
 
 import asyncio
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Any
 
 from shared.kernel.commands import cache
@@ -13,8 +13,10 @@ from shared.kernel.postgres import connections
 from shared.kernel.postgres.pool import DbConnection
 from shared.kernel.store.event_store import (
     DISK_FULL_NOTIFY_PAYLOAD,
+    DOMAIN_EVENTS_NOTIFY_PAYLOAD,
     NEW_EVENTS_NOTIFY_PAYLOAD,
     PERSON_ERASED_NOTIFY_PAYLOAD,
+    READ_MODELS_CHANGED_NOTIFY_PAYLOAD,
     EventStore,
 )
 
@@ -33,14 +35,7 @@ async def send_and_receive_commit_notifications(store: EventStore) -> None:
 
     def on_notification(_: Any, sender_pid: int, __: str, payload: str) -> None:
         if sender_pid != connection.get_server_pid():
-            if PERSON_ERASED_NOTIFY_PAYLOAD in payload:
-                cache.clear_cache()
-            if DISK_FULL_NOTIFY_PAYLOAD in payload:
-                store.disk_full_notified_at = asyncio.get_running_loop().time()
-            for name, signal in store.change_signals.items():
-                if name in payload.split():
-                    signal.set()
-            store.wake_waiting_readers(NEW_EVENTS_NOTIFY_PAYLOAD in payload)
+            _handle_notification(store, payload.split())
 
     connection.add_termination_listener(lambda _: lost.set())
     wait_for_loss = asyncio.ensure_future(lost.wait())
@@ -53,6 +48,22 @@ async def send_and_receive_commit_notifications(store: EventStore) -> None:
         connection.terminate()
     connection.abandon()  # a listener that never reads would fill the server's queue of notifications
     raise ConnectionError("the LISTEN/NOTIFY connection was lost")
+
+
+def _handle_notification(store: EventStore, payloads: Sequence[str]) -> None:
+    if PERSON_ERASED_NOTIFY_PAYLOAD in payloads:
+        cache.clear_cache()
+    if DISK_FULL_NOTIFY_PAYLOAD in payloads:
+        store.disk_full_notified_at = asyncio.get_running_loop().time()
+    for name, signal in store.change_signals.items():
+        if name in payloads:
+            signal.set()
+    if NEW_EVENTS_NOTIFY_PAYLOAD in payloads:
+        store.wake_waiting_readers()
+    elif DOMAIN_EVENTS_NOTIFY_PAYLOAD in payloads:
+        store.wake_waiting_readers(only_domain_events=True)
+    elif READ_MODELS_CHANGED_NOTIFY_PAYLOAD in payloads:
+        store.wake_waiting_readers(has_new_events=False)
 
 
 async def _listen_and_notify(connection: DbConnection, store: EventStore, on_notification: Callable[..., None]) -> None:
@@ -81,3 +92,14 @@ async def wait_for_wakeup(wakeup: asyncio.Event, timeout_seconds: float) -> bool
             return await wakeup.wait()
     except TimeoutError:
         return False
+
+
+async def sleep_longer_while_idle(store: EventStore, seconds: float, idle_seconds: float) -> None:
+    """Sleep for `seconds`. If the service commits nothing meanwhile, sleep on until it does, or `idle_seconds` have passed."""
+    committed = asyncio.Event()
+    store.subscription_wakeups.add(committed)
+    try:
+        await asyncio.sleep(seconds)
+        await wait_for_wakeup(committed, idle_seconds - seconds)
+    finally:
+        store.subscription_wakeups.discard(committed)

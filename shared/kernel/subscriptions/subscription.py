@@ -23,8 +23,8 @@ from shared.kernel.runtime.cancellation import raise_if_cancelled
 from shared.kernel.store.event_store import (
     ALL_EVENTS_FILTER,
     CONNECTION_ERRORS,
+    INTEGRATION_EVENTS_FILTER,
     OWN_INTEGRATION_EVENTS_FILTER,
-    READ_AFTER_POSITION_SQL,
     START_POSITION,
     Conflict,
     EventRow,
@@ -33,31 +33,18 @@ from shared.kernel.store.event_store import (
     OutcomeUnknown,
 )
 from shared.kernel.subscriptions.notify import wait_for_wakeup
+from shared.kernel.subscriptions.pacing import BatchPacer
 
 INSERT_CHECKPOINTS_SQL = "insert into cursors(name) select unnest($1::text[]) on conflict do nothing"
 # The subselect keeps PostgreSQL from planning this query again every time.
 SELECT_CHECKPOINTS_SQL = "select name, tx, position from cursors where name = any((select $1::text[])::text[])"
 MOVE_CHECKPOINT_SQL = "update cursors set tx = $4, position = $5 where name = $1 and tx = $2 and position = $3"
-HAS_EVENTS_BEHIND_OPEN_TRANSACTION_SQL = (
-    "select exists(select from events where tx >= pg_snapshot_xmin(pg_current_snapshot())) as hidden"
-)
-"""Tests for committed events that cannot be read yet, because an older transaction is still open."""
-HAS_HELD_BACK_EVENTS_SQL = "select exists(select from held) as holding"
-POLL_EVENTS_SQL = (
-    f"select facts.*, hidden, holding from ({HAS_EVENTS_BEHIND_OPEN_TRANSACTION_SQL}) h cross join ({HAS_HELD_BACK_EVENTS_SQL}) o"
-    f" left join ({READ_AFTER_POSITION_SQL}) facts on true order by tx, position"
-)
-"""SQL that reads a subscription's next events, along with two flags.
-
-- `holding`: the processing of some events has been postponed.
-- `hidden`: some committed events cannot be read yet, because an older transaction is still open.
-
-All parts use one database snapshot, so the `hidden` flag cannot miss an event.
-"""
 MIN_POLL_SECONDS = 0.001
 MAX_POLL_SECONDS = 0.25
 IDLE_POLL_SECONDS = 1.0
 """How long an idle subscription waits for a notification before it polls anyway."""
+MAX_IDLE_POLL_SECONDS = 30.0
+"""That wait doubles up to this limit for as long as nothing happens."""
 BATCH_SIZE = 500
 MIN_RETRY_SECONDS = 0.05
 MAX_RETRY_SECONDS = 2.0
@@ -140,7 +127,9 @@ class _SubscriptionPollingState:
 
     max_batch_size: int
     batch_size: int
+    pacer: BatchPacer | None
     poll_seconds: float = MIN_POLL_SECONDS
+    quiet_seconds: float = 0.0
     retry_seconds: float = MIN_RETRY_SECONDS
     conflict_count: int = 0
     checkpoints_read_at: float = 0.0
@@ -156,7 +145,7 @@ class _SubscriptionPollingState:
         The commit proves that the checkpoint in memory is current, so the timer for re-reading the checkpoint restarts
         too.
         """
-        self.checkpoints_read_at = monotonic()
+        self.checkpoints_read_at, self.quiet_seconds = monotonic(), 0.0
         self.batch_size, self.poll_seconds, self.retry_seconds, self.conflict_count = (
             min(self.max_batch_size, self.batch_size * 2),
             MIN_POLL_SECONDS,
@@ -177,6 +166,7 @@ class _SubscriptionPollingState:
 
     async def on_transient_error(self) -> None:
         raise_if_cancelled()
+        self.quiet_seconds = 0.0
         await asyncio.sleep(self.retry_seconds)
         self.retry_seconds = min(self.retry_seconds * 2, MAX_RETRY_SECONDS)
 
@@ -186,13 +176,15 @@ class _SubscriptionPollingState:
         While an open transaction hides events, the timeout starts short and doubles each time.
         """
         self.retry_seconds = MIN_RETRY_SECONDS
+        idle_seconds = max(IDLE_POLL_SECONDS, min(self.quiet_seconds, MAX_IDLE_POLL_SECONDS))
         pause, self.poll_seconds = (
             (self.poll_seconds, min(self.poll_seconds * 2, MAX_POLL_SECONDS))
             if has_hidden_events
-            else (IDLE_POLL_SECONDS, MIN_POLL_SECONDS)
+            else (idle_seconds, MIN_POLL_SECONDS)
         )
+        self.quiet_seconds += pause
         if await wait_for_wakeup(wakeup, pause):
-            self.poll_seconds = MIN_POLL_SECONDS
+            self.poll_seconds, self.quiet_seconds = MIN_POLL_SECONDS, 0.0
         return monotonic() - self.checkpoints_read_at > IDLE_POLL_SECONDS
 
 
@@ -232,12 +224,14 @@ async def run_subscriptions(
     target: EventStore | None = None,
     event_filter: str = ALL_EVENTS_FILTER,
     limit: int = BATCH_SIZE,
+    pacer: BatchPacer | None = None,
 ) -> None:
     """Run several subscriptions in one loop. Events are read once for all subscriptions at the same checkpoint.
 
-    A subscription that lags, for example after a rebuild, takes turns with the others until it catches up.
+    A subscription that lags, for example after a rebuild, takes turns with the others until it catches up. The
+    `pacer` pauses the loop only when all have caught up.
     """
-    target, wakeup, backoff = target or source, asyncio.Event(), _SubscriptionPollingState(limit, limit)
+    target, wakeup, backoff = target or source, asyncio.Event(), _SubscriptionPollingState(limit, limit, pacer)
     checkpoints: dict[str, EventStorePosition] = {}  # the subscription that has waited longest comes first
     _register_subscriptions(source, target, names, event_filter)
     with _register_wakeup_signal(_get_wakeup_signals(source, event_filter), wakeup):
@@ -270,8 +264,8 @@ async def _poll_and_process_batch(
 
     Return the new checkpoints, whether all subscriptions have caught up, and whether the poll found hidden events.
     """
-    after = next(iter(checkpoints.values()))
-    rows, has_hidden_events, has_held_events = await _poll_events(source, after, event_filter, backoff.batch_size)
+    after, started_at = next(iter(checkpoints.values())), monotonic()
+    rows, has_hidden_events, has_held_events = await source.poll_events(after, event_filter, backoff.batch_size)
     batch = _build_subscription_batch(checkpoints, after, rows, has_held_events)
     has_more = len(rows) >= backoff.batch_size or len(batch.rows) < len(rows)
     if rows:
@@ -279,6 +273,8 @@ async def _poll_and_process_batch(
         backoff.on_commit()
     checkpoints = _advance_checkpoints(checkpoints, batch)
     is_idle = not has_more and min(checkpoints.values()) >= batch.last
+    if rows and is_idle and backoff.pacer:
+        await backoff.pacer.pause_after_batch(monotonic() - started_at)
     return checkpoints, is_idle, has_hidden_events
 
 
@@ -290,7 +286,10 @@ def _register_subscriptions(source: EventStore, target: EventStore, names: Seque
 
 def _get_wakeup_signals(source: EventStore, event_filter: str) -> set[asyncio.Event]:
     """Return the asyncio signals that the event store sets after it commits events that match this filter."""
-    return source.own_event_wakeups if event_filter == OWN_INTEGRATION_EVENTS_FILTER else source.subscription_wakeups
+    return {
+        OWN_INTEGRATION_EVENTS_FILTER: source.own_event_wakeups,
+        INTEGRATION_EVENTS_FILTER: source.integration_event_wakeups,
+    }.get(event_filter, source.subscription_wakeups)
 
 
 def _advance_checkpoints(
@@ -331,18 +330,6 @@ def _register_wakeup_signal(wakeups: set[asyncio.Event], wakeup: asyncio.Event) 
         yield
     finally:
         wakeups.discard(wakeup)
-
-
-async def _poll_events(
-    source: EventStore, after: EventStorePosition, event_filter: str, limit: int
-) -> tuple[list[EventRow], bool, bool]:
-    """Return a subscription's next events from the event store, and two flags.
-
-    The first flag says whether an open transaction hides more events. The second says whether any events are deferred
-    or dead-lettered.
-    """
-    result_rows = await source.pool.fetch(POLL_EVENTS_SQL % event_filter, *after, limit)
-    return [row for row in result_rows if row["id"]], result_rows[0]["hidden"], result_rows[0]["holding"]
 
 
 async def commit_handler_results_and_checkpoint(
