@@ -4,7 +4,7 @@ import asyncio
 import time
 from collections.abc import Awaitable, Callable
 
-from tests.benchmarks.framework import Goal, Metric, RoundRunner, RunOptions
+from tests.benchmarks.framework import Goal, Metric, RoundRunner
 from tests.benchmarks.processes import read_cpu_milliseconds
 
 CONCURRENCY_LEVELS = 1, 16
@@ -40,18 +40,11 @@ def make_cpu_measurer(pid: int, run: CaseRunner, count: int) -> RoundRunner:
     return measure_round
 
 
-def build_cost_metrics(
-    scale: RunOptions, baseline_name: str, *goals: Goal, earlier: Goal | None = None
-) -> list[Metric]:
-    """Return the CPU-per-command metrics, compared with the named baseline and with any requested earlier release."""
-    lines = [
-        Metric(_get_cost_metric_name(n), "ms", goal, beside=baseline_name)
+def build_cost_metrics(beside: str, *goals: Goal) -> list[Metric]:
+    """Return the CPU-per-command metric of each concurrency, compared with the named baseline or release."""
+    return [
+        Metric(_get_cost_metric_name(n), "ms", goal, beside=beside)
         for n, goal in zip(CONCURRENCY_LEVELS, goals, strict=True)
-    ]
-    return lines + [
-        Metric(_get_cost_metric_name(n), "ms", earlier or Goal(), beside=scale.beside)
-        for n in CONCURRENCY_LEVELS
-        if scale.beside
     ]
 
 

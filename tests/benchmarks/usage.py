@@ -53,7 +53,7 @@ async def track_peak_memory(pid: int) -> AsyncIterator[Counter[str]]:
 
     async def sample_forever() -> None:
         while True:
-            if (sample := await asyncio.to_thread(_read_megabytes_by_name, pid)).total() > peak.total():
+            if (sample := await asyncio.to_thread(read_megabytes_by_name, pid)).total() > peak.total():
                 peak.clear()
                 peak.update(sample)
             await asyncio.sleep(MEMORY_SAMPLE_SECONDS)
@@ -64,7 +64,7 @@ async def track_peak_memory(pid: int) -> AsyncIterator[Counter[str]]:
         sampling.cancel()
 
 
-def _read_megabytes_by_name(pid: int) -> Counter[str]:
+def read_megabytes_by_name(pid: int) -> Counter[str]:
     """Return the proportional set size (PSS), which counts a shared page once by dividing it among its processes."""
     kilobytes = Counter[str]()
     for member_pid in list_process_tree(pid):

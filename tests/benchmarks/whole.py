@@ -20,6 +20,8 @@ from reglament.demo.people import DEMO_OFFICIALS
 from reglament.demo.seed_data import create_accounts
 from reglament.storage.home import InstallationHome
 from shared.identity.roles import Role
+from shared.kernel.subscriptions.pacing import MAX_PAUSE_SECONDS
+from shared.kernel.subscriptions.subscription import MAX_IDLE_POLL_SECONDS
 from tests.benchmarks import table
 from tests.benchmarks.costs import CONCURRENCY_LEVELS, build_cost_metrics, make_cpu_measurer, run_cases
 from tests.benchmarks.framework import (
@@ -32,10 +34,11 @@ from tests.benchmarks.framework import (
     run_alternating_rounds,
 )
 from tests.benchmarks.postgres import temporary_folder
-from tests.benchmarks.processes import start_process
+from tests.benchmarks.processes import read_cpu_milliseconds, start_process
 from tests.benchmarks.releases import CHECKOUT, extract_release
 from tests.benchmarks.sample_case import BODIES, VOTER_HANDLES, build_registration, next_unused_iin
 from tests.benchmarks.town import make_access_token
+from tests.benchmarks.usage import read_megabytes_by_name
 
 ACT_CODE = "benchmarks"
 PROCEDURE = "new-business-ideas"
@@ -43,7 +46,12 @@ PROVIDER = "benchmarks-region"
 INTAKE_API = "/api/intake/v1"
 COMMISSION_API = "/api/commission/v1"
 NOTIFICATION_API = "/api/notification/v1"
-GOAL_BY_RELEASE = {"dd443b40": Goal(1, 0.7, lower_is_better=True), "6d8ba1e1": Goal(1.05, 1, lower_is_better=True)}
+REST_METRIC, MEMORY_METRIC = "CPU at rest, all processes", "peak memory, all processes"
+LIMITS_BY_RELEASE = {
+    "dd443b40": [(1, 0.7), (1, 0.7), (None, None), (None, None)],
+    "6d8ba1e1": [(0.75, 0.55), (0.85, 0.6), (0.4, 0.15), (1, 0.8)],
+}
+"""The highest ratio and the aim for the CPU time at each concurrency, for the CPU time at rest, and for the memory."""
 SEATS = {"chair": "chair", "deputy": "deputy", "member-1": "member", "secretary": "secretary"}
 
 
@@ -166,30 +174,62 @@ async def start_installation(stack: AsyncExitStack, bodies: int, release: Path) 
     return process.pid, await Installation(http, InstallationHome.open(folder / "home")).prepare(bodies)
 
 
-async def _start_installation(stack: AsyncExitStack, count: int, bodies: int, release: Path) -> RoundRunner:
+async def _start_installation(stack: AsyncExitStack, count: int, bodies: int, release: Path) -> tuple[int, RoundRunner]:
     pid, installation = await start_installation(stack, bodies, release)
-    return make_cpu_measurer(pid, partial(run_cases, installation.run_case), count)
+    measure_cpu = make_cpu_measurer(pid, partial(_run_cases_and_settle, installation), count)
+
+    async def measure_round() -> dict[str, float]:
+        values = await measure_cpu()
+        return {**values, MEMORY_METRIC: read_megabytes_by_name(pid).total()}
+
+    return pid, measure_round
+
+
+async def _run_cases_and_settle(installation: Installation, concurrency: int, count: int) -> float:
+    """Also wait for the projections' last batch, so that its CPU time is counted."""
+    rate = await run_cases(installation.run_case, concurrency, count)
+    await asyncio.sleep(1.5 * MAX_PAUSE_SECONDS)
+    return rate
+
+
+async def _measure_rest(scale: RunOptions, line: Metric, pid: int, earlier_pid: int | None) -> None:
+    """Measure both releases at the same time, once their polling has slowed down."""
+    series = {pid: line.product_values} | ({earlier_pid: line.baseline_values} if earlier_pid else {})
+    seconds = scale.pick_float(2 * MAX_IDLE_POLL_SECONDS, 5)
+    await asyncio.sleep(seconds)
+    for _ in range(2):
+        before = {pid: read_cpu_milliseconds(pid) for pid in series}
+        await asyncio.sleep(seconds)
+        for measured, values in series.items():
+            values.append((read_cpu_milliseconds(measured) - before[measured]) / seconds)
+
+
+def _build_metrics(scale: RunOptions) -> list[Metric]:
+    limits = LIMITS_BY_RELEASE.get(scale.beside, [(None, None)] * 4)
+    *costs, rest, memory = (Goal(*limit, lower_is_better=True) for limit in limits)
+    baseline_goals = Goal(5, 3, lower_is_better=True), Goal(3, 2, lower_is_better=True)
+    return [
+        *(Metric(f"{n} at once", "cases/s") for n in CONCURRENCY_LEVELS),
+        *build_cost_metrics(DEFAULT_BASELINE_NAME, *baseline_goals),
+        *(build_cost_metrics(scale.beside, *costs) if scale.beside else ()),
+        Metric(MEMORY_METRIC, "MB", memory, beside=scale.beside or DEFAULT_BASELINE_NAME),
+        Metric(REST_METRIC, "ms/s", rest, beside=scale.beside or DEFAULT_BASELINE_NAME),
+    ]
 
 
 async def measure(scale: RunOptions) -> Report:
-    lines = [Metric(f"{n} at once", "cases/s") for n in CONCURRENCY_LEVELS]
-    lines += build_cost_metrics(
-        scale,
-        DEFAULT_BASELINE_NAME,
-        Goal(5, 3, lower_is_better=True),
-        Goal(3, 2, lower_is_better=True),
-        earlier=GOAL_BY_RELEASE.get(scale.beside),
-    )
-    count, bodies = scale.pick_int(100, 16), scale.pick_int(BODIES, 8)
+    lines, count, bodies = _build_metrics(scale), scale.pick_int(100, 16), scale.pick_int(BODIES, 8)
     async with AsyncExitStack() as stack:
-        floor, subject = await _start_baseline(stack, count), await _start_installation(stack, count, bodies, CHECKOUT)
-        others = dict[str, RoundRunner]()
+        floor = await _start_baseline(stack, count)
+        pid, subject = await _start_installation(stack, count, bodies, CHECKOUT)
+        earlier_pid, others = None, dict[str, RoundRunner]()
         if scale.beside:
             earlier = stack.enter_context(extract_release(scale.beside))
-            others[scale.beside] = await _start_installation(stack, count, bodies, earlier)
+            earlier_pid, others[scale.beside] = await _start_installation(stack, count, bodies, earlier)
         for warm in (floor, subject, *others.values()):
             await warm()
         await run_alternating_rounds(scale.rounds, lines, floor, subject, **others)
+        await _measure_rest(scale, lines[-1], pid, earlier_pid)
     return Report(
         "A whole case over HTTP",
         "A conventional FastAPI and SQLAlchemy application. For each step it checks the token and the body, locks "
@@ -198,5 +238,8 @@ async def measure(scale: RunOptions) -> Report:
         " reactions and read models running. Finally the client reads the cabinet state that includes the last "
         "command.",
         lines,
-        ["Each side has its own PostgreSQL, whose CPU time is included. The client's CPU time is not."],
+        [
+            "Each side has its own PostgreSQL, whose CPU time is included. The client's CPU time is not.",
+            "Memory is the proportional set size after each round's 16 callers, while all their connections are open.",
+        ],
     )
