@@ -2,29 +2,31 @@
 
 import base64
 import re
-from collections.abc import Awaitable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from contextvars import ContextVar
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any, Generic, TypedDict, TypeVar
 from urllib.parse import quote, urlencode
 
 import httpx
 from pydantic import BaseModel
 from pydantic_core import from_json
 
-from services.portal.api_types import TypedReads
+from services.portal.api_types import CommandResult, Problem, RequestFieldError, TypedRoutes
 from services.portal.formatting import DEFAULT_TIME_ZONE
 from services.portal.read_batches import BATCHABLE_ADDRESS_PATTERN, Read, ReadBatches
 from shared.identity.source_address import ACCESS_PROBE_HEADER, build_source_address_headers, get_signed_source_address
 
 ResultT = TypeVar("ResultT")
+ItemT = TypeVar("ItemT")
 INTAKE_API_PATH = "/api/intake/v1"
 """The base path of the intake API, which also serves accounts and sessions."""
 CASE_HANDLING_SERVICES = ("intake", "expertise", "commission", "notification")
 ALL_SERVICES = (*CASE_HANDLING_SERVICES, "scoring")
 
+MAX_ITEMS_PER_PAGE = 200
 JSON_MEDIA_TYPE = "application/json"
 PATH_PARAMETER_PATTERN = re.compile(r"{(\w+)}")
 
@@ -37,7 +39,7 @@ class ApiError(Exception):
     `details` is the problem response in the user's language, or empty if there was none.
     """
 
-    def __init__(self, status: int, details: Mapping[str, Any]) -> None:
+    def __init__(self, status: int, details: Problem) -> None:
         self.status, self.details = status, details
         super().__init__(details.get("code", status))
 
@@ -45,6 +47,10 @@ class ApiError(Exception):
     def from_response(cls, response: httpx.Response) -> "ApiError":
         is_problem_json = response.headers.get("content-type", "").startswith("application/problem+json")
         return cls(response.status_code, response.json() if is_problem_json else {})
+
+    @property
+    def field_errors(self) -> list[RequestFieldError]:
+        return self.details.get("errors") or []
 
     @property
     def is_idempotency_key_reused(self) -> bool:
@@ -62,8 +68,8 @@ class ApiError(Exception):
         A field can hold several entries, such as a list of documents. `label` names the wrong entry and is put in front
         of the message.
         """
-        how = " ".join(filter(None, map(self.details.get, ("detail", "fix"))))
-        error = {
+        how = " ".join(filter(None, (self.details.get("detail"), self.details.get("fix"))))
+        error: RequestFieldError = {
             "pointer": field,
             "what": f"{label}: {self.details['title']}",
             "how": how,
@@ -73,7 +79,7 @@ class ApiError(Exception):
 
     def with_field_paths_prefixed(self, group: str) -> "ApiError":
         """Return this API error with the name of a form group put in front of the path of each invalid field."""
-        errors = [{**e, "pointer": f"{group}{e['pointer']}"} for e in self.details["errors"]]
+        errors: list[RequestFieldError] = [{**e, "pointer": f"{group}{e['pointer']}"} for e in self.field_errors]
         return ApiError(self.status, {**self.details, "errors": errors})
 
 
@@ -82,12 +88,29 @@ def encode_path_segment(text: str | None) -> str:
     return quote(text or "", safe="")
 
 
-def get_api_name(path: str) -> str:
-    """Return `intake` for `/api/intake/v1/…`."""
-    return path.split("/")[2]
+def _fill_route(route: str, values: dict[str, Any]) -> str:
+    """Return the route's path, and remove its `{parameters}` from `values`."""
+    return PATH_PARAMETER_PATTERN.sub(lambda name: encode_path_segment(str(values.pop(name[1]))), route)
 
 
-class _TokenClaims(BaseModel):
+class Page(TypedDict, Generic[ItemT]):
+    """What the pages of all the API's lists have in common."""
+
+    items: list[ItemT]
+    next: str | None
+
+
+async def fetch_all_pages(read_page: Callable[[str | None], Awaitable[Page[ItemT]]]) -> list[ItemT]:
+    """Return the items of a whole list. `read_page` gets the cursor, which is None at first."""
+    page = await read_page(None)
+    items = page["items"]
+    while cursor := page.get("next"):
+        page = await read_page(cursor)
+        items += page["items"]
+    return items
+
+
+class TokenClaims(BaseModel):
     """The access token's claims that the portal reads. The token comes from a cookie, so their types are checked."""
 
     sub: str | None = None
@@ -96,14 +119,14 @@ class _TokenClaims(BaseModel):
 
 
 @lru_cache(1_000)
-def read_token_claims(token: str | None) -> Mapping[str, Any]:
+def read_token_claims(token: str | None) -> TokenClaims:
     """Decode a token's claims without verifying them. That is enough to build the menu; the API verifies the token."""
     try:
         part = (token or "").split(".")[1]
-        claims = _TokenClaims.model_validate_json(base64.urlsafe_b64decode(part + "=" * (-len(part) % 4)))
+        claims = TokenClaims.model_validate_json(base64.urlsafe_b64decode(part + "=" * (-len(part) % 4)))
     except (IndexError, ValueError):
-        return {}
-    return dict(claims) if all("role" in grant for grant in claims.grants) else {}
+        return TokenClaims()
+    return claims if all("role" in grant for grant in claims.grants) else TokenClaims()
 
 
 async def none_if_forbidden_or_not_found(api_call: Awaitable[ResultT]) -> ResultT | None:
@@ -138,7 +161,7 @@ def _build_probe_header(is_optional: bool) -> dict[str, str]:
 
 
 @dataclass
-class ApiClient(TypedReads):
+class ApiClient(TypedRoutes):
     """Calls the public API on behalf of one portal user.
 
     - `browser`: the user's User-Agent, which is shown in their list of sessions.
@@ -166,15 +189,23 @@ class ApiClient(TypedReads):
         """The ISO date in the default time zone by the API's clock, or an empty string before the first response."""
         return datetime.fromisoformat(self.now).astimezone(DEFAULT_TIME_ZONE).date().isoformat() if self.now else ""
 
-    if not TYPE_CHECKING:  # The type checker uses the signatures of `TypedReads`.
+    if not TYPE_CHECKING:  # The type checker uses the signatures of `TypedRoutes`.
 
         async def read(self, route: str, /, **values: object) -> object:
             """Read a route of the API. `values` fill the route's `{parameters}`, and the others form the query."""
-            path = PATH_PARAMETER_PATTERN.sub(lambda name: encode_path_segment(str(values.pop(name[1]))), route)
-            return await self.get(path, **values)
+            path = _fill_route(route, values)
+            return await self.read_supplied_url(path, **values)
 
-    async def get(self, path: str, **params: Any) -> Any:
-        """Read JSON. Reads that start together, as in `asyncio.gather`, reach each API in one request."""
+        async def post(self, route: str, /, **values: object) -> object:
+            """Post to a route and return its answer. `values` fill the route's `{parameters}`, or are `RequestParts`."""
+            path = _fill_route(route, values)
+            return (await self.send_request("POST", path, **values)).json()
+
+    async def read_supplied_url(self, path: str, /, **params: Any) -> Any:
+        """Read JSON from a URL that the API itself supplied, such as a form's `options`. For a known route, use `read`.
+
+        Reads that start together, as in `asyncio.gather`, reach each API in one request.
+        """
         try:
             query = httpx.QueryParams({name: value for name, value in params.items() if value})
             read = Read(f"{path}?{query}" if query else path, _is_api_request_optional.get())
@@ -194,20 +225,13 @@ class ApiClient(TypedReads):
         optional = [position for position, read in enumerate(reads) if read.is_optional]
         query = urlencode({"path": [read.address for read in reads], "optional": optional}, doseq=True, safe="/")
         return [
-            ApiError(answer["status"], answer["body"] or {}) if answer["status"] >= 400 else answer["body"]
+            ApiError(answer["status"], answer["body"] or Problem()) if answer["status"] >= 400 else answer["body"]
             for answer in await self._send_read(Read(f"{api_path}/reads?{query}", bool(optional)))
         ]
 
-    async def get_all_pages(self, path: str, **params: Any) -> list[dict[str, Any]]:
-        """Fetch all pages of a list and return their items."""
-        page = await self.get(path, limit=200, **params)
-        items: list[dict[str, Any]] = page["items"]
-        while cursor := page.get("next"):
-            page = await self.get(path, limit=200, cursor=cursor, **params)
-            items += page["items"]
-        return items
-
-    async def send_command(self, method: str, path: str, key: str, dry_run: str | None = None, **body: Any) -> Any:
+    async def send_command(
+        self, method: str, path: str, key: str, dry_run: str | None = None, **body: Any
+    ) -> CommandResult:
         """Send a command with an idempotency key and return the response body.
 
         Pass `json`, or `data` and `files`. Repeating a key returns the first response. With `dry_run`, nothing is
@@ -215,7 +239,8 @@ class ApiClient(TypedReads):
         """
         headers = {"Idempotency-Key": key, **({"Reglament-Trial": dry_run} if dry_run else {})}
         response = await self.send_request(method, path, headers, **body)
-        return response.json() if response.content else None
+        result: CommandResult = response.json() if response.content else {}
+        return result
 
     async def send_request(
         self,

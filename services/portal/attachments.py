@@ -4,14 +4,15 @@ Each uploaded file stays in the form as a ticked checkbox named `<field>.<code>.
 by one and remove any of them, and no file is lost when the form is shown again with an error.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from io import BytesIO
-from typing import Any
 from uuid import uuid4
 
 from starlette.datastructures import UploadFile
 
 from services.portal.api_client import ApiError, encode_path_segment
+from services.portal.api_types import RequestFieldError
+from services.portal.form_types import FormValue, JsonSchema, SubmittedForm
 from services.portal.forms import FILE_DIGEST_AND_NAME_SEPARATOR, FormField, list_chosen_files
 from services.portal.visit import PortalRequestContext
 
@@ -20,7 +21,7 @@ FILE_REFUSED_HTTP_STATUSES = (413, 422)
 
 
 async def upload_chosen_files(
-    visit: PortalRequestContext, fields: list[FormField], submitted: dict[str, list[Any]]
+    visit: PortalRequestContext, fields: list[FormField], submitted: dict[str, list[FormValue]]
 ) -> None:
     """Upload the files chosen in a form, and record each accepted file in `submitted`, so that it need not be chosen again.
 
@@ -49,7 +50,7 @@ async def upload_chosen_files(
 
 
 async def copy_files_from_other_case(
-    visit: PortalRequestContext, fields: list[FormField], submitted: Mapping[str, list[Any]]
+    visit: PortalRequestContext, fields: list[FormField], submitted: SubmittedForm
 ) -> None:
     """Download the files that a form reuses from another case (`copy_from`), and upload them for the new applicant."""
     for form_field, option in _iter_documents_listed_in_form(fields):
@@ -71,13 +72,13 @@ async def copy_files_from_other_case(
                 raise problem.with_errors_moved_to_form_field(f"/{form_field.name}", option["title"]) from problem
 
 
-def _iter_documents_listed_in_form(fields: list[FormField]) -> Iterator[tuple[FormField, Mapping[str, Any]]]:
+def _iter_documents_listed_in_form(fields: list[FormField]) -> Iterator[tuple[FormField, JsonSchema]]:
     for form_field in (inner for top in fields for inner in top.self_and_nested_fields):
         if form_field.kind == "documents":
             yield from ((form_field, option) for option in form_field.options)
 
 
-async def _upload_file(visit: PortalRequestContext, submitted: Mapping[str, list[Any]], file: Any, url: str) -> str:
+async def _upload_file(visit: PortalRequestContext, submitted: SubmittedForm, file: UploadFile, url: str) -> str:
     """Upload one file for the applicant and return its digest.
 
     If there is no application yet, the applicant is identified by the identification number typed in the form.
@@ -88,7 +89,7 @@ async def _upload_file(visit: PortalRequestContext, submitted: Mapping[str, list
     number = submitted.get("applicant.number")
     files = {"file": (file.filename, await file.read(), file.content_type)}
     data = {"number": "".join(number[0].split())} if number else {}
-    return str((await visit.api.send_command("POST", url, uuid4().hex, data=data, files=files))["id"])
+    return (await visit.api.send_command("POST", url, uuid4().hex, data=data, files=files))["id"]
 
 
 def _reraise_unless_only_this_file_rejected(problem: ApiError) -> None:
@@ -96,7 +97,7 @@ def _reraise_unless_only_this_file_rejected(problem: ApiError) -> None:
 
     An error about the identification number is moved to the applicant's field of the form.
     """
-    if any(error["pointer"] == "/number" for error in problem.details.get("errors") or ()):
+    if any(error["pointer"] == "/number" for error in problem.field_errors):
         raise problem.with_field_paths_prefixed("/applicant") from problem
     if not problem.details or problem.status not in FILE_REFUSED_HTTP_STATUSES:
         raise problem
@@ -107,10 +108,14 @@ def _merge_upload_errors(refusals: list[ApiError]) -> ApiError:
 
     Errors with the same advice are listed together, followed by that advice.
     """
-    errors = [refusal.details["errors"][0] for refusal in refusals]
+    errors = [refusal.field_errors[0] for refusal in refusals]
     causes_by_advice: dict[str, list[str]] = {}
     for error in errors:
         causes_by_advice.setdefault(error["how"], []).append(error["what"])
     *earlier, (how, what) = ((advice, ". ".join(causes)) for advice, causes in causes_by_advice.items())
-    combined = {**errors[0], "what": " ".join([*(f"{cause}. {advice}" for advice, cause in earlier), what]), "how": how}
+    combined: RequestFieldError = {
+        **errors[0],
+        "what": " ".join([*(f"{cause}. {advice}" for advice, cause in earlier), what]),
+        "how": how,
+    }
     return ApiError(refusals[0].status, {**refusals[0].details, "errors": [combined]})

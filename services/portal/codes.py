@@ -14,7 +14,6 @@ from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 from shared.texts.pasted import remove_separators_from_pasted_number
 
 ACCOUNTS_PATH = f"{INTAKE_API_PATH}/accounts"
-INSTALLATION_PATH = f"{INTAKE_API_PATH}/installation"
 
 
 async def activate_applicant_account_page(visit: PortalRequestContext) -> Response:
@@ -30,7 +29,7 @@ async def choose_password_page(visit: PortalRequestContext) -> Response:
 async def create_first_operator_page(visit: PortalRequestContext) -> Response:
     """Create the first operator account. A new installation starts with this page."""
     fields = {"code": "installation-code", "number": "number", "name": "name"}
-    return await _handle_one_time_code_form(visit, f"{INSTALLATION_PATH}/operator", "first-operator", fields)
+    return await _handle_one_time_code_form(visit, f"{INTAKE_API_PATH}/installation/operator", "first-operator", fields)
 
 
 async def is_new_installation(visit: PortalRequestContext) -> bool:
@@ -40,7 +39,7 @@ async def is_new_installation(visit: PortalRequestContext) -> bool:
     """
     app_state = visit.request.app.state
     if not getattr(app_state, "staffed", False):
-        app_state.staffed = (await visit.api.get(INSTALLATION_PATH))["staffed"]
+        app_state.staffed = (await visit.api.read("/api/intake/v1/installation"))["staffed"]
     return not app_state.staffed
 
 

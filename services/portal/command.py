@@ -4,8 +4,7 @@ The command runs only once, even if the user presses the button several times.
 """
 
 import asyncio
-from collections.abc import Mapping
-from typing import Any
+from typing import TypedDict
 from uuid import uuid4
 
 from starlette.datastructures import QueryParams
@@ -13,7 +12,8 @@ from starlette.responses import JSONResponse, Response
 
 from services.portal import eds, session
 from services.portal.agencies.questions import COMMANDS_SHOWING_AGENCY_ANSWERS, fetch_questions_to_agencies
-from services.portal.api_client import INTAKE_API_PATH, ApiError, none_if_forbidden_or_not_found
+from services.portal.api_client import ApiError, none_if_forbidden_or_not_found
+from services.portal.api_types import AvailableCommandResponse, CommandResult, Problem
 from services.portal.attachments import copy_files_from_other_case, upload_chosen_files
 from services.portal.cases.incomplete.prefill import prefill_missing_documents_form
 from services.portal.cases.state import fetch_case_commands, fetch_case_state
@@ -24,6 +24,7 @@ from services.portal.expertise.forms import (
     fetch_institute_form_context,
     keep_draft,
 )
+from services.portal.form_types import FormValue, FormValues, JsonSchema, SubmittedForm
 from services.portal.forms import (
     FormField,
     attach_errors_to_fields,
@@ -33,8 +34,7 @@ from services.portal.forms import (
     has_identification_number_field,
     restore_submitted_values,
 )
-from services.portal.payments.budgets import BUDGETS_API_PATH
-from services.portal.payments.pages import CONFIRMATIONS_PATH, ENTITLEMENTS_PATH, PAYMENTS_PATH
+from services.portal.resource_commands import fetch_resource_commands
 from services.portal.table_errors import group_spreadsheet_errors
 from services.portal.visit import PortalRequestContext
 from shared.texts.commands import load_command_texts
@@ -44,19 +44,6 @@ DRY_RUN_MODE_BY_QUERY_PARAMETER = {"check": "1", "text": "text"}
 
 The page's JavaScript sends `check` to validate the fields, and `text` to get the text that the user must sign.
 """
-API_PATH_BY_PORTAL_SECTION = {
-    "services": f"{INTAKE_API_PATH}/procedures",
-    "drafts": f"{INTAKE_API_PATH}/drafts",
-    "people": f"{INTAKE_API_PATH}/accounts",
-    "bodies": "/api/commission/v1/bodies",
-    "payments": PAYMENTS_PATH,
-    "budgets": BUDGETS_API_PATH,
-    "entitlements": ENTITLEMENTS_PATH,
-    "confirmations": CONFIRMATIONS_PATH,
-    "sittings": "/api/commission/v1/sittings",
-    "evaluations": "/api/scoring/v1/evaluations",
-}
-"""The API path behind each section of the portal. Applications are not listed, because several services handle them."""
 REDIRECT_PATH_BY_COMMAND = {
     **dict.fromkeys(("register", "register-again", "give-code"), "/cases/{id}/receipt"),
     **dict.fromkeys(
@@ -82,6 +69,24 @@ REDIRECT_PATH_BY_COMMAND = {
 PROTOCOL_SIGNING_COMMANDS = ("sign-protocol", "approve-protocol", "add-dissent")
 TABLE_UPLOAD_TIMEOUT_SECONDS = 3600.0
 """How long the API may take to validate and import an uploaded table."""
+
+
+class CommandWithForm(TypedDict):
+    """An available command or a bulk action."""
+
+    form: JsonSchema
+
+
+class PreparedForm(TypedDict):
+    """The template variables of a command's form.
+
+    - `sealed`: the command's description, signed by the portal so that it cannot be forged.
+    - `key`: the idempotency key.
+    """
+
+    fields: list[FormField]
+    sealed: str
+    key: str
 
 
 async def command_form_page(visit: PortalRequestContext) -> Response:
@@ -115,37 +120,32 @@ async def download_table_template(visit: PortalRequestContext) -> Response:
     return await visit.proxy_file_download(url)
 
 
-def _find_form_field_url(offer: Mapping[str, Any], key: str) -> str | None:
+def _find_form_field_url(offer: AvailableCommandResponse, key: str) -> str | None:
     """Return the URL stored under `key` in the schema of one of the command's form fields, or None if no field has
     it.
     """
     return next((field[key] for field in offer["form"]["properties"].values() if key in field), None)
 
 
-async def _find_available_command(visit: PortalRequestContext, name: str | None = None) -> dict[str, Any] | None:
+async def _find_available_command(
+    visit: PortalRequestContext, name: str | None = None
+) -> AvailableCommandResponse | None:
     """Return the command that the URL names, or None if it is not available to the user.
 
     With `name`, return the command of that name for the same resource instead.
     """
     params, item = visit.request.path_params, visit.request.query_params.get("item")
     if "application" in params:
-        commands: Any = await fetch_case_commands(visit, params["application"], name=name or params["command"])
+        commands = await fetch_case_commands(visit, params["application"], name=name or params["command"])
     else:
-        _, section, *path_parts = visit.request.url.path.rpartition(f"/{params['command']}")[0].split("/")
-        path = "/".join([API_PATH_BY_PORTAL_SECTION[section], *path_parts, "commands"])
-        commands = await visit.api.get(path, item=item if "sitting" in params else None)
+        page_path = visit.request.url.path.rpartition(f"/{params['command']}")[0]
+        commands = await fetch_resource_commands(visit.api, page_path, item)
     return next((c for c in commands if c["name"] == (name or params["command"]) and item in (None, c["item"])), None)
 
 
-async def prepare_command_form(visit: PortalRequestContext, offer: dict[str, Any]) -> dict[str, Any]:
-    """Return the template variables for a command's form.
-
-    - `fields`: the form's fields.
-    - `sealed`: the command's description, signed by the portal so that it cannot be forged.
-    - `key`: a new idempotency key.
-    """
+async def prepare_command_form(visit: PortalRequestContext, offer: CommandWithForm) -> PreparedForm:
     return {
-        "fields": await build_form_fields(offer["form"], visit.api.get),
+        "fields": await build_form_fields(offer["form"], visit.api.read_supplied_url),
         "sealed": visit.signer.sign(visit.account_id, offer),
         "key": uuid4().hex,
     }
@@ -160,10 +160,10 @@ def prefill_from_query(fields: list[FormField], query: QueryParams) -> None:
 
 async def render_command_form(
     visit: PortalRequestContext,
-    offer: dict[str, Any],
-    submitted: Mapping[str, list[Any]],
+    offer: AvailableCommandResponse,
+    submitted: SubmittedForm,
     back: str,
-    problem: Mapping[str, Any] | None = None,
+    problem: Problem | None = None,
     status: int = 200,
 ) -> Response:
     """Render a command's form. `submitted` holds the previous input, and `problem` says why it was rejected."""
@@ -195,13 +195,15 @@ async def render_command_form(
     )
 
 
-async def _fetch_import_progress(visit: PortalRequestContext, offer: Mapping[str, Any]) -> Any:
+async def _fetch_import_progress(visit: PortalRequestContext, offer: AvailableCommandResponse) -> object:
     """Return the progress of earlier spreadsheet uploads, or None if the command does not accept a spreadsheet."""
     url = _find_form_field_url(offer, "progress")
-    return await visit.api.get(url) if url else None
+    return await visit.api.read_supplied_url(url) if url else None
 
 
-async def _fetch_subject_of_command_form(visit: PortalRequestContext, offer: dict[str, Any]) -> dict[str, Any]:
+async def _fetch_subject_of_command_form(
+    visit: PortalRequestContext, offer: AvailableCommandResponse
+) -> dict[str, object]:
     """Fetch the application, sitting, service or draft that the command is about, to show next to its form."""
     params = visit.request.path_params
     if application := params.get("application") or ("sitting" in params and offer["item"]):
@@ -212,25 +214,23 @@ async def _fetch_subject_of_command_form(visit: PortalRequestContext, offer: dic
         )
         return {"state": state, "questions": questions, "case": f"/cases/{application}", **institute}
     if "sitting" in params and offer["name"] in PROTOCOL_SIGNING_COMMANDS:
-        return {
-            "sitting": await visit.api.get(f"{API_PATH_BY_PORTAL_SECTION['sittings']}/{params['sitting']}"),
-            "table": {},
-        }
+        sitting = await visit.api.read("/api/commission/v1/sittings/{sitting}", sitting=params["sitting"])
+        return {"sitting": sitting, "table": {}}
     if "act" in params:
-        return await _fetch_public_service_for_form(visit, f"{params['act']}/{params['procedure']}")
+        return await _fetch_public_service_for_form(visit, params["act"], params["procedure"])
     if "draft" in params and offer["papers"]:
-        return {"draft": await visit.api.get(f"{INTAKE_API_PATH}/drafts/{params['draft']}")}
+        return {"draft": await visit.api.read("/api/intake/v1/drafts/{draft}", draft=params["draft"])}
     return {}
 
 
-async def _fetch_public_service_for_form(visit: PortalRequestContext, code: str) -> dict[str, Any]:
+async def _fetch_public_service_for_form(visit: PortalRequestContext, act: str, procedure: str) -> dict[str, object]:
     """Fetch the public service that a command's form is about.
 
     If the service is not found, it belongs to an example act, because only those offer commands before they are
     published.
     """
     try:
-        service = await visit.api.get(f"{INTAKE_API_PATH}/procedures/{code}")
+        service = await visit.api.read("/api/intake/v1/procedures/{act}/{procedure}", act=act, procedure=procedure)
     except ApiError as problem:
         if problem.status != 404:
             raise
@@ -238,10 +238,11 @@ async def _fetch_public_service_for_form(visit: PortalRequestContext, code: str)
     return {"service": service, "is_example": service["act"].get("example")}
 
 
-async def _submit_command(visit: PortalRequestContext, back: str, submitted: dict[str, list[Any]]) -> Response:
+async def _submit_command(visit: PortalRequestContext, back: str, submitted: dict[str, list[FormValue]]) -> Response:
     if visit.api.token is None:
         return await session.render_login(visit, 401, to=back, kept=submitted)
-    offer, key = visit.signer.verify(visit.account_id, submitted.get("command", [""])[0]), submitted.get("key", [""])[0]
+    offer: AvailableCommandResponse = visit.signer.verify(visit.account_id, submitted.get("command", [""])[0])
+    key = submitted.get("key", [""])[0]
     fields = await build_form_fields(offer["form"], _fetch_drop_down_choices_stub)
     dry_run = next(
         (value for name, value in DRY_RUN_MODE_BY_QUERY_PARAMETER.items() if name in visit.request.query_params), None
@@ -264,8 +265,8 @@ async def _submit_command(visit: PortalRequestContext, back: str, submitted: dic
         if dry_run == DRY_RUN_MODE_BY_QUERY_PARAMETER["check"]:
             attach_errors_to_fields(fields, visit.describe_error(problem))
             return JSONResponse({f.name: f.wrong for top in fields for f in top.self_and_nested_fields if f.wrong})
-        if dry_run and "text" in problem.details:
-            return await eds.signing_request_for_command(visit, problem.details)
+        if dry_run and (text := problem.details.get("text")):
+            return await eds.signing_request_for_command(visit, text, problem.details.get("bin"))
         if problem.is_idempotency_key_reused and has_identification_number_field(fields):
             return await _render_cleared_form(visit, offer, back, problem.status)
         return await _handle_rejected_command(visit, offer, submitted, back, problem)
@@ -275,7 +276,7 @@ async def _submit_command(visit: PortalRequestContext, back: str, submitted: dic
 
 
 async def _render_turn_away_form(
-    visit: PortalRequestContext, register: dict[str, Any], submitted: dict[str, list[Any]], back: str
+    visit: PortalRequestContext, register: AvailableCommandResponse, submitted: dict[str, list[FormValue]], back: str
 ) -> Response:
     """Replace the registration form with the form on which a clerk turns away an application that lacks documents."""
     if (offer := await _find_available_command(visit, "turn-away")) is None:
@@ -284,7 +285,7 @@ async def _render_turn_away_form(
 
 
 def _respond_to_successful_command(
-    visit: PortalRequestContext, offer: dict[str, Any], result: dict[str, Any], back: str
+    visit: PortalRequestContext, offer: AvailableCommandResponse, result: CommandResult, back: str
 ) -> Response:
     """Redirect to the page that follows a successful command.
 
@@ -296,7 +297,9 @@ def _respond_to_successful_command(
     if offer["name"] == "import-staff":
         return visit.render_page("regulations/region/staff_codes.html", result=result)
     next_path, _, query = (
-        REDIRECT_PATH_BY_COMMAND.get(offer["name"], back).format_map(visit.request.path_params | result).partition("?")
+        REDIRECT_PATH_BY_COMMAND.get(offer["name"], back)
+        .format_map({**visit.request.path_params, **result})
+        .partition("?")
     )
     message = _build_success_message(visit, offer, result)
     next_query = {"after": result.get("after", ""), **QueryParams(query)}
@@ -306,7 +309,7 @@ def _respond_to_successful_command(
     return visit.redirect_with_message(message, next_path, **next_query)
 
 
-def _build_success_message(visit: PortalRequestContext, offer: Mapping[str, Any], result: Mapping[str, Any]) -> str:
+def _build_success_message(visit: PortalRequestContext, offer: AvailableCommandResponse, result: CommandResult) -> str:
     """Return the message that tells the user that a command succeeded.
 
     For an uploaded table, it says how many organisations were imported.
@@ -323,7 +326,9 @@ def _build_success_message(visit: PortalRequestContext, offer: Mapping[str, Any]
     )
 
 
-async def _render_cleared_form(visit: PortalRequestContext, offer: dict[str, Any], back: str, status: int) -> Response:
+async def _render_cleared_form(
+    visit: PortalRequestContext, offer: AvailableCommandResponse, back: str, status: int
+) -> Response:
     """Show an empty form, because the user has reused an already submitted form for another person.
 
     Anything that the user did not overwrite, such as scans and consent, would still belong to the previous person.
@@ -333,7 +338,11 @@ async def _render_cleared_form(visit: PortalRequestContext, offer: dict[str, Any
 
 
 async def _handle_rejected_command(
-    visit: PortalRequestContext, offer: dict[str, Any], submitted: dict[str, list[Any]], back: str, problem: ApiError
+    visit: PortalRequestContext,
+    offer: AvailableCommandResponse,
+    submitted: dict[str, list[FormValue]],
+    back: str,
+    problem: ApiError,
 ) -> Response:
     """Show the form again with the user's input and the error."""
     if problem.status == 401:
@@ -352,7 +361,7 @@ async def _handle_rejected_command(
     return await render_command_form(visit, offer, submitted, back, visit.describe_error(problem), status)
 
 
-async def _fetch_drop_down_choices_stub(_: str) -> list[Any]:
+async def _fetch_drop_down_choices_stub(_: str) -> list[JsonSchema]:
     """Return an empty list of drop-down choices.
 
     It replaces the real fetch when a submitted form is parsed, because parsing does not need the choices.
@@ -360,7 +369,7 @@ async def _fetch_drop_down_choices_stub(_: str) -> list[Any]:
     return []
 
 
-def _build_command_request_arguments(offer: dict[str, Any], body: dict[str, Any]) -> dict[str, Any]:
+def _build_command_request_arguments(offer: AvailableCommandResponse, body: FormValues) -> FormValues:
     if offer["media_type"] == "application/json":
         return {"json": body}
     parts = [(name, part) for name, value in body.items() for part in (value if isinstance(value, list) else [value])]

@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 from starlette.responses import Response
 
-from services.portal.api_client import INTAKE_API_PATH, ApiError
+from services.portal.api_client import ApiError
 from services.portal.session import render_login
 from services.portal.visit import PortalRequestContext
 
@@ -60,8 +60,7 @@ async def refuse_oversized_form(visit: PortalRequestContext, limit: FormSizeLimi
     headers = visit.request.headers
     length = int(headers.get("content-length", 0))
     if "transfer-encoding" in headers or length > limit.max_bytes:
-        problem = visit.build_portal_error(limit.error)
-        problem["detail"] = problem["detail"].format(limit.max_bytes // 1_000_000)
+        problem = visit.build_portal_error(limit.error, limit.max_bytes // 1_000_000)
         return visit.render_page("problem.html", 413, problem=problem)
     if limit.requires_login and length > MAX_TEXT_ONLY_FORM_BYTES and not await _is_logged_in(visit):
         return await render_login(visit, 401, to=visit.request.url.path)
@@ -71,7 +70,7 @@ async def refuse_oversized_form(visit: PortalRequestContext, limit: FormSizeLimi
 async def _is_logged_in(visit: PortalRequestContext) -> bool:
     """Ask the API whether the user's token is valid, because the portal cannot verify it."""
     try:
-        await visit.api.get(f"{INTAKE_API_PATH}/accounts/me")
+        await visit.api.read("/api/intake/v1/accounts/me")
     except ApiError as problem:
         if problem.status != 401:
             raise

@@ -23,19 +23,21 @@ class FormSigner:
 
     secret: bytes
 
-    def sign(self, account: str, command: Any) -> str:
+    def sign(self, account: str, command: object) -> str:
         payload = json.dumps(command, ensure_ascii=False, separators=(",", ":"))
         # Compressed, because a form's schema may be long.
         text = base64.urlsafe_b64encode(zlib.compress(payload.encode())).decode()
         return f"{self._compute_signature(account, text)}.{text}"
 
-    def verify(self, account: str, signed: str) -> dict[str, Any]:
-        """Return the signed value. Raise ForgedForm if the signature is not valid for this account."""
+    def verify(self, account: str, signed: str) -> Any:
+        """Return the signed value, whose type the caller knows.
+
+        Raise ForgedForm if the signature is not valid for this account.
+        """
         signature, _, text = signed.partition(".")
         if not hmac.compare_digest(signature.encode(), self._compute_signature(account, text).encode()):
             raise ForgedForm
-        command: dict[str, Any] = json.loads(zlib.decompress(base64.urlsafe_b64decode(text)))
-        return command
+        return json.loads(zlib.decompress(base64.urlsafe_b64decode(text)))
 
     def _compute_signature(self, account: str, text: str) -> str:
         return compute_keyed_digest(self.secret, account, text)

@@ -2,9 +2,7 @@
 
 import re
 from collections.abc import Mapping
-from typing import Any
 
-import httpx
 from starlette.responses import Response
 
 from services.portal import eds, session
@@ -13,6 +11,7 @@ from services.portal.api_client import INTAKE_API_PATH, ApiError
 from services.portal.command import render_command_form
 from services.portal.evaluation.batches import SIGNED_BATCH_INPUT_NAME, restore_batch_form
 from services.portal.form_signing import ForgedForm
+from services.portal.form_types import SubmittedForm
 from services.portal.identity.second_factor import render_second_factor_step
 from services.portal.offices.contacts import OFFICE_CODE_INPUT_NAME, show_office_form_after_login
 from services.portal.offices.selection.pages import SELECTION_FORM_INPUT, show_selection_again
@@ -20,6 +19,7 @@ from services.portal.regulations.region.pages import (
     SIGNED_FORM_STATE_INPUT_NAME,
     restore_regional_values_form_after_login,
 )
+from services.portal.session import SessionTokens
 from services.portal.sittings.competition.points_form import SIGNED_FORM_ID_INPUT as POINTS_FORM_INPUT
 from services.portal.sittings.competition.routes import restore_points_after_login
 from services.portal.sittings.results import restore_results_form_after_login
@@ -32,7 +32,7 @@ DEVICE_TOKEN_PATTERN = re.compile(r"[0-9a-f.]{1,300}")
 """Matches a well-formed device cookie. Another site on this host may set a cookie of that name, which must not break login."""
 LOGIN_FORM_FIELDS = ("to", "number", "password", "text", "signature", "step", "ticket", "code")
 SECOND_FACTOR_STEP_BY_ERROR_CODE = {"second-factor-needed": "code", "second-factor-not-set-up": "enrol"}
-API_PATH_BY_SECOND_FACTOR_STEP = {"code": "/sessions/second-factor", "enrol": "/second-factor/confirmations"}
+SECOND_FACTOR_STEPS = tuple(SECOND_FACTOR_STEP_BY_ERROR_CODE.values())
 
 
 async def log_in(visit: PortalRequestContext) -> Response:
@@ -46,7 +46,7 @@ async def log_in(visit: PortalRequestContext) -> Response:
         return await eds.signing_request_for_login(visit, form["number"])
     if form["step"] != "continue":
         try:
-            tokens = (await _authenticate(visit, form)).json()
+            tokens = await _authenticate(visit, form)
         except ApiError as problem:
             return await _render_refused_login(visit, problem, form, saved_input)
         await _start_session_on_this_device(visit, tokens)
@@ -58,40 +58,44 @@ async def log_in(visit: PortalRequestContext) -> Response:
     )
 
 
-async def _authenticate(visit: PortalRequestContext, form: Mapping[str, str]) -> httpx.Response:
+async def _authenticate(visit: PortalRequestContext, form: Mapping[str, str]) -> SessionTokens:
     """Create a session with the credentials in the login form: a digital signature, a second-factor code, or a password."""
     if form["signature"]:
         signed = {"text": form["text"], "signature": form["signature"], "number": form["number"] or None}
-        return await visit.api.send_request("POST", f"{INTAKE_API_PATH}/sessions/certificate", json=signed)
-    path = API_PATH_BY_SECOND_FACTOR_STEP.get(form["step"])
-    body = {name: form[name] for name in (("ticket", "code") if path else ("number", "password"))}
+        return await visit.api.post("/api/intake/v1/sessions/certificate", json=signed)
+    is_second_step = form["step"] in SECOND_FACTOR_STEPS
+    body = {name: form[name] for name in (("ticket", "code") if is_second_step else ("number", "password"))}
     if DEVICE_TOKEN_PATTERN.fullmatch(device := visit.request.cookies.get("device", "")):
         body["device"] = device
-    return await visit.api.send_request("POST", INTAKE_API_PATH + (path or "/sessions"), json=body)
+    if form["step"] == "enrol":
+        return await visit.api.post("/api/intake/v1/second-factor/confirmations", json=body)
+    if form["step"] == "code":
+        return await visit.api.post("/api/intake/v1/sessions/second-factor", json=body)
+    return await visit.api.post("/api/intake/v1/sessions", json=body)
 
 
-async def _start_session_on_this_device(visit: PortalRequestContext, tokens: dict[str, Any]) -> None:
+async def _start_session_on_this_device(visit: PortalRequestContext, tokens: SessionTokens) -> None:
     """Start the session, and store the token that identifies this device in a cookie that survives logout."""
     await session.start_session(visit, tokens)
-    if tokens.get("device"):
-        visit.cookies["device"] = tokens["device"], SECONDS_PER_YEAR
+    if device := tokens.get("device"):
+        visit.cookies["device"] = device, SECONDS_PER_YEAR
 
 
 async def _render_refused_login(
-    visit: PortalRequestContext, problem: ApiError, form: Mapping[str, str], saved_input: Mapping[str, list[Any]]
+    visit: PortalRequestContext, problem: ApiError, form: Mapping[str, str], saved_input: SubmittedForm
 ) -> Response:
     """Render the second-factor step if the password was right but not enough. Otherwise show the failed step with its error."""
-    carried: dict[str, Any] = {"to": form["to"], "kept": saved_input}
+    carried: dict[str, object] = {"to": form["to"], "kept": saved_input}
     if next_step := SECOND_FACTOR_STEP_BY_ERROR_CODE.get(problem.details.get("code", "")):
-        return await render_second_factor_step(visit, next_step, problem.details["ticket"], **carried)
-    if form["step"] in API_PATH_BY_SECOND_FACTOR_STEP and problem.status != 401:
+        return await render_second_factor_step(visit, next_step, problem.details["ticket"] or "", None, **carried)
+    if form["step"] in SECOND_FACTOR_STEPS and problem.status != 401:
         return await render_second_factor_step(visit, form["step"], form["ticket"], problem, **carried)
     details = visit.describe_error(problem)
     return await session.render_login(visit, problem.status, problem=details, number=form["number"], **carried)
 
 
 async def _restore_interrupted_form(
-    visit: PortalRequestContext, saved_input: Mapping[str, list[Any]], back: str
+    visit: PortalRequestContext, saved_input: SubmittedForm, back: str
 ) -> Response | None:
     """After a new login, show again the form that the user was filling in when their session expired.
 

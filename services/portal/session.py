@@ -2,33 +2,32 @@
 
 import time
 from contextlib import suppress
-from typing import Any
 
 from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, ApiError, none_if_forbidden_or_not_found, read_token_claims
+from services.portal.api_types import EnrolledSessionResponse, SessionTokensResponse
 from services.portal.visit import PageHandler, PortalRequestContext
 
 RENEW_BEFORE_EXPIRY_SECONDS = 120
 """Refresh a token this long before it expires, because one page may need several API calls."""
 SECONDS_PER_MONTH = 30 * 86_400
+SessionTokens = SessionTokensResponse | EnrolledSessionResponse
 
 
-async def render_login(visit: PortalRequestContext, status: int = 200, **values: Any) -> Response:
+async def render_login(visit: PortalRequestContext, status: int = 200, **values: object) -> Response:
     """Render the login page with the login methods that the API offers."""
-    login_methods = await none_if_forbidden_or_not_found(visit.api.get(f"{INTAKE_API_PATH}/sessions/ways")) or [
-        "password"
-    ]
-    return visit.render_page("login.html", status, ways=login_methods, **values)
+    login_methods = await none_if_forbidden_or_not_found(visit.api.read("/api/intake/v1/sessions/ways"))
+    return visit.render_page("login.html", status, ways=login_methods or ["password"], **values)
 
 
-async def start_session(visit: PortalRequestContext, session: dict[str, Any]) -> None:
+async def start_session(visit: PortalRequestContext, session: SessionTokens) -> None:
     """Log the user in with this API session, and store their name in a cookie. End the session that it replaces."""
     if visit.api.token:
         with suppress(ApiError):
             await visit.api.send_request("POST", f"{INTAKE_API_PATH}/sessions/current/end")
     _store_tokens(visit, session)
-    name = (await visit.api.get(f"{INTAKE_API_PATH}/accounts/me"))["name"]
+    name = (await visit.api.read("/api/intake/v1/accounts/me"))["name"]
     visit.set_encrypted_cookie("name", name or "", _cookie_max_age(visit))
 
 
@@ -38,19 +37,17 @@ async def renew_session(visit: PortalRequestContext) -> None:
     If the session has ended, clear it. The page then decides whether it needs a login.
     """
     renewal = visit.request.cookies.get("renewal")
-    is_expiring = read_token_claims(visit.api.token).get("exp", 0) <= time.time() + RENEW_BEFORE_EXPIRY_SECONDS
+    is_expiring = read_token_claims(visit.api.token).exp <= time.time() + RENEW_BEFORE_EXPIRY_SECONDS
     if renewal is None or not (is_expiring or visit.api.is_token_outdated):
         return
     try:
-        response = await visit.api.send_request(
-            "POST", f"{INTAKE_API_PATH}/sessions/renewals", json={"renewal": renewal}
-        )
+        tokens = await visit.api.post("/api/intake/v1/sessions/renewals", json={"renewal": renewal})
     except ApiError as problem:
         if problem.status not in (401, 413, 422):  # The last two mean that the cookie holds no refresh token at all.
             raise
         clear_session(visit)
     else:
-        _store_tokens(visit, response.json())
+        _store_tokens(visit, tokens)
 
 
 async def serve_page_with_current_token(visit: PortalRequestContext, page: PageHandler) -> Response:
@@ -76,7 +73,7 @@ def clear_session(visit: PortalRequestContext) -> None:
     visit.cookies.update(dict.fromkeys(("session", "renewal", "name", "sought")))
 
 
-def _store_tokens(visit: PortalRequestContext, session: dict[str, Any]) -> None:
+def _store_tokens(visit: PortalRequestContext, session: SessionTokens) -> None:
     visit.api.token, visit.api.is_token_outdated = session["token"], False
     visit.cookies["session"] = (session["token"], _cookie_max_age(visit))
     visit.cookies["renewal"] = (session["renewal"], _cookie_max_age(visit))

@@ -3,8 +3,9 @@ fix.
 """
 
 import re
-from collections.abc import Mapping
-from typing import Any, NamedTuple
+from typing import NamedTuple
+
+from services.portal.api_types import Problem
 
 ROW_NUMBER_PATTERN = re.compile(r"[0-9]+")
 CELL_PATTERN = re.compile(r"[A-Z]{1,3}[0-9]+(:[A-Z]{1,3}[0-9]+)?")
@@ -27,9 +28,9 @@ class SpreadsheetCellsError(NamedTuple):
     cells: list[str]
 
 
-def group_spreadsheet_errors(problem: Mapping[str, Any]) -> list[SpreadsheetCellsError]:
+def group_spreadsheet_errors(problem: Problem) -> list[SpreadsheetCellsError]:
     """Group the spreadsheet errors of an API problem, in order of first occurrence."""
-    groups: dict[tuple[Any, ...], SpreadsheetCellsError] = {}
+    groups: dict[tuple[str, str | None, str, str], SpreadsheetCellsError] = {}
     for error in problem.get("errors") or ():
         _, field, *location = error["pointer"].split("/")
         if field != "file":

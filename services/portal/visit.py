@@ -4,7 +4,7 @@ import re
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any, cast
+from typing import cast
 from urllib.parse import quote
 
 import httpx
@@ -13,7 +13,8 @@ from starlette.requests import Request
 from starlette.responses import HTMLResponse, RedirectResponse, Response
 
 from services.portal import formatting
-from services.portal.api_client import ApiClient, ApiError, read_token_claims
+from services.portal.api_client import ApiClient, ApiError, TokenClaims, read_token_claims
+from services.portal.api_types import Problem, QueryValue
 from services.portal.compression import compress_long_page
 from services.portal.cookies import HOST_COOKIE_PREFIX, is_https_request
 from services.portal.document_ids import get_document_id
@@ -115,16 +116,16 @@ class PortalRequestContext:
         return visit
 
     @property
-    def token_claims(self) -> Mapping[str, Any]:
+    def token_claims(self) -> TokenClaims:
         return read_token_claims(self.api.token)
 
     @property
     def account_id(self) -> str:
-        return str(self.token_claims.get("sub"))
+        return str(self.token_claims.sub)
 
     @property
     def roles(self) -> list[str]:
-        return list(dict.fromkeys(g["role"] for g in self.token_claims.get("grants", ())))
+        return list(dict.fromkeys(g["role"] for g in self.token_claims.grants))
 
     @property
     def is_official(self) -> bool:
@@ -167,7 +168,7 @@ class PortalRequestContext:
 
     def _holds_role_above_settlement(self, role: str) -> bool:
         """Return whether the user has this role above settlement level. A settlement's office has a code like `akim/taukent`."""
-        offices = (g["provider"] for g in self.token_claims.get("grants", ()) if g["role"] == role and "provider" in g)
+        offices = (g["provider"] for g in self.token_claims.grants if g["role"] == role and "provider" in g)
         return any("/" not in office for office in offices)
 
     @property
@@ -183,7 +184,7 @@ class PortalRequestContext:
     @property
     def provider_codes(self) -> list[str]:
         """The codes of the service providers (government offices) whose cases the user handles."""
-        grants = [g for g in self.token_claims.get("grants", ()) if g["role"] in CASE_HANDLER_ROLES]
+        grants = [g for g in self.token_claims.grants if g["role"] in CASE_HANDLER_ROLES]
         return list(dict.fromkeys(g["provider"] for g in grants if "provider" in g))
 
     @property
@@ -198,7 +199,7 @@ class PortalRequestContext:
         return "institute-head" in self.roles or "institute-expert" in self.roles
 
     def holds_role(self, role: str, office: str) -> bool:
-        return any((g["role"], g.get("provider")) == (role, office) for g in self.token_claims.get("grants", ()))
+        return any((g["role"], g.get("provider")) == (role, office) for g in self.token_claims.grants)
 
     @property
     def user_name(self) -> str:
@@ -236,7 +237,7 @@ class PortalRequestContext:
     def build_formatter(self) -> formatting.PageFormatter:
         return formatting.PageFormatter(self.language, self.api.now, WORDS_BY_LANGUAGE[self.language])
 
-    def render_page(self, template: str, status: int = 200, **values: Any) -> HTMLResponse:
+    def render_page(self, template: str, status: int = 200, **values: object) -> HTMLResponse:
         formatter = self.build_formatter()
         path = self.request.url.path
         texts = {
@@ -254,7 +255,7 @@ class PortalRequestContext:
         headers = FRAMED_PAGE_RESPONSE_HEADERS if self.is_framed else PAGE_RESPONSE_HEADERS
         return compress_long_page(self.request, HTMLResponse(text, status, headers))
 
-    def describe_error(self, problem: ApiError) -> Mapping[str, Any]:
+    def describe_error(self, problem: ApiError) -> Problem:
         """Return the title and explanation to show to the user for an API error.
 
         The API's own text is used, with two exceptions. If the API gave no text, a general one is used. If an
@@ -265,29 +266,36 @@ class PortalRequestContext:
             return self.build_portal_error("sent-before")
         return problem.details or self.build_portal_error("not-found" if problem.status == 404 else "no-answer")
 
-    def field_errors(
-        self, problem: Mapping[str, Any], label_keys: Mapping[str, str] = FIELD_LABEL_KEYS
-    ) -> list[tuple[str, str]]:
+    def field_errors(self, problem: Problem, label_keys: Mapping[str, str] = FIELD_LABEL_KEYS) -> list[tuple[str, str]]:
         """Return (field name, message) for each invalid field of one of the portal's own forms."""
         errors = [(e["pointer"].strip("/"), e["what"]) for e in problem.get("errors") or ()]
         return [(name, f"{self.translate(label_keys[name])}: {what}.") for name, what in errors if name in label_keys]
 
-    def build_portal_error(self, name: str) -> dict[str, str]:
-        """Return the title and detail of an error that the portal itself detects."""
-        return {"title": self.translate(name), "detail": self.translate(f"{name}-how")}
+    def build_portal_error(self, name: str, *values: object) -> Problem:
+        """Return the title and detail of an error that the portal itself detects. `values` fill the detail."""
+        detail = self.translate(f"{name}-how")
+        return {"title": self.translate(name), "detail": detail.format(*values) if values else detail}
 
     def translate(self, name: str) -> str:
         return TRANSLATIONS[name][self.language]
 
     async def proxy_file_download(
-        self, path: str, method: str = "GET", *, is_saved: bool = False, **options: Any
+        self,
+        path: str,
+        method: str = "GET",
+        *,
+        is_saved: bool = False,
+        params: Mapping[str, QueryValue] | None = None,
+        json: object = None,
     ) -> Response:
         """Stream a file from the API to the browser.
 
         With `is_saved`, and for spreadsheets, the browser saves the file. Otherwise it may show the file in a frame of
         a portal page.
         """
-        response = await self.api.send_request(method, path, stream=True, timeout=DOWNLOAD_TIMEOUT_SECONDS, **options)
+        response = await self.api.send_request(
+            method, path, stream=True, timeout=DOWNLOAD_TIMEOUT_SECONDS, params=params, json=json
+        )
         content_type = response.headers["content-type"]
         is_saved |= "spreadsheet" in content_type  # Browsers cannot display it, so it is saved under its name.
         download_headers = {"Content-Disposition": response.headers["content-disposition"]} if is_saved else {}

@@ -1,4 +1,4 @@
-"""Generate `services/portal/api_types.py`: the types of the API's GET routes whose paths stand in the portal's code.
+"""Generate `services/portal/api_types.py`: the types of the API's routes whose paths stand in the portal's code.
 
 Run `python -m tests.portal.api_types` after the portal starts to read a route, or after such a route has changed.
 """
@@ -8,12 +8,16 @@ import json
 import keyword
 import re
 from collections.abc import Iterator
-from typing import Any
+from typing import Any, NamedTuple
 
+from fastapi import FastAPI
 from fastapi.routing import iter_route_contexts
 from pydantic import TypeAdapter
 
+from reglament.demo.attachment import DemoAttachment
+from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.web.direct_route import returns_json
+from shared.web.problem import Problem
 from tests.architecture.sources import ROOT
 from tests.support.service_apps import APPS
 
@@ -24,41 +28,84 @@ HEADER = '''"""The types of the API's answers that the portal reads. Generated b
 # fmt: off
 # ruff: noqa: E501, UP013
 
-from typing import TYPE_CHECKING, Any, Literal, TypedDict, final, overload
+from collections.abc import Mapping, Sequence
+from typing import TYPE_CHECKING, Any, Literal, TypedDict, Unpack, final, overload
 from uuid import UUID
 
 PathValue = str | int | UUID
-QueryValue = str | int | UUID | list[str] | None
+QueryValue = str | int | UUID | Sequence[str] | None
+
+
+class RequestParts(TypedDict, total=False):
+    headers: Mapping[str, str]
+    json: object
+    data: Mapping[str, object]
+    files: Mapping[str, tuple[str, bytes, str] | tuple[str, bytes]] | None
 '''
 TYPE_BY_JSON_TYPE = {"string": "str", "integer": "int", "number": "float", "boolean": "bool", "null": "None"}
+CLIENT_METHOD_BY_HTTP_METHOD = {"GET": "read", "POST": "post"}
+PARTIAL_CLASSES = ("Problem", "RequestFieldError", "CommandResult")
+"""Any of their fields may be missing: the portal builds problems of its own, and each command has its own result."""
 Schema = dict[str, Any]
 
 
-def list_portal_strings() -> set[str]:
+class Operation(NamedTuple):
+    method: str
+    path: str
+    response_model: Any
+    parameters: list[Schema]
+
+
+def list_portal_nodes() -> list[ast.AST]:
     trees = (ast.parse(path.read_text()) for path in PORTAL.rglob("*.py") if path != GENERATED_FILE)
-    nodes = (node for tree in trees for node in ast.walk(tree))
-    return {node.value for node in nodes if isinstance(node, ast.Constant) and isinstance(node.value, str)}
+    return [node for tree in trees for node in ast.walk(tree) if isinstance(node, ast.Constant | ast.ClassDef)]
 
 
-def find_routes_read_by_portal() -> dict[str, tuple[Any, list[Schema]]]:
-    """Return each route's response type and parameters, by its path."""
-    named = list_portal_strings()
-    return {
-        route.path_format: (
-            route.response_model,
-            app.openapi()["paths"][route.path_format]["get"].get("parameters", []),
-        )
-        for _, app in APPS
-        for route in iter_route_contexts(app.routes)
-        if route.path_format in named and route.path_format.startswith("/api/")
-        if returns_json(route) and "GET" in route.methods
-    }
+def build_demo_app() -> FastAPI:
+    """The process's own app would import the portal, which cannot be imported while its types are outdated."""
+    app = FastAPI()
+    DemoAttachment(DemonstrationClock(None), b"secret").add_routes(app, "/api/demonstration/v1", lambda: "a token")
+    return app
+
+
+def iter_operations() -> Iterator[Operation]:
+    for app in (*(app for _, app in APPS), build_demo_app()):
+        for route in filter(returns_json, iter_route_contexts(app.routes)):
+            for method, described in app.openapi()["paths"].get(route.path_format, {}).items():
+                if method.upper() in route.methods and route.path_format.startswith("/api/"):
+                    parameters = described.get("parameters", [])
+                    yield Operation(method.upper(), route.path_format, route.response_model, parameters)
+
+
+def select_named_operations(operations: list[Operation], named: set[object]) -> list[Operation]:
+    """A path that starts with `/api/{service}/` stands for the same route of every service that has it."""
+    found: dict[tuple[str, str], Operation] = {}
+    for operation in operations:
+        if operation.method not in CLIENT_METHOD_BY_HTTP_METHOD:
+            continue
+        if operation.path in named:
+            found[operation.path, operation.method] = operation
+        if (path := re.sub(r"^/api/\w+/", "/api/{service}/", operation.path)) in named:
+            first = operation._replace(path=path, parameters=[{"name": "service", "in": "path"}])
+            shared = found.setdefault((path, operation.method), first)
+            assert shared.response_model == operation.response_model, f"The services' answers to {path} differ"
+            known = {parameter["name"] for parameter in shared.parameters}
+            shared.parameters.extend(p for p in operation.parameters if p["name"] not in known)
+    return [found[key] for key in sorted(found)]
+
+
+def list_command_results(operations: list[Operation]) -> list[Any]:
+    """Return the response models of the routes that take an idempotency key."""
+    models = {o.response_model for o in operations if any(p["name"].lower() == "idempotency-key" for p in o.parameters)}
+    return sorted(models, key=str)
 
 
 class TypeWriter:
     """Turns JSON Schemas into annotations, and collects a `TypedDict` for each object that they refer to."""
 
-    def __init__(self, definitions: dict[str, Schema]) -> None:
+    def __init__(self, definitions: dict[str, Schema], extended: set[str]) -> None:
+        """The portal has subclasses of the `extended` classes. The others are final, so that `in` narrows a union."""
+        self.extended = extended
         self.definitions, self.classes = definitions, dict[str, str]()
         self.unfinished = set[str]()
 
@@ -87,8 +134,17 @@ class TypeWriter:
             self.unfinished.add(name)
             fields = {field: self.annotate(value) for field, value in schema["properties"].items()}
             self.unfinished.remove(name)
-            self.classes[name] = write_typed_dict(name, fields)
+            self.classes[name] = write_typed_dict(name, fields, is_final=name not in self.extended)
         return name
+
+    def merge(self, name: str, references: list[Schema]) -> None:
+        """Add a class with the fields of all these objects."""
+        types: dict[str, dict[str, None]] = {}
+        for reference in references:
+            for field, value in self.definitions[reference["$ref"].rpartition("/")[2]]["properties"].items():
+                types.setdefault(field, {})[self.annotate(value)] = None
+        fields = {field: " | ".join(alternatives) for field, alternatives in types.items()}
+        self.classes[name] = write_typed_dict(name, fields, is_final=True)
 
     @staticmethod
     def _choose_class_name(key: str) -> str:
@@ -98,22 +154,25 @@ class TypeWriter:
         return "".join(word[0].upper() + word[1:] for word in re.findall("[A-Za-z0-9]+", " ".join(words)))
 
 
-def write_typed_dict(name: str, fields: dict[str, str]) -> str:
+def write_typed_dict(name: str, fields: dict[str, str], *, is_final: bool) -> str:
+    total = ", total=False" if name in PARTIAL_CLASSES else ""
     if all(map(is_usable_name, fields)):
-        return "\n".join(
-            ["@final", f"class {name}(TypedDict):", *(f"    {field}: {type_}" for field, type_ in fields.items())]
-        )
+        lines = (f"    {field}: {type_}" for field, type_ in fields.items())
+        return "\n".join([*(["@final"] if is_final else []), f"class {name}(TypedDict{total}):", *lines])
     lines = (f'    "{field}": {type_},' for field, type_ in fields.items())
-    return "\n".join([f'{name} = TypedDict("{name}", {{', *lines, "})"])
+    return "\n".join([f'{name} = TypedDict("{name}", {{', *lines, f"}}{total})"])
 
 
 def is_usable_name(name: str) -> bool:
     return name.isidentifier() and not keyword.iskeyword(name)
 
 
-def iter_arguments(parameters: list[Schema]) -> Iterator[str]:
-    yield from (f"{p['name']}: PathValue" for p in parameters if p["in"] == "path")
-    query = [p for p in parameters if p["in"] == "query"]
+def iter_arguments(operation: Operation) -> Iterator[str]:
+    yield from (f"{p['name']}: PathValue" for p in operation.parameters if p["in"] == "path")
+    if operation.method == "POST":
+        yield "**request: Unpack[RequestParts]"
+        return
+    query = [p for p in operation.parameters if p["in"] == "query"]
     for parameter in query:
         if is_usable_name(parameter["name"]):
             yield f"{parameter['name']}: QueryValue{'' if parameter.get('required') else ' = None'}"
@@ -121,31 +180,34 @@ def iter_arguments(parameters: list[Schema]) -> Iterator[str]:
         yield "**reserved_words: QueryValue"
 
 
-def write_overload(path: str, parameters: list[Schema], answer: str) -> str:
-    arguments = list(iter_arguments(parameters))
+def write_overload(operation: Operation, answer: str) -> str:
+    arguments, name = list(iter_arguments(operation)), CLIENT_METHOD_BY_HTTP_METHOD[operation.method]
     star = ["*"] if arguments and not arguments[0].startswith("**") else []
-    signature = ", ".join(["self", f'route: Literal["{path}"]', "/", *star, *arguments])
-    return f"        @overload\n        async def read({signature}) -> {answer}: ..."
+    signature = ", ".join(["self", f'route: Literal["{operation.path}"]', "/", *star, *arguments])
+    return f"        @overload\n        async def {name}({signature}) -> {answer}: ..."
 
 
 def generate() -> str:
-    routes = dict(sorted(find_routes_read_by_portal().items()))
-    inputs = [(path, "serialization", TypeAdapter(model)) for path, (model, _) in routes.items()]
-    schemas, shared = TypeAdapter.json_schemas(inputs)
-    writer = TypeWriter(shared["$defs"])
-    overloads = [
-        write_overload(path, parameters, writer.annotate(schemas[path, "serialization"]))
-        for path, (_, parameters) in routes.items()
-    ]
-    reads = [
-        "class TypedReads:",
-        '    """Gives `ApiClient.read` the parameters and the answer of each route."""',
+    nodes, operations = list_portal_nodes(), list(iter_operations())
+    named = select_named_operations(operations, {node.value for node in nodes if isinstance(node, ast.Constant)})
+    extended = {ast.unparse(base) for node in nodes if isinstance(node, ast.ClassDef) for base in node.bases}
+    results = list_command_results(operations)
+    models = dict.fromkeys([Problem, *results, *(operation.response_model for operation in named)])
+    schemas, shared = TypeAdapter.json_schemas([(model, "serialization", TypeAdapter(model)) for model in models])
+    writer = TypeWriter(shared["$defs"], extended)
+    writer.annotate(schemas[Problem, "serialization"])
+    writer.merge("CommandResult", [schemas[model, "serialization"] for model in results])
+    lines = [
+        "class TypedRoutes:",
+        '    """Gives `ApiClient.read` and `ApiClient.post` the parameters and the answer of each route."""',
         "",
         "    if TYPE_CHECKING:",
-        *overloads,
-        "        async def read(self, route: str, /, **values: Any) -> Any: ...",
     ]
-    return "\n\n".join([HEADER, *(f"{text}\n" for text in writer.classes.values()), "\n".join(reads)]) + "\n"
+    for method, name in CLIENT_METHOD_BY_HTTP_METHOD.items():
+        for operation in (operation for operation in named if operation.method == method):
+            lines.append(write_overload(operation, writer.annotate(schemas[operation.response_model, "serialization"])))
+        lines.append(f"        async def {name}(self, route: str, /, **values: Any) -> Any: ...")
+    return "\n\n".join([HEADER, *(f"{text}\n" for text in writer.classes.values()), "\n".join(lines)]) + "\n"
 
 
 if __name__ == "__main__":

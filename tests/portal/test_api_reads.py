@@ -34,10 +34,10 @@ async def api(sent):
 
 async def test_reads_that_start_together_reach_each_api_in_one_request(api, sent):
     async def read_nested():
-        return await asyncio.gather(api.get(f"{INTAKE}/b", q="a&b"), api.get(f"{COMMISSION}/c"))
+        return await asyncio.gather(api.read(f"{INTAKE}/b", q="a&b"), api.read(f"{COMMISSION}/c"))
 
-    closed = none_if_forbidden_or_not_found(api.get(f"{INTAKE}/closed"))
-    answers = await asyncio.gather(api.get(f"{INTAKE}/a"), closed, read_nested())
+    closed = none_if_forbidden_or_not_found(api.read(f"{INTAKE}/closed"))
+    answers = await asyncio.gather(api.read(f"{INTAKE}/a"), closed, read_nested())
     assert answers == [f"{INTAKE}/a", None, [f"{INTAKE}/b?q=a%26b", f"{COMMISSION}/c"]]
     assert sorted((url.path, url.params.get_list("optional")) for url in sent) == [
         (f"{COMMISSION}/c", []),
@@ -48,13 +48,13 @@ async def test_reads_that_start_together_reach_each_api_in_one_request(api, sent
 async def test_a_batch_stays_within_the_limits_of_the_api(api, sent):
     longest = f"{INTAKE}/".ljust(MAX_PART_LENGTH, "a")
     paths = [longest, f"{longest}a", *(f"{INTAKE}/{number}" for number in range(MAX_PARTS + 1))]
-    assert await asyncio.gather(*map(api.get, paths)) == paths
+    assert await asyncio.gather(*map(api.read, paths)) == paths
     assert sorted(len(url.params.get_list("path")) for url in sent) == [0, 2, MAX_PARTS]
 
 
 async def test_a_service_that_is_down_fails_only_its_own_reads(api):
     paths = ["/api/expertise/v1/a", "/api/expertise/v1/b", f"{INTAKE}/c"]
-    answers = await asyncio.gather(*map(api.get, paths), return_exceptions=True)
+    answers = await asyncio.gather(*map(api.read, paths), return_exceptions=True)
     assert [getattr(answer, "status", answer) for answer in answers] == [503, 503, f"{INTAKE}/c"]
 
 

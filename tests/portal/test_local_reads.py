@@ -30,14 +30,14 @@ def test_today_is_the_local_day(api):
 
 
 async def test_a_read_needs_no_socket(api):
-    assert await api.get("/cases", limit=5, cursor=None) == {"query": "limit=5"}
+    assert await api.read("/cases", limit=5, cursor=None) == {"query": "limit=5"}
 
 
 @pytest.mark.parametrize(("path", "status"), [("/stuck", 503), ("/broken", 500)])
 async def test_a_read_that_hangs_or_fails_is_an_error_of_the_api(api, path, status):
     api.http.timeout = 0.01
     with pytest.raises(ApiError) as raised:
-        await api.get(path)
+        await api.read(path)
     assert raised.value.status == status
 
 

@@ -1,14 +1,16 @@
 """The pages on which the operator adds outside agencies, changes their settings and ends their access. Auditors may read them."""
 
-from collections.abc import Awaitable, Mapping
+import asyncio
+from collections.abc import Awaitable
 from hashlib import sha256
-from typing import Any
 
 from starlette.datastructures import FormData
 from starlette.responses import Response
 
 from services.portal.agencies import form
 from services.portal.api_client import INTAKE_API_PATH, ApiError, encode_path_segment
+from services.portal.api_types import AgencyResponse, Problem, ProcedureListItem
+from services.portal.form_types import FormValues, SubmittedForm
 from services.portal.session import render_login
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 
@@ -22,7 +24,7 @@ It holds a digest of the last form whose response showed the secrets.
 """
 
 
-def is_event_delivery_interrupted(agency: Mapping[str, Any]) -> bool:
+def is_event_delivery_interrupted(agency: AgencyResponse) -> bool:
     """Return whether the delivery of events to an active agency is interrupted.
 
     That is so if its webhook is paused, or if sending to its webhook or Kafka topic is failing.
@@ -32,12 +34,12 @@ def is_event_delivery_interrupted(agency: Mapping[str, Any]) -> bool:
 
 
 async def agency_list_page(visit: PortalRequestContext) -> Response:
-    return visit.render_page("agencies/list.html", agencies=await visit.api.get(AGENCIES_API_PATH))
+    return visit.render_page("agencies/list.html", agencies=await visit.api.read("/api/intake/v1/agencies"))
 
 
 async def agency_page(visit: PortalRequestContext) -> Response:
-    agency = await _fetch_agency(visit)
-    return visit.render_page("agencies/agency.html", agency=agency, procedures=await _fetch_procedures(visit))
+    agency, procedures = await asyncio.gather(_fetch_agency(visit), _fetch_procedures(visit))
+    return visit.render_page("agencies/agency.html", agency=agency, procedures=procedures)
 
 
 async def add_agency_page(visit: PortalRequestContext) -> Response:
@@ -55,13 +57,13 @@ async def change_agency_page(visit: PortalRequestContext) -> Response:
     return await _render_agency_form(visit, agency, form.build_initial_agency_form_values(agency))
 
 
-async def restore_agency_form(visit: PortalRequestContext, kept: Mapping[str, list[Any]]) -> Response:
+async def restore_agency_form(visit: PortalRequestContext, kept: SubmittedForm) -> Response:
     """Show the agency form again after a login, with what the user had entered before the session ended.
 
     Raises ForgedForm if the form belongs to another account.
     """
     name = visit.signer.verify(visit.account_id, kept[SIGNED_AGENCY_NAME_INPUT_NAME][0])["name"]
-    agency = await visit.api.get(f"{AGENCIES_API_PATH}/{name}") if name else None
+    agency = await visit.api.read("/api/intake/v1/agencies/{name}", name=name) if name else None
     sent = FormData([(field, value) for field, values in kept.items() for value in values])
     return await _render_agency_form(visit, agency, form.read_agency_form_values(sent))
 
@@ -147,11 +149,11 @@ async def _issue_and_show_agency_secrets(visit: PortalRequestContext, name: str,
 
 async def _render_agency_form(
     visit: PortalRequestContext,
-    agency: Mapping[str, Any] | None,
-    typed: Mapping[str, Any],
+    agency: AgencyResponse | None,
+    typed: FormValues,
     error: ApiError | None = None,
 ) -> Response:
-    problem = visit.describe_error(error) if error else {}
+    problem: Problem = visit.describe_error(error) if error else {}
     return visit.render_page(
         "agencies/form.html",
         error.status if error else 200,
@@ -189,12 +191,12 @@ async def _read_idempotency_key(visit: PortalRequestContext) -> str:
     return encode_path_segment((await visit.read_form()).get("key"))
 
 
-async def _fetch_agency(visit: PortalRequestContext) -> dict[str, Any]:
-    return dict(await visit.api.get(_build_agency_api_path(visit)))
+async def _fetch_agency(visit: PortalRequestContext) -> AgencyResponse:
+    return await visit.api.read("/api/intake/v1/agencies/{name}", name=visit.request.path_params["name"])
 
 
-async def _fetch_procedures(visit: PortalRequestContext) -> dict[str, Any]:
-    return {procedure["code"]: procedure for procedure in await visit.api.get(f"{INTAKE_API_PATH}/procedures")}
+async def _fetch_procedures(visit: PortalRequestContext) -> dict[str, ProcedureListItem]:
+    return {procedure["code"]: procedure for procedure in await visit.api.read("/api/intake/v1/procedures")}
 
 
 ROUTES: tuple[PageRoute, ...] = (

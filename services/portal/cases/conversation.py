@@ -72,7 +72,7 @@ async def prepare_inline_forms(
     return {
         command["name"]: {
             **command,
-            "fields": await build_form_fields(command["form"], visit.api.get),
+            "fields": await build_form_fields(command["form"], visit.api.read_supplied_url),
             "sealed": visit.signer.sign(visit.account_id, command),
             "key": uuid4().hex,
         }

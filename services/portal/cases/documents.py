@@ -2,24 +2,16 @@
 
 import asyncio
 from collections.abc import Collection
-from typing import Literal, get_args
+from typing import Final
 
 from starlette.responses import Response
 
-from services.portal.api_client import CASE_HANDLING_SERVICES, INTAKE_API_PATH, get_api_name, none_if_unavailable
+from services.portal.api_client import CASE_HANDLING_SERVICES, INTAKE_API_PATH, none_if_unavailable
 from services.portal.api_types import PathValue, PrintableDocumentListItem
 from services.portal.document_ids import find_document
 from services.portal.visit import PortalRequestContext
 
 CONTRACTS_PATH = "/api/commission/v1/contracts"
-DocumentsRoute = Literal[
-    "/api/intake/v1/applications/{application}/papers",
-    "/api/expertise/v1/applications/{application}/papers",
-    "/api/commission/v1/applications/{application}/papers",
-    "/api/notification/v1/applications/{application}/papers",
-    "/api/cabinet/v1/applications/{application}/papers",
-]
-DOCUMENTS_ROUTES: tuple[DocumentsRoute, ...] = get_args(DocumentsRoute)
 
 
 async def fetch_case_documents(
@@ -27,11 +19,8 @@ async def fetch_case_documents(
 ) -> list[PrintableDocumentListItem]:
     """Collect the documents that this user may print."""
     apis = ["cabinet" if name == "notification" and not visit.is_official else name for name in services]
-    reads = [
-        none_if_unavailable(visit.api.read(route, application=application))
-        for route in DOCUMENTS_ROUTES
-        if get_api_name(route) in apis
-    ]
+    route: Final = "/api/{service}/v1/applications/{application}/papers"
+    reads = [none_if_unavailable(visit.api.read(route, service=api, application=application)) for api in apis]
     papers = [paper for documents in await asyncio.gather(*reads) for paper in documents or ()]
     has_contract = any(paper["href"] == f"{CONTRACTS_PATH}/{application}/paper" for paper in papers)
     return papers + (await _list_contract_scans(visit, application) if has_contract else [])

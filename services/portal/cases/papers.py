@@ -7,7 +7,7 @@ from typing import TypeVar
 from starlette.datastructures import UploadFile
 from starlette.responses import Response
 
-from services.portal.api_client import INTAKE_API_PATH, ApiError
+from services.portal.api_client import ApiError
 from services.portal.visit import PortalRequestContext
 
 ResultT = TypeVar("ResultT")
@@ -28,15 +28,13 @@ async def verify_document_page(visit: PortalRequestContext) -> Response:
     file = form.get("file")
     content = await file.read() if isinstance(file, UploadFile) else b""
     try:
-        response = await visit.api.send_request(
-            "POST", f"{INTAKE_API_PATH}/papers/checks", files={"file": ("paper.pdf", content)}
-        )
+        checked = await visit.api.post("/api/intake/v1/papers/checks", files={"file": ("paper.pdf", content)})
     except ApiError as problem:
         details = (
             visit.build_portal_error("too-large-to-check") if problem.status == 413 else visit.describe_error(problem)
         )
         return visit.render_page("cases/check.html", problem.status, problem=details)
-    return visit.render_page("cases/check.html", found=response.json()["found"])
+    return visit.render_page("cases/check.html", found=checked["found"])
 
 
 async def document_by_verification_code_page(visit: PortalRequestContext) -> Response:
@@ -49,30 +47,34 @@ async def document_by_verification_code_page(visit: PortalRequestContext) -> Res
 async def _show_document(visit: PortalRequestContext, code: str) -> Response:
     """Show the current content of the document with this verification code, so that the user can compare it with a printout."""
     try:
-        response = await _fetch_from_issuing_service(
-            lambda api: visit.api.send_request("POST", f"{api}/searches", json={"code": code})
+        paper = await _fetch_from_issuing_service(
+            lambda service: visit.api.post(
+                "/api/{service}/v1/papers/codes/searches", service=service, json={"code": code}
+            )
         )
     except ApiError as problem:
         details = visit.build_portal_error("no-such-paper") if problem.status == 404 else visit.describe_error(problem)
         return visit.render_page("cases/check.html", problem.status, problem=details, code=code)
-    return visit.render_page("cases/paper.html", paper=response.json(), code=code)
+    return visit.render_page("cases/paper.html", paper=paper, code=code)
 
 
 async def _download_document(visit: PortalRequestContext, code: str) -> Response:
     return await _fetch_from_issuing_service(
-        lambda api: visit.proxy_file_download(f"{api}/downloads", "POST", json={"code": code})
+        lambda service: visit.proxy_file_download(
+            f"/api/{service}/v1/papers/codes/downloads", "POST", json={"code": code}
+        )
     )
 
 
 async def _fetch_from_issuing_service(fetch: Callable[[str], Awaitable[ResultT]]) -> ResultT:
-    """Call `fetch` with each service's document lookup path until one succeeds, and return that result.
+    """Call `fetch` with each service's name until one succeeds, and return that result.
 
     A verification code does not say which service issued the document. Raises ApiError if no service has it.
     """
     last_error = ApiError(404, {})
     for service in DOCUMENT_ISSUING_SERVICES:
         try:
-            return await fetch(f"/api/{service}/v1/papers/codes")
+            return await fetch(service)
         except ApiError as problem:
             last_error = problem if problem.status != 404 else last_error
     raise last_error

@@ -2,11 +2,10 @@
 
 import asyncio
 from collections.abc import Collection
-from typing import Literal, get_args
+from typing import Final
 
 from services.portal.api_client import (
     CASE_HANDLING_SERVICES,
-    get_api_name,
     none_if_forbidden_or_not_found,
     none_if_unavailable,
 )
@@ -20,13 +19,6 @@ from services.portal.api_types import (
 from services.portal.visit import PortalRequestContext
 
 CaseState = ApplicationStateResponse | ApplicationStateForOfficialResponse | ApplicationResponse
-CommandsRoute = Literal[
-    "/api/intake/v1/applications/{application}/commands",
-    "/api/expertise/v1/applications/{application}/commands",
-    "/api/commission/v1/applications/{application}/commands",
-    "/api/notification/v1/applications/{application}/commands",
-]
-COMMANDS_ROUTES: tuple[CommandsRoute, ...] = get_args(CommandsRoute)
 
 
 async def fetch_case_state(visit: PortalRequestContext, application: PathValue, after: str | None = None) -> CaseState:
@@ -57,10 +49,12 @@ async def fetch_case_commands(
     part: str | None = None,
 ) -> list[AvailableCommandResponse]:
     """Collect the commands that the user can run on a case. A command with a `caution` is marked as blocked."""
+    route: Final = "/api/{service}/v1/applications/{application}/commands"
     reads = [
-        none_if_unavailable(visit.api.read(route, application=application, after=after, command=name, part=part))
-        for route in COMMANDS_ROUTES
-        if get_api_name(route) in services
+        none_if_unavailable(
+            visit.api.read(route, service=service, application=application, after=after, command=name, part=part)
+        )
+        for service in services
     ]
     return [
         command | {"blocked": command["blocked"] or command["caution"]}

@@ -13,7 +13,7 @@ async def detect_demo_installation(visit: PortalRequestContext) -> None:
     if hasattr(app_state, "demonstration"):
         return
     try:
-        await visit.api.get(f"{DEMO_API_PATH}/clock")
+        await visit.api.read("/api/demonstration/v1/clock")
         app_state.demonstration = True
     except ApiError as problem:
         if problem.status == 404:

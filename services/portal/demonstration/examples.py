@@ -33,7 +33,7 @@ async def example_cases_page(visit: PortalRequestContext) -> Response:
 
 async def _play_example_case(visit: PortalRequestContext, choice: str) -> None:
     """A case that is still playing is stopped, because both would move the clock."""
-    for play in await visit.api.get(f"{DEMO_API_PATH}/plays"):
+    for play in await visit.api.read("/api/demonstration/v1/plays"):
         if play["state"] == "playing":
             await visit.api.send_request("POST", f"{DEMO_API_PATH}/plays/{play['id']}/stop")
     procedure, _, case = choice.rpartition(":")
@@ -42,7 +42,10 @@ async def _play_example_case(visit: PortalRequestContext, choice: str) -> None:
 
 async def _render_example_cases_page(visit: PortalRequestContext, problem: ApiError | None = None) -> Response:
     people, clock, coming, cases = await asyncio.gather(
-        *(visit.api.get(f"{DEMO_API_PATH}/{path}") for path in ("people", "clock", "clock/next", "cases"))
+        visit.api.read("/api/demonstration/v1/people"),
+        visit.api.read("/api/demonstration/v1/clock"),
+        visit.api.read("/api/demonstration/v1/clock/next"),
+        visit.api.read("/api/demonstration/v1/cases"),
     )
     visit.api.now = clock["now"]
     status, details = (problem.status, visit.describe_error(problem)) if problem else (200, None)

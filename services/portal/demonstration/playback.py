@@ -20,30 +20,30 @@ async def playback_page(visit: PortalRequestContext) -> Response:
     require_demo_installation(visit)
     if visit.request.method == "POST":
         return await _control_playback(visit)
-    if not (plays := await visit.api.get(f"{DEMO_API_PATH}/plays")):
+    if not (plays := await visit.api.read("/api/demonstration/v1/plays")):
         return visit.redirect("/demonstration")
-    events = await visit.api.get(f"{DEMO_API_PATH}/plays/{plays[0]['id']}/events")
+    events = await visit.api.read("/api/demonstration/v1/plays/{play}/events", play=plays[0]["id"])
     return visit.render_page("demonstration/play.html", play=plays[0], events=events, services=CASE_HANDLING_SERVICES)
 
 
 async def _control_playback(visit: PortalRequestContext) -> Response:
     form = await visit.read_form()
-    path = f"{DEMO_API_PATH}/plays/{encode_path_segment(form.get('play'))}"
+    play = form.get("play", "")
     if "person" in form:
-        application = (await visit.api.send_request("POST", f"{path}/stop")).json()["application"]
+        application = (await visit.api.post("/api/demonstration/v1/plays/{play}/stop", play=play))["application"]
         await log_in_as_demo_user(visit, form["person"])
         has_case_page = application and {"applicant", "head"} & {*visit.roles}
         return visit.redirect(f"/cases/{application}" if has_case_page else "/")
     if form.get("do") not in PLAYBACK_ACTIONS:
         raise ApiError(404, {})
-    await visit.api.send_request("POST", f"{path}/{form['do']}")
+    await visit.api.send_request("POST", f"{DEMO_API_PATH}/plays/{encode_path_segment(play)}/{form['do']}")
     return visit.redirect(PLAYBACK_PAGE_PATH)
 
 
 async def _visit_as_applicant(visit: PortalRequestContext) -> PortalRequestContext:
     """Return this request as if the case's applicant had sent it from a frame. The visitor's own session stays."""
     require_demo_installation(visit)
-    cabinet = await visit.api.get(f"{DEMO_API_PATH}/plays/{visit.request.path_params['play']}/cabinet")
+    cabinet = await visit.api.read("/api/demonstration/v1/plays/{play}/cabinet", play=visit.request.path_params["play"])
     return replace(visit, api=replace(visit.api, token=cabinet["token"]), is_framed=True)
 
 

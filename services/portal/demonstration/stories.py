@@ -2,11 +2,11 @@
 
 import json
 
-from pydantic import BaseModel
 from starlette.responses import Response
 
 from services.portal.api_client import ApiError
-from services.portal.demonstration.access import DEMO_API_PATH, log_in_as_demo_user, require_demo_installation
+from services.portal.api_types import StoryResponse
+from services.portal.demonstration.access import log_in_as_demo_user, require_demo_installation
 from services.portal.demonstration.playback import PLAYBACK_PAGE_PATH
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 
@@ -15,34 +15,15 @@ FILLING_PAGE_PATH = "/demonstration/filling"
 OPERATORS_PAGE_PATH = "/demonstration/operators"
 
 
-class StoryRole(BaseModel):
-    role: str
-    handle: str
-    name: str
-
-
-class Story(BaseModel):
-    code: str
-    state: str
-    done: int
-    total: int
-    problem: str | None
-    roles: list[StoryRole]
-
-
-async def _fetch_stories(visit: PortalRequestContext) -> list[Story]:
-    return [Story.model_validate(story) for story in await visit.api.get(f"{DEMO_API_PATH}/stories")]
-
-
 async def demonstration_page(visit: PortalRequestContext) -> Response:
     """Show the stories. On POST, open the one that is named, or that of the chosen person, and log in as that person."""
     require_demo_installation(visit)
-    stories = await _fetch_stories(visit)
+    stories = await visit.api.read("/api/demonstration/v1/stories")
     if visit.request.method != "POST":
         return visit.render_page("demonstration/first.html", stories=stories)
     form = await visit.read_form()
     person = form.get("person")
-    chosen = (s for s in stories if s.code == form.get("story") or person in [role.handle for role in s.roles])
+    chosen = (s for s in stories if s["code"] == form.get("story") or person in [role["handle"] for role in s["roles"]])
     if (story := next(chosen, None)) is None:
         raise ApiError(404, {})
     try:
@@ -52,30 +33,33 @@ async def demonstration_page(visit: PortalRequestContext) -> Response:
         return visit.render_page("demonstration/first.html", problem.status, problem=details, stories=stories)
 
 
-async def _open_story(visit: PortalRequestContext, story: Story, person: str | None) -> Response:
-    opened = await visit.api.send_request("POST", f"{DEMO_API_PATH}/stories/{story.code}/openings")
-    if not story.roles:
+async def _open_story(visit: PortalRequestContext, story: StoryResponse, person: str | None) -> Response:
+    opened = await visit.api.post("/api/demonstration/v1/stories/{story}/openings", story=story["code"])
+    if not story["roles"]:
         return visit.redirect(PLAYBACK_PAGE_PATH)
-    await log_in_as_demo_user(visit, person or story.roles[0].handle)
-    if opened.json()["state"] == "ready":
+    await log_in_as_demo_user(visit, person or story["roles"][0]["handle"])
+    if opened["state"] == "ready":
         return visit.redirect(_get_first_page_path(visit, story))
-    return visit.redirect(FILLING_PAGE_PATH, story=story.code)
+    return visit.redirect(FILLING_PAGE_PATH, story=story["code"])
 
 
-def _get_first_page_path(visit: PortalRequestContext, story: Story) -> str:
-    if story.code == "operators":
+def _get_first_page_path(visit: PortalRequestContext, story: StoryResponse) -> str:
+    if story["code"] == "operators":
         return OPERATORS_PAGE_PATH
-    return "/work" if story.code == "complaint" and "head" in visit.roles else "/"
+    return "/work" if story["code"] == "complaint" and "head" in visit.roles else "/"
 
 
 async def filling_page(visit: PortalRequestContext) -> Response:
     """Show how far a story is filled, and open it when that is done."""
     require_demo_installation(visit)
-    stories, code = await _fetch_stories(visit), visit.request.query_params.get("story", "office")
-    story = next((story for story in stories if story.code == code), None)
-    if story is None or story.state in ("new", "failed"):
+    stories, code = (
+        await visit.api.read("/api/demonstration/v1/stories"),
+        visit.request.query_params.get("story", "office"),
+    )
+    story = next((story for story in stories if story["code"] == code), None)
+    if story is None or story["state"] in ("new", "failed"):
         return visit.render_page("demonstration/first.html", stories=stories)
-    if story.state == "ready":
+    if story["state"] == "ready":
         return visit.redirect(_get_first_page_path(visit, story))
     return visit.render_page("demonstration/filling.html", story=story)
 
@@ -83,7 +67,7 @@ async def filling_page(visit: PortalRequestContext) -> Response:
 async def operators_page(visit: PortalRequestContext) -> Response:
     require_demo_installation(visit)
     try:
-        grant = await visit.api.get(f"{DEMO_API_PATH}/stories/operators/grant")
+        grant = await visit.api.read("/api/demonstration/v1/stories/operators/grant")
     except ApiError as problem:
         if problem.status != 404:
             raise

@@ -4,6 +4,7 @@ As with selected cases, each sheet gets its own commands, so one that fails stop
 as the evaluator saw them, and the API refuses a sheet that has changed since.
 """
 
+import asyncio
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 from uuid import uuid4
@@ -51,7 +52,7 @@ async def batch_page(visit: PortalRequestContext) -> Response:
     if visit.request.method == "POST":
         async with visit.request.form() as form:
             return await _run_batch(visit, {field: [str(value) for value in form.getlist(field)] for field in form})
-    board, parts = await fetch_board(visit), await fetch_evaluation_sheet_titles(visit)
+    board, parts = await asyncio.gather(fetch_board(visit), fetch_evaluation_sheet_titles(visit))
     if "evaluator" not in visit.roles:
         return visit.redirect("/evaluations")
     waiting = (b.keep_sheets(lambda s: s.awaits in STEPS_BY_BATCH[name] and only in (None, s.id)) for b in board.bodies)
@@ -180,5 +181,8 @@ def _describe_failure(visit: PortalRequestContext, error: ApiError) -> str:
     if error.details.get("code") in CHANGED_SHEET_ERROR_CODES or error.is_idempotency_key_reused:
         return visit.translate("sheet-changed")
     problem = visit.describe_error(error)
-    causes = [field["what"] for field in problem.get("errors") or ()] or [problem["title"], problem.get("detail")]
+    causes: Sequence[str | None] = [field["what"] for field in problem.get("errors") or ()] or [
+        problem["title"],
+        problem.get("detail"),
+    ]
     return " ".join(f"{cause.rstrip('.')}." for cause in causes if cause)

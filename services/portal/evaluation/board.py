@@ -8,7 +8,7 @@ from datetime import datetime
 from pydantic import BaseModel
 from starlette.responses import Response
 
-from services.portal.evaluation.evaluations import SCORING_API_PATH, fetch_evaluation_sheet_titles, paginate
+from services.portal.evaluation.evaluations import fetch_evaluation_sheet_titles, paginate
 from services.portal.formatting import DEFAULT_TIME_ZONE
 from services.portal.visit import PortalRequestContext
 from shared.texts.spelling import split_into_search_words
@@ -71,7 +71,7 @@ async def fetch_board(visit: PortalRequestContext) -> Board:
     query = visit.request.query_params
     year = query.get("year", "")
     period = year if len(year) == 4 and year.isascii() and year.isdecimal() and "2000" <= year < "9999" else None
-    board = Board.model_validate(await visit.api.get(f"{SCORING_API_PATH}/board", period=period, fresh=True))
+    board = Board.model_validate(await visit.api.read("/api/scoring/v1/board", period=period, fresh=True))
     words = split_into_search_words(query.get("named", "")[:200])
     found = (body for body in board.bodies if _matches_search(body, words))
     board.bodies = sorted(found, key=lambda body: body.name[visit.language].casefold())
@@ -87,7 +87,7 @@ async def board_page(visit: PortalRequestContext) -> Response:
     """The tabs and the batches count the sheets of all pages."""
     board = await fetch_board(visit)
     commands, parts = await asyncio.gather(
-        visit.api.get(f"{SCORING_API_PATH}/evaluations/commands"), fetch_evaluation_sheet_titles(visit)
+        visit.api.read("/api/scoring/v1/evaluations/commands"), fetch_evaluation_sheet_titles(visit)
     )
     counts = Counter(step for body in board.bodies for step in body.list_steps(parts))
     awaits = visit.request.query_params.get("awaits", "")

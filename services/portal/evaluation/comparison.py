@@ -2,14 +2,17 @@
 criterion.
 """
 
+import asyncio
 from collections.abc import Iterable, Mapping
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from starlette.responses import Response
 
 from services.portal.api_client import ApiError
-from services.portal.evaluation.evaluations import SCORING_API_PATH, fetch_evaluation_sheet_titles, paginate
+from services.portal.api_types import SheetPartDropdownOption, StateBodyRankingItem, YearlyEvaluationResult
+from services.portal.evaluation.evaluations import fetch_evaluation_sheet_titles, paginate
 from services.portal.visit import PortalRequestContext
+from shared.texts.languages import Language
 
 MAX_YEARS_COMPARED = 5
 """How many of the latest years are compared."""
@@ -32,23 +35,17 @@ class ScoreComparisonRow(NamedTuple):
 
 async def evaluation_comparison_page(visit: PortalRequestContext) -> Response:
     """Unless the URL names a part, show the first that has approved results."""
-    query, parts = visit.request.query_params, await fetch_evaluation_sheet_titles(visit)
-    body = query.get("body")
-    names = {item["id"]: item["name"][visit.language] for item in await visit.api.get(f"{SCORING_API_PATH}/bodies")}
+    query, body = visit.request.query_params, visit.request.query_params.get("body")
+    parts, bodies = await asyncio.gather(fetch_evaluation_sheet_titles(visit), visit.api.read("/api/scoring/v1/bodies"))
+    names = {item["id"]: item["name"][visit.language] for item in bodies}
     if body and body not in names:
         raise ApiError(404, {})
     candidates = [query["part"]] if query.get("part") in parts else list(parts)
     for part in candidates:
-        if results := await visit.api.get(
-            f"{SCORING_API_PATH}/{'comparison' if body else 'ranking'}", part=part, body=body
-        ):
+        if lines := await _fetch_rows(visit, parts[part], body):
             break
     else:
         part = candidates[0]
-    if body:
-        lines = build_criterion_rows(results, visit.language, parts[part]["criteria"], visit.translate("in-all"))
-    else:
-        lines = build_state_body_score_rows(results, visit.language)
     years = sorted({year for line in lines for year in line.points}, reverse=True)[:MAX_YEARS_COMPARED]
     lines, next_offset = paginate(visit, lines, ROWS_PER_PAGE)
     return visit.render_page(
@@ -63,7 +60,17 @@ async def evaluation_comparison_page(visit: PortalRequestContext) -> Response:
     )
 
 
-def build_state_body_score_rows(ranked: list[dict[str, Any]], language: str) -> list[ScoreComparisonRow]:
+async def _fetch_rows(
+    visit: PortalRequestContext, part: SheetPartDropdownOption, body: str | None
+) -> list[ScoreComparisonRow]:
+    if not body:
+        ranked = await visit.api.read("/api/scoring/v1/ranking", part=part["const"])
+        return build_state_body_score_rows(ranked, visit.language)
+    periods = await visit.api.read("/api/scoring/v1/comparison", part=part["const"], body=body)
+    return build_criterion_rows(periods, visit.language, part["criteria"], visit.translate("in-all"))
+
+
+def build_state_body_score_rows(ranked: list[StateBodyRankingItem], language: Language) -> list[ScoreComparisonRow]:
     """Build one table row per evaluated state body, in the API's ranking order: the highest score in the latest year
     comes first.
     """
@@ -76,7 +83,7 @@ def build_state_body_score_rows(ranked: list[dict[str, Any]], language: str) -> 
 
 
 def build_criterion_rows(
-    periods: Iterable[dict[str, Any]], language: str, short: Mapping[str, str], total: str
+    periods: Iterable[YearlyEvaluationResult], language: Language, short: Mapping[str, str], total: str
 ) -> list[ScoreComparisonRow]:
     """Build the rows that compare one state body's scores over the years: the total, then each criterion.
 

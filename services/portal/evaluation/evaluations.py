@@ -1,11 +1,12 @@
 """The page that shows one evaluation of a state body, with its scores, objections and available commands."""
 
 import asyncio
-from typing import Any, TypeVar
+from typing import TypeVar
 
 from starlette.responses import Response
 
 from services.portal.api_client import ApiError, none_if_forbidden_or_not_found
+from services.portal.api_types import PathValue, SheetPartDropdownOption
 from services.portal.visit import PortalRequestContext
 
 SCORING_API_PATH = "/api/scoring/v1"
@@ -16,9 +17,9 @@ MAX_INCOMPLETE_ORGANISATIONS_SHOWN = 4
 """How many organisations with missing data are named on the evaluation's page."""
 
 
-async def fetch_evaluation_sheet_titles(visit: PortalRequestContext) -> dict[str, Any]:
+async def fetch_evaluation_sheet_titles(visit: PortalRequestContext) -> dict[str, SheetPartDropdownOption]:
     """Fetch the official and the short titles of the evaluation sheet's parts and rows."""
-    return {part["const"]: part for part in await visit.api.get(f"{SCORING_API_PATH}/parts")}
+    return {part["const"]: part for part in await visit.api.read("/api/scoring/v1/parts")}
 
 
 def paginate(visit: PortalRequestContext, items: list[ItemT], size: int) -> tuple[list[ItemT], str | None]:
@@ -28,11 +29,12 @@ def paginate(visit: PortalRequestContext, items: list[ItemT], size: int) -> tupl
     return items[first : first + size], str(first + size) if first + size < len(items) else None
 
 
-async def fetch_data_required_for_evaluation(visit: PortalRequestContext, path: str) -> dict[str, Any]:
+async def fetch_data_required_for_evaluation(visit: PortalRequestContext, evaluation: PathValue) -> dict[str, object]:
     """Fetch the list of data items (facts) that every organisation in this evaluation must report, each with its
     source.
     """
-    return {required_fact["fact"]: required_fact for required_fact in await visit.api.get(f"{path}/facts")}
+    required = await visit.api.read("/api/scoring/v1/evaluations/{evaluation}/facts", evaluation=evaluation)
+    return {required_fact["fact"]: required_fact for required_fact in required}
 
 
 async def evaluation_page(visit: PortalRequestContext) -> Response:
@@ -41,19 +43,20 @@ async def evaluation_page(visit: PortalRequestContext) -> Response:
     Users who only report data for the evaluation may not read everything, such as the scores. Those sections of the
     page are left out for them.
     """
-    path = f"{SCORING_API_PATH}/evaluations/{visit.request.path_params['evaluation']}"
-    incomplete = await visit.api.get(
-        f"{path}/organisations",
+    read, evaluation = visit.api.read, visit.request.path_params["evaluation"]
+    incomplete = await read(
+        "/api/scoring/v1/evaluations/{evaluation}/organisations",
+        evaluation=evaluation,
         standing="missing",
         limit=MAX_INCOMPLETE_ORGANISATIONS_SHOWN,
         fresh=bool(visit.flash_message),
     )
     details, commands, figures, parts, required = await asyncio.gather(
-        visit.api.get(path),
-        visit.api.get(f"{path}/commands"),
-        none_if_forbidden_or_not_found(visit.api.get(f"{path}/sheet")),
+        read("/api/scoring/v1/evaluations/{evaluation}", evaluation=evaluation),
+        read("/api/scoring/v1/evaluations/{evaluation}/commands", evaluation=evaluation),
+        none_if_forbidden_or_not_found(read("/api/scoring/v1/evaluations/{evaluation}/sheet", evaluation=evaluation)),
         fetch_evaluation_sheet_titles(visit),
-        fetch_data_required_for_evaluation(visit, path),
+        fetch_data_required_for_evaluation(visit, evaluation),
     )
     return visit.render_page(
         "evaluation/evaluation.html",

@@ -3,13 +3,10 @@ organisation.
 """
 
 import asyncio
-from typing import Any
-from urllib.parse import quote
 
 from starlette.responses import Response
 
 from services.portal.evaluation.evaluations import (
-    SCORING_API_PATH,
     fetch_data_required_for_evaluation,
     fetch_evaluation_sheet_titles,
 )
@@ -29,21 +26,23 @@ async def organisations_page(visit: PortalRequestContext) -> Response:
     """
     query = visit.request.query_params
     standing = query.get("standing") if query.get("standing") in PAGE_SIZE_BY_ORGANISATION_FILTER else None
-    path = f"{SCORING_API_PATH}/evaluations/{visit.request.path_params['evaluation']}"
-    filters: dict[str, Any] = {"standing": standing, "row": query.get("row"), "named": query.get("named", "")}
+    read, evaluation = visit.api.read, visit.request.path_params["evaluation"]
+    filters = {"standing": standing, "row": query.get("row"), "named": query.get("named", "")}
     details, page, required, parts = await asyncio.gather(
-        visit.api.get(path),
-        visit.api.get(
-            f"{path}/organisations",
+        read("/api/scoring/v1/evaluations/{evaluation}", evaluation=evaluation),
+        read(
+            "/api/scoring/v1/evaluations/{evaluation}/organisations",
+            evaluation=evaluation,
             **filters,
             limit=PAGE_SIZE_BY_ORGANISATION_FILTER[standing],
             cursor=query.get("from"),
         ),
-        fetch_data_required_for_evaluation(visit, path),
+        fetch_data_required_for_evaluation(visit, evaluation),
         fetch_evaluation_sheet_titles(visit),
     )
     return visit.render_page(
         "evaluation/organisations.html",
+        200,
         found=details,
         listed=page,
         asked=required,
@@ -54,13 +53,15 @@ async def organisations_page(visit: PortalRequestContext) -> Response:
 
 async def organisation_page(visit: PortalRequestContext) -> Response:
     params = visit.request.path_params
-    path = f"{SCORING_API_PATH}/evaluations/{params['evaluation']}"
-    organisation_path = f"{path}/organisations/{quote(params['bin'])}"
+    read, evaluation = visit.api.read, params["evaluation"]
+    number = params["bin"]
     details, organisation_data, commands, required = await asyncio.gather(
-        visit.api.get(path),
-        visit.api.get(organisation_path),
-        visit.api.get(f"{organisation_path}/commands"),
-        fetch_data_required_for_evaluation(visit, path),
+        read("/api/scoring/v1/evaluations/{evaluation}", evaluation=evaluation),
+        read("/api/scoring/v1/evaluations/{evaluation}/organisations/{bin}", evaluation=evaluation, bin=number),
+        read(
+            "/api/scoring/v1/evaluations/{evaluation}/organisations/{bin}/commands", evaluation=evaluation, bin=number
+        ),
+        fetch_data_required_for_evaluation(visit, evaluation),
     )
     return visit.render_page(
         "evaluation/organisation.html",

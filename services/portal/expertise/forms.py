@@ -8,7 +8,6 @@ from starlette.responses import JSONResponse, Response
 
 from services.portal.cases.conversation import fetch_conversation
 from services.portal.cases.examination import EXPERTISE_API_PATH, fetch_examination
-from services.portal.expertise.register import EXAMINATION_REGISTER_API_PATH
 from services.portal.visit import PortalRequestContext
 
 DRAFT_KIND_BY_COMMAND = {"opine": "opinion", "conclude": "conclusion"}
@@ -25,7 +24,7 @@ async def fetch_institute_form_context(
     visit: PortalRequestContext, command: str, application: str
 ) -> dict[str, object]:
     if command in STAFFING_COMMANDS:
-        return {"workloads": (await visit.api.get(f"{EXAMINATION_REGISTER_API_PATH}/counts"))["experts"]}
+        return {"workloads": (await visit.api.read("/api/intake/v1/register/examinations/counts"))["experts"]}
     if command not in FINDINGS_COMMANDS:
         return {}
     examination, conversation = await asyncio.gather(
@@ -38,12 +37,10 @@ async def keep_draft(
     visit: PortalRequestContext, command: str, body: Mapping[str, object], replaces: str | None
 ) -> Response:
     """Keep a form's values as the expert's draft. The page's script, which saves by itself, gets the next `replaces`."""
-    kind, path = (
-        DRAFT_KIND_BY_COMMAND[command],
-        f"{EXPERTISE_API_PATH}/expertises/{visit.request.path_params['application']}",
-    )
+    kind, application = DRAFT_KIND_BY_COMMAND[command], visit.request.path_params["application"]
     draft = {"of": kind, "replaces": replaces, **{name: body[name] for name in DRAFTED_FIELDS if name in body}}
-    await visit.api.send_command("PUT", f"{path}/draft", uuid4().hex, json=draft)
+    await visit.api.send_command("PUT", f"{EXPERTISE_API_PATH}/expertises/{application}/draft", uuid4().hex, json=draft)
     if "autosave" in visit.request.query_params:
-        return JSONResponse({"replaces": (await visit.api.get(path))["form_digests"][kind]})
+        examination = await visit.api.read("/api/expertise/v1/expertises/{application}", application=application)
+        return JSONResponse({"replaces": examination["form_digests"][kind]})
     return visit.redirect_with_message(visit.translate("expert-draft-kept"), visit.request.url.path)

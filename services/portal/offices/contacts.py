@@ -1,18 +1,19 @@
 """The pages on which a head or the operator enters an office's address, hours and telephone."""
 
 from collections.abc import Mapping
-from typing import Any
+from typing import Final
 
 from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, ApiError
+from services.portal.api_types import OfficeDetailsResponse, Problem, TranslatedText
+from services.portal.form_types import SubmittedForm
 from services.portal.session import render_login
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 from shared.texts.languages import LANGUAGES
 from shared.texts.phones import format_phone
 
-OFFICES_API_PATH = f"{INTAKE_API_PATH}/offices"
-TEXT_FIELDS = ("address", "hours", "head_post")
+TEXT_FIELDS: Final = ("address", "hours", "head_post")
 ELIGIBILITY_INPUT_NAME_PREFIX = "eligibility."
 OFFICE_CODE_INPUT_NAME = "details-of"
 """The name of the hidden, signed input that says which office the form edits."""
@@ -40,7 +41,7 @@ async def office_page(visit: PortalRequestContext) -> Response:
     return await render_login(visit, 401, to=visit.request.url.path, kept={name: [text] for name, text in form.items()})
 
 
-async def show_office_form_after_login(visit: PortalRequestContext, kept: Mapping[str, list[Any]]) -> Response:
+async def show_office_form_after_login(visit: PortalRequestContext, kept: SubmittedForm) -> Response:
     """Show the office's form again after a login, with what the user had entered before the session ended.
 
     Raises ForgedForm if the form belongs to another account.
@@ -51,11 +52,11 @@ async def show_office_form_after_login(visit: PortalRequestContext, kept: Mappin
 
 
 async def _save_office_details(
-    visit: PortalRequestContext, office: Mapping[str, Any], form: Mapping[str, str]
+    visit: PortalRequestContext, office: OfficeDetailsResponse, form: Mapping[str, str]
 ) -> Response:
     code, body = office["office"], _build_office_request_body(form, office)
     try:
-        await visit.api.send_command("PUT", f"{OFFICES_API_PATH}/{code}/details", form.get("key", ""), json=body)
+        await visit.api.send_command("PUT", f"{INTAKE_API_PATH}/offices/{code}/details", form.get("key", ""), json=body)
     except ApiError as error:
         if error.status == 401:
             raise
@@ -65,9 +66,9 @@ async def _save_office_details(
 
 def _render_office_form(
     visit: PortalRequestContext,
-    office: Mapping[str, Any],
+    office: OfficeDetailsResponse,
     typed: Mapping[str, str],
-    problem: Mapping[str, Any] | None = None,
+    problem: Problem | None = None,
     status: int = 200,
 ) -> Response:
     wrong = {
@@ -82,29 +83,29 @@ def _render_office_form(
     )
 
 
-async def _fetch_editable_office(visit: PortalRequestContext, code: str) -> dict[str, Any]:
+async def _fetch_editable_office(visit: PortalRequestContext, code: str) -> OfficeDetailsResponse:
     for office in await _fetch_editable_offices(visit):
         if office["office"] == code:
             return office
     raise ApiError(404, {})
 
 
-async def _fetch_editable_offices(visit: PortalRequestContext) -> list[dict[str, Any]]:
+async def _fetch_editable_offices(visit: PortalRequestContext) -> list[OfficeDetailsResponse]:
     """Return the offices that the user may edit: all for an operator, and their own for a head. The API checks this again."""
     if not visit.roles:
         raise ApiError(401, {})
-    own = {grant.get("provider") for grant in visit.token_claims["grants"] if grant["role"] == "head"}
-    offices = await visit.api.get(OFFICES_API_PATH)
+    own = {grant.get("provider") for grant in visit.token_claims.grants if grant["role"] == "head"}
+    offices = await visit.api.read("/api/intake/v1/offices")
     if editable := [office for office in offices if "operator" in visit.roles or office["office"] in own]:
         return editable
     raise ApiError(404, {})
 
 
-def _build_initial_office_form_values(office: Mapping[str, Any]) -> dict[str, str]:
+def _build_initial_office_form_values(office: OfficeDetailsResponse) -> dict[str, str]:
     """Return the office's stored details by input name. A translation that equals the Russian text is left empty."""
     if not (translations := office["translations"]):
         return {}
-    texts = {name: translations[name] for name in TEXT_FIELDS if translations[name]}
+    texts: dict[str, TranslatedText] = {name: text for name in TEXT_FIELDS if (text := translations[name])}
     texts |= {ELIGIBILITY_INPUT_NAME_PREFIX + service: text for service, text in translations["eligibility"].items()}
     values = {
         f"{name}.{language}": text[language]
@@ -112,10 +113,10 @@ def _build_initial_office_form_values(office: Mapping[str, Any]) -> dict[str, st
         for language in LANGUAGES
         if language == "ru" or text[language] != text["ru"]
     }
-    return values | {"telephone": format_phone(office["telephone"])}
+    return values | {"telephone": format_phone(office["telephone"] or "")}
 
 
-def _build_office_request_body(form: Mapping[str, str], office: Mapping[str, Any]) -> dict[str, Any]:
+def _build_office_request_body(form: Mapping[str, str], office: OfficeDetailsResponse) -> dict[str, object]:
     def read_text(name: str) -> dict[str, str]:
         typed = {language: form.get(f"{name}.{language}", "").replace("\r\n", "\n") for language in LANGUAGES}
         return {language: text for language, text in typed.items() if text.strip()}

@@ -1,14 +1,19 @@
 """The catalogue of public services: who can get what, what to bring, where to go and how long it takes."""
 
 import asyncio
-from collections.abc import Mapping
 from datetime import date, timedelta
 from decimal import Decimal
-from typing import Any
 
 from starlette.responses import Response
 
-from services.portal.api_client import INTAKE_API_PATH
+from services.portal.api_types import (
+    AvailableCommandResponse,
+    OfficeDetailsResponse,
+    ProcedureDetailsResponse,
+    ProcedureListItem,
+    ServiceGuideResponse,
+    TrilingualName,
+)
 from services.portal.formatting import PageFormatter
 from services.portal.visit import PortalRequestContext
 
@@ -22,7 +27,7 @@ async def catalogue_page(visit: PortalRequestContext) -> Response:
     current, ended = await _fetch_current_and_expired_services(visit)
     if visit.is_demonstration:
         current, ended = current + ended, []
-    own_providers = {grant.get("provider", "").partition("/")[0] for grant in visit.token_claims.get("grants", ())}
+    own_providers = {grant.get("provider", "").partition("/")[0] for grant in visit.token_claims.grants}
     current.sort(key=lambda service: (not service["in_force"], service["provider"] not in own_providers))
     return visit.render_page("regulations/catalogue/services.html", services=current, has_archive=bool(ended))
 
@@ -33,26 +38,27 @@ async def expired_services_page(visit: PortalRequestContext) -> Response:
     return visit.render_page("regulations/catalogue/archive.html", services=ended)
 
 
-async def _fetch_current_and_expired_services(visit: PortalRequestContext) -> tuple[list[Any], list[Any]]:
-    services = await visit.api.get(f"{INTAKE_API_PATH}/procedures")
+async def _fetch_current_and_expired_services(
+    visit: PortalRequestContext,
+) -> tuple[list[ProcedureListItem], list[ProcedureListItem]]:
+    services = await visit.api.read("/api/intake/v1/procedures")
     formatter = PageFormatter(visit.language, visit.api.now, {})
     current = [service for service in services if service["in_force"] or formatter.is_not_yet_in_force(service)]
     return current, [service for service in services if service not in current]
 
 
 async def public_service_page(visit: PortalRequestContext) -> Response:
-    path = f"{INTAKE_API_PATH}/procedures/{visit.request.path_params['act']}/{visit.request.path_params['procedure']}"
-    service = await visit.api.get(path)
-    guide, offices, statistics = await asyncio.gather(
-        visit.api.get(f"{path}/guide", on=_find_last_day_of_expired_service(visit, service)),
-        visit.api.get(f"{INTAKE_API_PATH}/offices", provider=service["provider"]),
-        visit.api.get(f"{INTAKE_API_PATH}/statistics", provider=service["provider"]),
+    act, procedure = visit.request.path_params["act"], visit.request.path_params["procedure"]
+    service = await visit.api.read("/api/intake/v1/procedures/{act}/{procedure}", act=act, procedure=procedure)
+    last_day = _find_last_day_of_expired_service(visit, service)
+    guide, offices, statistics, commands = await asyncio.gather(
+        visit.api.read("/api/intake/v1/procedures/{act}/{procedure}/guide", act=act, procedure=procedure, on=last_day),
+        visit.api.read("/api/intake/v1/offices", provider=service["provider"]),
+        visit.api.read("/api/intake/v1/statistics", provider=service["provider"]),
+        _fetch_commands(visit, service),
     )
-    has_commands = visit.roles and (service["in_force"] or "operator" in visit.roles)
-    commands = await visit.api.get(f"{path}/commands") if has_commands else []
-    commands = [c for c in commands if not c["item"]]  # Commands for reference figures are shown on the act's page.
     begin = next((visit.signer.sign(visit.account_id, c) for c in commands if c["name"] == "begin-application"), None)
-    drafts = await visit.api.get(f"{INTAKE_API_PATH}/drafts") if "applicant" in visit.roles and not begin else []
+    drafts = await visit.api.read("/api/intake/v1/drafts") if "applicant" in visit.roles and not begin else []
     return visit.render_page(
         "regulations/catalogue/service.html",
         service=service,
@@ -69,7 +75,19 @@ async def public_service_page(visit: PortalRequestContext) -> Response:
     )
 
 
-def _find_last_day_of_expired_service(visit: PortalRequestContext, service: Mapping[str, Any]) -> str | None:
+async def _fetch_commands(
+    visit: PortalRequestContext, service: ProcedureDetailsResponse
+) -> list[AvailableCommandResponse]:
+    if not (visit.roles and (service["in_force"] or "operator" in visit.roles)):
+        return []
+    act, procedure = visit.request.path_params["act"], visit.request.path_params["procedure"]
+    commands = await visit.api.read(
+        "/api/intake/v1/procedures/{act}/{procedure}/commands", act=act, procedure=procedure
+    )
+    return [c for c in commands if not c["item"]]  # Commands for reference figures are shown on the act's page.
+
+
+def _find_last_day_of_expired_service(visit: PortalRequestContext, service: ProcedureDetailsResponse) -> str | None:
     """Return the last day on which an expired public service was in force, or None if it has not expired.
 
     The service's page shows the benefit amounts of that day, because today's amounts never applied to it.
@@ -84,7 +102,9 @@ def _find_last_day_of_expired_service(visit: PortalRequestContext, service: Mapp
     return str(date.fromisoformat(until) - timedelta(days=1))
 
 
-def _select_offices_accepting_applications(offices: list[Any], guide: Mapping[str, Any]) -> list[Any]:
+def _select_offices_accepting_applications(
+    offices: list[OfficeDetailsResponse], guide: ServiceGuideResponse
+) -> list[OfficeDetailsResponse]:
     """Return the offices that accept applications and have an address, in the order of the regulation."""
     return [
         office
@@ -94,7 +114,9 @@ def _select_offices_accepting_applications(offices: list[Any], guide: Mapping[st
     ]
 
 
-def _select_eligibility_text(offices: list[Any], service: Mapping[str, Any], guide: Mapping[str, Any]) -> Any:
+def _select_eligibility_text(
+    offices: list[OfficeDetailsResponse], service: ProcedureDetailsResponse, guide: ServiceGuideResponse
+) -> str | TrilingualName | None:
     """Return the text that explains who is eligible for a public service.
 
     A text that the service provider has entered takes precedence over the regulation's text.

@@ -2,16 +2,17 @@
 
 from collections.abc import Mapping
 from contextlib import suppress
-from typing import Any
 from uuid import uuid4
 
 from starlette.responses import Response
 
 from services.portal.api_client import ApiError
+from services.portal.api_types import Problem, RequestFieldError
+from services.portal.form_types import SubmittedForm
 from services.portal.session import render_login
 from services.portal.sittings.page import SITTINGS_API_PATH, render_sitting
 from services.portal.sittings.table_form import (
-    Json,
+    ResultsRequest,
     SittingResultsInput,
     expand_to_individual_member_votes,
     list_applications_refused_without_ground,
@@ -44,7 +45,7 @@ async def submit_sitting_results(visit: PortalRequestContext) -> Response:
         return await render_login(visit, 401, to=f"/sittings/{sitting_id}", kept=kept)
 
 
-async def restore_results_form_after_login(visit: PortalRequestContext, kept: Mapping[str, list[Any]]) -> Response:
+async def restore_results_form_after_login(visit: PortalRequestContext, kept: SubmittedForm) -> Response:
     """Show a sitting's results form again after a login, with what the secretary had entered before the session ended.
 
     Raises ForgedForm if the form belongs to another account.
@@ -58,18 +59,19 @@ async def restore_results_form_after_login(visit: PortalRequestContext, kept: Ma
 async def _render_results_preview(
     visit: PortalRequestContext, sitting_id: str, typed: SittingResultsInput, seal: str
 ) -> Response:
-    path = f"{SITTINGS_API_PATH}/{sitting_id}/results"
-    table = await visit.api.get(path)
+    table = await visit.api.read("/api/commission/v1/sittings/{sitting}/results", sitting=sitting_id)
     request = typed.build_request(table)
     errors = [
         _build_row_error(visit, row, "votes", "vote-not-chosen")
         for row in typed.list_rows_without_vote(table["sitting"])
     ]
     if not request["items"]:
-        problem = {**visit.build_portal_error("table-is-empty"), "errors": errors}
+        problem: Problem = {**visit.build_portal_error("table-is-empty"), "errors": errors}
         return await render_sitting(visit, sitting_id, typed, problem, 422)
     try:
-        preview = (await visit.api.send_request("POST", f"{path}/preview", json=request)).json()
+        preview = await visit.api.post(
+            "/api/commission/v1/sittings/{sitting}/results/preview", sitting=sitting_id, json=request
+        )
     except ApiError as refused:
         return await _render_results_table_with_errors(visit, sitting_id, typed, request, refused, errors)
     errors += [
@@ -95,17 +97,20 @@ async def _render_results_preview(
     )
 
 
-def _build_row_error(visit: PortalRequestContext, application: str, field: str, name: str) -> Json:
-    error = visit.build_portal_error(name)
-    return {"pointer": f"/items/{application}/{field}", "what": error["title"], "how": error["detail"]}
+def _build_row_error(visit: PortalRequestContext, application: str, field: str, name: str) -> RequestFieldError:
+    return {
+        "pointer": f"/items/{application}/{field}",
+        "what": visit.translate(name),
+        "how": visit.translate(f"{name}-how"),
+    }
 
 
 async def _record_results(
-    visit: PortalRequestContext, sitting_id: str, typed: SittingResultsInput, submitted: Mapping[str, Any]
+    visit: PortalRequestContext, sitting_id: str, typed: SittingResultsInput, submitted: Mapping[str, object]
 ) -> Response:
     """Send the results that the secretary confirmed in the preview. An idempotency key makes resubmitting the page harmless."""
     path, key = f"{SITTINGS_API_PATH}/{sitting_id}", str(submitted.get("key", ""))
-    request = visit.signer.verify(visit.account_id, str(submitted.get("request", "")))
+    request: ResultsRequest = visit.signer.verify(visit.account_id, str(submitted.get("request", "")))
     try:
         await visit.api.send_command("POST", f"{path}/results", key, json=request)
     except ApiError as refused:
@@ -122,12 +127,12 @@ async def _render_results_table_with_errors(
     visit: PortalRequestContext,
     sitting_id: str,
     typed: SittingResultsInput,
-    request: Json,
+    request: ResultsRequest,
     refused: ApiError,
-    more_errors: list[Json],
+    more_errors: list[RequestFieldError],
 ) -> Response:
     if refused.status == 401:
         raise refused
     problem = replace_row_numbers_in_errors(visit.describe_error(refused), request)
-    problem["errors"] += more_errors
+    problem["errors"] = [*(problem["errors"] or ()), *more_errors]
     return await render_sitting(visit, sitting_id, typed, problem, refused.status)

@@ -3,12 +3,34 @@
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Any
+from typing import Required, TypedDict
 
-Json = dict[str, Any]
+from services.portal.api_types import AgendaItemResponse, BenefitOption, Problem, SittingResponse, SittingTableResponse
+
 ROW_JSON_POINTER_PATTERN = re.compile(r"/items/([^/]+)")
 FORM_CONTROL_FIELDS = ("do", "request", "key", "table")
 UNANIMOUS_VOTE_OPTIONS = ("for", "against")
+
+
+class ResultRow(TypedDict, total=False):
+    """One item's result in a request. `votes` is one vote for all members, or each member's own."""
+
+    application: Required[str]
+    deferred: bool
+    what: str
+    count: str | None
+    sum: str
+    reasons: str | None
+    ground: str | None
+    conclusion: str | None
+    votes: str | Mapping[str, str]
+    recused: list[str]
+
+
+class ResultsRequest(TypedDict, total=False):
+    items: Required[list[ResultRow]]
+    present: list[str]
+    at: str
 
 
 @dataclass(frozen=True)
@@ -22,7 +44,7 @@ class SittingResultsInput:
     values: Mapping[str, str]
 
     @classmethod
-    def for_new_form(cls, sitting: Json) -> "SittingResultsInput":
+    def for_new_form(cls, sitting: SittingResponse) -> "SittingResultsInput":
         """Return the form's initial values: all members are present, and each item shows its current proposal."""
         values = {f"present.{member}": "yes" for member in sitting["composition"]["members"]}
         for item in sitting["items"]:
@@ -32,7 +54,7 @@ class SittingResultsInput:
         return cls(values)
 
     @classmethod
-    def from_submitted(cls, submitted: Mapping[str, Any]) -> "SittingResultsInput":
+    def from_submitted(cls, submitted: Mapping[str, object]) -> "SittingResultsInput":
         """Create the input from a submitted results form.
 
         Empty and default values are dropped, so that the preview or login page has fewer hidden inputs to carry.
@@ -52,35 +74,36 @@ class SittingResultsInput:
     def get_vote(self, application: str) -> str:
         return self.get("vote", application) or ("for" if self.get("rest") else "")
 
-    def build_request(self, table: Json) -> Json:
+    def build_request(self, table: SittingTableResponse) -> ResultsRequest:
         """Return the body of `POST /results` for the undecided rows that have a vote or are deferred."""
         sitting = table["sitting"]
         present = sitting["present"] or [m for m in sitting["composition"]["members"] if self.get("present", m)]
         items = [item for item in _list_undecided_items(sitting) if self.get_vote(item["application"])]
-        request: Json = {"items": [self._build_request_row(item, table, present) for item in items]}
+        request: ResultsRequest = {"items": [self._build_request_row(item, table, present) for item in items]}
         if sitting["present"] is None:
             request["present"] = present
         if held_at := self.get("at"):
             request["at"] = held_at + sitting["starts_at"][-len("+06:00") :]
         return request
 
-    def list_rows_without_vote(self, sitting: Json) -> list[str]:
+    def list_rows_without_vote(self, sitting: SittingResponse) -> list[str]:
         """Return the applications whose row has new input but no vote. Recording the table would lose that input."""
         unmarked = [item for item in _list_undecided_items(sitting) if not self.get_vote(item["application"])]
         return [item["application"] for item in unmarked if self._has_new_input(item)]
 
-    def _has_new_input(self, item: Json) -> bool:
+    def _has_new_input(self, item: AgendaItemResponse) -> bool:
         application, proposal = item["application"], _get_proposal_form_values(item)
         visible = ("what", "count", "reasons") if self.get("what", application) else ("sum", "reasons")
         return any(self.get(field, application) not in ("", proposal.get(field)) for field in visible)
 
-    def _build_request_row(self, item: Json, table: Json, present: list[str]) -> Json:
+    def _build_request_row(
+        self, item: AgendaItemResponse, table: SittingTableResponse, present: list[str]
+    ) -> ResultRow:
         application = item["application"]
         vote = self.get_vote(application)
         if vote == "later":
             return {"application": application, "deferred": True}
-        row: Json = {
-            "application": application,
+        row: ResultRow = {
             **self._build_proposal(item, table["rows"][application]["options"]),
             "reasons": self.get("reasons", application) or None,
             "ground": self.get("ground", application) or None,
@@ -95,34 +118,39 @@ class SittingResultsInput:
             "recused": [member for member, hand in hands.items() if hand == "recused"],
         }
 
-    def _build_proposal(self, item: Json, options: list[Json]) -> Json:
-        """Return the request fields for the benefit or amount that is proposed for one agenda item.
+    def _build_proposal(self, item: AgendaItemResponse, options: list[BenefitOption]) -> ResultRow:
+        """Return the start of a row, with the benefit or amount that is proposed for one agenda item.
 
         `count` (the benefit's amount) is None if the act fixes the amount.
         """
         application = item["application"]
+        row: ResultRow = {"application": application}
         if not options:
             is_changed = self.get("sum", application) not in ("", _get_proposal_form_values(item).get("sum"))
-            return {"sum": self.get("sum", application)} if is_changed else {}
+            return {**row, "sum": self.get("sum", application)} if is_changed else row
         what = self.get("what", application) or (
             self.get("rest-what") if self.get_vote(application) != "against" else ""
         )
         is_fixed = any(option["what"] == what and not option["up_to"] for option in options)
-        return {"what": what, "count": None if is_fixed else self.get("count", application) or None} if what else {}
+        return (
+            {**row, "what": what, "count": None if is_fixed else self.get("count", application) or None}
+            if what
+            else row
+        )
 
 
-def _list_undecided_items(sitting: Json) -> list[Json]:
+def _list_undecided_items(sitting: SittingResponse) -> list[AgendaItemResponse]:
     return [item for item in sitting["items"] if not (item["off"] or item["count"])]
 
 
-def _get_proposal_form_values(item: Json) -> dict[str, str]:
+def _get_proposal_form_values(item: AgendaItemResponse) -> dict[str, str]:
     """Return the form values for the benefit or amount that is currently proposed for an agenda item."""
     if item["benefit"]:
         return {"what": item["benefit"]["what"], "count": item["benefit"]["count"]}
     return {"sum": item["sum"].removesuffix(".00")} if item["sum"] else {}
 
 
-def list_applications_refused_without_ground(request: Json, preview: Json) -> list[str]:
+def list_applications_refused_without_ground(request: ResultsRequest, preview: SittingTableResponse) -> list[str]:
     """Return the applications that the entered results refuse without naming the legal ground for the refusal."""
     submitted = {row["application"] for row in request["items"]}
     refused = (i["application"] for i in preview["sitting"]["items"] if i["state"] == "refused" and not i["ground"])
@@ -133,7 +161,7 @@ def list_applications_refused_without_ground(request: Json, preview: Json) -> li
     ]
 
 
-def expand_to_individual_member_votes(request: Json, previewed_sitting: Json) -> Json:
+def expand_to_individual_member_votes(request: ResultsRequest, previewed_sitting: SittingResponse) -> ResultsRequest:
     """Return the sitting results with a separate vote for each commission member, exactly as the preview shows them.
 
     If a member changes their vote before the secretary confirms, the API then rejects that application's result. So
@@ -144,7 +172,7 @@ def expand_to_individual_member_votes(request: Json, previewed_sitting: Json) ->
     return request | {"items": rows}
 
 
-def replace_row_numbers_in_errors(problem: Mapping[str, Any], request: Json) -> Json:
+def replace_row_numbers_in_errors(problem: Problem, request: ResultsRequest) -> Problem:
     """Replace the row numbers in an API error's JSON pointers with application ids, because the request omits empty rows."""
 
     def replace_row_number(match: re.Match[str]) -> str:
@@ -157,16 +185,16 @@ def replace_row_numbers_in_errors(problem: Mapping[str, Any], request: Json) -> 
     }
 
 
-def group_errors_by_application(problem: Mapping[str, Any]) -> dict[str, list[Json]]:
+def group_errors_by_application(problem: Problem) -> dict[str, list[Mapping[str, object]]]:
     """Return the errors of each row, by application. `field` is the request's field that an error points to."""
-    errors: dict[str, list[Json]] = {}
+    errors: dict[str, list[Mapping[str, object]]] = {}
     for error in problem.get("errors") or ():
         if match := ROW_JSON_POINTER_PATTERN.match(error["pointer"]):
             errors.setdefault(match[1], []).append({**error, "field": error["pointer"][match.end() + 1 :]})
     return errors
 
 
-def summarize_form_errors(problem: Mapping[str, Any], sitting: Json) -> list[tuple[str, str]]:
+def summarize_form_errors(problem: Problem, sitting: SittingResponse) -> list[tuple[str, str]]:
     """Return (element id, message) for the summary above the table. A row is named by its applicant or project."""
     names = {
         item["application"]: (item["title"] if item["amount"] else item["applicant"]) or item["number"]

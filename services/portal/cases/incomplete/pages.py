@@ -6,8 +6,6 @@ from services.portal.api_client import INTAKE_API_PATH, ApiError
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 from shared.texts.pasted import remove_separators_from_pasted_number
 
-INCOMPLETE_APPLICATIONS_API_PATH = f"{INTAKE_API_PATH}/incomplete-packages"
-
 
 async def incomplete_packages_page(visit: PortalRequestContext) -> Response:
     """List the applications that the office turned away for missing documents, either all or those of one person.
@@ -15,7 +13,9 @@ async def incomplete_packages_page(visit: PortalRequestContext) -> Response:
     The search form uses POST, so that the person's identification number never appears in a URL.
     """
     if visit.request.method != "POST":
-        found = await visit.api.get(INCOMPLETE_APPLICATIONS_API_PATH, cursor=visit.request.query_params.get("from"))
+        found = await visit.api.read(
+            "/api/intake/v1/incomplete-packages", cursor=visit.request.query_params.get("from")
+        )
         return visit.render_page("cases/incomplete/list.html", found=found, sought="", is_wrong=False)
     async with visit.request.form() as form:
         sought, cursor = (
@@ -24,9 +24,7 @@ async def incomplete_packages_page(visit: PortalRequestContext) -> Response:
         )
     try:
         search = {"number": sought, "cursor": cursor}
-        found = (
-            await visit.api.send_request("POST", f"{INCOMPLETE_APPLICATIONS_API_PATH}/searches", json=search)
-        ).json()
+        found = await visit.api.post("/api/intake/v1/incomplete-packages/searches", json=search)
     except ApiError as problem:
         if problem.status != 422:
             raise
@@ -35,13 +33,15 @@ async def incomplete_packages_page(visit: PortalRequestContext) -> Response:
 
 
 async def incomplete_package_page(visit: PortalRequestContext) -> Response:
-    package = await visit.api.get(f"{INCOMPLETE_APPLICATIONS_API_PATH}/{visit.request.path_params['package']}")
+    package = await visit.api.read(
+        "/api/intake/v1/incomplete-packages/{package}", package=visit.request.path_params["package"]
+    )
     return visit.render_page("cases/incomplete/package.html", package=package)
 
 
 async def download_missing_documents_list(visit: PortalRequestContext) -> Response:
     return await visit.proxy_file_download(
-        f"{INCOMPLETE_APPLICATIONS_API_PATH}/{visit.request.path_params['package']}/paper"
+        f"{INTAKE_API_PATH}/incomplete-packages/{visit.request.path_params['package']}/paper"
     )
 
 

@@ -3,13 +3,14 @@
 The values come from what the clerk has already typed into the registration form.
 """
 
-from collections.abc import Mapping
-from typing import Any
+from services.portal.api_types import AvailableCommandResponse
+from services.portal.form_types import FormValue, SubmittedForm
+from services.portal.forms import list_chosen_files
 
-from services.portal.forms import SubmittedForm, list_chosen_files
 
-
-def prefill_missing_documents_form(register: Mapping[str, Any], submitted: SubmittedForm) -> dict[str, list[Any]]:
+def prefill_missing_documents_form(
+    register: AvailableCommandResponse, submitted: SubmittedForm
+) -> dict[str, list[FormValue]]:
     """Return the initial values of the form that turns an application away: the applicant and the missing documents.
 
     A required document counts as missing if the registration form had neither a number of sheets nor a file for it.

@@ -1,14 +1,13 @@
 """The auditor's page of the security log, merged from all services."""
 
 import asyncio
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import UTC, date, datetime, time, timedelta
-from typing import Any
 
 from starlette.responses import Response
 
-from services.portal.agencies.pages import AGENCIES_API_PATH
-from services.portal.api_client import ALL_SERVICES, INTAKE_API_PATH, ApiError
+from services.portal.api_client import ALL_SERVICES, ApiError
+from services.portal.api_types import QueryValue, SecurityLogItem
 from services.portal.formatting import DEFAULT_TIME_ZONE
 from services.portal.identity.logs.merged_pages import merge_newest_first
 from services.portal.visit import PortalRequestContext
@@ -50,7 +49,7 @@ async def security_log_page(visit: PortalRequestContext) -> Response:
         return await _render_security_log(visit, filters, 422, problem=visit.build_portal_error("log-period-wrong"))
     pages = await asyncio.gather(
         *(
-            visit.api.get(f"/api/{service}/v1/security-log", **params, limit=ENTRIES_PER_PAGE)
+            visit.api.read("/api/{service}/v1/security-log", service=service, **params, limit=ENTRIES_PER_PAGE)
             for service in ALL_SERVICES
         )
     )
@@ -66,9 +65,7 @@ async def fetch_account_labels(visit: PortalRequestContext, accounts: Iterable[s
     ids = sorted({account for account in accounts if account})
     labels = {account: f"{visit.translate('log-citizen')} {account[:8]}" for account in ids}
     for start in range(0, len(ids), ACCOUNT_NAMES_PER_REQUEST):
-        found = await visit.api.get(
-            f"{INTAKE_API_PATH}/officials/names", account=ids[start:][:ACCOUNT_NAMES_PER_REQUEST]
-        )
+        found = await visit.api.read("/api/intake/v1/officials/names", account=ids[start:][:ACCOUNT_NAMES_PER_REQUEST])
         labels |= {official["account"]: official["name"] for official in found}
     return labels | {COMMAND_LINE_ACCOUNT_ID: visit.translate("log-command-line")}
 
@@ -80,22 +77,29 @@ async def _redirect_to_filtered_log(visit: PortalRequestContext) -> Response:
     if not who:
         return visit.redirect("/audit/log", **filters)
     try:
-        response = await visit.api.send_request("POST", f"{INTAKE_API_PATH}/accounts/searches", json={"who": who})
+        found = await visit.api.post("/api/intake/v1/accounts/searches", json={"who": who})
     except ApiError as problem:
         if problem.status != 422:
             raise
         return await _render_security_log(visit, filters, 422, who=who, problem=visit.describe_error(problem))
-    if len(people := response.json()["items"]) == 1:
+    if len(people := found["items"]) == 1:
         return visit.redirect("/audit/log", **filters | {"person": people[0]["account"]})
     return await _render_security_log(visit, filters, who=who, people=people)
 
 
 async def _render_security_log(
-    visit: PortalRequestContext, filters: Mapping[str, str], status: int = 200, **values: Any
+    visit: PortalRequestContext,
+    filters: Mapping[str, str],
+    status: int = 200,
+    entries: Sequence[SecurityLogItem] | None = None,
+    **values: object,
 ) -> Response:
-    accounts = [entry[part] for entry in values.get("entries", ()) for part in ("actor", "subject")]
-    labels = await fetch_account_labels(visit, [filters.get("person"), *accounts])
-    agencies = {agency["account"]: agency for agency in await visit.api.get(AGENCIES_API_PATH)}
+    accounts = [account for entry in entries or () for account in (entry["actor"], entry["subject"])]
+    labels, all_agencies = await asyncio.gather(
+        fetch_account_labels(visit, [filters.get("person"), *accounts]), visit.api.read("/api/intake/v1/agencies")
+    )
+    agencies = {agency["account"]: agency for agency in all_agencies}
+    values |= {} if entries is None else {"entries": entries}
     labels |= {account: agency["title"] for account, agency in agencies.items()}
     values |= {"choices": ENTRY_KINDS_BY_FILTER_OPTION, "command_line": COMMAND_LINE_ACCOUNT_ID, "agencies": agencies}
     return visit.render_page("identity/logs/security_log.html", status, filters=filters, labels=labels, **values)
@@ -105,7 +109,7 @@ def _read_filters(values: Mapping[str, str]) -> dict[str, str]:
     return {name: values[name] for name in FILTER_NAMES if values.get(name)}
 
 
-def _build_api_params(filters: Mapping[str, str]) -> dict[str, Any]:
+def _build_api_params(filters: Mapping[str, str]) -> dict[str, QueryValue]:
     """Convert the page's filters to API parameters. The period includes both end dates. Raises ValueError if it is invalid."""
     since, until = (date.fromisoformat(filters[name]) if name in filters else None for name in ("since", "until"))
     if since and until and until < since:
@@ -113,8 +117,8 @@ def _build_api_params(filters: Mapping[str, str]) -> dict[str, Any]:
     return {
         "account": filters.get("person"),
         "kind": ENTRY_KINDS_BY_FILTER_OPTION.get(filters.get("kind", "")),
-        "since": since and _format_start_of_day(since),
-        "until": until and _format_start_of_day(until + timedelta(days=1)),
+        "since": _format_start_of_day(since) if since else None,
+        "until": _format_start_of_day(until + timedelta(days=1)) if until else None,
     }
 
 

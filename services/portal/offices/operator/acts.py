@@ -4,17 +4,16 @@ an act for a region.
 
 import asyncio
 import base64
-from typing import Any
+from typing import Final
 
 from starlette.datastructures import FormData, UploadFile
 from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, ApiError
-from services.portal.offices.operator.policies import POLICIES_API_PATH
+from services.portal.api_types import LegalActValidationResponse
 from services.portal.regulations.diagrams.changes import render_procedure_previews
 from services.portal.visit import PortalRequestContext
 
-LEGAL_ACTS_API_PATH = f"{INTAKE_API_PATH}/acts"
 MAX_PREVIEWED_ARCHIVE_BYTES = 8_000_000
 """The size, after Base64 encoding, of the largest archive of a legal act that the API accepts."""
 
@@ -33,9 +32,11 @@ async def legal_acts_page(visit: PortalRequestContext) -> Response:
     file = None if archive is None else {"file": ("act.zip", archive, "application/zip")}
     try:
         if only_check:
-            checked = await visit.api.send_request("POST", f"{LEGAL_ACTS_API_PATH}/checks", files=file)
-            return await _render_act_preview(visit, checked.json(), archive or b"", policies["policies"])
-        result = await visit.api.send_command("POST", LEGAL_ACTS_API_PATH, key, files=file, data=policies)
+            checked = await visit.api.post("/api/intake/v1/acts/checks", files=file)
+            return await _render_act_preview(visit, checked, archive or b"", policies["policies"])
+        result = await visit.api.post(
+            "/api/intake/v1/acts", headers={"Idempotency-Key": key}, files=file, data=policies
+        )
     except ApiError as problem:
         if problem.status == 401:
             raise
@@ -56,7 +57,7 @@ async def _read_archive(form: FormData) -> bytes | None:
 
 
 async def _render_act_preview(
-    visit: PortalRequestContext, checked: dict[str, Any], archive: bytes, policies: list[str]
+    visit: PortalRequestContext, checked: LegalActValidationResponse, archive: bytes, policies: list[str]
 ) -> Response:
     """Show what publishing an uploaded act would change. The form carries the same archive on to publishing."""
     return visit.render_page(
@@ -68,9 +69,9 @@ async def _render_act_preview(
     )
 
 
-async def _render_legal_acts_page(visit: PortalRequestContext, status: int = 200, **values: Any) -> Response:
+async def _render_legal_acts_page(visit: PortalRequestContext, status: int = 200, **values: object) -> Response:
     listed, policies = await asyncio.gather(
-        visit.api.get(LEGAL_ACTS_API_PATH, examples="true"), visit.api.get(POLICIES_API_PATH)
+        visit.api.read("/api/intake/v1/acts", examples="true"), visit.api.read("/api/intake/v1/policies")
     )
     acts, values["examples"] = [act for act in listed if act["published"]], [act for act in listed if act["example"]]
     policy_titles = {policy["name"]: policy["title"] for policy in policies}
@@ -80,13 +81,19 @@ async def _render_legal_acts_page(visit: PortalRequestContext, status: int = 200
 async def legal_act_page(visit: PortalRequestContext) -> Response:
     code = visit.request.path_params["act"]
     act_data = next(
-        (candidate for candidate in await visit.api.get(LEGAL_ACTS_API_PATH) if candidate["code"] == code), None
+        (candidate for candidate in await visit.api.read("/api/intake/v1/acts") if candidate["code"] == code), None
     )
     if act_data is None:
         raise ApiError(404, {})
-    paths = [f"{INTAKE_API_PATH}/procedures/{procedure['code']}" for procedure in act_data["procedures"]]
-    commands = await asyncio.gather(*(visit.api.get(f"{path}/commands") for path in paths))
-    values = await asyncio.gather(*(visit.api.get(f"{path}/values") for path in paths if act_data["archive"]))
+    names = [procedure["code"].partition("/")[2] for procedure in act_data["procedures"]]
+    commands_route: Final = "/api/intake/v1/procedures/{act}/{procedure}/commands"
+    values_route: Final = "/api/intake/v1/procedures/{act}/{procedure}/values"
+    commands, values = await asyncio.gather(
+        asyncio.gather(*(visit.api.read(commands_route, act=code, procedure=name) for name in names)),
+        asyncio.gather(
+            *(visit.api.read(values_route, act=code, procedure=name) for name in names if act_data["archive"])
+        ),
+    )
     return visit.render_page(
         "offices/operator/act.html",
         act=act_data,
@@ -96,4 +103,4 @@ async def legal_act_page(visit: PortalRequestContext) -> Response:
 
 
 async def download_legal_act_archive(visit: PortalRequestContext) -> Response:
-    return await visit.proxy_file_download(f"{LEGAL_ACTS_API_PATH}/{visit.request.path_params['act']}/archive")
+    return await visit.proxy_file_download(f"{INTAKE_API_PATH}/acts/{visit.request.path_params['act']}/archive")

@@ -4,12 +4,18 @@ import asyncio
 from collections import Counter
 from collections.abc import Mapping
 from datetime import datetime
-from typing import Any
+from typing import Final
 
 from starlette.responses import Response
 
 from services.portal.agencies.questions import fetch_questions_to_agencies
-from services.portal.api_client import ALL_SERVICES, INTAKE_API_PATH, none_if_forbidden_or_not_found
+from services.portal.api_client import (
+    ALL_SERVICES,
+    MAX_ITEMS_PER_PAGE,
+    fetch_all_pages,
+    none_if_forbidden_or_not_found,
+)
+from services.portal.api_types import PersonalDataAccessResponse
 from services.portal.offices.operator.policies import fetch_recently_switched_off_policies
 from services.portal.visit import PortalRequestContext
 
@@ -21,7 +27,7 @@ async def audit_page(visit: PortalRequestContext) -> Response:
     """Show the auditor's start page, with a search for a case or a person, and the reviews of payments."""
     switched_off, payers = await asyncio.gather(
         fetch_recently_switched_off_policies(visit),
-        none_if_forbidden_or_not_found(visit.api.get("/api/commission/v1/payments", readable="true")),
+        none_if_forbidden_or_not_found(visit.api.read("/api/commission/v1/payments", readable="true")),
     )
     return visit.render_page("offices/operator/audit.html", switched_off=switched_off, payers=payers)
 
@@ -29,19 +35,21 @@ async def audit_page(visit: PortalRequestContext) -> Response:
 async def case_history_page(visit: PortalRequestContext) -> Response:
     """Show every event of a case with its actor, legal paragraph, deadline, and whether it is still in effect."""
     application = visit.request.path_params["application"]
-    api = "/api/notification/v1"
     state, events = await asyncio.gather(
-        visit.api.get(f"{api}/applications/{application}"), visit.api.get(f"{api}/facts/{application}")
+        visit.api.read("/api/notification/v1/applications/{application}", application=application),
+        visit.api.read("/api/notification/v1/facts/{subject}", subject=application),
     )
     entries = {entry["fact"]: entry for entry in state["timeline"]}
     history_rows = [{**event, "step": entries.get(event["id"])} for event in events]
     sitting_ids = dict.fromkeys(event["data"]["sitting"] for event in events if event["type"] == "ApplicationDecided")
-    sittings = [
-        await none_if_forbidden_or_not_found(visit.api.get(f"/api/commission/v1/sittings/{sitting}"))
-        for sitting in sitting_ids
-    ]
+    sitting_reads = (
+        visit.api.read("/api/commission/v1/sittings/{sitting}", sitting=sitting) for sitting in sitting_ids
+    )
     has_questions = any(event["type"] == "QuestionAsked" for event in events)
-    questions = await fetch_questions_to_agencies(visit, application, is_wanted=has_questions)
+    sittings, questions = await asyncio.gather(
+        asyncio.gather(*(none_if_forbidden_or_not_found(read) for read in sitting_reads)),
+        fetch_questions_to_agencies(visit, application, is_wanted=has_questions),
+    )
     return visit.render_page(
         "offices/operator/history.html",
         state=state,
@@ -54,7 +62,7 @@ async def case_history_page(visit: PortalRequestContext) -> Response:
 async def case_access_log_page(visit: PortalRequestContext) -> Response:
     """Show who opened this application or the applicant's account."""
     application = visit.request.path_params["application"]
-    details = await visit.api.get(f"{INTAKE_API_PATH}/applications/{application}")
+    details = await visit.api.read("/api/intake/v1/applications/{application}", application=application)
     subjects = {str(application): "", details["applicant"]["account"]: ""}
     return await _render_access_log(visit, f"/cases/{application}", details["number"], subjects)
 
@@ -62,7 +70,7 @@ async def case_access_log_page(visit: PortalRequestContext) -> Response:
 async def person_access_log_page(visit: PortalRequestContext) -> Response:
     """Show who opened this person's account, their applications, or other cases and lists that name them."""
     account = visit.request.path_params["account"]
-    details = await visit.api.get(f"{INTAKE_API_PATH}/accounts/{account}")
+    details = await visit.api.read("/api/intake/v1/accounts/{account}", account=account)
     subjects = {
         str(account): "",
         details["pseudonym"]: "",
@@ -82,16 +90,14 @@ async def _render_access_log(
     """
     subject_ids, query = list(subjects), visit.request.query_params
     api_calls = (
-        visit.api.get_all_pages(
-            f"/api/{service}/v1/openings", subject=subject_ids[offset : offset + ACCESS_LOG_BATCH_SIZE]
-        )
+        _fetch_accesses(visit, service, subject_ids[offset : offset + ACCESS_LOG_BATCH_SIZE])
         for service in ALL_SERVICES
         for offset in range(0, len(subject_ids), ACCESS_LOG_BATCH_SIZE)
     )
     accesses = sorted(
         (o for batch in await asyncio.gather(*api_calls) for o in batch), key=lambda o: o["at"], reverse=True
     )
-    by_account: dict[str, list[dict[str, Any]]] = {}
+    by_account: dict[str, list[PersonalDataAccessResponse]] = {}
     for access in accesses:
         by_account.setdefault(access["account"], []).append(access)
     if not (account_accesses := by_account.get(query.get("by", ""))):
@@ -113,9 +119,18 @@ async def _render_access_log(
     )
 
 
-def _get_legal_ground(access: Mapping[str, Any]) -> str | None:
+async def _fetch_accesses(
+    visit: PortalRequestContext, service: str, subjects: list[str]
+) -> list[PersonalDataAccessResponse]:
+    route: Final = "/api/{service}/v1/openings"
+    return await fetch_all_pages(
+        lambda cursor: visit.api.read(route, service=service, limit=MAX_ITEMS_PER_PAGE, cursor=cursor, subject=subjects)
+    )
+
+
+def _get_legal_ground(access: PersonalDataAccessResponse) -> str | None:
     """Return the legal ground on which another agency read the data. An official's access has none."""
-    return access["agency"]["ground"] if access.get("agency") else None
+    return agency["ground"] if (agency := access.get("agency")) else None
 
 
 def _truncate_to_minute(at: str) -> str:

@@ -4,19 +4,18 @@ formed.
 
 import asyncio
 from datetime import date
-from typing import Any
 
 from starlette.responses import Response
 
+from services.portal.api_types import DecidingBodyResponse, MembershipPeriodResponse, ProcedureListItem
 from services.portal.visit import PortalRequestContext
 
-COMMISSIONS_AND_COUNCILS_API_PATH = "/api/commission/v1/bodies"
 COMMISSION_SEATS = ("chair", "deputy", "secretary", "member")
 
 
 async def commissions_and_councils_page(visit: PortalRequestContext) -> Response:
     all_bodies, commands = await asyncio.gather(
-        visit.api.get(COMMISSIONS_AND_COUNCILS_API_PATH), visit.api.get(f"{COMMISSIONS_AND_COUNCILS_API_PATH}/commands")
+        visit.api.read("/api/commission/v1/bodies"), visit.api.read("/api/commission/v1/bodies/commands")
     )
     incomplete_ids = [body["id"] for body in find_understaffed_commissions(all_bodies)]
     return visit.render_page(
@@ -24,7 +23,7 @@ async def commissions_and_councils_page(visit: PortalRequestContext) -> Response
     )
 
 
-def find_understaffed_commissions(all_bodies: list[dict[str, Any]]) -> list[dict[str, Any]]:
+def find_understaffed_commissions(all_bodies: list[DecidingBodyResponse]) -> list[DecidingBodyResponse]:
     """Return the commissions and councils that cannot hold a sitting, because they lack a chair, a secretary or
     members.
     """
@@ -32,15 +31,15 @@ def find_understaffed_commissions(all_bodies: list[dict[str, Any]]) -> list[dict
 
 
 def find_commissions_that_need_appointments(
-    all_bodies: list[dict[str, Any]], procedures: list[dict[str, Any]]
-) -> list[dict[str, Any]]:
+    all_bodies: list[DecidingBodyResponse], procedures: list[ProcedureListItem]
+) -> list[DecidingBodyResponse]:
     """Return the understaffed commissions, except those appointed in advance for a provider with no act in force yet."""
     return [
         body for body in find_understaffed_commissions(all_bodies) if not _is_appointed_in_advance(body, procedures)
     ]
 
 
-def _is_appointed_in_advance(body: dict[str, Any], procedures: list[dict[str, Any]]) -> bool:
+def _is_appointed_in_advance(body: DecidingBodyResponse, procedures: list[ProcedureListItem]) -> bool:
     """Return whether the provider's first act has yet to take effect, and a chair and a secretary will serve under it."""
     of_provider = [procedure for procedure in procedures if procedure["provider"] == body["provider"]]
     if any(procedure["in_force"] for procedure in of_provider):
@@ -51,7 +50,7 @@ def _is_appointed_in_advance(body: dict[str, Any], procedures: list[dict[str, An
     }
 
 
-def is_seat_held_on_or_after(seat: dict[str, Any], day: str) -> bool:
+def is_seat_held_on_or_after(seat: MembershipPeriodResponse, day: str) -> bool:
     """Return whether an appointment covers this ISO date or a later one. `until` is the first day without the seat."""
     return not seat["until"] or seat["until"] > max(day, seat["since"])
 
@@ -60,8 +59,11 @@ async def commission_or_council_page(visit: PortalRequestContext) -> Response:
     """Show the positions in a commission or council, with their current and former holders and the available
     commands.
     """
-    path = f"{COMMISSIONS_AND_COUNCILS_API_PATH}/{visit.request.path_params['body']}"
-    details, commands = await asyncio.gather(visit.api.get(path), visit.api.get(f"{path}/commands"))
+    body = visit.request.path_params["body"]
+    details, commands = await asyncio.gather(
+        visit.api.read("/api/commission/v1/bodies/{body}", body=body),
+        visit.api.read("/api/commission/v1/bodies/{body}/commands", body=body),
+    )
     today = visit.api.today
     current_seats = [seat for seat in details["seats"] if is_seat_held_on_or_after(seat, today)]
     former_seats = [seat for seat in details["seats"] if seat["until"] and seat["since"] < seat["until"] <= today]

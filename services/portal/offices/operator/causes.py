@@ -3,16 +3,31 @@
 Each event is placed under the most recent event that caused it or that it depends on.
 """
 
-from collections.abc import Mapping
-from typing import Any
+from collections.abc import Mapping, Sequence
 
-EventJson = dict[str, Any]
-"""An event as the services' operations API returns it."""
-EventsByParentEventId = dict[str | None, list[EventJson]]
+from services.portal.api_types import WebOperationsFactShown
+
+
+class TracedEvent(WebOperationsFactShown):
+    """An event with what the trace page found out about its delivery.
+
+    - `held`: its failed or deferred deliveries.
+    - `missing`: the services that read it and do not have it.
+    - `late`: it should have reached them by now.
+    """
+
+    service: str
+    trace: str | None
+    held: Sequence[Mapping[str, object]]
+    missing: list[str]
+    late: bool
+
+
+EventsByParentEventId = dict[str | None, list[TracedEvent]]
 """Events by the id of their parent. Events without a known cause are under None."""
 
 
-def group_events_by_cause(events: Mapping[str, EventJson]) -> EventsByParentEventId:
+def group_events_by_cause(events: Mapping[str, TracedEvent]) -> EventsByParentEventId:
     """Group events by the id of the event that caused them.
 
     `events` is keyed by event id. Each group is in the order of recording.
@@ -24,7 +39,7 @@ def group_events_by_cause(events: Mapping[str, EventJson]) -> EventsByParentEven
     return children
 
 
-def _find_parent_event_id(event: EventJson, order: Mapping[str, int]) -> str | None:
+def _find_parent_event_id(event: TracedEvent, order: Mapping[str, int]) -> str | None:
     """Return the id of this event's parent in the tree of causes, or None.
 
     The parent is the most recent of the event's recorded cause and the earlier events that it depends on. The recorded
@@ -36,7 +51,7 @@ def _find_parent_event_id(event: EventJson, order: Mapping[str, int]) -> str | N
     return max(earlier, key=lambda g: order[g]) if earlier else None
 
 
-def extract_trace_id(event: EventJson) -> str | None:
+def extract_trace_id(event: WebOperationsFactShown) -> str | None:
     """Return the trace id from the event's W3C traceparent, if it has one."""
     traceparent = event["meta"].get("traceparent")
     return traceparent.split("-")[1] if traceparent else None

@@ -2,19 +2,22 @@
 
 import asyncio
 from itertools import groupby
-from operator import itemgetter
-from typing import Any
 
 from starlette.responses import Response
 
-from services.portal.api_client import INTAKE_API_PATH, ApiError
+from services.portal.api_client import ApiError
+from services.portal.api_types import (
+    DecidingBodyResponse,
+    PageOfficialListItem,
+    PathValue,
+    RolePeriodResponse,
+    StaffPositionResponse,
+)
 from services.portal.forms import encode_form_value
 from services.portal.identity.logs.security_log import fetch_account_labels
-from services.portal.offices.operator.bodies import COMMISSIONS_AND_COUNCILS_API_PATH, is_seat_held_on_or_after
+from services.portal.offices.operator.bodies import is_seat_held_on_or_after
 from services.portal.outages import none_if_service_down
 from services.portal.visit import PortalRequestContext
-
-ACCOUNTS_PATH = f"{INTAKE_API_PATH}/accounts"
 
 
 async def user_accounts_page(visit: PortalRequestContext) -> Response:
@@ -25,27 +28,25 @@ async def user_accounts_page(visit: PortalRequestContext) -> Response:
     search_text = (await visit.read_form()).get("who", "").strip()
     try:
         if search_text:
-            accounts = (
-                await visit.api.send_request("POST", f"{ACCOUNTS_PATH}/searches", json={"who": search_text})
-            ).json()
+            accounts = await visit.api.post("/api/intake/v1/accounts/searches", json={"who": search_text})
         else:
-            accounts = await visit.api.get(ACCOUNTS_PATH, cursor=visit.request.query_params.get("from"))
+            accounts = await visit.api.read("/api/intake/v1/accounts", cursor=visit.request.query_params.get("from"))
     except ApiError as problem:
         if problem.status != 422:
             raise
-        return await _render_user_accounts_page(visit, {"items": []}, search_text, problem)
+        return await _render_user_accounts_page(visit, {"items": [], "next": None}, search_text, problem)
     if search_text and len(accounts["items"]) == 1:
         return visit.redirect(f"/people/{accounts['items'][0]['account']}")
     return await _render_user_accounts_page(visit, accounts, search_text)
 
 
 async def _render_user_accounts_page(
-    visit: PortalRequestContext, accounts: dict[str, Any], search_text: str, problem: ApiError | None = None
+    visit: PortalRequestContext, accounts: PageOfficialListItem, search_text: str, problem: ApiError | None = None
 ) -> Response:
     posts, commands, bodies = await asyncio.gather(
-        visit.api.get(f"{INTAKE_API_PATH}/posts"),
-        visit.api.get(f"{ACCOUNTS_PATH}/commands"),
-        none_if_service_down(visit.api.get(COMMISSIONS_AND_COUNCILS_API_PATH)),
+        visit.api.read("/api/intake/v1/posts"),
+        visit.api.read("/api/intake/v1/accounts/commands"),
+        none_if_service_down(visit.api.read("/api/commission/v1/bodies")),
     )
     status, details = (problem.status, visit.describe_error(problem)) if problem else (200, None)
     values = {
@@ -59,8 +60,8 @@ async def _render_user_accounts_page(
 
 
 def find_roles_with_no_user(
-    posts: list[dict[str, Any]], bodies: list[dict[str, Any]], today: str
-) -> list[tuple[str, dict[str, str]]]:
+    posts: list[StaffPositionResponse], bodies: list[DecidingBodyResponse], today: str
+) -> list[tuple[str | None, dict[str, str]]]:
     """Return the vacant roles, grouped by workplace.
 
     Each role's name maps to the form value with which the operator can grant that role. A commission role is not
@@ -71,25 +72,33 @@ def find_roles_with_no_user(
     empty = [post for post in posts if not post["people"] and (post["provider"], post["role"]) not in filled]
     return [
         (place, {p["role_name"]: _encode_role_grant_for_form(p) for p in place_posts})
-        for place, place_posts in groupby(empty, itemgetter("place"))
+        for place, place_posts in groupby(empty, lambda post: post["place"])
     ]
 
 
-def _encode_role_grant_for_form(post: dict[str, Any]) -> str:
+def _encode_role_grant_for_form(post: StaffPositionResponse) -> str:
     return str(encode_form_value({"role": post["role"], "provider": post["provider"]}))
 
 
+async def _fetch_role_history(visit: PortalRequestContext, account: PathValue) -> list[RolePeriodResponse]:
+    if "auditor" not in visit.roles:
+        return []
+    return await visit.api.read("/api/intake/v1/accounts/{account}/role-history", account=account)
+
+
 async def user_account_details_page(visit: PortalRequestContext) -> Response:
-    path = f"{ACCOUNTS_PATH}/{visit.request.path_params['account']}"
-    account_data, commands, bodies = await asyncio.gather(
-        visit.api.get(path),
-        visit.api.get(f"{path}/commands"),
-        visit.api.get("/api/scoring/v1/bodies"),
+    account = visit.request.path_params["account"]
+    account_data, commands, bodies, history = await asyncio.gather(
+        visit.api.read("/api/intake/v1/accounts/{account}", account=account),
+        visit.api.read("/api/intake/v1/accounts/{account}/commands", account=account),
+        visit.api.read("/api/scoring/v1/bodies"),
+        _fetch_role_history(visit, account),
     )
     names = {body["id"]: body["name"] for body in bodies}
-    history = await visit.api.get(f"{path}/role-history") if "auditor" in visit.roles else []
     past = [period for period in history if period["until"]]
-    labels = await fetch_account_labels(visit, (period[by] for period in past for by in ("granted_by", "revoked_by")))
+    labels = await fetch_account_labels(
+        visit, (by for period in past for by in (period["granted_by"], period["revoked_by"]))
+    )
     return visit.render_page(
         "offices/operator/person.html",
         person=account_data,

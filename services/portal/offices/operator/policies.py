@@ -1,21 +1,20 @@
 """The page that lists each service provider's policies, and the warning about policies that were switched off."""
 
-from typing import Any
 from urllib.parse import quote
 
 from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, none_if_forbidden_or_not_found
+from services.portal.api_types import ProviderPolicyResponse
 from services.portal.outages import none_if_service_down
 from services.portal.visit import PortalRequestContext
 
-POLICIES_API_PATH = f"{INTAKE_API_PATH}/policies"
 ROLES_WARNED_OF_SWITCHED_OFF_POLICIES = {"head", "auditor"}
 
 
 async def policies_page(visit: PortalRequestContext) -> Response:
     """Show the policies that the user may see, with buttons for an operator."""
-    return visit.render_page("offices/operator/policies.html", policies=await visit.api.get(POLICIES_API_PATH))
+    return visit.render_page("offices/operator/policies.html", policies=await visit.api.read("/api/intake/v1/policies"))
 
 
 async def switch_policy_on_or_off(visit: PortalRequestContext) -> Response:
@@ -28,9 +27,11 @@ async def switch_policy_on_or_off(visit: PortalRequestContext) -> Response:
     )
 
 
-async def fetch_recently_switched_off_policies(visit: PortalRequestContext) -> list[dict[str, Any]]:
+async def fetch_recently_switched_off_policies(visit: PortalRequestContext) -> list[ProviderPolicyResponse]:
     """Return the recently switched-off policies, for a warning on a head's or auditor's start page. Other users get none."""
     if ROLES_WARNED_OF_SWITCHED_OFF_POLICIES.isdisjoint(visit.roles):
         return []
-    policies = await none_if_service_down(none_if_forbidden_or_not_found(visit.api.get(POLICIES_API_PATH))) or []
+    policies = (
+        await none_if_service_down(none_if_forbidden_or_not_found(visit.api.read("/api/intake/v1/policies"))) or []
+    )
     return [policy for policy in policies if policy["switched_off"] and policy["switched_off"]["is_recent"]]

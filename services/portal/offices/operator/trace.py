@@ -4,15 +4,17 @@ delivery.
 
 import asyncio
 import re
+from collections.abc import Mapping
 from datetime import UTC, datetime, timedelta
-from typing import Any
+from typing import NamedTuple
 
 from starlette.responses import Response
 
-from services.portal.api_client import ALL_SERVICES, INTAKE_API_PATH, ApiError
+from services.portal.api_client import ALL_SERVICES, ApiError
+from services.portal.api_types import HeldBackEventResponse, WebOperationsFactShown
 from services.portal.offices.operator.causes import (
-    EventJson,
     EventsByParentEventId,
+    TracedEvent,
     extract_trace_id,
     group_events_by_cause,
 )
@@ -27,18 +29,28 @@ EVENT_DELIVERY_GRACE_PERIOD = timedelta(seconds=5)
 """An event younger than this may not have reached every service yet."""
 
 
+class ServiceTrace(NamedTuple):
+    """One service's events about a subject, and those that it holds back."""
+
+    stored: list[WebOperationsFactShown]
+    held: list[HeldBackEventResponse]
+
+
 async def trace_search_page(visit: PortalRequestContext) -> Response:
     """Find the events to trace, by case number or by an id copied from a log line, an error or a tracing span."""
     search_text = visit.request.query_params.get("of", "").strip()
     subjects, id_match = [], TRACE_ID_PATTERN.fullmatch(search_text.lower())
     if id_match:
-        api_calls = (visit.api.get(f"/api/{service}/v1/facts", of=search_text.lower()) for service in ALL_SERVICES)
+        api_calls = (
+            visit.api.read("/api/{service}/v1/facts", service=service, of=search_text.lower())
+            for service in ALL_SERVICES
+        )
         answers = await asyncio.gather(*map(none_if_service_down, api_calls))
         subjects = list(dict.fromkeys(event["subject"] for events in answers for event in events or ()))
         if not subjects and None in answers:
             raise ApiError(503, {})
     elif search_text:
-        cases = await visit.api.get(f"{INTAKE_API_PATH}/applications", number=search_text)
+        cases = await visit.api.read("/api/intake/v1/applications", number=search_text)
         subjects = [case["id"] for case in cases["items"]]
     if len(subjects) == 1:
         return visit.redirect(f"/traces/{subjects[0]}", **({"trace": id_match[1]} if id_match and id_match[1] else {}))
@@ -54,29 +66,14 @@ async def trace_search_page(visit: PortalRequestContext) -> Response:
 
 async def trace_page(visit: PortalRequestContext) -> Response:
     subject = visit.request.path_params["subject"]
-
-    async def fetch_trace_from_service(service: str) -> tuple[list[EventJson], list[dict[str, Any]]]:
-        api = f"/api/{service}/v1"
-        stored, parked = await asyncio.gather(
-            visit.api.get(f"{api}/facts/{subject}"), visit.api.get(f"{api}/parked", waiting="true")
-        )
-        return stored, [{**item, "service": service} for item in parked if item["subject"] == subject]
-
     answers = await asyncio.gather(
-        *(none_if_service_down(fetch_trace_from_service(service)) for service in ALL_SERVICES)
+        *(none_if_service_down(_fetch_trace(visit, service, subject)) for service in ALL_SERVICES)
     )
     by_service = {service: answer for service, answer in zip(ALL_SERVICES, answers, strict=True) if answer}
     unreachable = [service for service in ALL_SERVICES if service not in by_service]
-    events = {event["id"]: event for stored, _ in by_service.values() for event in stored}
+    events = {event["id"]: _trace_event(event, by_service) for stored, _ in by_service.values() for event in stored}
     if not events:
         raise ApiError(503 if unreachable else 404, {})
-    for event in events.values():
-        event["service"], event["trace"] = event["stream"].partition(":")[0], extract_trace_id(event)
-        event["held"] = [item for _, parked in by_service.values() for item in parked if item["fact"] == event["id"]]
-        event["missing"] = [
-            r for r in event["readers"] if r in by_service and event["id"] not in {f["id"] for f in by_service[r][0]}
-        ]
-        event["late"] = datetime.now(UTC) - datetime.fromisoformat(event["recorded_at"]) > EVENT_DELIVERY_GRACE_PERIOD
     number = next((f["data"]["number"] for f in events.values() if f["type"] == "ApplicationRegistered"), None)
     children = group_events_by_cause(events)
     lines = [build_causal_chain(event, children) for event in children[None]]
@@ -93,9 +90,34 @@ async def trace_page(visit: PortalRequestContext) -> Response:
     )
 
 
+async def _fetch_trace(visit: PortalRequestContext, service: str, subject: str) -> ServiceTrace:
+    stored, parked = await asyncio.gather(
+        visit.api.read("/api/{service}/v1/facts/{subject}", service=service, subject=subject),
+        visit.api.read("/api/{service}/v1/parked", service=service, waiting="true"),
+    )
+    return ServiceTrace(stored, [item for item in parked if item["subject"] == subject])
+
+
+def _trace_event(event: WebOperationsFactShown, by_service: Mapping[str, ServiceTrace]) -> TracedEvent:
+    holders = {service for service, trace in by_service.items() if any(e["id"] == event["id"] for e in trace.stored)}
+    return {
+        **event,
+        "service": event["stream"].partition(":")[0],
+        "trace": extract_trace_id(event),
+        "held": [
+            {**item, "service": service}
+            for service, trace in by_service.items()
+            for item in trace.held
+            if item["fact"] == event["id"]
+        ],
+        "missing": [reader for reader in event["readers"] if reader in by_service and reader not in holders],
+        "late": datetime.now(UTC) - datetime.fromisoformat(event["recorded_at"]) > EVENT_DELIVERY_GRACE_PERIOD,
+    }
+
+
 def build_causal_chain(
-    event: EventJson, children: EventsByParentEventId, cause: EventJson | None = None
-) -> list[EventJson]:
+    event: TracedEvent, children: EventsByParentEventId, cause: TracedEvent | None = None
+) -> list[Mapping[str, object]]:
     """Return a list of this event and the longest chain of events that it caused.
 
     If an event also started shorter chains, they are nested under its `beside` key. The page indents only nested
@@ -112,5 +134,5 @@ def build_causal_chain(
     return [{**event, **extra_fields}, *longest]
 
 
-def _seconds_between(cause: EventJson, event: EventJson) -> float:
+def _seconds_between(cause: TracedEvent, event: TracedEvent) -> float:
     return (datetime.fromisoformat(event["recorded_at"]) - datetime.fromisoformat(cause["recorded_at"])).total_seconds()

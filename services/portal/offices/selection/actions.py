@@ -6,9 +6,16 @@ Actions that sign a document for each case are in `signing_table.py`.
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any
+from typing import NotRequired, TypedDict
 
-Json = dict[str, Any]
+from services.portal.api_types import (
+    AvailableCommandResponse,
+    CommandConfirmationValue,
+    PrintableDocumentListItem,
+    VerdictResponse,
+)
+from services.portal.form_types import FormValues, JsonSchema
+
 COMMANDS_ALLOWED_IN_BULK = (
     *("pass-on", "admit", "inquire", "send-materials", "name-experts", "prepare-result", "register-result"),
     *("issue-result", "record-missed", "name-executor", "suspend-case", "resume-case", "extend-term"),
@@ -35,6 +42,56 @@ FIELDS_PREVENTING_BULK_ACTION = ("signature", "scans", "requisites")
 """A command with one of these form fields is not offered as a bulk action, only on the case's own page."""
 
 
+class CaseLabel(TypedDict):
+    id: str
+    number: str
+    person: str
+
+
+class ActionCase(CaseLabel):
+    """A case's part of a bulk action. `fixed` holds its command's constant fields. Only a table's row has the others."""
+
+    href: str
+    fixed: FormValues
+    command: NotRequired[str]
+    title: NotRequired[str]
+    form: NotRequired[JsonSchema]
+    says: NotRequired[Sequence[Mapping[str, object]]]
+    total: NotRequired[str | None]
+    is_signed: NotRequired[bool]
+    is_refusal: NotRequired[bool]
+    is_ticked: NotRequired[bool]
+
+
+class BulkAction(TypedDict):
+    """One form for several cases. The form carries it, signed, to the request that runs it."""
+
+    name: str
+    title: str
+    effect: str
+    method: str
+    zone: str | None
+    form: JsonSchema
+    is_step: bool
+    steps: NotRequired[list[str]]
+    says: NotRequired[list[CommandConfirmationValue]]
+    papers: NotRequired[list[PrintableDocumentListItem]]
+    cases: NotRequired[list[ActionCase]]
+    ended: NotRequired[Sequence[Mapping[str, object]]]
+    is_table: NotRequired[bool]
+    left_out: NotRequired[Sequence[Mapping[str, object]]]
+    total: NotRequired[str]
+    budget: NotRequired[str | None]
+
+
+class PartialAction(TypedDict):
+    """A bulk action that is available only for the cases in `ids`."""
+
+    name: str
+    title: str
+    ids: list[str]
+
+
 @dataclass(frozen=True)
 class SelectedCase:
     """A case that was selected for a bulk action.
@@ -49,17 +106,17 @@ class SelectedCase:
     person: str
     status: str
     has_ended: bool
-    commands: Mapping[str, Json]
-    offers: Mapping[str, Json] = field(default_factory=dict)
-    verdict: Json | None = None
+    commands: Mapping[str, AvailableCommandResponse]
+    offers: Mapping[str, AvailableCommandResponse] = field(default_factory=dict)
+    verdict: VerdictResponse | None = None
     has_notice: bool = False
 
     @property
-    def label(self) -> Json:
+    def label(self) -> CaseLabel:
         return {"id": self.id, "number": self.number, "person": self.person}
 
 
-def select_commands_allowed_in_bulk(offers: Sequence[Json]) -> dict[str, Json]:
+def select_commands_allowed_in_bulk(offers: Sequence[AvailableCommandResponse]) -> dict[str, AvailableCommandResponse]:
     """Return those of a case's available commands that can be part of a bulk action, by name.
 
     A command that is offered twice is ambiguous and left out. So is an admission with a warning, such as an unconfirmed
@@ -80,7 +137,7 @@ def select_commands_allowed_in_bulk(offers: Sequence[Json]) -> dict[str, Json]:
     }
 
 
-def list_actions_shared_by_all_cases(cases: Sequence[SelectedCase]) -> list[Json]:
+def list_actions_shared_by_all_cases(cases: Sequence[SelectedCase]) -> list[BulkAction]:
     """Return the bulk actions that apply to all selected cases that are still running. Those that complete a step come first.
 
     Ended cases do not restrict the choice. Each action lists them under `ended`, so that the result page can report
@@ -89,15 +146,18 @@ def list_actions_shared_by_all_cases(cases: Sequence[SelectedCase]) -> list[Json
     running = [case for case in cases if not case.has_ended]
     ended = [{**case.label, "status": case.status} for case in cases if case.has_ended]
     shared = (name for name in COMMANDS_ALLOWED_IN_BULK if running and all(name in case.commands for case in running))
-    actions = [
+    actions: list[BulkAction] = [
         {**action, "ended": ended} for name in shared if (action := merge_commands_into_bulk_action(name, running))
     ]
     return sorted(actions, key=lambda action: not action["is_step"])
 
 
-def list_bulk_actions_available_for_some_cases(cases: Sequence[SelectedCase], shared: Sequence[Json]) -> list[Json]:
+def list_bulk_actions_available_for_some_cases(
+    cases: Sequence[SelectedCase], shared: Sequence[BulkAction]
+) -> list[PartialAction]:
     """Return the bulk actions that complete a step for only some of the selected cases, with the ids of those cases."""
-    shared_names, partial = {action["name"] for action in shared}, []
+    shared_names = {action["name"] for action in shared}
+    partial: list[PartialAction] = []
     for name in COMMANDS_ALLOWED_IN_BULK:
         reached = [case for case in cases if name in case.commands and case.commands[name]["step"]]
         if reached and name not in shared_names and merge_commands_into_bulk_action(name, reached):
@@ -105,7 +165,7 @@ def list_bulk_actions_available_for_some_cases(cases: Sequence[SelectedCase], sh
     return partial
 
 
-def merge_commands_into_bulk_action(name: str, cases: Sequence[SelectedCase]) -> Json | None:
+def merge_commands_into_bulk_action(name: str, cases: Sequence[SelectedCase]) -> BulkAction | None:
     """Merge the cases' commands of this name into one with a common form. Return None if no input would suit all cases."""
     offers = [case.commands[name] for case in cases]
     asked = [_list_editable_fields(offer) for offer in offers]
@@ -115,20 +175,30 @@ def merge_commands_into_bulk_action(name: str, cases: Sequence[SelectedCase]) ->
         return None
     required = dict.fromkeys(key for offer in offers for key in offer["form"]["required"] if key in properties)
     return {
-        **{key: offers[0][key] for key in ("name", "title", "effect", "method", "zone")},
+        "name": offers[0]["name"],
+        "title": offers[0]["title"],
+        "effect": offers[0]["effect"],
+        "method": offers[0]["method"],
+        "zone": offers[0]["zone"],
         "form": {"type": "object", "required": list(required), "properties": properties},
         "is_step": all(offer["step"] for offer in offers),
         "steps": sorted({offer["step"]["title"] for offer in offers if offer["step"]}),
         "says": [],
         "papers": [],
         "cases": [
-            {**case.label, "href": offer["href"], "fixed": get_constant_field_values(offer)}
+            {
+                "id": case.id,
+                "number": case.number,
+                "person": case.person,
+                "href": offer["href"],
+                "fixed": get_constant_field_values(offer),
+            }
             for case, offer in zip(cases, offers, strict=True)
         ],
     }
 
 
-def _merge_form_field_schemas(schemas: Sequence[Json]) -> Json | None:
+def _merge_form_field_schemas(schemas: Sequence[JsonSchema]) -> JsonSchema | None:
     """Merge one form field's schemas from several cases, keeping the options that all allow. Return None if they conflict."""
     plain = [{key: value for key, value in schema.items() if key not in ("oneOf", "default")} for schema in schemas]
     if any(other != plain[0] for other in plain):
@@ -141,9 +211,9 @@ def _merge_form_field_schemas(schemas: Sequence[Json]) -> Json | None:
     return {**plain[0], "oneOf": options, **default} if options else None
 
 
-def _list_editable_fields(offer: Json) -> Json:
+def _list_editable_fields(offer: AvailableCommandResponse) -> dict[str, JsonSchema]:
     return {name: schema for name, schema in offer["form"]["properties"].items() if "const" not in schema}
 
 
-def get_constant_field_values(offer: Json) -> Json:
+def get_constant_field_values(offer: AvailableCommandResponse) -> FormValues:
     return {name: schema["const"] for name, schema in offer["form"]["properties"].items() if "const" in schema}

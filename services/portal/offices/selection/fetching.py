@@ -29,11 +29,11 @@ async def _fetch_case(visit: PortalRequestContext, application: str) -> Selected
     if state is None or "status" not in state:
         return None
     has_ended, name = bool(state.get("result")), state["applicant"]["name"]
-    offers = [] if has_ended else [*map(dict, await fetch_case_commands(visit, application))]
+    offers = [] if has_ended else await fetch_case_commands(visit, application)
     verdict = None
     if any(offer["name"] in COMMANDS_BY_TABLE["decide"] for offer in offers):
-        path = f"/api/commission/v1/applications/{application}/verdict"
-        verdict = await none_if_forbidden_or_not_found(visit.api.get(path))
+        read = visit.api.read("/api/commission/v1/applications/{application}/verdict", application=application)
+        verdict = await none_if_forbidden_or_not_found(read)
     return SelectedCase(
         application,
         state["number"],

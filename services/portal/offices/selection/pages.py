@@ -9,10 +9,14 @@ from starlette.responses import Response
 
 from services.portal import eds, session
 from services.portal.api_client import ApiError
+from services.portal.api_types import Problem
 from services.portal.command import prepare_command_form
-from services.portal.forms import FormField, SubmittedForm, attach_errors_to_fields, restore_submitted_values
+from services.portal.form_types import SubmittedForm
+from services.portal.forms import FormField, attach_errors_to_fields, restore_submitted_values
 from services.portal.offices.selection.actions import (
-    Json,
+    ActionCase,
+    BulkAction,
+    PartialAction,
     SelectedCase,
     list_actions_shared_by_all_cases,
     list_bulk_actions_available_for_some_cases,
@@ -38,8 +42,7 @@ async def bulk_action_page(visit: PortalRequestContext) -> Response:
             return await _submit(visit, {name: [str(value) for value in form.getlist(name)] for name in form})
     ids, back = _read_selected_ids(visit), _check_return_url(visit.request.query_params.get("back", ""))
     if not 0 < len(ids) <= MAX_SELECTED_CASES:
-        error = visit.build_portal_error("selection-too-many" if ids else "selection-empty")
-        error["detail"] = error["detail"].format(MAX_SELECTED_CASES)
+        error = visit.build_portal_error("selection-too-many" if ids else "selection-empty", MAX_SELECTED_CASES)
         return visit.render_page("offices/selection/refused.html", 422, problem=error, back=back)
     return await _render_form(visit, ids, visit.request.path_params.get("command"), back, {})
 
@@ -50,10 +53,10 @@ async def download_notices(visit: PortalRequestContext) -> Response:
 
 
 async def show_selection_again(
-    visit: PortalRequestContext, submitted: SubmittedForm, problem: Mapping[str, object] | None = None
+    visit: PortalRequestContext, submitted: SubmittedForm, problem: Problem | None = None
 ) -> Response:
     """Show a sent form again with its input, for the cases as they are now. Those listed under `finished` are dropped."""
-    action = visit.signer.verify(visit.account_id, submitted.get("command", [""])[0])
+    action: BulkAction = visit.signer.verify(visit.account_id, submitted.get("command", [""])[0])
     ids = [case["id"] for case in action["cases"] if case["id"] not in submitted.get("finished", ())]
     return await _render_form(visit, ids, action["name"], _get_return_url(submitted), submitted, problem)
 
@@ -82,7 +85,7 @@ async def _render_form(
     chosen: str | None,
     back: str,
     submitted: SubmittedForm,
-    problem: Mapping[str, object] | None = None,
+    problem: Problem | None = None,
 ) -> Response:
     cases = await fetch_selected_cases(visit, ids)
     shared = list_actions_shared_by_all_cases(cases)
@@ -112,8 +115,8 @@ def _list_notified_ids(cases: Sequence[SelectedCase]) -> list[str]:
 
 
 async def _prepare_form(
-    visit: PortalRequestContext, action: Json, submitted: SubmittedForm, problem: Mapping[str, object]
-) -> Json:
+    visit: PortalRequestContext, action: BulkAction, submitted: SubmittedForm, problem: Problem
+) -> dict[str, object]:
     """Return the form's template variables. A confirmation is never restored, because its sum may have changed."""
     form = await prepare_command_form(visit, action)
     own: dict[str, list[FormField]] = {case["id"]: await build_row_fields(case) for case in action["cases"]}
@@ -129,7 +132,7 @@ async def _prepare_form(
     return {**form, "own_fields": own, "ticked": ticked, "summary": attach_errors_to_fields(form["fields"], problem)}
 
 
-def _build_bulk_action_link(action: Json, ids: list[str], back: str) -> Json:
+def _build_bulk_action_link(action: BulkAction | PartialAction, ids: list[str], back: str) -> dict[str, object]:
     query = httpx.QueryParams({"all": ",".join(ids), "back": back})
     return {
         "name": action["name"],
@@ -150,7 +153,7 @@ async def _submit(visit: PortalRequestContext, submitted: dict[str, list[str]]) 
         if not run.cases:
             return await show_selection_again(visit, submitted, visit.build_portal_error("selection-empty"))
         if "text" in visit.request.query_params:
-            return await eds.signing_request_for_command(visit, await run.fetch_texts_to_sign())
+            return await eds.signing_request_for_command(visit, *await run.fetch_texts_to_sign())
         return await _render_result(run, await run.send_commands())
     except ApiError as error:
         if error.status != 401:
@@ -166,7 +169,7 @@ async def _render_result(run: BulkRun, errors: Mapping[str, ApiError]) -> Respon
         raise ApiError(401, {})
     done = [case for case in run.cases if case["id"] not in errors]
     has_common_input = run.action["form"]["properties"].keys() - {"signature"}
-    if first and has_common_input and not done and statuses == {422} and first.details.get("errors"):
+    if first and has_common_input and not done and statuses == {422} and first.field_errors:
         return await show_selection_again(run.visit, run.submitted, first.details)
     failed = [
         {**case, "why": await _explain_failure(run.visit, case, errors[case["id"]])}
@@ -185,8 +188,8 @@ async def _render_result(run: BulkRun, errors: Mapping[str, ApiError]) -> Respon
     )
 
 
-async def _explain_failure(visit: PortalRequestContext, case: Json, error: ApiError) -> str:
-    if error.details.get("errors"):
+async def _explain_failure(visit: PortalRequestContext, case: ActionCase, error: ApiError) -> str:
+    if error.field_errors:
         problem = error.with_field_paths_prefixed(case["id"]).details
         if summary := attach_errors_to_fields(await build_row_fields(case), problem):
             return " ".join(message for _, message in summary)

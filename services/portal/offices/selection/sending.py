@@ -5,19 +5,20 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from services.portal.api_client import ApiError
-from services.portal.forms import FormField, SubmittedForm, build_form_fields, build_request_body
-from services.portal.offices.selection.actions import Json
+from services.portal.form_types import JsonSchema, SubmittedForm
+from services.portal.forms import FormField, build_form_fields, build_request_body
+from services.portal.offices.selection.actions import ActionCase, BulkAction
 from services.portal.offices.selection.fetching import fetch_selected_cases
 from services.portal.offices.selection.signing_table import has_row_changed
 from services.portal.visit import PortalRequestContext
 
 
-async def build_row_fields(case: Json) -> list[FormField]:
+async def build_row_fields(case: ActionCase) -> list[FormField]:
     """Build a case's own fields. The browser must not require them, because their row may be unticked."""
     return await build_form_fields(case.get("form", {}), _fetch_no_options, f"{case['id']}.", parent_required=False)
 
 
-async def _fetch_no_options(_: str) -> list[Json]:
+async def _fetch_no_options(_: str) -> list[JsonSchema]:
     return []
 
 
@@ -26,17 +27,17 @@ class BulkRun:
     """One submission of a bulk action's form. Each case's idempotency key follows from the form's."""
 
     visit: PortalRequestContext
-    action: Json
+    action: BulkAction
     submitted: SubmittedForm
 
     @property
-    def cases(self) -> list[Json]:
+    def cases(self) -> list[ActionCase]:
         """The cases to act on: in a table, the ticked ones."""
         ticked = self.submitted.get("case", ())
         return [case for case in self.action["cases"] if case["id"] in ticked or not self.action.get("is_table")]
 
-    async def fetch_texts_to_sign(self) -> Json:
-        """Return the signing request's `text` by case id, and its `bin`. A case that cannot be signed fails later, by name."""
+    async def fetch_texts_to_sign(self) -> tuple[dict[str, str], str | None]:
+        """Return the texts by case id, and the organisation's BIN. A case that cannot be signed fails later, by name."""
         texts, organisation = {}, None
         for case in self.cases:
             try:
@@ -44,9 +45,9 @@ class BulkRun:
             except ApiError as error:
                 if error.would_repeat:
                     raise
-                if "text" in error.details:
-                    texts[case["id"]], organisation = error.details["text"], error.details.get("bin")
-        return {"text": texts, "bin": organisation}
+                if text := error.details.get("text"):
+                    texts[case["id"]], organisation = text, error.details.get("bin")
+        return texts, organisation
 
     async def send_commands(self) -> dict[str, ApiError]:
         """Send the commands one after another, and return the errors by case id."""
@@ -78,7 +79,7 @@ class BulkRun:
         except (ValueError, TypeError, RecursionError):
             return {}
 
-    async def _send_as_signed(self, case: Json, signatures: Mapping[str, object] | None) -> None:
+    async def _send_as_signed(self, case: ActionCase, signatures: Mapping[str, object] | None) -> None:
         """Send a case's command. If the official chose an EDS, a case without one is never signed with the account."""
         if signatures is None or not case.get("is_signed"):
             await self._send(case)
@@ -87,7 +88,7 @@ class BulkRun:
         else:
             await self._send(case, dry_run="text")  # It raises the reason, unless the command has run before.
 
-    async def _send(self, case: Json, dry_run: str | None = None, **signature: object) -> None:
+    async def _send(self, case: ActionCase, dry_run: str | None = None, **signature: object) -> None:
         form, zone = self.action["form"], self.action["zone"]
         fields = [field for field in await build_form_fields(form, _fetch_no_options) if field.kind != "signature"]
         common = build_request_body(form, fields, self.submitted, zone)

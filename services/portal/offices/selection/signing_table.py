@@ -8,8 +8,11 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from decimal import Decimal
 
+from services.portal.api_types import AvailableCommandResponse
+from services.portal.form_types import JsonSchema
 from services.portal.offices.selection.actions import (
-    Json,
+    ActionCase,
+    BulkAction,
     SelectedCase,
     get_constant_field_values,
     merge_commands_into_bulk_action,
@@ -23,9 +26,10 @@ BUDGET_VALUE_NAME = "left"
 """The value that every grant changes, so that it belongs to the table and not to a row."""
 
 
-def list_signing_tables(cases: Sequence[SelectedCase], translate: Callable[[str], str]) -> list[Json]:
+def list_signing_tables(cases: Sequence[SelectedCase], translate: Callable[[str], str]) -> list[BulkAction]:
     """Return the tables that have a row for at least one of the cases. Each lists the other cases under `left_out`."""
-    tables, cases = [], sorted(cases, key=lambda case: case.number)
+    tables: list[BulkAction] = []
+    cases = sorted(cases, key=lambda case: case.number)
     for name in COMMANDS_BY_TABLE:
         offers = {case.id: offer for case in cases if (offer := _choose_command(name, case))}
         listed = [replace(case, commands={name: offers[case.id]}) for case in cases if case.id in offers]
@@ -42,7 +46,7 @@ def list_signing_tables(cases: Sequence[SelectedCase], translate: Callable[[str]
     return tables
 
 
-def has_row_changed(table: str, row: Json, case: SelectedCase) -> bool:
+def has_row_changed(table: str, row: ActionCase, case: SelectedCase) -> bool:
     """Return whether the row's command would now sign something other than what the row showed.
 
     A command that is no longer available has not changed: the API repeats its first answer, or says why it refuses.
@@ -53,7 +57,7 @@ def has_row_changed(table: str, row: Json, case: SelectedCase) -> bool:
     return offer is None or _build_row(case, offer) != row
 
 
-def _choose_command(table: str, case: SelectedCase) -> Json | None:
+def _choose_command(table: str, case: SelectedCase) -> AvailableCommandResponse | None:
     """Return the case's command in this table. A decision follows the commission, and a grant must say what it gives."""
     if table == "notify":
         return _find_available(case, ["notify"])
@@ -63,15 +67,15 @@ def _choose_command(table: str, case: SelectedCase) -> Json | None:
     return grant if grant and (_find_value(grant, "total") or _find_value(grant, "what")) else None
 
 
-def _find_available(case: SelectedCase, names: Sequence[str]) -> Json | None:
+def _find_available(case: SelectedCase, names: Sequence[str]) -> AvailableCommandResponse | None:
     return next((case.offers[name] for name in names if name in case.offers and not case.offers[name]["blocked"]), None)
 
 
-def _find_value(offer: Json, name: str) -> str | None:
+def _find_value(offer: AvailableCommandResponse, name: str) -> str | None:
     return next((line["value"] for line in offer["says"] if line["name"] == name), None)
 
 
-def _build_deciding(cases: Sequence[SelectedCase], translate: Callable[[str], str]) -> Json:
+def _build_deciding(cases: Sequence[SelectedCase], translate: Callable[[str], str]) -> BulkAction:
     """Build the action that decides the cases. It takes no earlier time, because the sums shown are today's."""
     offers = [case.commands["decide"] for case in cases]
     signed = next((offer["form"] for offer in offers if "signature" in offer["form"]["properties"]), None)
@@ -90,9 +94,9 @@ def _build_deciding(cases: Sequence[SelectedCase], translate: Callable[[str], st
     }
 
 
-def _build_row(case: SelectedCase, offer: Json) -> Json:
+def _build_row(case: SelectedCase, offer: AvailableCommandResponse) -> ActionCase:
     properties, is_refusal = offer["form"]["properties"], offer["name"] in REFUSAL_COMMANDS
-    says = [line | {"is_warning": line["name"] in WARNING_NAMES} for line in offer["says"]]
+    says = [{**line, "is_warning": line["name"] in WARNING_NAMES} for line in offer["says"]]
     unconfirmed = {"difference_confirmed": False} if "difference_confirmed" in properties else {}
     return {
         **case.label,
@@ -109,7 +113,7 @@ def _build_row(case: SelectedCase, offer: Json) -> Json:
     }
 
 
-def _list_own_fields(case: SelectedCase, offer: Json) -> Json:
+def _list_own_fields(case: SelectedCase, offer: AvailableCommandResponse) -> dict[str, JsonSchema]:
     """Return the fields that a decision needs. A refusal starts with the commission's reasons."""
     needed, properties = (*offer["form"]["required"], "answers"), offer["form"]["properties"]
     fields = {
@@ -122,7 +126,7 @@ def _list_own_fields(case: SelectedCase, offer: Json) -> Json:
     return fields
 
 
-def _describe_left_out_case(table: str, case: SelectedCase) -> Json:
+def _describe_left_out_case(table: str, case: SelectedCase) -> dict[str, object]:
     names = REFUSAL_COMMANDS if case.verdict and case.verdict["outcome"] == "refused" else COMMANDS_BY_TABLE[table]
     offer = next((case.offers[name] for name in names if name in case.offers), None)
     return {**case.label, "status": case.status, "is_waiting": bool(offer), "problem": offer and offer["blocked"]}

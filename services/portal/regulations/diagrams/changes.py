@@ -1,9 +1,9 @@
 """Highlights on procedure diagrams what an uploaded legal act would change, for the operator to review before publishing."""
 
 import asyncio
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
 
+from services.portal.api_types import EditionPreview, StepChange
 from services.portal.formatting import PageFormatter
 from services.portal.regulations.diagrams.editions import DIAGRAMS_ADAPTER
 from services.portal.regulations.diagrams.figure import render_diagram_html_with_inline_svg
@@ -13,8 +13,8 @@ from shared.diagrams.model import Diagram
 
 
 async def render_procedure_previews(
-    visit: PortalRequestContext, previews: Sequence[Mapping[str, Any]]
-) -> list[dict[str, Any]]:
+    visit: PortalRequestContext, previews: Sequence[EditionPreview]
+) -> list[dict[str, object]]:
     """Return the previews of an uploaded act's procedures, each with `figures`: a list of (diagram, HTML) pairs."""
     say, rendered = visit.build_formatter(), []
     for preview in previews:
@@ -27,7 +27,7 @@ async def render_procedure_previews(
 
 
 def highlight_changed_diagram_boxes(
-    say: PageFormatter, diagram: Diagram, changes: Sequence[Mapping[str, Any]]
+    say: PageFormatter, diagram: Diagram, changes: Sequence[StepChange]
 ) -> dict[str, Mark]:
     """Return the highlight for each diagram box that the uploaded act adds or changes, by box code.
 

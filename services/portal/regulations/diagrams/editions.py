@@ -2,7 +2,7 @@
 
 from pydantic import TypeAdapter
 
-from services.portal.api_client import INTAKE_API_PATH, none_if_forbidden_or_not_found
+from services.portal.api_client import none_if_forbidden_or_not_found
 from services.portal.outages import none_if_service_down
 from services.portal.visit import PortalRequestContext
 from shared.diagrams.model import Diagram
@@ -19,7 +19,10 @@ async def fetch_diagrams(visit: PortalRequestContext, procedure: str, edition: s
     """
     cache: dict[tuple[str, str], tuple[Diagram, ...]] = visit.request.app.state.diagrams
     if (key := (edition, visit.language)) not in cache:
-        call = visit.api.get(f"{INTAKE_API_PATH}/procedures/{procedure}/diagrams", edition=edition)
+        act, _, name = procedure.partition("/")
+        call = visit.api.read(
+            "/api/intake/v1/procedures/{act}/{procedure}/diagrams", act=act, procedure=name, edition=edition
+        )
         if (found := await none_if_service_down(none_if_forbidden_or_not_found(call))) is None:
             return ()
         if len(cache) >= MAX_CACHED_EDITIONS:

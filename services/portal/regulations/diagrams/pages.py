@@ -13,7 +13,9 @@ from services.portal.visit import PageRoute, PortalRequestContext
 
 async def service_diagrams_page(visit: PortalRequestContext) -> Response:
     params, figures = visit.request.path_params, []
-    service = await visit.api.get(f"{INTAKE_API_PATH}/procedures/{params['act']}/{params['procedure']}")
+    service = await visit.api.read(
+        "/api/intake/v1/procedures/{act}/{procedure}", act=params["act"], procedure=params["procedure"]
+    )
     procedure, edition = service["code"], service["edition"]
     for diagram in await fetch_diagrams(visit, procedure, edition):
         picture = Picture(

@@ -1,12 +1,19 @@
 """Shows a case's progress on the diagram of its procedure."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 
 from markupsafe import Markup
 
+from services.portal.api_types import (
+    CaseDeadline,
+    CaseStepState,
+    IntakeApplicationStepShown,
+    OpenStepResponse,
+    TimeLimitPauseResponse,
+)
+from services.portal.cases.state import CaseState
 from services.portal.formatting import PageFormatter
 from services.portal.regulations.diagrams.editions import fetch_diagrams
 from services.portal.regulations.diagrams.figure import render_published_diagram_html
@@ -16,8 +23,10 @@ from shared.diagrams.marks import Mark
 from shared.diagrams.model import END_NODE_KINDS, Diagram, Node
 from shared.texts.texts import format_value_in_language
 
+Deadline = CaseDeadline | OpenStepResponse | IntakeApplicationStepShown
 
-async def render_case_progress_diagram(visit: PortalRequestContext, state: Mapping[str, Any]) -> Markup | None:
+
+async def render_case_progress_diagram(visit: PortalRequestContext, state: CaseState) -> Markup | None:
     """Return the HTML diagram of a case's progress, or None if the diagram or the case's step history is not available."""
     if not state.get("path"):
         return None
@@ -36,7 +45,7 @@ class CaseProgressHighlighter:
     `state` is the case as the cabinet or notification API returns it, or as intake does, with fewer fields.
     """
 
-    state: Mapping[str, Any]
+    state: CaseState
     diagram: Diagram
     say: PageFormatter
 
@@ -49,14 +58,16 @@ class CaseProgressHighlighter:
         }
         return {code: mark for code, mark in marks.items() if mark}
 
-    def _filter_diagram_box_steps_by_state(self, box: Node, *states: str) -> list[Mapping[str, Any]]:
+    def _filter_diagram_box_steps_by_state(self, box: Node, *states: str) -> list[CaseStepState]:
         return [step for step in self.state["path"]["steps"] if step["step"] in box.steps and step["state"] in states]
 
-    def _list_deadlines_of_diagram_box(self, box: Node, *, running: bool) -> list[Mapping[str, Any]]:
+    def _list_deadlines_of_diagram_box(self, box: Node, *, running: bool) -> list[CaseDeadline]:
         return [d for d in self.state["deadlines"] if d["action"] == box.action and d["running"] == running]
 
-    def _format_date_of_latest_step(self, steps: Sequence[Mapping[str, Any]]) -> str:
-        return self.say.format_numeric_date(max((step["at"] for step in steps), key=datetime.fromisoformat))
+    def _format_date_of_latest_step(self, steps: Sequence[CaseStepState]) -> str:
+        return self.say.format_numeric_date(
+            max((step["at"] for step in steps if step["at"]), key=datetime.fromisoformat)
+        )
 
     def _build_box_highlight(self, box: Node) -> Mark | None:
         """Return the highlight for one box of the diagram, or None if it needs none.
@@ -93,26 +104,26 @@ class CaseProgressHighlighter:
 
     def _build_highlight_for_open_step(self, box: Node, missed: Sequence[str]) -> Mark:
         notes = list(missed)
-        if set(box.steps) & set(self.state.get("reopened", ())):
+        if "reopened" in self.state and set(box.steps) & set(self.state["reopened"]):
             notes.append(self.say.translate("diagram-again"))
-        if pause := next(filter(self._is_current_pause, self.state.get("pauses", ())), None):
+        if "pauses" in self.state and (pause := next(filter(self._is_current_pause, self.state["pauses"]), None)):
             notes.append(self.say.translate("diagram-paused", self.say.format_numeric_date(pause["end"])))
         if overdue := self._find_overdue_deadline(box):
             return Mark("overdue", (self._describe_deadline("diagram-due-was", overdue), *notes))
-        due = [
+        due: list[Deadline] = [
             *self._list_deadlines_of_diagram_box(box, running=True),
             *(s for s in self.state["open"] if s["step"] in box.steps),
         ]
         upcoming = [d for d in due if d["due"] and self.say.get_deadline_urgency(d["due"]) != "late"]
         return Mark("current", (*(self._describe_deadline("diagram-due-until", d) for d in upcoming[:1]), *notes))
 
-    def _find_overdue_deadline(self, box: Node) -> Mapping[str, Any] | None:
+    def _find_overdue_deadline(self, box: Node) -> Deadline | None:
         """Return a running deadline of this box that has passed, or None.
 
         The state's `deadlines` lists only the offices' deadlines, so the applicant's own are looked up in the open
         steps.
         """
-        passed = [
+        passed: list[Deadline] = [
             d
             for d in self._list_deadlines_of_diagram_box(box, running=True)
             if self.say.get_deadline_urgency(d["due"]) == "late"
@@ -120,18 +131,22 @@ class CaseProgressHighlighter:
         passed += [step for step in self.state["open"] if step["step"] in box.steps and step.get("overdue")]
         return passed[0] if passed else None
 
-    def _is_current_pause(self, pause: Mapping[str, str]) -> bool:
+    def _is_current_pause(self, pause: TimeLimitPauseResponse) -> bool:
         start, end = datetime.fromisoformat(pause["start"]), datetime.fromisoformat(pause["end"])
         return self.say.now is not None and start <= datetime.fromisoformat(self.say.now) < end
 
-    def _describe_deadline(self, text_key: str, deadline: Mapping[str, Any]) -> str:
-        return self.say.translate(text_key, self.say.format_numeric_date(deadline["due"]))
+    def _describe_deadline(self, text_key: str, deadline: Deadline) -> str:
+        return self.say.translate(text_key, self.say.format_numeric_date(deadline["due"] or ""))
 
     def _build_end_node_highlight(self, node: Node) -> Mark | None:
         ending = self.state["path"]["ending"]
         if ending is None or node.code != f"end_{ending['number']}":
             return None
         notes = [self.say.format_numeric_date(ending["at"])]
-        if cancelled := (self.state.get("succession") or {}).get("cancelled"):
+        if (
+            "succession" in self.state
+            and self.state["succession"]
+            and (cancelled := self.state["succession"].get("cancelled"))
+        ):
             notes.append(self.say.translate("diagram-cancelled", self.say.format_numeric_date(cancelled["at"])))
         return Mark("refused" if node.kind == "refusal" else "done", tuple(notes))

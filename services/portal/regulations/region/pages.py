@@ -5,17 +5,23 @@ again with the changes and their amounts in tenge. Only exactly the checked valu
 """
 
 import json
-from collections.abc import Mapping
 from dataclasses import dataclass, field
 from hashlib import sha256
-from typing import Any
+from typing import Final, NotRequired, TypedDict
 from uuid import uuid4
 
 from starlette.responses import Response
 
 from services.portal import session
-from services.portal.api_client import INTAKE_API_PATH, ApiError, encode_path_segment
+from services.portal.api_client import ApiError
+from services.portal.api_types import (
+    AvailableCommandResponse,
+    CommandAcceptedResponse,
+    ProcedureValuesResponse,
+    ValueLineResponse,
+)
 from services.portal.command import command_form_page, render_command_form
+from services.portal.form_types import FormValues, SubmittedForm
 from services.portal.forms import build_form_fields, build_request_body
 from services.portal.regulations.region import value_form
 from services.portal.regulations.region.value_form import Inputs, Values, select_inputs_by_name_prefix
@@ -28,13 +34,25 @@ The state names the act and the procedures being edited, and holds the input fro
 """
 EXPAND_BUTTON_NAME = "open"
 """The name of the buttons that expand a row or add a new one. A button's value is the id of the row or list."""
-SAVED_FORM_INPUTS_KEY = "kept_values"
-"""The key under which the inputs of the form's second page are saved in the signed form data.
-
-They are saved when the operator goes back to the first page, so that they are not lost.
-"""
 MAX_FORM_FIELDS = 10_000
-Submitted = Mapping[str, list[Any]]
+
+
+class TakeoverCommand(AvailableCommandResponse):
+    """`kept_values` saves the second page's inputs while the operator is back on the first page."""
+
+    kept_values: NotRequired[Inputs]
+
+
+class FormState(TypedDict):
+    """What the signed input carries. `takeover` is the first page's request, and `checked` a digest of the checked values."""
+
+    act: str
+    codes: list[str]
+    takeover: NotRequired[FormValues]
+    first_page: NotRequired[SubmittedForm]
+    checked: NotRequired[str | None]
+    version: NotRequired[int | None]
+    key: NotRequired[str]
 
 
 @dataclass
@@ -48,19 +66,18 @@ class RegionalValuesForm:
     """
 
     code: str
-    before: dict[str, Any]
-    after: dict[str, Any]
+    before: ProcedureValuesResponse
+    after: ProcedureValuesResponse
     inputs: Inputs
     errors: dict[str, str] = field(default_factory=dict)
 
     def list_rows(self, part: str) -> list[str]:
         return value_form.list_rows(self.inputs, part)
 
-    def get_line(self, key: str) -> dict[str, Any] | None:
-        line: dict[str, Any] | None = self.after["lines"].get(key) or self.before["lines"].get(key)
-        return line
+    def get_line(self, key: str) -> ValueLineResponse | None:
+        return self.after["lines"].get(key) or self.before["lines"].get(key)
 
-    def list_changed_regional_values(self) -> list[tuple[str, Any, Any]]:
+    def list_changed_regional_values(self) -> list[tuple[str, ValueLineResponse | None, ValueLineResponse | None]]:
         """Return each regional value that the operator changed, as (key, old description or None, new description or None)."""
         old, new = self.before["lines"], self.after["lines"]
         changed = (
@@ -69,7 +86,7 @@ class RegionalValuesForm:
         return [(key, old.get(key), new.get(key)) for key in changed]
 
 
-def _find_regional_value(shown: Mapping[str, Any], key: str) -> Any:
+def _find_regional_value(shown: ProcedureValuesResponse, key: str) -> object:
     part, _, code = key.partition("/")
     return shown["values"][part].get(code) if code else shown["values"][part]
 
@@ -83,8 +100,8 @@ async def show_second_page_of_copy_legal_act_form(visit: PortalRequestContext) -
         return await command_form_page(visit)
     form, params = await visit.request.form(), visit.request.path_params
     submitted = {name: [str(value) for value in form.getlist(name)] for name in form}
-    offer = visit.signer.verify(visit.account_id, submitted.get("command", [""])[0])
-    fields = await build_form_fields(offer["form"], visit.api.get)
+    offer: TakeoverCommand = visit.signer.verify(visit.account_id, submitted.get("command", [""])[0])
+    fields = await build_form_fields(offer["form"], visit.api.read_supplied_url)
     body = build_request_body(offer["form"], fields, submitted, offer["zone"])
     back = visit.request.url.path.rpartition("/")[0]
     try:
@@ -95,8 +112,8 @@ async def show_second_page_of_copy_legal_act_form(visit: PortalRequestContext) -
         return await render_command_form(visit, offer, submitted, back, visit.describe_error(problem), problem.status)
     codes = list(dict.fromkeys([params["procedure"], *body.get("also", ())]))
     answers = {name: texts for name, texts in submitted.items() if name != "command"}
-    subject = {"act": params["act"], "codes": codes, "takeover": body, "first_page": answers}
-    return await _render_regional_values_page(visit, subject, offer.get(SAVED_FORM_INPUTS_KEY, {}))
+    subject: FormState = {"act": params["act"], "codes": codes, "takeover": body, "first_page": answers}
+    return await _render_regional_values_page(visit, subject, offer.get("kept_values", {}))
 
 
 async def regional_values_page(visit: PortalRequestContext) -> Response:
@@ -114,17 +131,17 @@ async def regional_values_page(visit: PortalRequestContext) -> Response:
     return await session.render_login(visit, 401, to=visit.request.url.path, kept=submitted)
 
 
-async def restore_regional_values_form_after_login(visit: PortalRequestContext, submitted: Submitted) -> Response:
+async def restore_regional_values_form_after_login(visit: PortalRequestContext, submitted: SubmittedForm) -> Response:
     """Show the form that the operator was filling in when the session ended. Raises ForgedForm."""
     return await _render_regional_values_page(visit, *_read_regional_values_form(visit, submitted))
 
 
-def _read_regional_values_form(visit: PortalRequestContext, submitted: Submitted) -> tuple[dict[str, Any], Inputs]:
+def _read_regional_values_form(visit: PortalRequestContext, submitted: SubmittedForm) -> tuple[FormState, Inputs]:
     typed = {name: str(values[-1]).strip() for name, values in submitted.items()}
     return visit.signer.verify(visit.account_id, typed.get(SIGNED_FORM_STATE_INPUT_NAME, "")), typed
 
 
-async def _handle_regional_values_form(visit: PortalRequestContext, submitted: Submitted) -> Response:
+async def _handle_regional_values_form(visit: PortalRequestContext, submitted: SubmittedForm) -> Response:
     subject, typed = _read_regional_values_form(visit, submitted)
     if "first-page" in typed and "first_page" in subject:
         return await _render_form_to_copy_act_for_region(visit, subject, typed)
@@ -141,34 +158,36 @@ async def _handle_regional_values_form(visit: PortalRequestContext, submitted: S
 
 
 async def _render_form_to_copy_act_for_region(
-    visit: PortalRequestContext, subject: Mapping[str, Any], typed: Inputs
+    visit: PortalRequestContext, subject: FormState, typed: Inputs
 ) -> Response:
     code = subject["codes"][0]
-    offers = await visit.api.get(f"{_build_procedure_api_path(subject, code)}/commands")
+    offers = await visit.api.read(
+        "/api/intake/v1/procedures/{act}/{procedure}/commands", act=subject["act"], procedure=code
+    )
     if (offer := next((offer for offer in offers if offer["name"] == "take-over-act"), None)) is None:
         raise ApiError(404, {})
-    offer[SAVED_FORM_INPUTS_KEY] = {name: text for name, text in typed.items() if "/" in name or name == "compared"}
-    return await render_command_form(visit, offer, subject["first_page"], f"/services/{subject['act']}/{code}")
+    kept = {name: text for name, text in typed.items() if "/" in name or name == "compared"}
+    command: TakeoverCommand = {**offer, "kept_values": kept}
+    return await render_command_form(visit, command, subject["first_page"], f"/services/{subject['act']}/{code}")
 
 
-async def _publish_regional_values(visit: PortalRequestContext, subject: Mapping[str, Any], typed: Inputs) -> Any:
+async def _publish_regional_values(
+    visit: PortalRequestContext, subject: FormState, typed: Inputs
+) -> CommandAcceptedResponse:
     (code, values), *others = _parse_regional_values_by_procedure(subject, typed).items()
-    headers = {"Idempotency-Key": subject["key"]}
-    body: dict[str, Any] = {"values": values}
+    act, headers = subject["act"], {"Idempotency-Key": subject["key"]}
     if "takeover" in subject:
-        command, body = "takeover", subject["takeover"] | body | {"also_values": dict(others)}
-    else:
-        command, body = "amendments", body | {"since": typed.get("since") or None}
-        headers["If-Match"] = f'"{subject["version"]}"'
-    return (
-        await visit.api.send_request(
-            "POST", f"{_build_procedure_api_path(subject, code)}/{command}", headers, json=body
-        )
-    ).json()
+        takeover: Final = "/api/intake/v1/procedures/{act}/{procedure}/takeover"
+        body = subject["takeover"] | {"values": values, "also_values": dict(others)}
+        return await visit.api.post(takeover, act=act, procedure=code, headers=headers, json=body)
+    amendments: Final = "/api/intake/v1/procedures/{act}/{procedure}/amendments"
+    headers["If-Match"] = f'"{subject["version"]}"'
+    body = {"values": values, "since": typed.get("since") or None}
+    return await visit.api.post(amendments, act=act, procedure=code, headers=headers, json=body)
 
 
 async def _render_regional_values_page(
-    visit: PortalRequestContext, subject: Mapping[str, Any], typed: Inputs, problem: ApiError | None = None
+    visit: PortalRequestContext, subject: FormState, typed: Inputs, problem: ApiError | None = None
 ) -> Response:
     """Render the page of a procedure's values, after checking any inputs in `typed`. `problem` says why publishing failed."""
     forms = [await _fetch_regional_values_form(visit, subject, code, typed) for code in subject["codes"]]
@@ -179,7 +198,7 @@ async def _render_regional_values_page(
         select_inputs_by_name_prefix(typed, code) for code in subject["codes"]
     )
     checked = _compute_values_digest(subject, typed) if is_complete and not is_wrong else None
-    signed = {**subject, "checked": checked, "version": forms[0].before["version"], "key": uuid4().hex}
+    signed: FormState = {**subject, "checked": checked, "version": forms[0].before["version"], "key": uuid4().hex}
     return visit.render_page(
         "regulations/region/values.html",
         problem.status if problem else 422 if is_wrong else 200,
@@ -196,11 +215,12 @@ async def _render_regional_values_page(
 
 
 async def _fetch_regional_values_form(
-    visit: PortalRequestContext, subject: Mapping[str, Any], code: str, typed: Inputs
+    visit: PortalRequestContext, subject: FormState, code: str, typed: Inputs
 ) -> RegionalValuesForm:
-    path, takeover = f"{_build_procedure_api_path(subject, code)}/values/checks", subject.get("takeover")
+    route: Final = "/api/intake/v1/procedures/{act}/{procedure}/values/checks"
+    act, takeover = subject["act"], subject.get("takeover")
     request = {"takeover": True, "since": takeover["since"]} if takeover else {}
-    before = (await visit.api.send_request("POST", path, json=request)).json()
+    before = await visit.api.post(route, act=act, procedure=code, json=request)
     original = value_form.convert_regional_values_to_form_inputs(before["values"], visit.language)
     if not select_inputs_by_name_prefix(typed, code):
         return RegionalValuesForm(code, before, before, value_form.collapse_rows(original))
@@ -214,11 +234,11 @@ async def _fetch_regional_values_form(
         "values": value_form.convert_form_inputs_to_regional_values(form.inputs),
     }
     try:
-        form.after = (await visit.api.send_request("POST", path, json=request)).json()
+        form.after = await visit.api.post(route, act=act, procedure=code, json=request)
     except ApiError as problem:
         if problem.status != 422:
             raise
-        first = next(iter(problem.details.get("errors") or ()), None)
+        first = next(iter(problem.field_errors), None)
         general = {"since": f"{first['what']}. {first['how']}" if first else problem.details["title"]}
         form.errors = value_form.group_errors_by_row(problem.details, form.inputs) or general
     return form
@@ -229,21 +249,17 @@ def _select_inputs_of_procedure(typed: Inputs, code: str) -> Inputs:
     return select_inputs_by_name_prefix(typed, code) | ({"compared": "yes"} if "compared" in typed else {})
 
 
-def _parse_regional_values_by_procedure(subject: Mapping[str, Any], typed: Inputs) -> dict[str, Values]:
+def _parse_regional_values_by_procedure(subject: FormState, typed: Inputs) -> dict[str, Values]:
     return {
         code: value_form.convert_form_inputs_to_regional_values(_select_inputs_of_procedure(typed, code))
         for code in subject["codes"]
     }
 
 
-def _compute_values_digest(subject: Mapping[str, Any], typed: Inputs) -> str:
+def _compute_values_digest(subject: FormState, typed: Inputs) -> str:
     """Return a digest of the form's values, to detect an edit that the operator made after reviewing them."""
     values = [{**values, "compared": None} for values in _parse_regional_values_by_procedure(subject, typed).values()]
     return sha256(json.dumps([values, typed.get("since", "")], sort_keys=True).encode()).hexdigest()
-
-
-def _build_procedure_api_path(subject: Mapping[str, Any], code: str) -> str:
-    return f"{INTAKE_API_PATH}/procedures/{encode_path_segment(subject['act'])}/{encode_path_segment(code)}"
 
 
 ROUTES: tuple[PageRoute, ...] = (

@@ -4,16 +4,17 @@ An input is named by its value's path, such as `gives/cattle/amount`. Each row a
 API validates everything, so a text that is not a number is passed on as it is.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from contextlib import suppress
-from typing import Any
 
+from services.portal.api_types import Problem
+from services.portal.form_types import FormValues
 from shared.texts.languages import LANGUAGES, Language
 from shared.texts.paragraphs import format_paragraph_reference
 from shared.texts.pasted import normalize_pasted_text
 
 Inputs = dict[str, str]
-Values = dict[str, Any]
+Values = FormValues
 MULTI_ROW_SECTIONS = ("gives", "terms", "documents", "requisites")
 SINGLE_ROW_SECTIONS = ("asks", "means", "total")
 TIME_LIMIT_FIELDS = ("term", "valid", "within")
@@ -143,7 +144,7 @@ def _read_integer(text: str) -> int | str:
     return text
 
 
-def group_errors_by_row(problem: Mapping[str, Any], inputs: Inputs) -> dict[str, str]:
+def group_errors_by_row(problem: Problem, inputs: Inputs) -> dict[str, str]:
     """Return the API's first error message for each row, by row key. An error about a whole list has the list's name as key."""
     errors: dict[str, str] = {}
     for error in problem.get("errors") or ():

@@ -1,12 +1,16 @@
 """The page on which the secretary enters a commission member's competition points from that member's paper score sheet."""
 
 from collections.abc import Mapping
-from typing import Any
 
 from starlette.responses import Response
 
 from services.portal.api_client import ApiError
-from services.portal.sittings.competition.points_form import Json, are_any_points_entered, parse_points_from_form
+from services.portal.api_types import Problem
+from services.portal.sittings.competition.points_form import (
+    ScoreSheetForm,
+    are_any_points_entered,
+    parse_points_from_form,
+)
 from services.portal.sittings.page import SITTINGS_API_PATH
 from services.portal.visit import PortalRequestContext
 
@@ -22,7 +26,7 @@ async def render_score_sheet_form(
     member: str,
     typed: Mapping[str, str] | None = None,
     errors: Mapping[str, str] | None = None,
-    problem: Mapping[str, Any] | None = None,
+    problem: Problem | None = None,
     status: int = 200,
 ) -> Response:
     """Show the form for entering a commission member's points, with the applications that the member has not scored yet.
@@ -30,7 +34,7 @@ async def render_score_sheet_form(
     They are sorted by application number, which is easier to match with the paper sheet than their place in the
     ranking.
     """
-    ranking = await visit.api.get(f"{SITTINGS_API_PATH}/{sitting_id}/ranking")
+    ranking = await visit.api.read("/api/commission/v1/sittings/{sitting}/ranking", sitting=sitting_id)
     if member not in ranking["members"]:
         raise ApiError(404, {})
     return visit.render_page(
@@ -47,10 +51,12 @@ async def render_score_sheet_form(
     )
 
 
-async def submit_score_sheet_form(visit: PortalRequestContext, form: Json, typed: Mapping[str, str]) -> Response:
+async def submit_score_sheet_form(
+    visit: PortalRequestContext, form: ScoreSheetForm, typed: Mapping[str, str]
+) -> Response:
     """Record the points of all filled-in rows in one command. Applications whose rows are empty can be scored later."""
     sitting_id, member = form["sitting"], form["member"]
-    ranking = await visit.api.get(f"{SITTINGS_API_PATH}/{sitting_id}/ranking")
+    ranking = await visit.api.read("/api/commission/v1/sittings/{sitting}/ranking", sitting=sitting_id)
     rows, errors = [], dict[str, str]()
     for application in (row["application"] for row in ranking["rows"]):
         if are_any_points_entered(ranking["criteria"], typed, application):

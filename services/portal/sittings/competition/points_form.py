@@ -1,18 +1,32 @@
 """Reads the points that were typed into a form, and finds the inputs that hold no valid points."""
 
 from collections.abc import Mapping, Sequence
-from typing import Any
+from typing import TypedDict
 
+from services.portal.api_types import CriterionResponse
 from services.portal.visit import PortalRequestContext
 
-Json = dict[str, Any]
 MAX_POINTS_DIGITS = 4
 SIGNED_FORM_ID_INPUT = "points-form"
 """The name of the hidden, signed input that identifies a points form, so that the form can be shown again after a login."""
 
 
+class OwnPointsForm(TypedDict):
+    """What the signed input of a member's own form holds."""
+
+    sitting: str
+    item: str
+
+
+class ScoreSheetForm(TypedDict):
+    """What the signed input of the secretary's form for a paper score sheet holds."""
+
+    sitting: str
+    member: str
+
+
 def parse_points_from_form(
-    visit: PortalRequestContext, criteria: Sequence[Json], typed: Mapping[str, str], application: str
+    visit: PortalRequestContext, criteria: Sequence[CriterionResponse], typed: Mapping[str, str], application: str
 ) -> tuple[dict[str, int], dict[str, str]]:
     """Parse one application's points from a form. Return the points by criterion, and the error messages by input name."""
     points, errors = {}, {}
@@ -26,5 +40,5 @@ def parse_points_from_form(
     return points, errors
 
 
-def are_any_points_entered(criteria: Sequence[Json], typed: Mapping[str, str], application: str) -> bool:
+def are_any_points_entered(criteria: Sequence[CriterionResponse], typed: Mapping[str, str], application: str) -> bool:
     return any(typed.get(f"{application}.{criterion['code']}", "").strip() for criterion in criteria)

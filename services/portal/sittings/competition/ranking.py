@@ -1,12 +1,9 @@
 """The pages of a competition: the ranking of applications, the confirmation before closing it, and the competition's budget."""
 
-from collections.abc import Mapping
-from typing import Any
-
 from starlette.responses import Response
 
 from services.portal.api_client import ApiError
-from services.portal.payments.budgets import CALLS_FOR_APPLICATIONS_API_PATH
+from services.portal.api_types import Problem
 from services.portal.sittings.page import SITTINGS_API_PATH
 from services.portal.visit import PortalRequestContext
 
@@ -39,10 +36,10 @@ async def close_ranking_page(visit: PortalRequestContext) -> Response:
 
 
 async def _render_ranking(
-    visit: PortalRequestContext, template: str, problem: Mapping[str, Any] | None = None, status: int = 200
+    visit: PortalRequestContext, template: str, problem: Problem | None = None, status: int = 200
 ) -> Response:
     sitting_id = visit.request.path_params["sitting"]
-    ranking = await visit.api.get(f"{SITTINGS_API_PATH}/{sitting_id}/ranking")
+    ranking = await visit.api.read("/api/commission/v1/sittings/{sitting}/ranking", sitting=sitting_id)
     is_editable = (
         "secretary" in visit.roles and bool(ranking["members"] and ranking["rows"]) and not ranking["is_final"]
     )
@@ -63,7 +60,8 @@ async def _render_ranking(
 
 
 async def call_for_applications_page(visit: PortalRequestContext) -> Response:
-    path = "{act}/{procedure}/{call}".format_map(visit.request.path_params)
-    return visit.render_page(
-        "sittings/competition/call.html", call=await visit.api.get(f"{CALLS_FOR_APPLICATIONS_API_PATH}/{path}")
+    act, procedure, code = (visit.request.path_params[name] for name in ("act", "procedure", "call"))
+    call = await visit.api.read(
+        "/api/commission/v1/calls/{act}/{procedure}/{call}", act=act, procedure=procedure, call=code
     )
+    return visit.render_page("sittings/competition/call.html", call=call)

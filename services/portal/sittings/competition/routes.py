@@ -1,11 +1,9 @@
 """The routes of a competition's pages, including the forms in which a member or the secretary enters scores."""
 
-from collections.abc import Mapping
-from typing import Any
-
 from starlette.responses import Response
 
 from services.portal.api_client import ApiError
+from services.portal.form_types import SubmittedForm
 from services.portal.session import render_login
 from services.portal.sittings.competition.paper import (
     paper_score_sheet_page,
@@ -45,7 +43,7 @@ async def submit_points(visit: PortalRequestContext) -> Response:
     return await render_login(visit, 401, to=f"/sittings/{visit.request.path_params['sitting']}", kept=kept)
 
 
-async def restore_points_after_login(visit: PortalRequestContext, kept: Mapping[str, list[Any]]) -> Response:
+async def restore_points_after_login(visit: PortalRequestContext, kept: SubmittedForm) -> Response:
     """Show the points form again after a login, with what the user had entered before the session ended.
 
     Raises ForgedForm if the form belongs to another account.

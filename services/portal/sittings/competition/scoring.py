@@ -1,13 +1,13 @@
 """The page on which a commission member scores the applications of a competition, one after another."""
 
 from collections.abc import Mapping
-from typing import Any
 
 from starlette.responses import Response
 
 from services.portal.api_client import ApiError
+from services.portal.api_types import Problem
 from services.portal.cases.state import fetch_case_state
-from services.portal.sittings.competition.points_form import Json, parse_points_from_form
+from services.portal.sittings.competition.points_form import OwnPointsForm, parse_points_from_form
 from services.portal.sittings.page import SITTINGS_API_PATH
 from services.portal.visit import PortalRequestContext
 
@@ -25,10 +25,10 @@ async def render_scoring_page(
     application: str | None,
     typed: Mapping[str, str] | None = None,
     errors: Mapping[str, str] | None = None,
-    problem: Mapping[str, Any] | None = None,
+    problem: Problem | None = None,
     status: int = 200,
 ) -> Response:
-    own = await visit.api.get(f"{SITTINGS_API_PATH}/{sitting_id}/points")
+    own = await visit.api.read("/api/commission/v1/sittings/{sitting}/points", sitting=sitting_id)
     chosen = next((item for item in own["items"] if item["application"] == application), None)
     item = chosen or next((item for item in own["items"] if item["is_awaited"]), None)
     recorded = {f"{item['application']}.{code}": n for code, n in (item["points"] or {}).items()} if item else {}
@@ -48,12 +48,12 @@ async def render_scoring_page(
 
 
 async def submit_commission_member_points(
-    visit: PortalRequestContext, form: Json, typed: Mapping[str, str]
+    visit: PortalRequestContext, form: OwnPointsForm, typed: Mapping[str, str]
 ) -> Response:
     """Record the commission member's points for one application, and go on to the next application."""
     sitting_id, application = form["sitting"], form["item"]
     path = f"{SITTINGS_API_PATH}/{sitting_id}"
-    own = await visit.api.get(f"{path}/points")
+    own = await visit.api.read("/api/commission/v1/sittings/{sitting}/points", sitting=sitting_id)
     points, errors = parse_points_from_form(visit, own["criteria"], typed, application)
     if errors:
         return await render_scoring_page(visit, sitting_id, application, typed, errors, status=422)
