@@ -1,25 +1,24 @@
 """Fetches a case's examination and conclusions, for the case's page and for a member's voting card."""
 
 import asyncio
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from starlette.responses import Response
 
 from services.portal.api_client import ApiError, none_if_forbidden_or_not_found
-from services.portal.api_types import PathValue
+from services.portal.api_types import CaseConclusionResponse, ExpertExaminationResponse, PathValue
 from services.portal.outages import none_if_service_down
 from services.portal.visit import PortalRequestContext
 
 EXPERTISE_API_PATH = "/api/expertise/v1"
-JsonObject = Mapping[str, object]
 
 
 class CaseExpertise(NamedTuple):
     """What this user may read of a case's expertise. `examination` holds the experts and their opinions."""
 
-    examination: JsonObject | None
-    conclusions: Sequence[JsonObject]
+    examination: ExpertExaminationResponse | None
+    conclusions: Sequence[CaseConclusionResponse]
 
 
 async def fetch_case_expertise(
@@ -33,7 +32,7 @@ async def fetch_case_expertise(
     )
 
 
-async def fetch_examination(visit: PortalRequestContext, application: PathValue) -> JsonObject | None:
+async def fetch_examination(visit: PortalRequestContext, application: PathValue) -> ExpertExaminationResponse | None:
     if not (visit.works_at_institute or {"executor", "head", "auditor"} & set(visit.roles)):
         return None
     return await none_if_forbidden_or_not_found(
@@ -42,8 +41,8 @@ async def fetch_examination(visit: PortalRequestContext, application: PathValue)
 
 
 async def add_details_to_conclusions(
-    visit: PortalRequestContext, application: str, versions: Sequence[JsonObject]
-) -> list[JsonObject]:
+    visit: PortalRequestContext, application: str, versions: Sequence[ExpertConclusionVersionResponse]
+) -> list[dict[str, object]]:
     """Add criteria and documents, as `details`, to the versions that a sitting knows. A vote goes on if expertise is down."""
     found = await none_if_service_down(_fetch_conclusions(visit, application)) if versions else None
     details_by_digest = {conclusion["digest"]: conclusion for conclusion in found or ()}
@@ -55,10 +54,10 @@ async def download_conclusion(visit: PortalRequestContext) -> Response:
     params = visit.request.path_params
     for conclusion in await _fetch_conclusions(visit, str(params["application"])):
         if conclusion["position"] == params["position"]:
-            return await visit.proxy_file_download(str(conclusion["href"]))
+            return await visit.proxy_file_download(conclusion["href"])
     raise ApiError(404, {})
 
 
-async def _fetch_conclusions(visit: PortalRequestContext, application: PathValue) -> Sequence[JsonObject]:
+async def _fetch_conclusions(visit: PortalRequestContext, application: PathValue) -> Sequence[CaseConclusionResponse]:
     conclusions = visit.api.read("/api/expertise/v1/applications/{application}/conclusions", application=application)
     return await none_if_forbidden_or_not_found(conclusions) or []

@@ -22,7 +22,7 @@ from shared.texts.commands import load_command_texts
 STATE_BODIES_PER_BATCH = 50
 SIGNED_BATCH_INPUT_NAME = "sheets"
 CHANGED_SHEET_ERROR_CODES = ("stale", "figures-changed")
-SubmittedForm = Mapping[str, Sequence[str]]
+SubmittedTexts = Mapping[str, Sequence[str]]
 
 
 class Batch(BaseModel):
@@ -64,23 +64,23 @@ async def batch_page(visit: PortalRequestContext) -> Response:
     return _render_form(visit, batch, {"sheet": ticked}, next_offset)
 
 
-def restore_batch_form(visit: PortalRequestContext, submitted: SubmittedForm) -> Response:
+def restore_batch_form(visit: PortalRequestContext, submitted: SubmittedTexts) -> Response:
     """Show the form again as it was sent, after a new login."""
     return _render_form(visit, _read_batch(visit, submitted), submitted)
 
 
-def _read_batch(visit: PortalRequestContext, submitted: SubmittedForm) -> Batch:
+def _read_batch(visit: PortalRequestContext, submitted: SubmittedTexts) -> Batch:
     return Batch.model_validate(visit.signer.verify(visit.account_id, _get_value(submitted, SIGNED_BATCH_INPUT_NAME)))
 
 
-def _get_value(submitted: SubmittedForm, name: str) -> str:
+def _get_value(submitted: SubmittedTexts, name: str) -> str:
     return next(iter(submitted.get(name, ())), "").strip()
 
 
 def _render_form(
     visit: PortalRequestContext,
     batch: Batch,
-    typed: SubmittedForm,
+    typed: SubmittedTexts,
     next_offset: str | None = None,
     status: int = 200,
     failed: Sequence[tuple[ChosenSheet, str]] = (),
@@ -99,7 +99,7 @@ def _render_form(
     )
 
 
-def _list_chosen_sheets(batch: Batch, submitted: SubmittedForm) -> Iterator[ChosenSheet]:
+def _list_chosen_sheets(batch: Batch, submitted: SubmittedTexts) -> Iterator[ChosenSheet]:
     """A delivery is chosen by entering its day for a body, and every other command by ticking a sheet."""
     ticked = set(submitted.get("sheet", ()))
     computing = ("closing", "computation", *(["sending"] if "and-send" in submitted else ()))
@@ -116,7 +116,7 @@ def _list_chosen_sheets(batch: Batch, submitted: SubmittedForm) -> Iterator[Chos
                 yield ChosenSheet(body, part, sheet, commands[batch.name])
 
 
-async def _run_batch(visit: PortalRequestContext, submitted: SubmittedForm) -> Response:
+async def _run_batch(visit: PortalRequestContext, submitted: SubmittedTexts) -> Response:
     """Sending the same form again repeats only the commands that failed."""
     if visit.api.token is None:
         return await session.render_login(visit, 401, to="/evaluations", kept=submitted)
@@ -145,7 +145,7 @@ async def _run_batch(visit: PortalRequestContext, submitted: SubmittedForm) -> R
 
 
 def _render_form_of_refused_days(
-    visit: PortalRequestContext, batch: Batch, submitted: SubmittedForm, failed: Sequence[tuple[ChosenSheet, str]]
+    visit: PortalRequestContext, batch: Batch, submitted: SubmittedTexts, failed: Sequence[tuple[ChosenSheet, str]]
 ) -> Response:
     refused = {one.sheet.id for one, _ in failed}
     bodies = (body.keep_sheets(lambda sheet: sheet.id in refused) for body in batch.bodies)

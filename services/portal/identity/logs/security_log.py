@@ -91,18 +91,19 @@ async def _render_security_log(
     visit: PortalRequestContext,
     filters: Mapping[str, str],
     status: int = 200,
-    entries: Sequence[SecurityLogItem] | None = None,
+    entries: Sequence[SecurityLogItem] = (),
     **values: object,
 ) -> Response:
-    accounts = [account for entry in entries or () for account in (entry["actor"], entry["subject"])]
+    accounts = [account for entry in entries for account in (entry["actor"], entry["subject"])]
     labels, all_agencies = await asyncio.gather(
         fetch_account_labels(visit, [filters.get("person"), *accounts]), visit.api.read("/api/intake/v1/agencies")
     )
     agencies = {agency["account"]: agency for agency in all_agencies}
-    values |= {} if entries is None else {"entries": entries}
     labels |= {account: agency["title"] for account, agency in agencies.items()}
     values |= {"choices": ENTRY_KINDS_BY_FILTER_OPTION, "command_line": COMMAND_LINE_ACCOUNT_ID, "agencies": agencies}
-    return visit.render_page("identity/logs/security_log.html", status, filters=filters, labels=labels, **values)
+    return visit.render_page(
+        "identity/logs/security_log.html", status, filters=filters, labels=labels, entries=entries, **values
+    )
 
 
 def _read_filters(values: Mapping[str, str]) -> dict[str, str]:

@@ -24,7 +24,7 @@ from services.portal.command import command_form_page, render_command_form
 from services.portal.form_types import FormValues, SubmittedForm
 from services.portal.forms import build_form_fields, build_request_body
 from services.portal.regulations.region import value_form
-from services.portal.regulations.region.value_form import Inputs, Values, select_inputs_by_name_prefix
+from services.portal.regulations.region.value_form import Inputs, select_inputs_by_name_prefix
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 
 SIGNED_FORM_STATE_INPUT_NAME = "values-of"
@@ -249,7 +249,7 @@ def _select_inputs_of_procedure(typed: Inputs, code: str) -> Inputs:
     return select_inputs_by_name_prefix(typed, code) | ({"compared": "yes"} if "compared" in typed else {})
 
 
-def _parse_regional_values_by_procedure(subject: FormState, typed: Inputs) -> dict[str, Values]:
+def _parse_regional_values_by_procedure(subject: FormState, typed: Inputs) -> dict[str, FormValues]:
     return {
         code: value_form.convert_form_inputs_to_regional_values(_select_inputs_of_procedure(typed, code))
         for code in subject["codes"]

@@ -14,7 +14,6 @@ from shared.texts.paragraphs import format_paragraph_reference
 from shared.texts.pasted import normalize_pasted_text
 
 Inputs = dict[str, str]
-Values = FormValues
 MULTI_ROW_SECTIONS = ("gives", "terms", "documents", "requisites")
 SINGLE_ROW_SECTIONS = ("asks", "means", "total")
 TIME_LIMIT_FIELDS = ("term", "valid", "within")
@@ -27,7 +26,7 @@ COLLAPSIBLE_SECTIONS = ("gives", "documents")
 COLLAPSED_ROW_INPUTS = ("row", "amount", "unit", "valid.count", "valid.unit", "required")
 
 
-def convert_regional_values_to_form_inputs(values: Values, language: Language) -> Inputs:
+def convert_regional_values_to_form_inputs(values: FormValues, language: Language) -> Inputs:
     rows = {f"{part}/{code}": row for part in MULTI_ROW_SECTIONS for code, row in values.get(part, {}).items()}
     rows |= {part: values[part] or {} for part in SINGLE_ROW_SECTIONS if part in values}
     return {
@@ -37,7 +36,7 @@ def convert_regional_values_to_form_inputs(values: Values, language: Language) -
     }
 
 
-def _iter_row_inputs(row: Values, language: Language) -> Iterator[tuple[str, str]]:
+def _iter_row_inputs(row: FormValues, language: Language) -> Iterator[tuple[str, str]]:
     for name, value in row.items():
         if not value:
             continue
@@ -86,8 +85,8 @@ def list_rows(inputs: Inputs, part: str) -> list[str]:
     return [key for key in keys if not _is_unused_new_row(select_inputs_by_name_prefix(inputs, key))]
 
 
-def convert_form_inputs_to_regional_values(inputs: Inputs) -> Values:
-    values: Values = {"compared": "compared" in inputs}
+def convert_form_inputs_to_regional_values(inputs: Inputs) -> FormValues:
+    values: FormValues = {"compared": "compared" in inputs}
     for part in MULTI_ROW_SECTIONS:
         rows = {
             key.removeprefix(f"{part}/"): select_inputs_by_name_prefix(inputs, key) for key in list_rows(inputs, part)
@@ -110,9 +109,9 @@ def _is_unused_new_row(row: Inputs) -> bool:
     return row["row"] == NEW_ROW_MARKER and ("drop" in row or not is_started)
 
 
-def _read_row(part: str, row: Inputs) -> Values:
+def _read_row(part: str, row: Inputs) -> FormValues:
     """Convert one row's inputs to API fields. A missing checkbox means False, because browsers do not send unticked ones."""
-    fields: Values = {
+    fields: FormValues = {
         name: row[name] or None
         for name in ("paragraph", "every", "bin", "address", "account", "signatory")
         if name in row
