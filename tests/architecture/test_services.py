@@ -81,3 +81,9 @@ class TestApp:
             if route.methods & earlier.methods and earlier.path_regex.match(route.path_format)
         ]
         assert hidden == []
+
+
+def test_routes_read_the_time_that_their_dry_runs_get() -> None:
+    """A later reading of the clock would lie in the future of the request's units of work."""
+    sources = list_sources("services", containing=".clock.now()")
+    assert [str(source) for source in sources if source.module.endswith("api")] == []

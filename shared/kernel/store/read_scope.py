@@ -2,7 +2,7 @@
 
 The scope ends with the request, so the next request notices new events and erased keys.
 
-Why: docs/decisions/0042-share-one-load-among-a-pages-reads.md
+Why: docs/decisions/0043-share-one-load-among-a-pages-reads.md
 """
 
 from collections.abc import Iterator

@@ -219,7 +219,7 @@ async def load_case_with_access_check(request: Request, application: UUID, calle
     Log the access unless the caller is the applicant or their representative.
     """
     case = await load_case_without_access_check(request, application)
-    now = await get_service_node(request).clock.now()
+    now = await get_service_node(request).read_clock()
     await require_read_access(get_service_node(request).store, case, caller, now)
     if not can_act_for_applicant(case, caller, now):
         await log_data_access(request, caller, [application])

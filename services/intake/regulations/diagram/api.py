@@ -41,7 +41,7 @@ async def load_requested_edition(
     node = get_service_node(request)
     editions = await load_regulation_editions(node.store, f"{act}/{procedure}")
     if matching := [published for published in editions if not edition or published.digest == edition]:
-        return select_current_edition(matching, await node.clock.now(), on)[0]
+        return select_current_edition(matching, await node.read_clock(), on)[0]
     raise NotFound
 
 

@@ -36,7 +36,7 @@ router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/procedures", tags=["procedures"]
 @router.get("", summary="List all procedures as of a given day")
 async def list_procedures(request: Request, on: DateQueryParameter = None) -> list[ProcedureListItem]:
     node = get_service_node(request)
-    now = await node.clock.now()
+    now = await node.read_clock()
     return [
         build_procedure_summary(published, day, now)
         for published, day in await list_current_editions(node.store, now, on)
@@ -51,7 +51,7 @@ async def get_procedure_details(
     editions = await load_regulation_editions(node.store, f"{act}/{procedure}")
     if not editions:
         raise NotFound
-    now = await node.clock.now()
+    now = await node.read_clock()
     return build_procedure_response(*select_current_edition(editions, now, on), now)
 
 
