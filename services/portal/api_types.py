@@ -824,6 +824,39 @@ class CallLineResponse(TypedDict):
 
 
 @final
+class ConfirmationLineResponse(TypedDict):
+    application: str
+    entitlement: str | None
+    name: str
+    iin: str
+    account: str
+    sum: str
+    left_off: bool
+    account_changed: bool
+    repeated: bool
+
+
+@final
+class ConfirmationResponse(TypedDict):
+    id: str
+    provider: str
+    kind: Literal["account", "cash", "sent-back", "sent-back-undone", "sent-back-confirmed", "payment", "repayment", "repayment-undone", "resumption", "lifting", "pay-list", "list-payment", "contract-account", "contract-cash", "contract-payment", "contract-return", "contract-repayment", "contract-reversal", "contract-restoration"]
+    title: str
+    state: Literal["waiting", "confirmed", "rejected", "replaced"]
+    application: str | None
+    entitlement: str | None
+    recipient: str | None
+    author: str
+    at: str
+    closed_by: str | None
+    note: str | None
+    says: list[CommandConfirmationValue]
+    lines: list[ConfirmationLineResponse]
+    page: int
+    pages: int
+
+
+@final
 class GrantContractTerms(TypedDict):
     application: str
     number: str
@@ -913,6 +946,63 @@ class ContractMoneyResponse(TypedDict):
 
 
 @final
+class BankReturnResponse(TypedDict):
+    on: str
+    reference: str | None
+
+
+@final
+class BenefitPaymentResponse(TypedDict):
+    number: int
+    sent_on: str
+    sum: str
+    months: list[str]
+    order: str | None
+    reference: str | None
+    returned: list[str]
+    returns: list[BankReturnResponse]
+    contradicted: bool
+
+
+@final
+class RepaymentResponse(TypedDict):
+    number: int
+    on: str
+    sum: str
+    reference: str | None
+
+
+@final
+class EntitlementResponse(TypedDict):
+    id: str
+    provider: str
+    application: str
+    number: str
+    replaced_by: str | None
+    name: str
+    iin: str
+    account: str
+    account_withheld: bool
+    cash: bool
+    held: Literal["no-account", "returned"] | None
+    gives: dict[str, str]
+    goods: bool
+    due: str
+    months: list[str]
+    pay_by: PaymentDueResponse | None
+    next: str | None
+    paid: list[str]
+    stopped: str | None
+    since: str | None
+    overpaid: str
+    returned: str
+    owed: str
+    disputed: bool
+    payments: list[BenefitPaymentResponse]
+    repayments: list[RepaymentResponse]
+
+
+@final
 class GrantingProgressResponse(TypedDict):
     is_under_way: bool
     people: int
@@ -935,6 +1025,29 @@ class UnbankedPeopleResponse(TypedDict):
 
 
 @final
+class LineOutcomesResponse(TypedDict):
+    line: int
+    application: str
+    number: str
+    name: str | None
+    sum: str | None
+    outcomes: list[ReportedOutcomeResponse]
+    sent_back: bool
+    stopped: bool
+
+
+@final
+class OrderOutcomesResponse(TypedDict):
+    items: list[LineOutcomesResponse]
+    next: str | None
+    provider: str
+    issued_at: str
+    lines: int
+    paid: int
+    returned: int
+
+
+@final
 class PayerTotalsResponse(TypedDict):
     provider: str
     title: str
@@ -946,6 +1059,133 @@ class PayerTotalsResponse(TypedDict):
     unconfirmed: int
     contracts: int
     ordered_contracts: int
+
+
+@final
+class BankPayListResponse(TypedDict):
+    number: int
+    people: int
+    sum: str
+    at: str
+
+
+@final
+class ContradictedReturnResponse(TypedDict):
+    entitlement: str
+    number: str
+
+
+@final
+class PaymentsOverviewResponse(TypedDict):
+    provider: str
+    title: str
+    due: str
+    payable: str
+    owed: str
+    disputed: str
+    counts: dict[str, int]
+    unconfirmed: int
+    contracts: int
+    ordered_contracts: int
+    budgets: dict[str, YearlyBudgetResponse]
+    pay_lists: list[BankPayListResponse]
+    accounts_withheld: bool
+    contradicted: list[ContradictedReturnResponse]
+
+
+@final
+class ConfirmationListItem(TypedDict):
+    id: str
+    provider: str
+    kind: Literal["account", "cash", "sent-back", "sent-back-undone", "sent-back-confirmed", "payment", "repayment", "repayment-undone", "resumption", "lifting", "pay-list", "list-payment", "contract-account", "contract-cash", "contract-payment", "contract-return", "contract-repayment", "contract-reversal", "contract-restoration"]
+    title: str
+    state: Literal["waiting", "confirmed", "rejected", "replaced"]
+    application: str | None
+    entitlement: str | None
+    recipient: str | None
+    author: str
+    at: str
+    closed_by: str | None
+    note: str | None
+
+
+@final
+class ConfirmationQueueResponse(TypedDict):
+    count: int
+    waiting: list[ConfirmationListItem]
+    rejected: list[ConfirmationListItem]
+
+
+@final
+class PageContractMoneyResponse(TypedDict):
+    items: list[ContractMoneyResponse]
+    next: str | None
+
+
+@final
+class PageEntitlementResponse(TypedDict):
+    items: list[EntitlementResponse]
+    next: str | None
+
+
+@final
+class AccountChangeResponse(TypedDict):
+    at: str
+    was: str
+    now: str
+    by: str | None
+    confirmed_by: str | None
+
+
+@final
+class ChangedAccountFinding(TypedDict):
+    application: str
+    entitlement: str | None
+    number: str
+    name: str
+    changes: list[AccountChangeResponse]
+
+
+@final
+class SentPaymentResponse(TypedDict):
+    month: str
+    at: str
+    sum: str
+    account: str
+
+
+@final
+class RepeatedPaymentFinding(TypedDict):
+    application: str
+    entitlement: str | None
+    number: str
+    name: str
+    payments: list[SentPaymentResponse]
+
+
+@final
+class ReviewedRecipient(TypedDict):
+    application: str
+    entitlement: str | None
+    number: str
+    name: str
+
+
+@final
+class SharedAccountFinding(TypedDict):
+    account: str
+    people: int
+    recipients: list[ReviewedRecipient]
+
+
+@final
+class PaymentReviewResponse(TypedDict):
+    changed_accounts: list[ChangedAccountFinding]
+    repeated_payments: list[RepeatedPaymentFinding]
+    shared_accounts: list[SharedAccountFinding]
+    undone_returns: list[ReviewedRecipient]
+    page: int
+    more: bool
 
 
 @final
@@ -1181,6 +1421,18 @@ class SittingResponse(TypedDict):
 
 
 @final
+class ExpertConclusionVersionResponse(TypedDict):
+    number: int
+    digest: str
+    recommended: bool
+    points: dict[str, int]
+    words: str | None
+    reason: str | None
+    seen: bool
+    later: bool
+
+
+@final
 class CriterionResponse(TypedDict):
     code: str
     title: str
@@ -1279,6 +1531,31 @@ class RankingResponse(TypedDict):
     rows: list[RankingRowResponse]
     missing: list[MissingApplicationResponse]
     obstacles: list[ObstacleResponse]
+
+
+@final
+class ItemObjectionResponse(TypedDict):
+    id: str
+    at: str
+    text: str | None
+    files: int
+    answer: str | None
+
+
+@final
+class ItemHearingResponse(TypedDict):
+    object_until: str
+    refuse_from: str
+    waived: bool
+    objections: list[ItemObjectionResponse]
+
+
+@final
+class RefusedItemResponse(TypedDict):
+    application: str
+    ground: str | None
+    waits_for: Literal["ground", "announcement", "period", "answer"] | None
+    hearing: ItemHearingResponse | None
 
 
 @final
@@ -1624,6 +1901,22 @@ class SecondFactorStatusResponse(TypedDict):
     enrolled: bool
     required: bool
     recovery_codes_left: int
+
+
+@final
+class AccountNoticeListItem(TypedDict):
+    change: Literal["code-issued", "code-requested", "name-requested", "password-set", "counter-password-set", "password-voided", "office-added", "name-changed", "address-changed", "second-factor-set", "second-factor-removed", "recovery-codes-replaced"]
+    text: str
+    at: str
+    official: str | None
+    office: str | None
+
+
+@final
+class AccountSecurityResponse(TypedDict):
+    limited_to: list[str] | None
+    by_certificate: bool
+    notices: list[AccountNoticeListItem]
 
 
 @final
@@ -2122,6 +2415,16 @@ class BackupResponse(TypedDict):
 @final
 class BackupStatusResponse(TypedDict):
     last: BackupResponse | None
+
+
+@final
+class CounterRequestListItem(TypedDict):
+    id: str
+    change: Literal["password", "name"]
+    application: str
+    number: str
+    clerk: str | None
+    until: str
 
 
 @final
@@ -2916,6 +3219,105 @@ class ProcedureValuesResponse(TypedDict):
 
 
 @final
+class MissedTimeLimit(TypedDict):
+    action: str
+    due: str
+    done_at: str | None
+
+
+@final
+class RegisterRowTitles(TypedDict):
+    procedure: str
+    unit: str | None
+    step: str | None
+    outcome: str
+    due: str | None
+    missed: list[str]
+
+
+@final
+class RegisterRow(TypedDict):
+    id: str
+    number: str
+    applicant: str | None
+    about: str | None
+    procedure: str
+    unit: str | None
+    channel: Literal["paper", "portal"]
+    received_at: str
+    anew_of: str | None
+    refuse_from: str | None
+    has_open_complaint: bool
+    step: str | None
+    executor: Official | None
+    outcome: Literal["running", "granted", "refused", "withdrawn"]
+    ended_at: str | None
+    revoked_on: str | None
+    sum: str | None
+    due: str | None
+    overdue: bool
+    unanswered: bool
+    missed: list[MissedTimeLimit]
+    titles: RegisterRowTitles
+
+
+@final
+class RegisterPage(TypedDict):
+    items: list[RegisterRow]
+    next: str | None
+    total: int
+
+
+@final
+class RegisterChoices(TypedDict):
+    provider: dict[str, str]
+    procedure: dict[str, str]
+    unit: dict[str, str]
+    step: dict[str, str]
+    executor: dict[str, str]
+
+
+@final
+class ComplaintRegisterRow(TypedDict):
+    id: str
+    number: str
+    about: Literal["decision", "stop", "revocation", "silence"]
+    application: str
+    application_number: str
+    applicant: str | None
+    procedure: str
+    procedure_title: str
+    received_at: str
+    filed_late: bool
+    state: Literal["open", "satisfied", "dismissed", "unconsidered"]
+    is_passed_on: bool
+    ended_at: str | None
+    due: str | None
+    overdue: bool
+    late: bool
+
+
+@final
+class ComplaintRegisterPage(TypedDict):
+    items: list[ComplaintRegisterRow]
+    next: str | None
+    total: int
+
+
+@final
+class RegisterCounts(TypedDict):
+    all: int
+    running: int
+    granted: int
+    refused: int
+    withdrawn: int
+    overdue: int
+    late: int
+    unanswered: int
+    in_hearing: int
+
+
+@final
 class ExaminingExpert(TypedDict):
     account: str
     name: str
@@ -2963,6 +3365,119 @@ class ExpertWorkload(TypedDict):
 class ExaminationCounts(TypedDict):
     counts: dict[str, int]
     experts: list[ExpertWorkload]
+
+
+@final
+class RegisterTotals(TypedDict):
+    all: int
+    running: int
+    granted: int
+    refused: int
+    withdrawn: int
+    late: int
+    overdue: int
+    paper: int
+    portal: int
+    heard: int
+    anew: int
+    revoked: int
+    sum: str | None
+    revoked_sum: str | None
+    proposed: str | None
+
+
+@final
+class RegisterReportLine(TypedDict):
+    all: int
+    running: int
+    granted: int
+    refused: int
+    withdrawn: int
+    late: int
+    overdue: int
+    paper: int
+    portal: int
+    heard: int
+    anew: int
+    revoked: int
+    sum: str | None
+    revoked_sum: str | None
+    proposed: str | None
+    key: str
+    title: str
+
+
+@final
+class ComplaintTotals(TypedDict):
+    all: int
+    open: int
+    satisfied: int
+    dismissed: int
+    unconsidered: int
+    late: int
+
+
+@final
+class ComplaintReportLine(TypedDict):
+    all: int
+    open: int
+    satisfied: int
+    dismissed: int
+    unconsidered: int
+    late: int
+    key: str
+    title: str
+
+
+@final
+class ComplaintReport(TypedDict):
+    totals: ComplaintTotals
+    by_provider: list[ComplaintReportLine]
+    by_procedure: list[ComplaintReportLine]
+
+
+@final
+class RegisterReportResponse(TypedDict):
+    totals: RegisterTotals
+    erased_sum: str | None
+    by_provider: list[RegisterReportLine]
+    by_procedure: list[RegisterReportLine]
+    by_unit: list[RegisterReportLine]
+    by_executor: list[RegisterReportLine]
+    by_step: list[RegisterReportLine]
+    by_week: list[RegisterReportLine]
+    by_month: list[RegisterReportLine]
+    complaints: ComplaintReport | None
+
+
+class ActionReportLine(TypedDict):
+    title: str
+    step: str
+    waiting: int
+    overdue: int
+    action: str
+    completed: int
+    median_minutes: float | None
+
+
+@final
+class WaitingCasesLine(TypedDict):
+    title: str
+    step: str
+    waiting: int
+    overdue: int
+
+
+@final
+class ActionReportResponse(TypedDict):
+    procedure: str
+    edition: str
+    first_day: str
+    last_day: str
+    sample: int | None
+    working_day_minutes: int
+    actions: list[ActionReportLine]
+    elsewhere: list[WaitingCasesLine]
 
 
 @final
@@ -3839,21 +4354,41 @@ class TypedRoutes:
         @overload
         async def read(self, route: Literal["/api/commission/v1/calls/{act}/{procedure}/{call}"], /, *, act: PathValue, procedure: PathValue, call: PathValue) -> CallLineResponse: ...
         @overload
+        async def read(self, route: Literal["/api/commission/v1/confirmations/{confirmation}"], /, *, confirmation: PathValue, page: QueryValue = None) -> ConfirmationResponse: ...
+        @overload
         async def read(self, route: Literal["/api/commission/v1/confirmations/{confirmation}/commands"], /, *, confirmation: PathValue, after: QueryValue = None) -> list[AvailableCommandResponse]: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/contracts/{application}"], /, *, application: PathValue) -> GrantContractResponse: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/contracts/{application}/money"], /, *, application: PathValue) -> ContractMoneyResponse: ...
         @overload
+        async def read(self, route: Literal["/api/commission/v1/entitlements/{entitlement}"], /, *, entitlement: PathValue) -> EntitlementResponse: ...
+        @overload
         async def read(self, route: Literal["/api/commission/v1/entitlements/{entitlement}/commands"], /, *, entitlement: PathValue, after: QueryValue = None) -> list[AvailableCommandResponse]: ...
+        @overload
+        async def read(self, route: Literal["/api/commission/v1/entitlements/{entitlement}/outcomes"], /, *, entitlement: PathValue) -> list[ReportedOutcomeResponse]: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/lists/{application}/granting"], /, *, application: PathValue) -> GrantingProgressResponse: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/lists/{application}/unbanked"], /, *, application: PathValue, page: QueryValue = None) -> UnbankedPeopleResponse: ...
         @overload
+        async def read(self, route: Literal["/api/commission/v1/orders/lists/{application}/outcomes"], /, *, application: PathValue, cursor: QueryValue = None, limit: QueryValue = None) -> OrderOutcomesResponse: ...
+        @overload
+        async def read(self, route: Literal["/api/commission/v1/orders/pay-lists/{provider}/{number}/outcomes"], /, *, provider: PathValue, number: PathValue, cursor: QueryValue = None, limit: QueryValue = None) -> OrderOutcomesResponse: ...
+        @overload
         async def read(self, route: Literal["/api/commission/v1/payments"], /, *, readable: QueryValue = None, ordered: QueryValue = None) -> list[PayerTotalsResponse]: ...
         @overload
+        async def read(self, route: Literal["/api/commission/v1/payments/{provider}"], /, *, provider: PathValue, after: QueryValue = None) -> PaymentsOverviewResponse: ...
+        @overload
         async def read(self, route: Literal["/api/commission/v1/payments/{provider}/commands"], /, *, provider: PathValue, after: QueryValue = None) -> list[AvailableCommandResponse]: ...
+        @overload
+        async def read(self, route: Literal["/api/commission/v1/payments/{provider}/confirmations"], /, *, provider: PathValue) -> ConfirmationQueueResponse: ...
+        @overload
+        async def read(self, route: Literal["/api/commission/v1/payments/{provider}/contracts"], /, *, provider: PathValue, cursor: QueryValue = None, limit: QueryValue = None, ordered: QueryValue = None, after: QueryValue = None) -> PageContractMoneyResponse: ...
+        @overload
+        async def read(self, route: Literal["/api/commission/v1/payments/{provider}/entitlements"], /, *, provider: PathValue, part: QueryValue = None, cursor: QueryValue = None, limit: QueryValue = None, after: QueryValue = None) -> PageEntitlementResponse: ...
+        @overload
+        async def read(self, route: Literal["/api/commission/v1/payments/{provider}/review"], /, *, provider: PathValue, page: QueryValue = None) -> PaymentReviewResponse: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/payments/{provider}/statement"], /, *, provider: PathValue, year: QueryValue = None) -> YearlyStatement: ...
         @overload
@@ -3865,9 +4400,13 @@ class TypedRoutes:
         @overload
         async def read(self, route: Literal["/api/commission/v1/sittings/{sitting}/commands"], /, *, sitting: PathValue, item: QueryValue = None, after: QueryValue = None) -> list[AvailableCommandResponse]: ...
         @overload
+        async def read(self, route: Literal["/api/commission/v1/sittings/{sitting}/items/{application}/conclusions"], /, *, sitting: PathValue, application: PathValue) -> list[ExpertConclusionVersionResponse]: ...
+        @overload
         async def read(self, route: Literal["/api/commission/v1/sittings/{sitting}/points"], /, *, sitting: PathValue) -> OwnPointsResponse: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/sittings/{sitting}/ranking"], /, *, sitting: PathValue) -> RankingResponse: ...
+        @overload
+        async def read(self, route: Literal["/api/commission/v1/sittings/{sitting}/refused-items"], /, *, sitting: PathValue) -> list[RefusedItemResponse]: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/sittings/{sitting}/results"], /, *, sitting: PathValue) -> SittingTableResponse: ...
         @overload
@@ -3905,6 +4444,8 @@ class TypedRoutes:
         @overload
         async def read(self, route: Literal["/api/intake/v1/accounts/me/second-factor"], /) -> SecondFactorStatusResponse: ...
         @overload
+        async def read(self, route: Literal["/api/intake/v1/accounts/me/security"], /) -> AccountSecurityResponse: ...
+        @overload
         async def read(self, route: Literal["/api/intake/v1/accounts/{account}"], /, *, account: PathValue, after: QueryValue = None) -> IntakeStaffPersonShown: ...
         @overload
         async def read(self, route: Literal["/api/intake/v1/accounts/{account}/commands"], /, *, account: PathValue, after: QueryValue = None) -> list[AvailableCommandResponse]: ...
@@ -3940,6 +4481,8 @@ class TypedRoutes:
         async def read(self, route: Literal["/api/intake/v1/applications/{application}/receipt"], /, *, application: PathValue) -> ApplicationReceiptResponse: ...
         @overload
         async def read(self, route: Literal["/api/intake/v1/backups"], /) -> BackupStatusResponse: ...
+        @overload
+        async def read(self, route: Literal["/api/intake/v1/counter-requests"], /) -> list[CounterRequestListItem]: ...
         @overload
         async def read(self, route: Literal["/api/intake/v1/drafts"], /) -> list[DraftApplicationListItem]: ...
         @overload
@@ -3977,9 +4520,21 @@ class TypedRoutes:
         @overload
         async def read(self, route: Literal["/api/intake/v1/procedures/{act}/{procedure}/values"], /, *, act: PathValue, procedure: PathValue) -> ProcedureValuesResponse: ...
         @overload
+        async def read(self, route: Literal["/api/intake/v1/register"], /, *, to: QueryValue = None, by: QueryValue = None, provider: QueryValue = None, procedure: QueryValue = None, unit: QueryValue = None, step: QueryValue = None, executor: QueryValue = None, outcome: QueryValue = None, late: QueryValue = None, unanswered: QueryValue = None, channel: QueryValue = None, hearing: QueryValue = None, anew: QueryValue = None, revoked: QueryValue = None, sort: QueryValue = None, cursor: QueryValue = None, limit: QueryValue = None, after: QueryValue = None, **reserved_words: QueryValue) -> RegisterPage: ...
+        @overload
+        async def read(self, route: Literal["/api/intake/v1/register/choices"], /, *, after: QueryValue = None) -> RegisterChoices: ...
+        @overload
+        async def read(self, route: Literal["/api/intake/v1/register/complaints"], /, *, to: QueryValue = None, by: QueryValue = None, provider: QueryValue = None, procedure: QueryValue = None, unit: QueryValue = None, state: QueryValue = None, late: QueryValue = None, cursor: QueryValue = None, limit: QueryValue = None, after: QueryValue = None, **reserved_words: QueryValue) -> ComplaintRegisterPage: ...
+        @overload
+        async def read(self, route: Literal["/api/intake/v1/register/counts"], /, *, to: QueryValue = None, by: QueryValue = None, provider: QueryValue = None, procedure: QueryValue = None, unit: QueryValue = None, step: QueryValue = None, executor: QueryValue = None, outcome: QueryValue = None, late: QueryValue = None, unanswered: QueryValue = None, channel: QueryValue = None, hearing: QueryValue = None, anew: QueryValue = None, revoked: QueryValue = None, after: QueryValue = None, **reserved_words: QueryValue) -> RegisterCounts: ...
+        @overload
         async def read(self, route: Literal["/api/intake/v1/register/examinations"], /, *, to: QueryValue = None, by: QueryValue = None, provider: QueryValue = None, procedure: QueryValue = None, unit: QueryValue = None, state: QueryValue = None, expert: QueryValue = None, late: QueryValue = None, sort: QueryValue = None, cursor: QueryValue = None, limit: QueryValue = None, after: QueryValue = None, **reserved_words: QueryValue) -> ExaminationPage: ...
         @overload
         async def read(self, route: Literal["/api/intake/v1/register/examinations/counts"], /, *, to: QueryValue = None, by: QueryValue = None, provider: QueryValue = None, procedure: QueryValue = None, unit: QueryValue = None, state: QueryValue = None, expert: QueryValue = None, late: QueryValue = None, after: QueryValue = None, **reserved_words: QueryValue) -> ExaminationCounts: ...
+        @overload
+        async def read(self, route: Literal["/api/intake/v1/register/report"], /, *, to: QueryValue = None, by: QueryValue = None, provider: QueryValue = None, procedure: QueryValue = None, unit: QueryValue = None, step: QueryValue = None, executor: QueryValue = None, outcome: QueryValue = None, late: QueryValue = None, unanswered: QueryValue = None, channel: QueryValue = None, hearing: QueryValue = None, anew: QueryValue = None, revoked: QueryValue = None, after: QueryValue = None, **reserved_words: QueryValue) -> RegisterReportResponse: ...
+        @overload
+        async def read(self, route: Literal["/api/intake/v1/register/report/actions/{act}/{procedure}"], /, *, act: PathValue, procedure: PathValue, provider: QueryValue = None, sample: QueryValue = None, after: QueryValue = None) -> ActionReportResponse: ...
         @overload
         async def read(self, route: Literal["/api/intake/v1/sessions"], /) -> list[LoginSessionListItem]: ...
         @overload
@@ -4050,6 +4605,10 @@ class TypedRoutes:
         @overload
         async def post(self, route: Literal["/api/commission/v1/bodies"], /, **request: Unpack[RequestParts]) -> CommandAcceptedResponse: ...
         @overload
+        async def post(self, route: Literal["/api/commission/v1/orders/lists/{application}/outcomes"], /, *, application: PathValue, **request: Unpack[RequestParts]) -> CommandAcceptedResponse: ...
+        @overload
+        async def post(self, route: Literal["/api/commission/v1/orders/pay-lists/{provider}/{number}/outcomes"], /, *, provider: PathValue, number: PathValue, **request: Unpack[RequestParts]) -> CommandAcceptedResponse: ...
+        @overload
         async def post(self, route: Literal["/api/commission/v1/sittings"], /, **request: Unpack[RequestParts]) -> CommandAcceptedResponse: ...
         @overload
         async def post(self, route: Literal["/api/commission/v1/sittings/{sitting}/points"], /, *, sitting: PathValue, **request: Unpack[RequestParts]) -> CommandAcceptedResponse: ...
@@ -4109,6 +4668,8 @@ class TypedRoutes:
         async def post(self, route: Literal["/api/intake/v1/procedures/{act}/{procedure}/values/checks"], /, *, act: PathValue, procedure: PathValue, **request: Unpack[RequestParts]) -> ProcedureValuesResponse: ...
         @overload
         async def post(self, route: Literal["/api/intake/v1/register/examinations/searches"], /, **request: Unpack[RequestParts]) -> ExaminationPage: ...
+        @overload
+        async def post(self, route: Literal["/api/intake/v1/register/searches"], /, **request: Unpack[RequestParts]) -> RegisterPage: ...
         @overload
         async def post(self, route: Literal["/api/intake/v1/second-factor/confirmations"], /, **request: Unpack[RequestParts]) -> EnrolledSessionResponse: ...
         @overload

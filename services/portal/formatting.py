@@ -1,11 +1,9 @@
 """Formats dates, amounts and texts for the portal's templates, in the user's language."""
 
-from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date, datetime
 from decimal import Decimal
 from functools import lru_cache
-from typing import Any
 from uuid import uuid4
 from zoneinfo import ZoneInfo
 
@@ -14,6 +12,7 @@ from babel.dates import format_date
 from babel.numbers import format_decimal
 from starlette.requests import Request
 
+from services.portal.api_types import ProcedureDetailsResponse, ProcedureListItem, WorkQueueTaskResponse
 from shared.calendar.reason import BABEL_LOCALES
 from shared.texts.languages import Language
 from shared.texts.paragraphs import format_paragraph_reference
@@ -90,7 +89,7 @@ class PageFormatter:
         """Format the date of an ISO 8601 text as 04.12.2015, for a table."""
         return ".".join(reversed(text[:10].split("-")))
 
-    def is_not_yet_in_force(self, procedure: Mapping[str, Any]) -> bool:
+    def is_not_yet_in_force(self, procedure: ProcedureListItem | ProcedureDetailsResponse) -> bool:
         """Return True if the procedure has not come into force yet."""
         return not procedure["in_force"] and self.now is not None and procedure["interval"]["since"] >= self.now[:10]
 
@@ -134,7 +133,7 @@ class PageFormatter:
         return "soon" if datetime.fromisoformat(text).date() == self._today(text) else ""
 
     @staticmethod
-    def earliest_deadline(task: Mapping[str, Any]) -> str | None:
+    def earliest_deadline(task: WorkQueueTaskResponse) -> str | None:
         """Return the earliest deadline of a task, or None if it has no deadline.
 
         Besides its main deadline, a task can have a separate deadline for one outcome, such as a refusal. All of them
@@ -157,7 +156,7 @@ class PageFormatter:
         """Format a number with at most two decimals."""
         return _format_number(value, self.language)
 
-    def localise(self, names: Any) -> str:
+    def localise(self, names: object) -> str:
         """Given a name in three languages, return the version in the user's language.
 
         A plain string is returned unchanged.

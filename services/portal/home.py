@@ -1,17 +1,17 @@
 """The home page: an official's next tasks, or the status of an applicant's applications."""
 
 import asyncio
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from datetime import datetime, timedelta
-from typing import Any
+from typing import Literal
 
 from starlette.responses import Response
 
-from services.portal.api_client import INTAKE_API_PATH, none_if_forbidden_or_not_found
-from services.portal.cases.incomplete.pages import INCOMPLETE_APPLICATIONS_API_PATH
+from services.portal.api_client import none_if_forbidden_or_not_found
+from services.portal.api_types import AccountNoticeListItem, PageMyApplicationListItem, WorkQueueTaskResponse
 from services.portal.codes import is_new_installation
 from services.portal.demonstration.stories import demonstration_page
-from services.portal.disputes.hearing_deadlines import add_hearing_deadlines_to_tasks
+from services.portal.disputes.hearing_deadlines import SittingTask, add_hearing_deadlines_to_tasks
 from services.portal.evaluation.board import board_page
 from services.portal.formatting import PageFormatter
 from services.portal.identity.account import fetch_login_limits_and_account_notices
@@ -19,10 +19,8 @@ from services.portal.offices.operator.audit import audit_page
 from services.portal.offices.operator.policies import fetch_recently_switched_off_policies
 from services.portal.offices.operator.system import system_status_page
 from services.portal.offices.overview.pages import overview_page
-from services.portal.offices.register.pages import CASE_REGISTER_API_PATH
 from services.portal.offices.selection.actions import STEP_KINDS_WITH_BULK_ACTION
 from services.portal.outages import none_if_service_down
-from services.portal.payments.pages import PAYMENTS_PATH
 from services.portal.regulations.catalogue import catalogue_page
 from services.portal.role_reads import (
     CONFIRMING_ROLES,
@@ -39,13 +37,18 @@ MAX_ACCOUNT_WARNINGS = 3
 NO_DEADLINE_SORT_KEY = "9999-01-01T00:00:00Z"
 TASK_URGENCY_BY_QUEUE_TAB = {"all": "", "overdue": "late", "today": "soon", "colleagues": None}
 """The tabs of the work queue, each with the urgency of the tasks that it shows."""
-API_FILTER_BY_QUEUE_TAB = {"all": "all", "overdue": "late", "today": "today", "colleagues": "colleagues"}
+API_FILTER_BY_QUEUE_TAB: Mapping[str, Literal["all", "late", "today", "colleagues"]] = {
+    "all": "all",
+    "overdue": "late",
+    "today": "today",
+    "colleagues": "colleagues",
+}
 """The API's `part` parameter for each tab of the work queue.
 
 The overdue tab uses `late`, which covers every running deadline. The API's `overdue` covers only the open step's
 deadline.
 """
-WorkQueueRow = dict[str, Any]
+WorkQueueRow = WorkQueueTaskResponse | SittingTask
 START_PAGES = {
     "overview": overview_page,
     "system": system_status_page,
@@ -66,9 +69,9 @@ async def home_page(visit: PortalRequestContext) -> Response:
         return await _render_work_queue(visit)
     applications, received, drafts, incomplete, security = await asyncio.gather(
         _fetch_own_applications(visit),
-        visit.api.get("/api/cabinet/v1/received"),
-        visit.api.get(f"{INTAKE_API_PATH}/drafts"),
-        visit.api.get(f"{INCOMPLETE_APPLICATIONS_API_PATH}/mine"),
+        visit.api.read("/api/cabinet/v1/received"),
+        visit.api.read("/api/intake/v1/drafts"),
+        visit.api.read("/api/intake/v1/incomplete-packages/mine"),
         fetch_login_limits_and_account_notices(visit),
     )
     return visit.render_page(
@@ -90,7 +93,9 @@ async def work_queue_page(visit: PortalRequestContext) -> Response:
     return await _render_work_queue(visit) if visit.has_work_queue else visit.redirect("/")
 
 
-def _select_account_warnings(visit: PortalRequestContext, notices: list[dict[str, Any]]) -> list[dict[str, Any]]:
+def _select_account_warnings(
+    visit: PortalRequestContext, notices: list[AccountNoticeListItem]
+) -> list[AccountNoticeListItem]:
     """Return the recent account notices to warn the user about: changes made by an official, and a voided password."""
     since = datetime.fromisoformat(visit.api.now) - MAX_ACCOUNT_WARNING_AGE if visit.api.now else None
     return [
@@ -105,60 +110,84 @@ async def _render_work_queue(visit: PortalRequestContext) -> Response:
     query = visit.request.query_params
     part, cursor = query.get("part", ""), query.get("from")
     part = part if part in TASK_URGENCY_BY_QUEUE_TAB else "all"
-    page = {"part": API_FILTER_BY_QUEUE_TAB[part], "cursor": cursor, "limit": ROWS_PER_PAGE}
-    queue, waiting, sittings, payers, applications, counter_requests, switched_off, unanswered = await asyncio.gather(
-        none_if_forbidden_or_not_found(visit.api.get("/api/notification/v1/work", **page, names="true")),
-        fetch_if_role_allows(visit, SITTING_PARTICIPANT_ROLES, "/api/commission/v1/waiting"),
+    page = visit.api.read(
+        "/api/notification/v1/work",
+        part=API_FILTER_BY_QUEUE_TAB[part],
+        cursor=cursor,
+        limit=ROWS_PER_PAGE,
+        names="true",
+    )
+    queue, waiting, beside_queue = await asyncio.gather(
+        none_if_forbidden_or_not_found(page),
+        fetch_if_role_allows(visit, SITTING_PARTICIPANT_ROLES, visit.api.read("/api/commission/v1/waiting")),
+        _fetch_sections_beside_queue(visit),
+    )
+    tasks = queue["items"] if queue else []
+    sitting_tasks = await add_hearing_deadlines_to_tasks(visit, waiting["items"] if waiting else [])
+    at_sittings = group_commission_sitting_tasks_by_tab(visit, sitting_tasks)
+    rows: list[WorkQueueRow] = [*tasks, *([] if cursor else at_sittings[part])]
+    return visit.render_page(
+        "work.html",
+        200,
+        part=part,
+        counts={
+            tab: (queue["counts"][name] if queue else 0) + len(at_sittings[tab])
+            for tab, name in API_FILTER_BY_QUEUE_TAB.items()
+        },
+        groups=_group_tasks_by_step(row for row in rows if not _is_escalated_to_user(visit, row)),
+        escalated_groups=_group_tasks_by_step(row for row in rows if _is_escalated_to_user(visit, row)),
+        selectable=_list_cases_selectable_for_bulk_action(visit, tasks),
+        next=queue["next"] if queue else None,
+        **beside_queue,
+    )
+
+
+async def _fetch_sections_beside_queue(visit: PortalRequestContext) -> dict[str, object]:
+    read = visit.api.read
+    sittings, payers, applications, counter_requests, switched_off, unanswered = await asyncio.gather(
         # Sittings are listed latest first, so the first page includes the upcoming ones.
-        fetch_if_role_allows(visit, SITTING_READER_ROLES, "/api/commission/v1/sittings", mine="true"),
-        fetch_if_role_allows(visit, PAYMENT_READER_ROLES, PAYMENTS_PATH, ordered="true"),
+        fetch_if_role_allows(visit, SITTING_READER_ROLES, read("/api/commission/v1/sittings", mine="true")),
+        fetch_if_role_allows(visit, PAYMENT_READER_ROLES, read("/api/commission/v1/payments", ordered="true")),
         _fetch_own_applications(visit),
-        fetch_if_role_allows(visit, CONFIRMING_ROLES, f"{INTAKE_API_PATH}/counter-requests"),
+        fetch_if_role_allows(visit, CONFIRMING_ROLES, read("/api/intake/v1/counter-requests")),
         fetch_recently_switched_off_policies(visit),
         _count_cases_with_unanswered_message(visit),
     )
-    queue = queue or {"items": [], "next": None, "counts": dict.fromkeys(API_FILTER_BY_QUEUE_TAB.values(), 0)}
-    waiting = await add_hearing_deadlines_to_tasks(visit, waiting["items"] if waiting else [])
-    at_sittings = group_commission_sitting_tasks_by_tab(visit, waiting)
-    rows = queue["items"] + ([] if cursor else at_sittings[part])
-    coming = [s for s in (sittings or {"items": []})["items"] if s["state"] in ("scheduled", "begun", "recorded")]
-    return visit.render_page(
-        "work.html",
-        part=part,
-        counts={tab: queue["counts"][name] + len(at_sittings[tab]) for tab, name in API_FILTER_BY_QUEUE_TAB.items()},
-        groups=_group_tasks_by_step(row for row in rows if not _is_escalated_to_user(visit, row)),
-        escalated_groups=_group_tasks_by_step(row for row in rows if _is_escalated_to_user(visit, row)),
-        selectable=_list_cases_selectable_for_bulk_action(visit, queue["items"]),
-        next=queue["next"],
-        sittings=coming,
-        has_sittings=bool(sittings and sittings["items"]),
-        unanswered=unanswered,
-        payers=payers or [],
-        counter_requests=counter_requests,
-        switched_off=switched_off,
-        applications=applications["items"],
-    )
+    listed = sittings["items"] if sittings else []
+    return {
+        "sittings": [sitting for sitting in listed if sitting["state"] in ("scheduled", "begun", "recorded")],
+        "has_sittings": bool(listed),
+        "unanswered": unanswered,
+        "payers": payers or [],
+        "counter_requests": counter_requests,
+        "switched_off": switched_off,
+        "applications": applications["items"],
+    }
 
 
 def _is_escalated_to_user(visit: PortalRequestContext, task: WorkQueueRow) -> bool:
     """Return whether this is an overdue task of another role or office that was escalated to the user."""
-    return bool(task.get("escalated")) and not visit.holds_role(task["role"], task["office"])
+    return "escalated" in task and task["escalated"] and not visit.holds_role(task["role"], task["office"])
 
 
 def _group_tasks_by_step(tasks: Iterable[WorkQueueRow]) -> list[tuple[str, list[WorkQueueRow]]]:
     """Group tasks by step, as (step title, tasks) pairs. Both the groups and the tasks in them are sorted by urgency."""
     groups: dict[tuple[str, str], list[WorkQueueRow]] = {}
     for task in sorted(tasks, key=_get_urgency_sort_key):
-        groups.setdefault((task.get("step_title") or task["title"], task["kind"]), []).append(task)
+        groups.setdefault((str(task.get("step_title") or task["title"]), task["kind"]), []).append(task)
     return [(title, group) for (title, _), group in groups.items()]
 
 
 def _get_urgency_sort_key(task: WorkQueueRow) -> datetime:
+    if "applications" in task:  # A task at a sitting has only one deadline.
+        return datetime.fromisoformat(task["due"] or NO_DEADLINE_SORT_KEY)
     deadline = None if task.get("held") else PageFormatter.earliest_deadline(task)
     return datetime.fromisoformat(deadline or NO_DEADLINE_SORT_KEY)
 
 
-def _list_cases_selectable_for_bulk_action(visit: PortalRequestContext, tasks: Iterable[WorkQueueRow]) -> list[str]:
+def _list_cases_selectable_for_bulk_action(
+    visit: PortalRequestContext, tasks: Iterable[WorkQueueTaskResponse]
+) -> list[str]:
     """Return the ids of the cases that get a checkbox for a bulk action. The list is empty if there is only one such case.
 
     Bulk actions exist only for procedure steps. Tasks with a `why` field are not steps, so they are left out. A user who
@@ -173,30 +202,28 @@ async def _count_cases_with_unanswered_message(visit: PortalRequestContext) -> i
     """Count the cases in which the applicant's message awaits an answer. Answering is not a step, so the queue omits them."""
     if not visit.oversees_cases and "chancellery" not in visit.roles:
         return 0
-    request = visit.api.get(f"{CASE_REGISTER_API_PATH}/counts", unanswered="true")
+    request = visit.api.read("/api/intake/v1/register/counts", unanswered="true")
     counts = await none_if_service_down(none_if_forbidden_or_not_found(request))
-    return int(counts["all"]) if counts else 0
+    return counts["all"] if counts else 0
 
 
-async def _fetch_own_applications(visit: PortalRequestContext) -> dict[str, Any]:
+async def _fetch_own_applications(visit: PortalRequestContext) -> PageMyApplicationListItem:
     """Fetch one page of the user's own applications."""
     if not visit.is_applicant:
         return {"items": [], "next": None}
     cursor = None if visit.is_official else visit.request.query_params.get("from")
-    return dict(await visit.api.get("/api/cabinet/v1/applications", cursor=cursor, limit=ROWS_PER_PAGE))
+    return await visit.api.read("/api/cabinet/v1/applications", cursor=cursor, limit=ROWS_PER_PAGE)
 
 
 def group_commission_sitting_tasks_by_tab(
-    visit: PortalRequestContext, waiting: Iterable[WorkQueueRow]
-) -> dict[str, list[WorkQueueRow]]:
+    visit: PortalRequestContext, waiting: Iterable[SittingTask]
+) -> dict[str, list[SittingTask]]:
     """Group the user's tasks at commission sittings by the tab of the work queue on which they appear.
 
     Contract tasks are left out, because the work queue already lists them.
     """
     formatter = PageFormatter(visit.language, visit.api.now, {})
-    with_urgency = [
-        (formatter.get_deadline_urgency(PageFormatter.earliest_deadline(row)), row) for row in waiting if row["sitting"]
-    ]
+    with_urgency = [(formatter.get_deadline_urgency(row["due"]), row) for row in waiting if row["sitting"]]
     return {
         name: [row for urgency, row in with_urgency if wanted in ("", urgency)]
         for name, wanted in TASK_URGENCY_BY_QUEUE_TAB.items()

@@ -1,11 +1,12 @@
 """Reads that a page makes only for some roles. The API still checks access; the portal only saves useless requests."""
 
-from collections.abc import Container
-from typing import Any
+from collections.abc import Container, Coroutine
+from typing import TypeVar
 
 from services.portal.api_client import none_if_forbidden_or_not_found
 from services.portal.visit import PortalRequestContext
 
+ResultT = TypeVar("ResultT")
 SITTING_PARTICIPANT_ROLES = ("member", "chair", "secretary")
 """The roles that have tasks at sittings."""
 PAYMENT_READER_ROLES = ("chancellery", "executor", "head", "auditor")
@@ -14,8 +15,11 @@ CONFIRMING_ROLES = ("head", "chancellery")
 """The roles that confirm a clerk's request to change an account."""
 
 
-async def fetch_if_role_allows(visit: PortalRequestContext, roles: Container[str], path: str, **params: str) -> Any:
-    """Return None if the user has none of the roles, or may not see the resource."""
+async def fetch_if_role_allows(
+    visit: PortalRequestContext, roles: Container[str], read: Coroutine[object, None, ResultT]
+) -> ResultT | None:
+    """Return None if the user may not see the resource. Without one of the roles, the read is not even sent."""
     if not any(role in roles for role in visit.roles):
+        read.close()
         return None
-    return await none_if_forbidden_or_not_found(visit.api.get(path, **params))
+    return await none_if_forbidden_or_not_found(read)

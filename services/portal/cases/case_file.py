@@ -10,12 +10,13 @@ import re
 from collections.abc import AsyncIterator, Sequence
 from functools import partial
 from io import SEEK_SET, BytesIO
-from typing import Any, NamedTuple
+from typing import Final, NamedTuple
 from zipfile import ZipFile
 
 from starlette.responses import Response, StreamingResponse
 
-from services.portal.api_client import INTAKE_API_PATH, ApiError, none_if_forbidden_or_not_found
+from services.portal.api_client import ApiError, none_if_forbidden_or_not_found
+from services.portal.api_types import ApplicationResponse, CancellationResponse, PathValue, PrintableDocumentListItem
 from services.portal.downloads import DOWNLOAD_TIMEOUT_SECONDS
 from services.portal.templating import TEMPLATES
 from services.portal.visit import (
@@ -69,10 +70,10 @@ class _DrainableBuffer(BytesIO):
 
 async def download_case_file(visit: PortalRequestContext) -> Response:
     application = visit.request.path_params["application"]
-    case = await visit.api.get(f"{INTAKE_API_PATH}/applications/{application}")
-    documents = await _list_documents(visit, str(application))
-    state = await _fetch_from_first_permitted_api(visit, f"applications/{application}", "cabinet", "notification")
-    cancelled = ((state or {}).get("succession") or {}).get("cancelled")
+    case = await visit.api.read("/api/intake/v1/applications/{application}", application=application)
+    documents, cancelled = await asyncio.gather(
+        _list_documents(visit, application), _fetch_cancellation(visit, application)
+    )
     name = re.sub(r"[^A-Za-z0-9]+", "-", case["number"])
     headers = FILE_RESPONSE_HEADERS | {"Content-Disposition": f'attachment; filename="{name}.zip"'}
     return StreamingResponse(
@@ -80,28 +81,41 @@ async def download_case_file(visit: PortalRequestContext) -> Response:
     )
 
 
-async def _list_documents(visit: PortalRequestContext, application: str) -> list[dict[str, Any]]:
+async def _list_documents(visit: PortalRequestContext, application: PathValue) -> list[PrintableDocumentListItem]:
     """Return the case's documents from all services, scans last. Raises ApiError if a service is down, rather than omit any."""
-    list_from = partial(_fetch_from_first_permitted_api, visit, f"applications/{application}/papers", scope="file")
+    list_from = partial(_list_documents_of_first_permitted_api, visit, application)
     lists = await asyncio.gather(
         list_from("intake"), list_from("expertise"), list_from("commission"), list_from("cabinet", "notification")
     )
-    return sorted((document for listed in lists for document in listed or ()), key=lambda d: d["kind"].endswith("scan"))
+    return sorted((document for listed in lists for document in listed), key=lambda d: d["kind"].endswith("scan"))
 
 
-async def _fetch_from_first_permitted_api(visit: PortalRequestContext, path: str, *apis: str, **query: str) -> Any:
-    """Return the answer of the first of these APIs that lets the user read the path, or None if none does."""
+async def _list_documents_of_first_permitted_api(
+    visit: PortalRequestContext, application: PathValue, *apis: str
+) -> list[PrintableDocumentListItem]:
+    route: Final = "/api/{service}/v1/applications/{application}/papers"
     for api in apis:
-        if (found := await none_if_forbidden_or_not_found(visit.api.get(f"/api/{api}/v1/{path}", **query))) is not None:
-            return found
-    return None
+        read = visit.api.read(route, service=api, application=application, scope="file")
+        if (documents := await none_if_forbidden_or_not_found(read)) is not None:
+            return documents
+    return []
+
+
+async def _fetch_cancellation(visit: PortalRequestContext, application: PathValue) -> CancellationResponse | None:
+    state = await none_if_forbidden_or_not_found(
+        visit.api.read("/api/cabinet/v1/applications/{application}", application=application)
+    ) or await none_if_forbidden_or_not_found(
+        visit.api.read("/api/notification/v1/applications/{application}", application=application)
+    )
+    succession = state.get("succession") if state else None
+    return succession["cancelled"] if succession else None
 
 
 async def stream_case_documents_zip(
     visit: PortalRequestContext,
-    case: dict[str, Any],
-    documents: Sequence[dict[str, Any]],
-    cancelled: dict[str, Any] | None = None,
+    case: ApplicationResponse,
+    documents: Sequence[PrintableDocumentListItem],
+    cancelled: CancellationResponse | None = None,
 ) -> AsyncIterator[bytes]:
     """Yield the case's ZIP archive in chunks. Nothing is compressed, because PDFs and photographs already are.
 

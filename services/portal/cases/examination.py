@@ -7,7 +7,12 @@ from typing import NamedTuple
 from starlette.responses import Response
 
 from services.portal.api_client import ApiError, none_if_forbidden_or_not_found
-from services.portal.api_types import CaseConclusionResponse, ExpertExaminationResponse, PathValue
+from services.portal.api_types import (
+    CaseConclusionResponse,
+    ExpertConclusionVersionResponse,
+    ExpertExaminationResponse,
+    PathValue,
+)
 from services.portal.outages import none_if_service_down
 from services.portal.visit import PortalRequestContext
 

@@ -5,7 +5,7 @@ deadlines, so they are fetched from the notification service.
 """
 
 import asyncio
-from typing import Final
+from typing import Final, final
 
 from services.portal.api_client import MAX_ITEMS_PER_PAGE, fetch_all_pages, none_if_forbidden_or_not_found
 from services.portal.api_types import PendingCommissionTask, RefusalScheduleResponse, WorkQueueTaskResponse
@@ -15,6 +15,7 @@ ROLES_THAT_PLAN_SITTINGS = ("secretary", "chair")
 MAX_APPLICATIONS_PER_REQUEST = 50
 
 
+@final
 class SittingTask(PendingCommissionTask):
     refusal_schedule: RefusalScheduleResponse | None
 

@@ -6,16 +6,15 @@ official, and the head's review.
 """
 
 import asyncio
+from typing import Final
 
 from starlette.responses import Response
 
 from services.portal.api_client import JSON_MEDIA_TYPE, none_if_forbidden_or_not_found
+from services.portal.api_types import PaymentsOverviewResponse, QueryValue
 from services.portal.visit import PageRoute, PortalRequestContext
 
 PAYMENTS_PATH = "/api/commission/v1/payments"
-ENTITLEMENTS_PATH = "/api/commission/v1/entitlements"
-CONFIRMATIONS_PATH = "/api/commission/v1/confirmations"
-ORDERS_PATH = "/api/commission/v1/orders"
 ROWS_PER_PAGE = 25
 RELOAD_SECONDS = 2
 
@@ -26,24 +25,22 @@ async def payments_page(visit: PortalRequestContext) -> Response:
     A long pay list may take longer to reach the read model than the API waits for `after`. The page then leaves out the
     outdated sums and reloads itself. It names the URL to reload, because the script removes `after` from the address.
     """
-    query, path = visit.request.query_params, f"{PAYMENTS_PATH}/{visit.request.path_params['provider']}"
-    part, after = query.get("part", ""), query.get("after")
-    details, rows, commands, queue = await asyncio.gather(
+    query, provider, read = visit.request.query_params, visit.request.path_params["provider"], visit.api.read
+    part, after, path = query.get("part", ""), query.get("after"), f"{PAYMENTS_PATH}/{provider}"
+    entitlements: Final = "/api/commission/v1/payments/{provider}/entitlements"
+    response, rows, commands, queue = await asyncio.gather(
         visit.api.send_request("GET", path, {"Accept": JSON_MEDIA_TYPE}, params={"after": after} if after else None),
-        visit.api.get(f"{path}/entitlements", part=part, cursor=query.get("from"), limit=ROWS_PER_PAGE, after=after),
-        visit.api.get(f"{path}/commands", after=after),
-        none_if_forbidden_or_not_found(visit.api.get(f"{path}/confirmations")),
+        read(entitlements, provider=provider, part=part, cursor=query.get("from"), limit=ROWS_PER_PAGE, after=after),
+        read("/api/commission/v1/payments/{provider}/commands", provider=provider, after=after),
+        none_if_forbidden_or_not_found(read("/api/commission/v1/payments/{provider}/confirmations", provider=provider)),
     )
-    is_outdated = "Reglament-Behind" in details.headers
-    contracts = {
-        name: await visit.api.get(f"{path}/contracts", ordered=ordered, cursor=query.get(name), limit=ROWS_PER_PAGE)
-        for name, ordered in (("contracts", "false"), ("ordered_contracts", "true"))
-        if details.json().get(name)
-    }
+    overview: PaymentsOverviewResponse = response.json()
+    is_outdated = "Reglament-Behind" in response.headers
     page = visit.render_page(
         "payments/payments.html",
-        **contracts,
-        found=details.json(),
+        200,
+        **await _fetch_contracts(visit, provider, overview),
+        found=overview,
         is_outdated=is_outdated,
         part=part,
         rows=rows["items"],
@@ -56,28 +53,48 @@ async def payments_page(visit: PortalRequestContext) -> Response:
     return page
 
 
+async def _fetch_contracts(
+    visit: PortalRequestContext, provider: str, overview: PaymentsOverviewResponse
+) -> dict[str, object]:
+    """Return a page of each list of contracts that is not empty, by the name of its cursor in the URL."""
+    route: Final = "/api/commission/v1/payments/{provider}/contracts"
+    query = visit.request.query_params
+    lists = (
+        ("contracts", "false", overview.get("contracts")),
+        ("ordered_contracts", "true", overview.get("ordered_contracts")),
+    )
+    reads = {
+        name: visit.api.read(route, provider=provider, ordered=ordered, cursor=query.get(name), limit=ROWS_PER_PAGE)
+        for name, ordered, count in lists
+        if count
+    }
+    return dict(zip(reads, await asyncio.gather(*reads.values()), strict=True))
+
+
 async def download_payment_list(visit: PortalRequestContext) -> Response:
     params = visit.request.path_params
     return await visit.proxy_file_download(f"{PAYMENTS_PATH}/{params['provider']}/pay-lists/{params['number']}")
 
 
 async def benefit_entitlement_page(visit: PortalRequestContext) -> Response:
-    path = f"{ENTITLEMENTS_PATH}/{visit.request.path_params['entitlement']}"
+    read, entitlement = visit.api.read, visit.request.path_params["entitlement"]
     details, commands, reports = await asyncio.gather(
-        visit.api.get(path), visit.api.get(f"{path}/commands"), visit.api.get(f"{path}/outcomes")
+        read("/api/commission/v1/entitlements/{entitlement}", entitlement=entitlement),
+        read("/api/commission/v1/entitlements/{entitlement}/commands", entitlement=entitlement),
+        read("/api/commission/v1/entitlements/{entitlement}/outcomes", entitlement=entitlement),
     )
     return visit.render_page("payments/entitlement.html", found=details, commands=commands, reports=reports)
 
 
 async def payment_order_page(visit: PortalRequestContext) -> Response:
     params = visit.request.path_params
-    order = (
-        f"lists/{params['application']}"
-        if "application" in params
-        else "pay-lists/{provider}/{number}".format(**params)
-    )
-    cursor = visit.request.query_params.get("from")
-    outcomes = await visit.api.get(f"{ORDERS_PATH}/{order}/outcomes", cursor=cursor, limit=ROWS_PER_PAGE)
+    page: dict[str, QueryValue] = {"cursor": visit.request.query_params.get("from"), "limit": ROWS_PER_PAGE}
+    if "application" in params:
+        of_case: Final = "/api/commission/v1/orders/lists/{application}/outcomes"
+        outcomes = await visit.api.read(of_case, application=params["application"], **page)
+    else:
+        of_pay_list: Final = "/api/commission/v1/orders/pay-lists/{provider}/{number}/outcomes"
+        outcomes = await visit.api.read(of_pay_list, provider=params["provider"], number=params["number"], **page)
     return visit.render_page(
         "payments/order.html",
         found=outcomes,
@@ -88,16 +105,19 @@ async def payment_order_page(visit: PortalRequestContext) -> Response:
 
 
 async def confirmation_page(visit: PortalRequestContext) -> Response:
-    path = f"{CONFIRMATIONS_PATH}/{visit.request.path_params['confirmation']}"
+    confirmation, page = visit.request.path_params["confirmation"], visit.request.query_params.get("page")
     details, commands = await asyncio.gather(
-        visit.api.get(path, page=visit.request.query_params.get("page")), visit.api.get(f"{path}/commands")
+        visit.api.read("/api/commission/v1/confirmations/{confirmation}", confirmation=confirmation, page=page),
+        visit.api.read("/api/commission/v1/confirmations/{confirmation}/commands", confirmation=confirmation),
     )
     return visit.render_page("payments/confirmation.html", found=details, commands=commands)
 
 
 async def payment_review_page(visit: PortalRequestContext) -> Response:
     provider = visit.request.path_params["provider"]
-    review = await visit.api.get(f"{PAYMENTS_PATH}/{provider}/review", page=visit.request.query_params.get("page"))
+    review = await visit.api.read(
+        "/api/commission/v1/payments/{provider}/review", provider=provider, page=visit.request.query_params.get("page")
+    )
     return visit.render_page("payments/review.html", found=review, provider=provider)
 
 

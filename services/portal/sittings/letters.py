@@ -9,7 +9,7 @@ LETTERS_PER_PAGE = 10
 
 async def letters_page(visit: PortalRequestContext) -> Response:
     cursor = visit.request.query_params.get("from")
-    found = await visit.api.get("/api/notification/v1/letters", cursor=cursor, limit=LETTERS_PER_PAGE)
+    found = await visit.api.read("/api/notification/v1/letters", cursor=cursor, limit=LETTERS_PER_PAGE)
     return visit.render_page("sittings/letters.html", letters=found["items"], next=found["next"])
 
 

@@ -1,12 +1,20 @@
 """The page of a commission sitting: a results form for the secretary, a voting form for members, and a record for others."""
 
 import asyncio
-from collections.abc import Mapping
-from typing import Any
+from collections.abc import Mapping, Sequence
+from typing import Final, TypedDict, final
 
 from starlette.responses import Response
 
 from services.portal.api_client import none_if_forbidden_or_not_found
+from services.portal.api_types import (
+    AgendaItemResponse,
+    AvailableCommandResponse,
+    Problem,
+    RefusedItemResponse,
+    SittingResponse,
+    SittingTableResponse,
+)
 from services.portal.cases.examination import add_details_to_conclusions
 from services.portal.command import prepare_command_form
 from services.portal.sittings.table_form import (
@@ -18,7 +26,11 @@ from services.portal.visit import PortalRequestContext
 
 SITTINGS_API_PATH = "/api/commission/v1/sittings"
 SITTINGS_PER_PAGE = 30
-Json = dict[str, Any]
+
+
+@final
+class SittingWithoutTable(TypedDict):
+    sitting: SittingResponse
 
 
 async def commission_sitting_page(visit: PortalRequestContext) -> Response:
@@ -28,13 +40,13 @@ async def commission_sitting_page(visit: PortalRequestContext) -> Response:
 async def sittings_page(visit: PortalRequestContext) -> Response:
     """List the sittings that the user may open, the latest first."""
     cursor = visit.request.query_params.get("from")
-    page = await visit.api.get(SITTINGS_API_PATH, mine="true", cursor=cursor, limit=SITTINGS_PER_PAGE)
+    page = await visit.api.read("/api/commission/v1/sittings", mine="true", cursor=cursor, limit=SITTINGS_PER_PAGE)
     return visit.render_page("sittings/list.html", sittings=page["items"], next=page["next"])
 
 
 def _select_commands_for_page(
-    commands: list[dict[str, Any]], current_item: dict[str, Any] | None
-) -> list[dict[str, Any]]:
+    commands: list[AvailableCommandResponse], current_item: AgendaItemResponse | None
+) -> list[AvailableCommandResponse]:
     """Keep the commands for the whole sitting and for its current item. Closing a ranking has a page of its own."""
     application = current_item["application"] if current_item else None
     return [c for c in commands if c["name"] != "close-ranking" and c["item"] in (None, application)]
@@ -44,13 +56,13 @@ async def render_sitting(
     visit: PortalRequestContext,
     sitting_id: str,
     typed: SittingResultsInput | None = None,
-    problem: Mapping[str, Any] | None = None,
+    problem: Problem | None = None,
     status: int = 200,
 ) -> Response:
     """Render a sitting's page. `typed` is the secretary's input in the results table, and `problem` says why it was rejected."""
-    path = f"{SITTINGS_API_PATH}/{sitting_id}"
     table, commands = await asyncio.gather(
-        _fetch_sitting_with_voting_results(visit, path), visit.api.get(f"{path}/commands")
+        _fetch_sitting_with_voting_results(visit, sitting_id),
+        visit.api.read("/api/commission/v1/sittings/{sitting}/commands", sitting=sitting_id),
     )
     sitting = table["sitting"]
     items = [item for item in sitting["items"] if not item["off"]]
@@ -68,7 +80,7 @@ async def render_sitting(
         "sitting_url": f"/sittings/{sitting_id}",
         "items": items,
         "now": current_item,
-        **await _fetch_item_details(visit, path, sitting, current_item),
+        **await _fetch_item_details(visit, sitting_id, sitting, current_item),
         "commands": [c for c in commands if c is not vote and c not in barred],
         "barred": barred,
         "vote": vote,
@@ -77,31 +89,50 @@ async def render_sitting(
         "table_seal": visit.signer.sign(visit.account_id, {"sitting": sitting_id}),
     }
     errors = {"problem": problem, "row_errors": row_errors, "summary": summarize_form_errors(problem or {}, sitting)}
-    form = await prepare_command_form(visit, vote) if vote else {}
+    form: Mapping[str, object] = await prepare_command_form(visit, vote) if vote else {}
     return visit.render_page("sittings/sitting.html", status, typed=typed, **values, **errors, **form)
 
 
-async def _fetch_sitting_with_voting_results(visit: PortalRequestContext, path: str) -> Json:
+async def _fetch_sitting_with_voting_results(
+    visit: PortalRequestContext, sitting_id: str
+) -> SittingTableResponse | SittingWithoutTable:
     """Fetch the sitting's results table if the user is its secretary. For other users, return only the `sitting` entry."""
     is_secretary = "secretary" in visit.roles
-    table = await none_if_forbidden_or_not_found(visit.api.get(f"{path}/results")) if is_secretary else None
-    return table or {"sitting": await visit.api.get(path)}
+    table = (
+        await none_if_forbidden_or_not_found(
+            visit.api.read("/api/commission/v1/sittings/{sitting}/results", sitting=sitting_id)
+        )
+        if is_secretary
+        else None
+    )
+    return table or {"sitting": await visit.api.read("/api/commission/v1/sittings/{sitting}", sitting=sitting_id)}
 
 
-async def _fetch_item_details(visit: PortalRequestContext, path: str, sitting: Json, current_item: Json | None) -> Json:
+async def _fetch_item_details(
+    visit: PortalRequestContext, sitting_id: str, sitting: SittingResponse, current_item: AgendaItemResponse | None
+) -> dict[str, object]:
     conclusions, refused = await asyncio.gather(
-        _fetch_expert_conclusions(visit, path, current_item), _fetch_refused_agenda_items(visit, path, sitting)
+        _fetch_expert_conclusions(visit, sitting_id, current_item),
+        _fetch_refused_agenda_items(visit, sitting_id, sitting),
     )
     return {"conclusions": conclusions, "refused": {row["application"]: row for row in refused}}
 
 
-async def _fetch_refused_agenda_items(visit: PortalRequestContext, path: str, sitting: Json) -> Any:
+async def _fetch_refused_agenda_items(
+    visit: PortalRequestContext, sitting_id: str, sitting: SittingResponse
+) -> list[RefusedItemResponse]:
     """Fetch the grounds for refusal and the hearings of the applications that the commission refused at this sitting."""
     is_any_refused = any(item["state"] == "refused" for item in sitting["items"])
-    return await visit.api.get(f"{path}/refused-items") if is_any_refused else []
+    return (
+        await visit.api.read("/api/commission/v1/sittings/{sitting}/refused-items", sitting=sitting_id)
+        if is_any_refused
+        else []
+    )
 
 
-async def _fetch_expert_conclusions(visit: PortalRequestContext, path: str, item: Json | None) -> Any:
+async def _fetch_expert_conclusions(
+    visit: PortalRequestContext, sitting_id: str, item: AgendaItemResponse | None
+) -> Sequence[object]:
     """Fetch the experts' conclusions on an item of the agenda.
 
     Return an empty list when the page refreshes itself in the background. Otherwise every refresh would add an entry to
@@ -109,7 +140,8 @@ async def _fetch_expert_conclusions(visit: PortalRequestContext, path: str, item
     """
     if item is None or visit.request.headers.get("sec-fetch-dest") == "empty":
         return []
-    versions = await visit.api.get(f"{path}/items/{item['application']}/conclusions")
+    route: Final = "/api/commission/v1/sittings/{sitting}/items/{application}/conclusions"
+    versions = await visit.api.read(route, sitting=sitting_id, application=item["application"])
     return await add_details_to_conclusions(visit, item["application"], versions)
 
 

@@ -1,16 +1,17 @@
 """Divides a period's cases into the bars of a chart: by week if the period is short, otherwise by month or year."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from datetime import date, timedelta
-from typing import Any, NamedTuple
+from typing import Final, NamedTuple
 
 from babel.dates import format_date
 
+from services.portal.api_types import RegisterReportLine, RegisterReportResponse
 from services.portal.offices.overview.periods import Period
 from shared.calendar.reason import BABEL_LOCALES
 from shared.texts.languages import Language
 
-CASE_OUTCOMES_IN_CHART = ("granted", "refused", "withdrawn", "running")
+CASE_OUTCOMES_IN_CHART: Final = ("granted", "refused", "withdrawn", "running")
 """The case outcomes that make up a stacked bar, from bottom to top."""
 MAX_WEEK_BARS = 14
 MAX_MONTH_BARS = 14
@@ -36,7 +37,7 @@ class Chart(NamedTuple):
     bars: list[Bar]
 
 
-def build_chart(report: Mapping[str, Any], period: Period, today: date, language: Language) -> Chart:
+def build_chart(report: RegisterReportResponse, period: Period, today: date, language: Language) -> Chart:
     """Build the bar chart for a report, which must have at least one case.
 
     Future days and the years before the first case get no bars.
@@ -65,7 +66,7 @@ def _split_period_into_bars(first_day: date, last_day: date, month_count: int) -
         yield (span := Period.around(span.last + timedelta(days=1), month_count))
 
 
-def _build_bar(span: Period, period: Period, lines: Sequence[Mapping[str, Any]], label: str) -> Bar:
+def _build_bar(span: Period, period: Period, lines: Sequence[RegisterReportLine], label: str) -> Bar:
     own_lines = [line for line in lines if span.first <= date.fromisoformat(line["key"]) <= span.last]
     return Bar(
         _clip_to_period(span, period),

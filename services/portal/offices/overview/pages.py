@@ -4,38 +4,45 @@ Every number on the overview links to the register of applications, filtered to 
 """
 
 import asyncio
-from collections.abc import Mapping
+from collections.abc import Awaitable, Mapping
 from datetime import date, datetime
 from decimal import Decimal
 from functools import partial
-from typing import Any
+from typing import TypedDict, TypeVar
 from urllib.parse import urlencode
 
 from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, none_if_forbidden_or_not_found
+from services.portal.api_types import RegisterReportResponse
 from services.portal.formatting import DEFAULT_TIME_ZONE, PageFormatter
 from services.portal.offices.operator.policies import fetch_recently_switched_off_policies
 from services.portal.offices.overview.chart import CASE_OUTCOMES_IN_CHART, build_chart
 from services.portal.offices.overview.periods import Period, list_preset_periods, parse_period
 from services.portal.outages import none_if_service_down
-from services.portal.payments.budgets import BUDGETS_API_PATH
-from services.portal.payments.pages import PAYMENTS_PATH
 from services.portal.regulations.diagrams.load import fetch_public_service_workload
 from services.portal.role_reads import CONFIRMING_ROLES, SITTING_PARTICIPANT_ROLES, fetch_if_role_allows
 from services.portal.visit import PageRoute, PortalRequestContext
 
-CASE_STATISTICS_REPORT_API_PATH = f"{INTAKE_API_PATH}/register/report"
+ResultT = TypeVar("ResultT")
 REPORT_FILTER_NAMES = ("from", "to", "by", "provider")
+
+
+class OwnWork(TypedDict):
+    """`tasks` is None if the work queue is not available."""
+
+    tasks: int | None
+    today: int
+    confirmations: int
 
 
 async def overview_page(visit: PortalRequestContext) -> Response:
     query = visit.request.query_params
     scope = {"provider": query["provider"]} if query.get("provider") else {}
     running, unanswered, payers, own_work, grant_budgets, switched_off = await asyncio.gather(
-        visit.api.get(CASE_STATISTICS_REPORT_API_PATH, **scope, outcome="running"),
-        visit.api.get(f"{INTAKE_API_PATH}/register/counts", **scope, unanswered="true"),
-        _fetch_if_available(visit, PAYMENTS_PATH),
+        visit.api.read("/api/intake/v1/register/report", **scope, outcome="running"),
+        visit.api.read("/api/intake/v1/register/counts", **scope, unanswered="true"),
+        _fetch_if_available(visit.api.read("/api/commission/v1/payments")),
         _count_users_own_tasks(visit),
         _fetch_grant_budgets(visit, scope),
         fetch_recently_switched_off_policies(visit),
@@ -50,8 +57,8 @@ async def overview_page(visit: PortalRequestContext) -> Response:
     by = "ended" if query.get("by") == "ended" else "received"
     budget_holders = [p["provider"] for p in payers or () if p["provider"] == scope.get("provider", p["provider"])]
     received, ended, budgets = await asyncio.gather(
-        visit.api.get(CASE_STATISTICS_REPORT_API_PATH, **scope, **period.filters),
-        visit.api.get(CASE_STATISTICS_REPORT_API_PATH, **scope, **period.filters, by="ended"),
+        visit.api.read("/api/intake/v1/register/report", **scope, **period.filters),
+        visit.api.read("/api/intake/v1/register/report", **scope, **period.filters, by="ended"),
         asyncio.gather(*(_fetch_budget(visit, provider, today, running) for provider in budget_holders)),
     )
     report = ended if by == "ended" else received
@@ -75,23 +82,27 @@ def _build_filtered_case_list_url(*filters: Mapping[str, str], **more_filters: s
     return "/cases?" + urlencode({name: value for part in (*filters, more_filters) for name, value in part.items()})
 
 
-async def _fetch_if_available(visit: PortalRequestContext, path: str, **params: Any) -> Any:
+async def _fetch_if_available(read: Awaitable[ResultT]) -> ResultT | None:
     """Fetch optional data for the overview. Return None if the user may not see it or its service is down."""
-    return await none_if_service_down(none_if_forbidden_or_not_found(visit.api.get(path, **params)))
+    return await none_if_service_down(none_if_forbidden_or_not_found(read))
 
 
-async def _count_users_own_tasks(visit: PortalRequestContext) -> dict[str, Any] | None:
+async def _count_users_own_tasks(visit: PortalRequestContext) -> OwnWork | None:
     """Count the user's open tasks, tasks due today and requests to confirm. Return None if the user has no work queue."""
     if not visit.has_work_queue:
         return None
     queue, waiting, requests = await asyncio.gather(
-        _fetch_if_available(visit, "/api/notification/v1/work", limit=1),
-        none_if_service_down(fetch_if_role_allows(visit, SITTING_PARTICIPANT_ROLES, "/api/commission/v1/waiting")),
-        none_if_service_down(fetch_if_role_allows(visit, CONFIRMING_ROLES, f"{INTAKE_API_PATH}/counter-requests")),
+        _fetch_if_available(visit.api.read("/api/notification/v1/work", limit=1)),
+        none_if_service_down(
+            fetch_if_role_allows(visit, SITTING_PARTICIPANT_ROLES, visit.api.read("/api/commission/v1/waiting"))
+        ),
+        none_if_service_down(
+            fetch_if_role_allows(visit, CONFIRMING_ROLES, visit.api.read("/api/intake/v1/counter-requests"))
+        ),
     )
-    at_sittings = [task for task in (waiting or {"items": []})["items"] if task["sitting"]]
+    at_sittings = [task for task in (waiting["items"] if waiting else ()) if task["sitting"]]
     formatter = PageFormatter(visit.language, visit.api.now, {})
-    urgencies = [formatter.get_deadline_urgency(formatter.earliest_deadline(task)) for task in at_sittings]
+    urgencies = [formatter.get_deadline_urgency(task["due"]) for task in at_sittings]
     return {
         "tasks": queue["counts"]["all"] + len(at_sittings) if queue else None,
         "today": queue["counts"]["today"] + urgencies.count("soon") if queue else 0,
@@ -100,49 +111,53 @@ async def _count_users_own_tasks(visit: PortalRequestContext) -> dict[str, Any] 
 
 
 async def _fetch_budget(
-    visit: PortalRequestContext, provider: str, today: date, running: Mapping[str, Any]
-) -> dict[str, Any] | None:
+    visit: PortalRequestContext, provider: str, today: date, running: RegisterReportResponse
+) -> dict[str, object] | None:
     """Fetch a provider's budget for this year.
 
     If no budget is set, return an entry without amounts if the user may set one, and None otherwise.
     """
-    path, year = f"{PAYMENTS_PATH}/{provider}", str(today.year)
-    if (payments := await _fetch_if_available(visit, path)) is None:
+    read, year = visit.api.read, str(today.year)
+    if (
+        payments := await _fetch_if_available(read("/api/commission/v1/payments/{provider}", provider=provider))
+    ) is None:
         return None
-    entry = {"provider": provider, "title": payments["title"], "year": year, "amounts": None}
+    entry: dict[str, object] = {"provider": provider, "title": payments["title"], "year": year, "amounts": None}
     if amounts := payments["budgets"].get(year):
         proposed = next((line["proposed"] for line in running["by_provider"] if line["key"] == provider), None) or "0"
         after_decisions = Decimal(amounts["left"]) - Decimal(proposed)
-        return entry | {"amounts": amounts | {"proposed": proposed, "after_decisions": str(after_decisions)}}
-    commands = await _fetch_if_available(visit, f"{path}/commands") or []
+        return entry | {"amounts": {**amounts, "proposed": proposed, "after_decisions": str(after_decisions)}}
+    commands = (
+        await _fetch_if_available(read("/api/commission/v1/payments/{provider}/commands", provider=provider)) or []
+    )
     return entry if any(c["name"] == "set-budget" and c["item"] == year for c in commands) else None
 
 
-async def _fetch_grant_budgets(visit: PortalRequestContext, scope: Mapping[str, str]) -> list[dict[str, Any]]:
+async def _fetch_grant_budgets(visit: PortalRequestContext, scope: Mapping[str, str]) -> list[dict[str, object]]:
     """Fetch this year's budgets of the service providers whose commissions award money grants.
 
     A provider that has set no budget is included only if the user is its head.
     """
-    entries = []
-    for holder in await _fetch_if_available(visit, BUDGETS_API_PATH) or ():
+    entries: list[dict[str, object]] = []
+    for holder in await _fetch_if_available(visit.api.read("/api/commission/v1/budgets")) or ():
         this_year, provider = holder["years"][0], holder["provider"]
         amounts = this_year["amounts"]
         is_wanted = amounts or ("head" in visit.roles and provider in visit.provider_codes)
         if is_wanted and not holder["is_required"] and provider == scope.get("provider", provider):
-            amounts = amounts and amounts | {"proposed": amounts["earmarked"], "after_decisions": amounts["available"]}
-            entries.append({**holder, "year": str(this_year["year"]), "amounts": amounts, "is_for_grants": True})
+            shown = amounts and {**amounts, "proposed": amounts["earmarked"], "after_decisions": amounts["available"]}
+            entries.append({**holder, "year": str(this_year["year"]), "amounts": shown, "is_for_grants": True})
     return entries
 
 
 async def download_report(visit: PortalRequestContext) -> Response:
     query = visit.request.query_params
     filters = {name: query[name] for name in REPORT_FILTER_NAMES if query.get(name)}
-    return await visit.proxy_file_download(f"{CASE_STATISTICS_REPORT_API_PATH}/export", params=filters)
+    return await visit.proxy_file_download(f"{INTAKE_API_PATH}/register/report/export", params=filters)
 
 
 async def statistics_page(visit: PortalRequestContext) -> Response:
     query = visit.request.query_params
-    found = await visit.api.get(f"{INTAKE_API_PATH}/statistics", provider=query.get("provider"), year=query.get("year"))
+    found = await visit.api.read("/api/intake/v1/statistics", provider=query.get("provider"), year=query.get("year"))
     return visit.render_page("offices/overview/statistics.html", found=found)
 
 

@@ -4,7 +4,6 @@ import asyncio
 
 from starlette.responses import Response
 
-from services.portal.api_client import INTAKE_API_PATH
 from services.portal.offices.register.filters import describe_filters, is_period_valid
 from services.portal.visit import PortalRequestContext
 
@@ -19,14 +18,16 @@ ROWS_PER_PAGE = 30
 
 
 async def complaints_page(visit: PortalRequestContext) -> Response:
-    query, register = visit.request.query_params, f"{INTAKE_API_PATH}/register"
+    query = visit.request.query_params
     shared = {name: query[name] for name in FILTER_NAMES_SHARED_WITH_CASE_LIST if query.get(name)}
     if not is_period_valid(shared):
         return visit.render_page("problem.html", 422, problem=visit.build_portal_error("register-wrong-period"))
     chosen = {name: query[name] for name in ("state", "late") if query.get(name)}
     found, choices = await asyncio.gather(
-        visit.api.get(f"{register}/complaints", **shared, **chosen, cursor=query.get("cursor"), limit=ROWS_PER_PAGE),
-        visit.api.get(f"{register}/choices"),
+        visit.api.read(
+            "/api/intake/v1/register/complaints", **shared, **chosen, cursor=query.get("cursor"), limit=ROWS_PER_PAGE
+        ),
+        visit.api.read("/api/intake/v1/register/choices"),
     )
     return visit.render_page(
         "offices/register/complaints.html",

@@ -5,11 +5,12 @@ The filters have the same names as in the API, so that a number in a report can 
 
 from collections.abc import Mapping
 from datetime import date
-from typing import Any, NamedTuple
+from typing import Final, NamedTuple
 
+from services.portal.api_types import RegisterChoices
 from services.portal.formatting import PageFormatter
 
-DROP_DOWN_FILTER_NAMES = ("provider", "procedure", "unit", "step", "executor")
+DROP_DOWN_FILTER_NAMES: Final = ("provider", "procedure", "unit", "step", "executor")
 TAB_FILTER_NAMES = ("outcome", "late", "unanswered", "hearing")
 FILTER_NAMES = ("from", "to", "by", *DROP_DOWN_FILTER_NAMES, *TAB_FILTER_NAMES, "channel", "anew", "revoked", "sort")
 FILTER_BY_TAB: Mapping[str, Mapping[str, str]] = {
@@ -66,7 +67,7 @@ def find_current_tab(filters: Mapping[str, str]) -> str | None:
 
 
 def describe_filters(
-    say: PageFormatter, filters: Mapping[str, str], choices: Mapping[str, Any], *, with_tabs: bool
+    say: PageFormatter, filters: Mapping[str, str], choices: RegisterChoices, *, with_tabs: bool
 ) -> list[AppliedFilter]:
     """Return a translated description of each filter that is applied to the list of cases."""
     applied = []

@@ -3,11 +3,11 @@
 import asyncio
 from collections.abc import Mapping
 from decimal import Decimal
-from typing import Any
 
 from starlette.responses import Response
 
-from services.portal.api_client import INTAKE_API_PATH, ApiError
+from services.portal.api_client import INTAKE_API_PATH
+from services.portal.api_types import RegisterCounts, RegisterPage, RegisterRow
 from services.portal.offices.register.complaints import complaints_page
 from services.portal.offices.register.filters import (
     FILTER_BY_TAB,
@@ -18,9 +18,9 @@ from services.portal.offices.register.filters import (
     read_filters,
     read_first_position,
 )
+from services.portal.offices.register.search import RefusedSearch, RegisterFilters, build_search, empty_page_if_refused
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 
-CASE_REGISTER_API_PATH = f"{INTAKE_API_PATH}/register"
 ROWS_PER_PAGE = 30
 ROWS_PER_PRINT_REQUEST = 200
 MAX_PRINTED_ROWS = 5_000
@@ -44,11 +44,9 @@ async def register_page(visit: PortalRequestContext) -> Response:
     has_valid_period = is_period_valid(asked)
     filters = asked if has_valid_period else {name: asked[name] for name in asked.keys() - {"from", "to"}}
     found, counts, choices = await asyncio.gather(
-        fetch_page_of_registered_cases(
-            visit, search_text, {**filters, "cursor": query.get("cursor"), "limit": ROWS_PER_PAGE}
-        ),
+        _fetch_page(visit, search_text, {**filters, "cursor": query.get("cursor"), "limit": ROWS_PER_PAGE}),
         _fetch_counts_per_tab(visit, search_text, filters),
-        visit.api.get(f"{CASE_REGISTER_API_PATH}/choices"),
+        visit.api.read("/api/intake/v1/register/choices"),
     )
     if search_text and found["total"] == 1 and set(query) == {"search"}:
         return visit.redirect(f"/cases/{found['items'][0]['id']}")
@@ -75,16 +73,14 @@ async def printed_register_page(visit: PortalRequestContext) -> Response:
     if not is_period_valid(filters):
         return visit.render_page("problem.html", 422, problem=visit.build_portal_error("register-wrong-period"))
     page, choices = await asyncio.gather(
-        fetch_page_of_registered_cases(visit, search_text, {**filters, "limit": 1}),
-        visit.api.get(f"{CASE_REGISTER_API_PATH}/choices"),
+        _fetch_page(visit, search_text, {**filters, "limit": 1}),
+        visit.api.read("/api/intake/v1/register/choices"),
     )
     if page["total"] > MAX_PRINTED_ROWS:
         return visit.render_page("problem.html", 422, problem=visit.build_portal_error("register-too-long"))
-    rows = page["items"]
+    rows: list[RegisterRow] = [*page["items"]]
     while cursor := page["next"]:
-        page = await fetch_page_of_registered_cases(
-            visit, search_text, {**filters, "cursor": cursor, "limit": ROWS_PER_PRINT_REQUEST}
-        )
+        page = await _fetch_page(visit, search_text, {**filters, "cursor": cursor, "limit": ROWS_PER_PRINT_REQUEST})
         rows += page["items"]
     return await asyncio.to_thread(  # Thousands of rows take long enough to hold up other requests.
         visit.render_page,
@@ -99,7 +95,7 @@ async def printed_register_page(visit: PortalRequestContext) -> Response:
 
 async def download_register(visit: PortalRequestContext) -> Response:
     return await visit.proxy_file_download(
-        f"{CASE_REGISTER_API_PATH}/export", params=read_filters(visit.request.query_params)
+        f"{INTAKE_API_PATH}/register/export", params=read_filters(visit.request.query_params)
     )
 
 
@@ -107,28 +103,23 @@ def read_search_text(visit: PortalRequestContext) -> str:
     return visit.read_encrypted_cookie(SEARCH_TEXT_COOKIE) if "search" in visit.request.query_params else ""
 
 
-async def fetch_page_of_registered_cases(
-    visit: PortalRequestContext, search_text: str, filters: Mapping[str, Any], api_path: str = CASE_REGISTER_API_PATH
-) -> dict[str, Any]:
-    """Fetch one page of a register. If the search text is invalid, return an empty page with the problem."""
-    params = {name: value for name, value in filters.items() if value}
+async def _fetch_page(
+    visit: PortalRequestContext, search_text: str, filters: RegisterFilters
+) -> RegisterPage | RefusedSearch:
     if not search_text:
-        return dict(await visit.api.get(api_path, **params))
-    try:
-        response = await visit.api.send_request("POST", f"{api_path}/searches", json={"sought": search_text, **params})
-    except ApiError as problem:
-        if problem.status != 422:
-            raise
-        return {"items": [], "next": None, "total": 0, "problem": visit.describe_error(problem)}
-    return dict(response.json())
+        return await visit.api.read("/api/intake/v1/register", **filters)
+    search = visit.api.post("/api/intake/v1/register/searches", json=build_search(search_text, filters))
+    return await empty_page_if_refused(visit, search)
 
 
-async def _fetch_counts_per_tab(visit: PortalRequestContext, search_text: str, filters: Mapping[str, str]) -> Any:
+async def _fetch_counts_per_tab(
+    visit: PortalRequestContext, search_text: str, filters: Mapping[str, str]
+) -> RegisterCounts | None:
     """Fetch the number of cases on each tab. Return None during a search, because its results have no tabs."""
     if search_text:
         return None
     shared_filters = {name: value for name, value in filters.items() if name not in (*TAB_FILTER_NAMES, "sort")}
-    return await visit.api.get(f"{CASE_REGISTER_API_PATH}/counts", **shared_filters)
+    return await visit.api.read("/api/intake/v1/register/counts", **shared_filters)
 
 
 async def handle_search(visit: PortalRequestContext) -> Response:
@@ -142,7 +133,7 @@ async def handle_search(visit: PortalRequestContext) -> Response:
 
 async def _open_application_by_number(visit: PortalRequestContext, number: str) -> Response:
     """Redirect to the application with this number, as printed on a receipt."""
-    matches = (await visit.api.get(f"{INTAKE_API_PATH}/applications", number=number or "-"))["items"]
+    matches = (await visit.api.read("/api/intake/v1/applications", number=number or "-"))["items"]
     if not matches:
         return visit.render_page("problem.html", 404, problem=visit.build_portal_error("no-such-case"))
     return visit.redirect(f"/cases/{matches[0]['id']}")

@@ -4,9 +4,8 @@ Each action is labelled with its number of waiting cases and its median duration
 """
 
 from collections.abc import Iterator, Mapping, Sequence
-from typing import Any
 
-from services.portal.api_client import INTAKE_API_PATH
+from services.portal.api_types import ActionReportLine, RegisterReportResponse
 from services.portal.formatting import PageFormatter
 from services.portal.regulations.diagrams.editions import fetch_diagrams
 from services.portal.regulations.diagrams.figure import render_published_diagram_html
@@ -19,9 +18,16 @@ MIN_WAITING_CASES_FOR_BOTTLENECK = 2
 MAX_CASES_FOR_MEDIANS = 500
 
 
+class WorkloadLine(ActionReportLine):
+    """`median` is the median duration as text."""
+
+    median: str
+    is_bottleneck: bool
+
+
 async def fetch_public_service_workload(
-    visit: PortalRequestContext, scope: Mapping[str, str], reports: Sequence[Mapping[str, Any]]
-) -> dict[str, Any] | None:
+    visit: PortalRequestContext, scope: Mapping[str, str], reports: Sequence[RegisterReportResponse]
+) -> dict[str, object] | None:
     """Return one public service's workload: its report of waiting cases per action, and the diagram that shows them.
 
     The service is the one chosen in the query string, or else the first in `reports`. Return None if no report has a
@@ -32,22 +38,32 @@ async def fetch_public_service_workload(
         return None
     chosen = visit.request.query_params.get("procedure", "")
     procedure = chosen if chosen in services else next(iter(services))
-    report = await visit.api.get(
-        f"{INTAKE_API_PATH}/register/report/actions/{procedure}", **scope, sample=MAX_CASES_FOR_MEDIANS
+    act, _, name = procedure.partition("/")
+    report = await visit.api.read(
+        "/api/intake/v1/register/report/actions/{act}/{procedure}",
+        act=act,
+        procedure=name,
+        **scope,
+        sample=MAX_CASES_FOR_MEDIANS,
     )
     say, bottleneck = visit.build_formatter(), find_bottleneck(report["actions"])
-    for line in report["actions"]:
-        line["median"] = format_working_duration(say, line["median_minutes"], report["working_day_minutes"])
-        line["is_bottleneck"] = line is bottleneck
+    actions: list[WorkloadLine] = [
+        {
+            **line,
+            "median": format_working_duration(say, line["median_minutes"], report["working_day_minutes"]),
+            "is_bottleneck": line is bottleneck,
+        }
+        for line in report["actions"]
+    ]
     figure = None
     if diagrams := await fetch_diagrams(visit, procedure, report["edition"]):
-        marks = _build_workload_highlights(say, diagrams[0], report["actions"])
+        marks = _build_workload_highlights(say, diagrams[0], actions)
         picture = Picture(procedure=procedure, edition=report["edition"], language=visit.language, marks=marks)
         figure = await render_published_diagram_html(visit, diagrams[0], picture)
-    return {**report, "services": services, "figure": figure}
+    return {**report, "actions": actions, "services": services, "figure": figure}
 
 
-def find_bottleneck(actions: Sequence[Mapping[str, Any]]) -> Mapping[str, Any] | None:
+def find_bottleneck(actions: Sequence[ActionReportLine]) -> ActionReportLine | None:
     """Return the action of a procedure at which the most cases are waiting.
 
     Among equal actions, return the slowest. Return None if every action has fewer than two waiting cases.
@@ -69,7 +85,7 @@ def format_working_duration(say: PageFormatter, minutes: float | None, working_d
 
 
 def _build_workload_highlights(
-    say: PageFormatter, diagram: Diagram, actions: Sequence[Mapping[str, Any]]
+    say: PageFormatter, diagram: Diagram, actions: Sequence[WorkloadLine]
 ) -> dict[str, Mark]:
     """Return notes with each action's waiting cases and median duration, placed on the action's first box in the diagram."""
     first_boxes = {node.action: node.code for node in reversed(diagram.nodes)}
@@ -81,7 +97,7 @@ def _build_workload_highlights(
     }
 
 
-def _iter_workload_notes(say: PageFormatter, line: Mapping[str, Any]) -> Iterator[str]:
+def _iter_workload_notes(say: PageFormatter, line: WorkloadLine) -> Iterator[str]:
     yield say.translate("diagram-waiting", line["waiting"]) if line["waiting"] else say.translate("diagram-no-queue")
     if line["overdue"]:
         yield say.translate("diagram-overdue", line["overdue"])
