@@ -3,43 +3,33 @@
 Each event is placed under the most recent event that caused it or that it depends on.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
+from typing import TYPE_CHECKING, TypeAlias, TypeVar
 
-from services.portal.api_types import WebOperationsFactShown
-
-
-class TracedEvent(WebOperationsFactShown):
-    """An event with what the trace page found out about its delivery.
-
-    - `held`: its failed or deferred deliveries.
-    - `missing`: the services that read it and do not have it.
-    - `late`: it should have reached them by now.
-    """
-
-    service: str
-    trace: str | None
-    held: Sequence[Mapping[str, object]]
-    missing: list[str]
-    late: bool
+if TYPE_CHECKING:  # The command line imports this module, and should not wait for all the types.
+    from services.portal.api_types import WebOperationsFactShown
 
 
-EventsByParentEventId = dict[str | None, list[TracedEvent]]
+EventJson: TypeAlias = "WebOperationsFactShown"
+"""An event as the services' operations API returns it."""
+EventT = TypeVar("EventT", bound=EventJson)
+EventsByParentEventId = dict[str | None, list[EventJson]]
 """Events by the id of their parent. Events without a known cause are under None."""
 
 
-def group_events_by_cause(events: Mapping[str, TracedEvent]) -> EventsByParentEventId:
+def group_events_by_cause(events: Mapping[str, EventT]) -> dict[str | None, list[EventT]]:
     """Group events by the id of the event that caused them.
 
     `events` is keyed by event id. Each group is in the order of recording.
     """
     order = {id: at for at, id in enumerate(sorted(events, key=lambda i: (events[i]["recorded_at"], i)))}
-    children: EventsByParentEventId = {}
+    children: dict[str | None, list[EventT]] = {}
     for id in order:
         children.setdefault(_find_parent_event_id(events[id], order), []).append(events[id])
     return children
 
 
-def _find_parent_event_id(event: TracedEvent, order: Mapping[str, int]) -> str | None:
+def _find_parent_event_id(event: EventJson, order: Mapping[str, int]) -> str | None:
     """Return the id of this event's parent in the tree of causes, or None.
 
     The parent is the most recent of the event's recorded cause and the earlier events that it depends on. The recorded
@@ -51,7 +41,7 @@ def _find_parent_event_id(event: TracedEvent, order: Mapping[str, int]) -> str |
     return max(earlier, key=lambda g: order[g]) if earlier else None
 
 
-def extract_trace_id(event: WebOperationsFactShown) -> str | None:
+def extract_trace_id(event: EventJson) -> str | None:
     """Return the trace id from the event's W3C traceparent, if it has one."""
     traceparent = event["meta"].get("traceparent")
     return traceparent.split("-")[1] if traceparent else None

@@ -4,7 +4,7 @@ delivery.
 
 import asyncio
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime, timedelta
 from typing import NamedTuple
 
@@ -12,12 +12,7 @@ from starlette.responses import Response
 
 from services.portal.api_client import ALL_SERVICES, ApiError
 from services.portal.api_types import HeldBackEventResponse, WebOperationsFactShown
-from services.portal.offices.operator.causes import (
-    EventsByParentEventId,
-    TracedEvent,
-    extract_trace_id,
-    group_events_by_cause,
-)
+from services.portal.offices.operator.causes import EventJson, extract_trace_id, group_events_by_cause
 from services.portal.outages import none_if_service_down
 from services.portal.visit import PortalRequestContext
 
@@ -29,10 +24,25 @@ EVENT_DELIVERY_GRACE_PERIOD = timedelta(seconds=5)
 """An event younger than this may not have reached every service yet."""
 
 
+class TracedEvent(WebOperationsFactShown):
+    """An event with what the trace page found out about its delivery.
+
+    - `held`: its failed or deferred deliveries.
+    - `missing`: the services that read it and do not have it.
+    - `late`: it should have reached them by now.
+    """
+
+    service: str
+    trace: str | None
+    held: Sequence[Mapping[str, object]]
+    missing: list[str]
+    late: bool
+
+
 class ServiceTrace(NamedTuple):
     """One service's events about a subject, and those that it holds back."""
 
-    stored: list[WebOperationsFactShown]
+    stored: list[EventJson]
     held: list[HeldBackEventResponse]
 
 
@@ -98,7 +108,7 @@ async def _fetch_trace(visit: PortalRequestContext, service: str, subject: str) 
     return ServiceTrace(stored, [item for item in parked if item["subject"] == subject])
 
 
-def _trace_event(event: WebOperationsFactShown, by_service: Mapping[str, ServiceTrace]) -> TracedEvent:
+def _trace_event(event: EventJson, by_service: Mapping[str, ServiceTrace]) -> TracedEvent:
     holders = {service for service, trace in by_service.items() if any(e["id"] == event["id"] for e in trace.stored)}
     return {
         **event,
@@ -116,7 +126,7 @@ def _trace_event(event: WebOperationsFactShown, by_service: Mapping[str, Service
 
 
 def build_causal_chain(
-    event: TracedEvent, children: EventsByParentEventId, cause: TracedEvent | None = None
+    event: TracedEvent, children: Mapping[str | None, list[TracedEvent]], cause: TracedEvent | None = None
 ) -> list[Mapping[str, object]]:
     """Return a list of this event and the longest chain of events that it caused.
 
