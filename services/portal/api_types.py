@@ -4,9 +4,11 @@
 # ruff: noqa: E501
 
 from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING, Any, Literal, TypedDict, Unpack, final, overload
+from typing import TYPE_CHECKING, Any, Literal, TypeAlias, TypedDict, Unpack, final, overload
 from uuid import UUID
 
+OpenJson: TypeAlias = Any
+"""JSON that the API leaves open. With a bare `Any` in one answer, mypy would lose the types of all that are gathered with it."""
 PathValue = str | int | UUID
 QueryValue = str | int | UUID | Sequence[str] | None
 
@@ -744,7 +746,7 @@ class AvailableCommandResponse(TypedDict):
     method: Literal["POST", "PUT", "PATCH", "DELETE"]
     href: str
     media_type: Literal["application/json", "multipart/form-data"]
-    form: dict[str, Any]
+    form: dict[str, OpenJson]
     zone: str | None
     item: str | None
     step: WebAvailableCommandsStepShown | None
@@ -1737,7 +1739,7 @@ class WatchedGrantResponse(TypedDict):
     application: str
     number: str
     agency: str
-    events: list[dict[str, Any]]
+    events: list[dict[str, OpenJson]]
 
 
 @final
@@ -2650,7 +2652,7 @@ class PublicServiceProvider(TypedDict):
 class ApplicationFormDefinition(TypedDict):
     paragraph: str | None
     assumed: bool
-    project: dict[str, Any]
+    project: dict[str, OpenJson]
     standard_annexes: dict[str, list[int]]
 
 
@@ -3213,7 +3215,7 @@ class ProcedureValuesResponse(TypedDict):
     since: str
     for_list: bool
     mci: str | None
-    values: dict[str, Any]
+    values: dict[str, OpenJson]
     lines: dict[str, ValueLineResponse]
     uncompared: dict[str, str]
 
@@ -3592,8 +3594,8 @@ class WebOperationsFactShown(TypedDict):
     recorded_at: str
     by: str | None
     origin: str | None
-    data: Any
-    meta: Any
+    data: OpenJson
+    meta: OpenJson
     withheld: bool
 
 
@@ -4007,7 +4009,7 @@ class OrganisationHistoryEntry(TypedDict):
     by: str | None
     role: str
     recorded_at: str
-    said: dict[str, Any]
+    said: dict[str, OpenJson]
     title: str
     told: list[str]
 

@@ -128,7 +128,6 @@ async def _render_work_queue(visit: PortalRequestContext) -> Response:
     rows: list[WorkQueueRow] = [*tasks, *([] if cursor else at_sittings[part])]
     return visit.render_page(
         "work.html",
-        200,
         part=part,
         counts={
             tab: (queue["counts"][name] if queue else 0) + len(at_sittings[tab])

@@ -235,7 +235,7 @@ class PortalRequestContext:
     def build_formatter(self) -> formatting.PageFormatter:
         return formatting.PageFormatter(self.language, self.api.now, WORDS_BY_LANGUAGE[self.language])
 
-    def render_page(self, template: str, status: int = 200, **values: object) -> HTMLResponse:
+    def render_page(self, template: str, status: int = 200, /, **values: object) -> HTMLResponse:
         formatter = self.build_formatter()
         path = self.request.url.path
         texts = {

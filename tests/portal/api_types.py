@@ -29,9 +29,11 @@ HEADER = '''"""The types of the API's answers that the portal reads. Generated b
 # ruff: noqa: E501
 
 from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING, Any, Literal, TypedDict, Unpack, final, overload
+from typing import TYPE_CHECKING, Any, Literal, TypeAlias, TypedDict, Unpack, final, overload
 from uuid import UUID
 
+OpenJson: TypeAlias = Any
+"""JSON that the API leaves open. With a bare `Any` in one answer, mypy would lose the types of all that are gathered with it."""
 PathValue = str | int | UUID
 QueryValue = str | int | UUID | Sequence[str] | None
 
@@ -122,7 +124,7 @@ class TypeWriter:
         if schema.get("type") == "object":
             values = schema.get("additionalProperties") or next(iter(schema.get("patternProperties", {}).values()), {})
             return f"dict[str, {self.annotate(values if isinstance(values, dict) else {})}]"
-        return TYPE_BY_JSON_TYPE.get(schema.get("type"), "Any")
+        return TYPE_BY_JSON_TYPE.get(schema.get("type"), "OpenJson")
 
     def _refer_to(self, key: str) -> str:
         schema, name = self.definitions[key], self._choose_class_name(key)

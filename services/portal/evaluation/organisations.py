@@ -42,7 +42,6 @@ async def organisations_page(visit: PortalRequestContext) -> Response:
     )
     return visit.render_page(
         "evaluation/organisations.html",
-        200,
         found=details,
         listed=page,
         asked=required,

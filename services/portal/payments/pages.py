@@ -38,7 +38,6 @@ async def payments_page(visit: PortalRequestContext) -> Response:
     is_outdated = "Reglament-Behind" in response.headers
     page = visit.render_page(
         "payments/payments.html",
-        200,
         **await _fetch_contracts(visit, provider, overview),
         found=overview,
         is_outdated=is_outdated,

@@ -42,7 +42,6 @@ async def system_status_page(visit: PortalRequestContext) -> Response:
     )
     return visit.render_page(
         "offices/operator/system.html",
-        200,
         services=services,
         standing=sorted((item for s in services for item in s["standing"]), key=lambda item: str(item["since"] or "")),
         backups=backups,
