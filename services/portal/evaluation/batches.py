@@ -4,6 +4,7 @@ As with selected cases, each sheet gets its own commands, so one that fails stop
 as the evaluator saw them, and the API refuses a sheet that has changed since.
 """
 
+import asyncio
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 from uuid import uuid4
@@ -21,7 +22,7 @@ from shared.texts.commands import load_command_texts
 STATE_BODIES_PER_BATCH = 50
 SIGNED_BATCH_INPUT_NAME = "sheets"
 CHANGED_SHEET_ERROR_CODES = ("stale", "figures-changed")
-SubmittedForm = Mapping[str, Sequence[str]]
+SubmittedTexts = Mapping[str, Sequence[str]]
 
 
 class Batch(BaseModel):
@@ -51,7 +52,7 @@ async def batch_page(visit: PortalRequestContext) -> Response:
     if visit.request.method == "POST":
         async with visit.request.form() as form:
             return await _run_batch(visit, {field: [str(value) for value in form.getlist(field)] for field in form})
-    board, parts = await fetch_board(visit), await fetch_evaluation_sheet_titles(visit)
+    board, parts = await asyncio.gather(fetch_board(visit), fetch_evaluation_sheet_titles(visit))
     if "evaluator" not in visit.roles:
         return visit.redirect("/evaluations")
     waiting = (b.keep_sheets(lambda s: s.awaits in STEPS_BY_BATCH[name] and only in (None, s.id)) for b in board.bodies)
@@ -63,23 +64,23 @@ async def batch_page(visit: PortalRequestContext) -> Response:
     return _render_form(visit, batch, {"sheet": ticked}, next_offset)
 
 
-def restore_batch_form(visit: PortalRequestContext, submitted: SubmittedForm) -> Response:
+def restore_batch_form(visit: PortalRequestContext, submitted: SubmittedTexts) -> Response:
     """Show the form again as it was sent, after a new login."""
     return _render_form(visit, _read_batch(visit, submitted), submitted)
 
 
-def _read_batch(visit: PortalRequestContext, submitted: SubmittedForm) -> Batch:
+def _read_batch(visit: PortalRequestContext, submitted: SubmittedTexts) -> Batch:
     return Batch.model_validate(visit.signer.verify(visit.account_id, _get_value(submitted, SIGNED_BATCH_INPUT_NAME)))
 
 
-def _get_value(submitted: SubmittedForm, name: str) -> str:
+def _get_value(submitted: SubmittedTexts, name: str) -> str:
     return next(iter(submitted.get(name, ())), "").strip()
 
 
 def _render_form(
     visit: PortalRequestContext,
     batch: Batch,
-    typed: SubmittedForm,
+    typed: SubmittedTexts,
     next_offset: str | None = None,
     status: int = 200,
     failed: Sequence[tuple[ChosenSheet, str]] = (),
@@ -98,7 +99,7 @@ def _render_form(
     )
 
 
-def _list_chosen_sheets(batch: Batch, submitted: SubmittedForm) -> Iterator[ChosenSheet]:
+def _list_chosen_sheets(batch: Batch, submitted: SubmittedTexts) -> Iterator[ChosenSheet]:
     """A delivery is chosen by entering its day for a body, and every other command by ticking a sheet."""
     ticked = set(submitted.get("sheet", ()))
     computing = ("closing", "computation", *(["sending"] if "and-send" in submitted else ()))
@@ -115,7 +116,7 @@ def _list_chosen_sheets(batch: Batch, submitted: SubmittedForm) -> Iterator[Chos
                 yield ChosenSheet(body, part, sheet, commands[batch.name])
 
 
-async def _run_batch(visit: PortalRequestContext, submitted: SubmittedForm) -> Response:
+async def _run_batch(visit: PortalRequestContext, submitted: SubmittedTexts) -> Response:
     """Sending the same form again repeats only the commands that failed."""
     if visit.api.token is None:
         return await session.render_login(visit, 401, to="/evaluations", kept=submitted)
@@ -144,7 +145,7 @@ async def _run_batch(visit: PortalRequestContext, submitted: SubmittedForm) -> R
 
 
 def _render_form_of_refused_days(
-    visit: PortalRequestContext, batch: Batch, submitted: SubmittedForm, failed: Sequence[tuple[ChosenSheet, str]]
+    visit: PortalRequestContext, batch: Batch, submitted: SubmittedTexts, failed: Sequence[tuple[ChosenSheet, str]]
 ) -> Response:
     refused = {one.sheet.id for one, _ in failed}
     bodies = (body.keep_sheets(lambda sheet: sheet.id in refused) for body in batch.bodies)
@@ -180,5 +181,8 @@ def _describe_failure(visit: PortalRequestContext, error: ApiError) -> str:
     if error.details.get("code") in CHANGED_SHEET_ERROR_CODES or error.is_idempotency_key_reused:
         return visit.translate("sheet-changed")
     problem = visit.describe_error(error)
-    causes = [field["what"] for field in problem.get("errors") or ()] or [problem["title"], problem.get("detail")]
+    causes: Sequence[str | None] = [field["what"] for field in problem.get("errors") or ()] or [
+        problem["title"],
+        problem.get("detail"),
+    ]
     return " ".join(f"{cause.rstrip('.')}." for cause in causes if cause)

@@ -4,21 +4,26 @@ Each event is placed under the most recent event that caused it or that it depen
 """
 
 from collections.abc import Mapping
-from typing import Any
+from typing import TYPE_CHECKING, TypeAlias, TypeVar
 
-EventJson = dict[str, Any]
+if TYPE_CHECKING:  # The command line imports this module, and should not wait for all the types.
+    from services.portal.api_types import WebOperationsFactShown
+
+
+EventJson: TypeAlias = "WebOperationsFactShown"
 """An event as the services' operations API returns it."""
+EventT = TypeVar("EventT", bound=EventJson)
 EventsByParentEventId = dict[str | None, list[EventJson]]
 """Events by the id of their parent. Events without a known cause are under None."""
 
 
-def group_events_by_cause(events: Mapping[str, EventJson]) -> EventsByParentEventId:
+def group_events_by_cause(events: Mapping[str, EventT]) -> dict[str | None, list[EventT]]:
     """Group events by the id of the event that caused them.
 
     `events` is keyed by event id. Each group is in the order of recording.
     """
     order = {id: at for at, id in enumerate(sorted(events, key=lambda i: (events[i]["recorded_at"], i)))}
-    children: EventsByParentEventId = {}
+    children: dict[str | None, list[EventT]] = {}
     for id in order:
         children.setdefault(_find_parent_event_id(events[id], order), []).append(events[id])
     return children
