@@ -6,7 +6,7 @@ from collections.abc import Awaitable, Callable, Mapping, Sequence
 from contextvars import ContextVar
 from dataclasses import dataclass, field
 from datetime import datetime
-from functools import lru_cache
+from functools import lru_cache, partial
 from typing import TYPE_CHECKING, Any, Generic, TypedDict, TypeVar
 from urllib.parse import quote, urlencode
 
@@ -207,7 +207,8 @@ class ApiClient(TypedRoutes):
         Reads that start together, as in `asyncio.gather`, reach each API in one request.
         """
         try:
-            query = httpx.QueryParams({name: value for name, value in params.items() if value})
+            given = {name: value for name, value in params.items() if value}
+            query = str(httpx.QueryParams(given)) if given else ""
             read = Read(f"{path}?{query}" if query else path, _is_api_request_optional.get())
         except UnicodeEncodeError as error:
             raise ApiError(404, {}) from error
@@ -216,8 +217,11 @@ class ApiClient(TypedRoutes):
         return await self._send_read(read)
 
     async def _send_read(self, read: Read) -> Any:
-        headers = {"Accept": JSON_MEDIA_TYPE, **_build_probe_header(read.is_optional)}
-        return from_json((await self.send_request("GET", read.address, headers)).content)
+        """Build the request directly, because `build_request` takes longer than many an answer."""
+        headers = self._add_user_headers({"Accept": JSON_MEDIA_TYPE, **_build_probe_header(read.is_optional)})
+        extensions = {"timeout": self.http.timeout.as_dict()}
+        build = partial(httpx.Request, "GET", self.base_url + read.address, headers=headers, extensions=extensions)
+        return from_json((await self._send(build)).content)
 
     async def _send_reads(self, api_path: str, reads: Sequence[Read]) -> list[object]:
         if len(reads) == 1:
@@ -251,13 +255,21 @@ class ApiClient(TypedRoutes):
         **request_args: Any,
     ) -> httpx.Response:
         """Send a request. With `stream`, the caller must read and close the body of the response. Raises ApiError."""
-        all_headers = {"Accept-Language": self.language, "User-Agent": self.browser, **(headers or {})}
+        url, all_headers = self.base_url + path, self._add_user_headers(headers or {})
+        return await self._send(
+            partial(self.http.build_request, method, url, headers=all_headers, **request_args), stream
+        )
+
+    def _add_user_headers(self, headers: Mapping[str, str]) -> dict[str, str]:
+        all_headers = {"Accept-Language": self.language, "User-Agent": self.browser, **headers}
         all_headers |= {name.decode(): value.decode() for name, value in build_source_address_headers()}
         if self.token:
             all_headers["Authorization"] = f"Bearer {self.token}"
+        return all_headers
+
+    async def _send(self, build_request: Callable[[], httpx.Request], stream: bool = False) -> httpx.Response:
         try:
-            request = self.http.build_request(method, self.base_url + path, headers=all_headers, **request_args)
-            response = await self.http.send(request, stream=stream)
+            response = await self.http.send(build_request(), stream=stream)
             if response.is_error:
                 await response.aread()
         except httpx.TransportError as error:

@@ -4,6 +4,7 @@ applies.
 
 from collections.abc import Iterable, Mapping, Set
 from datetime import datetime
+from functools import partial
 from uuid import UUID
 
 from pydantic_core import from_json
@@ -15,7 +16,7 @@ from shared.contracts.common import CaseFact
 from shared.contracts.intake import AnyRegistered, EditionPublished
 from shared.contracts.sensitive import SensitiveModel
 from shared.contracts.topics import topic_of
-from shared.kernel.commands.cache import get_cached_or_parse_event
+from shared.kernel.commands.cache import get_cached_or_build, get_cached_or_parse_event
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow, EventStore
 from shared.kernel.store.vault import KeyRing
@@ -55,12 +56,16 @@ def _parse_case_events(rows: Iterable[EventRow], keys: KeyRing | None) -> list[C
 def _build_case_from_events(
     service: str, subject: str, events: list[CaseEvent], editions: Mapping[str, PublishedEdition]
 ) -> Case:
+    """A case's progress depends only on its events, so requests and the services of one process calculate it once."""
     registered = next((e.body for e in events if isinstance(e.body, AnyRegistered)), None)
     if registered is None:
         raise EventDependencyMissing(subject)
     if registered.edition not in editions:
         raise EventDependencyMissing(registered.edition)
-    return Case(service, subject, events, registered, editions[registered.edition])
+    build = partial(Case, service, subject, events, registered, editions[registered.edition])
+    case = get_cached_or_build(f"built case {subject}", {e.id: e.body for e in events}, build).copy()
+    case.service, case.events = service, {e.id: case.events[e.id] for e in events}
+    return case
 
 
 def _blank_sensitive_fields_if_erased(case: Case) -> Case:

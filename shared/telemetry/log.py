@@ -18,6 +18,7 @@ from shared.telemetry.tracing import current_traceparent
 REPEATED_KAFKA_LINE_INTERVAL_SECONDS = 10.0
 
 _LOGGER = logging.getLogger("reglament")
+_JSON_ENCODER = json.JSONEncoder(default=str)
 
 
 class RepeatedKafkaLogLineFilter(logging.Filter):
@@ -58,7 +59,7 @@ class JsonLinesFormatter(logging.Formatter):
             **getattr(record, "fields", {}),
             **(describe_failure(record.exc_info[1]) if record.exc_info and record.exc_info[1] else {}),
         }
-        return json.dumps({name: value for name, value in line.items() if value is not None}, default=str)
+        return _JSON_ENCODER.encode({name: value for name, value in line.items() if value is not None})
 
 
 def configure_logging(level: int = logging.INFO) -> None:
@@ -89,7 +90,8 @@ def _install_as_only_log_handler(handler: logging.Handler, level: int) -> None:
 
 def log(action: str, *, level: int = logging.INFO, **fields: object) -> None:
     """Log one line with an action name, such as `case-registered`, and its ids, counts and durations."""
-    _LOGGER.log(level, action, extra={"fields": fields})
+    if _LOGGER.isEnabledFor(level):  # `Logger.log` would walk the stack for a source line that no handler prints.
+        _LOGGER.handle(_LOGGER.makeRecord(_LOGGER.name, level, "", 0, action, (), None, extra={"fields": fields}))
 
 
 def alert_operator(action: str, sentence: str, **fields: object) -> None:

@@ -11,7 +11,7 @@ from inspect import iscoroutinefunction
 from typing import Any, NamedTuple
 
 from fastapi import Request, Response, params
-from fastapi._compat import ModelField, field_annotation_is_scalar
+from fastapi._compat import ModelField, field_annotation_is_scalar, field_annotation_is_sequence
 from fastapi.datastructures import DefaultPlaceholder
 from fastapi.dependencies.models import Dependant
 from fastapi.dependencies.utils import get_validation_alias
@@ -39,9 +39,14 @@ class _Parameter(NamedTuple):
     key: str
     field: ModelField
     is_required: bool
+    is_list: bool
 
     def read(self, inputs: _Inputs) -> Any:
-        value = inputs[self.place].get(self.key, _MISSING)
+        values = inputs[self.place]
+        value = values.get(self.key, _MISSING)
+        if self.is_list and value is not _MISSING:
+            assert isinstance(values, QueryParams)
+            value = values.getlist(self.key)
         if value is _MISSING:
             if self.is_required:
                 raise _InvalidInput
@@ -78,7 +83,7 @@ class DirectRoute:
 
     @staticmethod
     def supports(route: RouteContext) -> bool:
-        """True for a JSON route with async dependencies, scalar parameters and at most one JSON body."""
+        """True for a JSON route with async dependencies, plain parameters and at most one JSON body."""
         return (
             returns_json(route)
             and all(map(_is_plain_call, _iter_dependants(route.dependant)))
@@ -116,7 +121,7 @@ class DirectRoute:
         if dependant.call in functions:
             return functions.index(dependant.call)
         parameters = [
-            _Parameter(field.name, place, _get_key(place, field), field, field.field_info.is_required())
+            _describe_parameter(place, field)
             for place in _INPUT_PLACES
             for field in getattr(dependant, f"{place}_params")
         ]
@@ -177,11 +182,16 @@ def _is_plain_call(dependant: Dependant) -> bool:
     return (
         (iscoroutinefunction(dependant.call) or iscoroutinefunction(type(dependant.call).__call__))
         and not any(special_needs)
-        and all(field_annotation_is_scalar(field.field_info.annotation) for field in named_fields)
+        and all(field_annotation_is_scalar(f.field_info.annotation) or _is_list_in_query(f) for f in named_fields)
         and not any(isinstance(field.field_info, params.Form) for field in dependant.body_params)
         and not any(field.field_info.validate_default for field in (*named_fields, *dependant.body_params))
     )
 
 
-def _get_key(place: str, field: ModelField) -> str:
-    return _WHOLE_BODY if place == "body" else get_validation_alias(field)
+def _is_list_in_query(field: ModelField) -> bool:
+    return isinstance(field.field_info, params.Query) and field_annotation_is_sequence(field.field_info.annotation)
+
+
+def _describe_parameter(place: str, field: ModelField) -> _Parameter:
+    key = _WHOLE_BODY if place == "body" else get_validation_alias(field)
+    return _Parameter(field.name, place, key, field, field.field_info.is_required(), _is_list_in_query(field))

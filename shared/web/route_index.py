@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cached_property, lru_cache
 
 from fastapi import APIRouter
 from fastapi.routing import RouteContext, iter_route_contexts
@@ -11,6 +11,10 @@ from starlette.routing import BaseRoute, Match
 from starlette.types import Receive, Scope, Send
 
 from shared.web.direct_route import DirectRoute
+
+FIXED_SEGMENTS = 5
+"""`/api/intake/v1/applications` has five, counting the empty one. Parameters come later in most routes."""
+MAX_CACHED_PATH_STARTS = 128
 
 
 @dataclass
@@ -34,20 +38,26 @@ class RouteIndex:
 
     def __init__(self, router: APIRouter) -> None:
         self._router = router
+        self._list_candidates = lru_cache(MAX_CACHED_PATH_STARTS)(self._find_candidates)
 
     @cached_property
-    def _routes_by_http_method(self) -> dict[str, list[tuple[re.Pattern[str], IndexedRoute]]]:
-        routes: dict[str, list[tuple[re.Pattern[str], IndexedRoute]]] = {}
-        for entry in self._router.routes:
-            for route in iter_route_contexts([entry]):
-                for method in route.methods or ():
-                    routes.setdefault(method, []).append((route.path_regex, IndexedRoute(route, entry)))
-        return routes
+    def _routes(self) -> list[IndexedRoute]:
+        return [IndexedRoute(route, entry) for entry in self._router.routes for route in iter_route_contexts([entry])]
 
     def iter_matches(self, method: str, path: str) -> Iterator[tuple[IndexedRoute, re.Match[str]]]:
-        for pattern, indexed in self._routes_by_http_method.get(method, ()):
+        for pattern, indexed in self._list_candidates(method, tuple(path.split("/", FIXED_SEGMENTS)[:FIXED_SEGMENTS])):
             if found := pattern.match(path):
                 yield indexed, found
+
+    def _find_candidates(self, method: str, start: tuple[str, ...]) -> list[tuple[re.Pattern[str], IndexedRoute]]:
+        """Return the routes that may match a path with these first segments."""
+        begun = "/".join(start)
+        return [
+            (indexed.route.path_regex, indexed)
+            for indexed in self._routes
+            if method in (indexed.route.methods or ())
+            and begun.startswith(str(indexed.route.path).partition("{")[0][: len(begun)])
+        ]
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         for indexed, found in self.iter_matches(scope.get("method", ""), scope.get("path", "")):

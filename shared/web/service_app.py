@@ -59,6 +59,7 @@ def create_app(title: str, version: str, prefix: str, public_key: Ed25519PublicK
         docs_url=None,
         redoc_url=None,
         redirect_slashes=False,
+        telemetry={"tracing": False, "metrics": False, "logs": False},  # ours leave out the URLs
     )
     app.state.public_key = public_key
     app.state.secret, app.state.notary = secret, SignatureVerifier(EMPTY_TRUST_CONFIG)

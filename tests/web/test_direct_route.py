@@ -52,9 +52,10 @@ async def read_case(
     office: Annotated[str, Depends(find_office)],
     start: Annotated[int, Query(alias="from", ge=0)],
     part: Literal["all", "due"] = "all",
+    step: Annotated[tuple[int, ...], Query()] = (),
 ) -> Note:
     response.status_code = 206 if start else 200
-    return Note(text=f"{case!r} {office} {start!r} {part}")
+    return Note(text=f"{case!r} {office} {start!r} {part} {step}")
 
 
 @router.post("/{case}/notes", status_code=201)
@@ -86,9 +87,15 @@ STRANGER = {"headers": {"X-Caller": "stranger"}}
     ("method", "address", "options", "status"),
     [
         ("GET", f"/cases/{CASE}?from=0", {}, 200),
-        ("GET", f"/cases/{CASE.upper()}?from=1&from=7&part=due&other=1", {"headers": {"X-Caller": "head"}}, 206),
+        (
+            "GET",
+            f"/cases/{CASE.upper()}?from=1&from=7&part=due&other=1&step=2&step=1",
+            {"headers": {"X-Caller": "head"}},
+            206,
+        ),
         ("GET", f"/cases/{CASE}", {}, 422),
         ("GET", f"/cases/{CASE}?from=&part=", {}, 422),
+        ("GET", f"/cases/{CASE}?from=0&step=1&step=", {}, 422),
         ("GET", "/cases/7?from=-1", {}, 422),
         ("GET", "/cases/7", STRANGER, 403),
         ("GET", f"/cases/{CASE}?from=0", STRANGER, 403),

@@ -11,7 +11,7 @@ from uuid import UUID
 from starlette.responses import Response
 
 from services.portal.api_client import none_if_forbidden_or_not_found, none_if_unavailable
-from services.portal.api_types import AvailableCommandResponse, PrintableDocumentListItem
+from services.portal.api_types import ApplicationResponse, AvailableCommandResponse, PrintableDocumentListItem
 from services.portal.cases.case_headline import select_message_for_case_page_headline
 from services.portal.cases.conversation import (
     COMMANDS_SHOWN_IN_OWN_PAGE_SECTIONS,
@@ -122,27 +122,42 @@ async def case_page(visit: PortalRequestContext) -> Response:
         fetch_contract_money(visit, application, is_signed=_has_signed_contract(state)),
         view.fetch_result_sections(state),
     )
-    barred, hearing_commands, step_commands, others = _group_commands(commands + notice_commands)
-    complaints = await fetch_complaints(visit, person.application, others)
-    if complaints.filed and not papers:
+    command_sections = await _prepare_command_sections(visit, commands + notice_commands, person.application, money)
+    complaints = person.application["complaints"] if person.application else None
+    if complaints and complaints["registered"] and not papers:
         papers = await view.fetch_documents(*services, is_needed=True)
-    money_commands = [c for c in others if money and c["name"] in CONTRACT_MONEY_COMMANDS]
-    others = [c for c in others if c["name"] not in COMPLAINT_COMMANDS and c not in money_commands]
-    forms, mistakes = await prepare_inline_forms(visit, others), group_mistake_correction_commands(others)
-    sections |= {"complaints": complaints, "money": {"found": money, "commands": money_commands}, "person": person}
-    sections |= {"conversation": conversation, "forms": forms, "mistakes": mistakes, "papers": papers + notices}
     return visit.render_page(
         "cases/case.html",
         state=state,
         is_whole=view.is_whole,
         headline=select_message_for_case_page_headline(state),
-        barred=barred,
-        mine=step_commands,
-        others=[c for c in others if c["name"] not in COMMANDS_SHOWN_IN_OWN_PAGE_SECTIONS],
-        hearing_commands=hearing_commands,
+        person=person,
+        conversation=conversation,
         channels=channels,
+        papers=papers + notices,
         **sections,
+        **command_sections,
     )
+
+
+async def _prepare_command_sections(
+    visit: PortalRequestContext, commands: Commands, application: ApplicationResponse | None, money: object
+) -> dict[str, object]:
+    """Give each command to the section of the page that shows it."""
+    barred, hearing_commands, step_commands, others = _group_commands(commands)
+    complaints = await fetch_complaints(visit, application, others)
+    money_commands = [c for c in others if money and c["name"] in CONTRACT_MONEY_COMMANDS]
+    others = [c for c in others if c["name"] not in COMPLAINT_COMMANDS and c not in money_commands]
+    return {
+        "barred": barred,
+        "mine": step_commands,
+        "hearing_commands": hearing_commands,
+        "complaints": complaints,
+        "money": {"found": money, "commands": money_commands},
+        "forms": await prepare_inline_forms(visit, others),
+        "mistakes": group_mistake_correction_commands(others),
+        "others": [c for c in others if c["name"] not in COMMANDS_SHOWN_IN_OWN_PAGE_SECTIONS],
+    }
 
 
 def _group_commands(commands: Commands) -> tuple[Commands, Commands, Commands, Commands]:

@@ -47,8 +47,9 @@ async def _fetch_history(visit: PortalRequestContext, application: UUID, is_want
 
 
 async def _fetch_office(visit: PortalRequestContext, state: CaseState) -> object:
-    """An ended case may show where to complain."""
-    if not (visit.is_applicant or "head" in visit.roles or state.get("result") or state.get("remedies")):
+    """A refused case shows where to complain."""
+    is_refused = state["status"]["code"] == "refused" if "status" in state else state.get("remedies")
+    if not (visit.is_applicant or "head" in visit.roles or is_refused):
         return None
     office = state["provider"]["code"] if "status" in state else state["provider"]
     return await _none_if_missing(visit.api.read("/api/intake/v1/offices/{office}/details", office=office))

@@ -7,7 +7,7 @@ Cached entries contain decrypted personal data. Three rules protect a person who
 - An entry that nobody reads for a minute expires, in case that notification is lost.
 """
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextvars import ContextVar
 from functools import cache
 from threading import Thread
@@ -49,8 +49,13 @@ class _CachedEvent(NamedTuple):
     event: Any
 
 
+class _BuiltFromEvents(NamedTuple):
+    events: Mapping[UUID, object]
+    value: Any
+
+
 _current_cache_generation = dict[UUID | str, Any]()
-"""Cached events by id, and aggregate snapshots by stream."""
+"""Cached events by id, aggregate snapshots by stream, and cases by their own keys."""
 _previous_cache_generation = dict[UUID | str, Any]()
 
 
@@ -58,7 +63,7 @@ def get_cached_or_parse_event(row: EventRow, keys: KeyRing | None, validate: Cal
     """Return the row's event from the cache, or build it with `validate`. The event is shared, so do not modify it."""
     if BYPASS_CACHE.get():
         return validate()
-    caller_keys, cached = keys or EMPTY_KEY_RING, _get_cached_event(row)
+    caller_keys, cached = keys or EMPTY_KEY_RING, _get_cache_entry(row.id)
     if cached is None or not caller_keys.contains_all_keys_of(cached.keys):
         event, person_ids = validate(), find_person_ids_in_encrypted_values([row.data])
         if len(person_ids) > MAX_PERSONS_PER_CACHED_EVENT or not all(map(caller_keys.has_key, person_ids)):
@@ -69,11 +74,29 @@ def get_cached_or_parse_event(row: EventRow, keys: KeyRing | None, validate: Cal
     return cast("EventT", cached.event)
 
 
+def get_cached_or_build(cache_key: str, events: Mapping[UUID, object], build: Callable[[], EventT]) -> EventT:
+    """Return what was last built from exactly these parsed events, or build it. It is shared, so do not modify it.
+
+    Only a caller with the right keys gets an event's cached object, so comparing identities also checks the keys.
+    """
+    if BYPASS_CACHE.get():
+        return build()
+    entry = _get_cache_entry(cache_key)
+    if not (
+        entry and len(entry.events) == len(events) and all(entry.events.get(id_) is e for id_, e in events.items())
+    ):
+        entry = _BuiltFromEvents(events, build())
+        if not all((cached := _get_cache_entry(id_)) and cached.event is e for id_, e in events.items()):
+            return cast("EventT", entry.value)
+    _put_cache_entry(cache_key, entry)
+    return cast("EventT", entry.value)
+
+
 def find_person_ids_in_events(rows: Iterable[EventRow]) -> set[UUID]:
     """Return the ids of all persons whose encrypted data appears in these events."""
     person_ids, texts = set[UUID](), []
     for row in rows:
-        if cached := _get_cached_event(row):
+        if cached := _get_cache_entry(row.id):
             person_ids |= cached.keys.person_ids
         else:
             texts.append(row.data)
@@ -81,7 +104,7 @@ def find_person_ids_in_events(rows: Iterable[EventRow]) -> set[UUID]:
 
 
 def get_cached_snapshot(stream: str) -> AggregateSnapshot | None:
-    return _current_cache_generation.get(stream) or _previous_cache_generation.get(stream)
+    return cast("AggregateSnapshot | None", _get_cache_entry(stream))
 
 
 def replay_aggregate_using_snapshot_cache(
@@ -143,11 +166,11 @@ def rotate_cache_generations() -> None:
     _current_cache_generation, _previous_cache_generation = {}, _current_cache_generation
 
 
-def _get_cached_event(row: EventRow) -> _CachedEvent | None:
-    return _current_cache_generation.get(row.id) or _previous_cache_generation.get(row.id)
+def _get_cache_entry(cache_key: UUID | str) -> Any:
+    return _current_cache_generation.get(cache_key) or _previous_cache_generation.get(cache_key)
 
 
-def _put_cache_entry(cache_key: UUID | str, entry: _CachedEvent | AggregateSnapshot) -> None:
+def _put_cache_entry(cache_key: UUID | str, entry: _CachedEvent | AggregateSnapshot | _BuiltFromEvents) -> None:
     _start_cache_rotation_thread()
     if len(_current_cache_generation) >= MAX_ENTRIES_PER_CACHE_GENERATION:
         rotate_cache_generations()

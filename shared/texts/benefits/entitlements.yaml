@@ -11,6 +11,7 @@ commands:
         title: {kk: "Жылға бекітілген сома, теңге", ru: "Утверждено на год, тенге", en: "Approved for the year, tenge"}
         format: money
   record-payment:
+    routine: true
     title: {kk: "Төлем тізімінен тыс төленді деп белгілеу", ru: "Отметить выплату вне платёжного списка", en: "Record a payment outside the pay lists"}
     effect:
       kk: Бүгінге дейін төленуге тиістінің бәрін бөлім өзі жіберіп қойған болса ғана белгілеңіз. Алушыға хабарланады.
@@ -20,6 +21,7 @@ commands:
     fields:
       reference: &reference {title: {kk: "Банк құжатының нөмірі", ru: "Номер документа банка", en: "Number of the bank's paper"}}
   record-sent-back:
+    routine: true
     title: {kk: "Банк ақшаны қайтарды", ru: "Банк вернул выплату", en: "Record a payment returned by the bank"}
     effect:
       kk: Бұл айдың ақшасы қайтадан төленуге тиіс болады. Ол шот қайта енгізілгеннен кейін жіберіледі.
@@ -33,6 +35,7 @@ commands:
       reference: *reference
       "on": &on {title: {kk: "Ақша қай күні түсті", ru: "Когда поступили деньги", en: "When the money came"}, hint: {kk: "Бос қалса, бүгін.", ru: "Если не указать, сегодня.", en: "Today, if left empty."}}
   undo-sent-back:
+    routine: true
     title: {kk: "Банк қайтарды деген қате жазбаның күшін жою", ru: "Отменить ошибочную запись о возврате банком", en: "Undo a wrongly recorded return by the bank"}
     effect:
       kk: Төлем қайтадан төленген болып саналады. Ақша осы аралықта қайта жіберілген болса, алушы екінші төлемді қайтаруға тиіс. Алушыға хабарланады.
@@ -54,6 +57,7 @@ commands:
       payment: *payment
       reference: *reference
   record-return:
+    routine: true
     title: {kk: "Артық төленген ақша қайтарылды", ru: "Излишне выплаченное вернули", en: "Record a repayment"}
     effect:
       kk: Қалған қарыз азаяды.
@@ -67,6 +71,7 @@ commands:
       reference: *reference
       "on": *on
   choose-cash:
+    routine: true
     title: {kk: "Қолма-қол ақшамен төлеу", ru: "Платить наличными", en: "Pay in cash from now on"}
     effect:
       kk: Келесі төлем тізімдерінде шоттың орнына қолма-қол ақша көрсетіледі. Алушыға хабарланады.
@@ -89,6 +94,7 @@ commands:
       returned_cases:
         title: {kk: "Алдымен шотты тексеріңіз: банк одан басқа төлемді қайтарған", ru: "Сначала проверьте счёт: с него банк вернул другую выплату", en: "Check the account first: the bank has returned another payment from it"}
   take-return-back:
+    routine: true
     title: {kk: "Қате жазылған қайтарудың күшін жою", ru: "Отменить ошибочную запись о возврате", en: "Undo a wrongly entered repayment"}
     effect:
       kk: Бұл қайтару есептелмейді, қарыз сонша өседі. Содан кейін дұрыс соманы жазыңыз.
@@ -98,6 +104,7 @@ commands:
     fields:
       repayment: {title: {kk: "Қайтару: нөмірі, күні, теңге", ru: "Возврат: номер, день, тенге", en: "Repayment: number, day, tenge"}}
   name-account:
+    routine: true
     title: {kk: "Банк шотын көрсету", ru: "Указать счёт в банке", en: "Enter the bank account"}
     effect:
       kk: Келесі төлем тізімдерінде осы шот тұрады, алушыға оның соңғы таңбалары хабарланады. Банк ақшаны қайтарған шот дұрыс болса, оны қайта енгізіп растаңыз.

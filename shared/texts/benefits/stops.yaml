@@ -1,5 +1,6 @@
 commands:
   stop-right:
+    routine: true
     title: {kk: "Құқықты тоқтату", ru: "Прекратить действие", en: "End the entitlement"}
     effect:
       kk: Негіз туындаған күннен бастап берілген құқық жарамсыз. Алушыға хабарланады.
@@ -10,6 +11,7 @@ commands:
       ground: {title: {kk: "Тоқтату негізі", ru: "Основание прекращения", en: "Ground"}}
       since: {title: {kk: "Қай күні туындады", ru: "Когда оно возникло", en: "Day on which the ground arose"}}
   stop-payments:
+    routine: true
     title: {kk: "Төлеуді тоқтату", ru: "Прекратить выплаты", en: "Stop the payments"}
     effect:
       kk: Негіз туындаған айдан бастап төленбейді. Артық төленгені есептеліп, алушыға хабарланады. Қайтыс болу сияқты түпкілікті негіз оның барлық төлемін тоқтатады.
@@ -53,6 +55,7 @@ commands:
       ground: *ground
       why: {title: {kk: "Не болды", ru: "Что произошло", en: "What happened"}}
   take-stop-back:
+    routine: true
     title: {kk: "Қате тоқтатудың күшін жою", ru: "Отменить ошибочное прекращение", en: "Undo a mistaken stop"}
     effect:
       kk: Осы іс бойынша тағайындалғанның бәрі, өткізіп алған айларды қоса, қайта күшіне енеді.

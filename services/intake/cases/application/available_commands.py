@@ -61,7 +61,8 @@ def list_available_commands(
     path_params = {"application": case.application}
     package = corrections.get_current_application_documents(case)
     titles = {code: getattr(word.title, language) for code, word in get_display_names(case.edition).documents.items()}
-    yield from _iter_admit_and_refuse_commands(case, language, now)
+    if case.get_steps_of_kind("check"):
+        yield from _iter_admit_and_refuse_commands(case, language, now)
     if case.procedure.corrections:
         submitted = {d.code: titles[d.code] for d in package}
         yield CandidateCommand(
@@ -81,7 +82,8 @@ def list_available_commands(
         example=example,
         step_kind="assign" if any(opened.step.kind == "assign" for opened in case.progress.open_steps) else None,
     )
-    yield _build_send_materials_command(case, language)
+    if case.get_steps_of_kind("send"):
+        yield _build_send_materials_command(case, language)
     yield CandidateCommand(
         "withdraw", handlers.request_withdrawal, path_params, preset_fields_to_stop_applicant_backdating(caller)
     )

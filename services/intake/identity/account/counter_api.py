@@ -36,7 +36,9 @@ async def get_my_account_security(
     request: Request, caller: AnyCaller, language: RequestLanguage
 ) -> AccountSecurityResponse:
     work, scope = await begin_unit_of_work_for_reading(request, caller), caller.counter_scope
-    titles = build_provider_and_office_titles(await load_regulation_edition_contents(work.store))
+    changes = await notices.list_account_change_notices(work, str(caller.account), scope)
+    has_offices = scope is not None or any(notice.office for notice in changes)
+    titles = build_provider_and_office_titles(await load_regulation_edition_contents(work.store)) if has_offices else {}
 
     def get_office_title(office: str) -> str:
         return getattr(titles[office], language) if office in titles else office
@@ -52,7 +54,7 @@ async def get_my_account_security(
                 official=notice.official.text if notice.official else None,
                 office=get_office_title(notice.office) if notice.office else None,
             )
-            for notice in await notices.list_account_change_notices(work, str(caller.account), scope)
+            for notice in changes
         ],
     )
 
