@@ -1,6 +1,7 @@
 """An event is validated only once. After an erasure, its decrypted data is never returned and soon leaves memory."""
 
 import gc
+from functools import partial
 from types import SimpleNamespace
 from typing import Any
 from uuid import UUID, uuid4
@@ -192,6 +193,31 @@ def test_cache_returns_only_what_the_callers_keys_decrypt(readings: list[Any]) -
             return LoanOpened.model_validate_json(row.data, context=caller_keys)
 
         assert cache.get_cached_or_parse_event(row, caller_keys, validate) == validate()
+
+
+def build_from_rows(cache_key: str, rows: list[Any], keys: KeyRing) -> list[LoanOpened]:
+    events = {
+        row.id: cache.get_cached_or_parse_event(
+            row, keys, partial(LoanOpened.model_validate_json, row.data, context=keys)
+        )
+        for row in rows
+    }
+    return cache.get_cached_or_build(cache_key, events, lambda: list(events.values()))
+
+
+def test_what_was_built_is_reused_only_for_the_same_events() -> None:
+    cache_key, keys, rows = str(uuid4()), KeyRing(KEYS[0]), [build_encrypted_row(person) for person in PERSONS]
+    assert build_from_rows(cache_key, rows[:1], keys) is build_from_rows(cache_key, rows[:1], keys)
+    for others in (rows, rows[:1], rows[1:]):
+        built = build_from_rows(cache_key, others, keys)
+        assert [event.borrower.text for event in built] == [str(PERSONS[rows.index(row)]) for row in others]
+
+
+def test_what_was_built_is_dropped_with_the_key() -> None:
+    cache_key, rows = str(uuid4()), [build_encrypted_row(PERSONS[0])]
+    assert build_from_rows(cache_key, rows, KeyRing(KEYS[0]))[0].borrower.text == str(PERSONS[0])
+    assert build_from_rows(cache_key, rows, KeyRing({}))[0].borrower.text is None
+    assert cache._get_cache_entry(cache_key) is None
 
 
 @pytest.mark.parametrize(("count", "is_cached"), [(2, True), (100, False)])

@@ -85,6 +85,7 @@ def get_cached_or_build(cache_key: str, events: Mapping[UUID, object], build: Ca
     if not (
         entry and len(entry.events) == len(events) and all(entry.events.get(id_) is e for id_, e in events.items())
     ):
+        evict_from_cache(cache_key)
         entry = _BuiltFromEvents(events, build())
         if not all((cached := _get_cache_entry(id_)) and cached.event is e for id_, e in events.items()):
             return cast("EventT", entry.value)
