@@ -11,12 +11,18 @@ from inspect import iscoroutinefunction
 from typing import Any, NamedTuple
 
 from fastapi import Request, Response, params
-from fastapi._compat import ModelField, field_annotation_is_scalar, field_annotation_is_sequence
+from fastapi._compat import (
+    ModelField,
+    field_annotation_is_scalar,
+    field_annotation_is_sequence,
+    get_cached_model_fields,
+)
 from fastapi.datastructures import DefaultPlaceholder
 from fastapi.dependencies.models import Dependant
 from fastapi.dependencies.utils import get_validation_alias
 from fastapi.exceptions import ResponseValidationError
 from fastapi.routing import APIRoute, RouteContext
+from pydantic import BaseModel
 from starlette.datastructures import Headers, QueryParams
 from starlette.types import Receive, Scope
 
@@ -57,11 +63,31 @@ class _Parameter(NamedTuple):
         return validated
 
 
+class _QueryModel(NamedTuple):
+    """A model whose fields are the query's parameters."""
+
+    name: str
+    field: ModelField
+    list_keys: frozenset[str]
+    place: str = "query"
+
+    def read(self, inputs: _Inputs) -> Any:
+        query = inputs[self.place]
+        values = dict(query)
+        for key in self.list_keys & values.keys():
+            assert isinstance(query, QueryParams)
+            values[key] = query.getlist(key)
+        validated, errors = self.field.validate(values)
+        if errors:
+            raise _InvalidInput
+        return validated
+
+
 class _Call(NamedTuple):
     """The endpoint or one of its dependencies. `results` maps an argument to the earlier call that provides it."""
 
     function: Callable[..., Awaitable[Any]]
-    parameters: list[_Parameter]
+    parameters: list[_Parameter | _QueryModel]
     results: list[tuple[str, int]]
     request_argument: str | None
     response_argument: str | None
@@ -182,16 +208,31 @@ def _is_plain_call(dependant: Dependant) -> bool:
     return (
         (iscoroutinefunction(dependant.call) or iscoroutinefunction(type(dependant.call).__call__))
         and not any(special_needs)
-        and all(field_annotation_is_scalar(f.field_info.annotation) or _is_list_in_query(f) for f in named_fields)
+        and all(_is_scalar(f) or _is_list_in_query(f) or _list_query_model_fields(f) for f in named_fields)
         and not any(isinstance(field.field_info, params.Form) for field in dependant.body_params)
         and not any(field.field_info.validate_default for field in (*named_fields, *dependant.body_params))
     )
+
+
+def _is_scalar(field: ModelField) -> bool:
+    return field_annotation_is_scalar(field.field_info.annotation)
+
+
+def _list_query_model_fields(field: ModelField) -> list[ModelField]:
+    """Return nothing unless the parameter is a model in the query that keeps no unknown keys."""
+    model = field.field_info.annotation
+    if not (isinstance(field.field_info, params.Query) and isinstance(model, type) and issubclass(model, BaseModel)):
+        return []
+    return [] if model.model_config.get("extra") == "allow" else get_cached_model_fields(model)
 
 
 def _is_list_in_query(field: ModelField) -> bool:
     return isinstance(field.field_info, params.Query) and field_annotation_is_sequence(field.field_info.annotation)
 
 
-def _describe_parameter(place: str, field: ModelField) -> _Parameter:
+def _describe_parameter(place: str, field: ModelField) -> _Parameter | _QueryModel:
+    if fields := _list_query_model_fields(field):
+        lists = (f for f in fields if field_annotation_is_sequence(f.field_info.annotation))
+        return _QueryModel(field.name, field, frozenset(map(get_validation_alias, lists)))
     key = _WHOLE_BODY if place == "body" else get_validation_alias(field)
     return _Parameter(field.name, place, key, field, field.field_info.is_required(), _is_list_in_query(field))

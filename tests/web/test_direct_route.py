@@ -45,6 +45,16 @@ async def find_office(request: Request, caller: Annotated[str, Depends(check_cal
 router = APIRouter(prefix="/cases", dependencies=[Depends(check_caller)])
 
 
+class Filters(BaseModel):
+    start: int = Field(0, alias="from")
+    step: list[int] = []
+
+
+@router.get("")
+async def list_cases(filters: Annotated[Filters, Query()]) -> Note:
+    return Note(text=f"{filters!r} {sorted(filters.model_fields_set)}")
+
+
 @router.get("/{case}", response_model_exclude_none=True)
 async def read_case(
     case: UUID,
@@ -96,6 +106,10 @@ STRANGER = {"headers": {"X-Caller": "stranger"}}
         ("GET", f"/cases/{CASE}", {}, 422),
         ("GET", f"/cases/{CASE}?from=&part=", {}, 422),
         ("GET", f"/cases/{CASE}?from=0&step=1&step=", {}, 422),
+        ("GET", "/cases", {}, 200),
+        ("GET", "/cases?from=1&from=7&step=2&step=1&other=1", {}, 200),
+        ("GET", "/cases?step=2&start=1", {}, 200),
+        ("GET", "/cases?from=", {}, 422),
         ("GET", "/cases/7?from=-1", {}, 422),
         ("GET", "/cases/7", STRANGER, 403),
         ("GET", f"/cases/{CASE}?from=0", STRANGER, 403),
@@ -118,6 +132,7 @@ async def test_a_direct_call_answers_as_fastapi_does(method, address, options, s
 async def test_a_valid_request_does_not_reach_fastapis_solver(monkeypatch):
     monkeypatch.setattr("fastapi.routing.solve_dependencies", None)
     assert (await call("GET", f"/cases/{CASE}?from=0", {}, is_direct=True))[0] == 200
+    assert (await call("GET", "/cases?step=1", {}, is_direct=True))[0] == 200
     assert (await call("POST", f"/cases/{CASE}/notes", {"json": {"text": ""}}, is_direct=True))[0] == 201
 
 
