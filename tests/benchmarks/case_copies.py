@@ -40,10 +40,15 @@ def vary_text(expression: str, *fields: str) -> str:
     return expression
 
 
-COPY_EVENTS_SQL = f"""insert into events(tx, id, stream, version, subject, type, data, meta, at, origin)
-  select '1', {vary_id("e.id")}::uuid, {vary_text("stream", "id")}, version, {vary_text("subject", "id")}, type,
-    {vary_text("data", "id", "person", "mark", "number")}, meta, at, origin
-  from original_events e, {CASES_AND_COPIES_SQL} where right(stream, 36) = original.id"""
+def format_copy_events_sql(service: str) -> str:
+    """Commission's list of payments reads events. Its copies keep their person, or they would be listed as erased."""
+    fields = ("id", "mark", "number") if service == "commission" else ("id", "person", "mark", "number")
+    return f"""insert into events(tx, id, stream, version, subject, type, data, meta, at, origin)
+      select '1', {vary_id("e.id")}::uuid, {vary_text("stream", "id")}, version, {vary_text("subject", "id")}, type,
+        {vary_text("data", *fields)}, meta, at, origin
+      from original_events e, {CASES_AND_COPIES_SQL} where right(stream, 36) = original.id"""
+
+
 SELECT_ORIGINAL_EVENTS_SQL = (
     "create temporary table original_events as select * from events where right(stream, 36) = any($1)"
 )
@@ -64,7 +69,7 @@ async def _copy_cases(postgres: EmbeddedPostgres, service: str, originals: list[
     connection = await connect_to_service(postgres, service)
     try:
         await connection.execute(SELECT_ORIGINAL_EVENTS_SQL, originals[0])
-        await connection.execute(COPY_EVENTS_SQL, *originals, copy_count)
+        await connection.execute(format_copy_events_sql(service), *originals, copy_count)
         for table, names, types in await connection.fetch(LIST_READ_MODEL_COLUMNS_SQL):
             columns = ", ".join(map(_copy_column, names, types))
             await connection.execute(
