@@ -92,6 +92,16 @@ class TestNotificationsBetweenProcesses:
 
 
 class TestLostListenConnection:
+    async def test_process_that_connects_repeats_a_lost_notification(
+        self, store: EventStore, second_process_store: EventStore
+    ) -> None:
+        second_process_store.own_event_wakeups.add(wakeup := asyncio.Event())
+        async with run_in_background(send_and_receive_commit_notifications(second_process_store)):
+            await asyncio.wait_for(wakeup.wait(), TEST_TIMEOUT_SECONDS)
+            wakeup.clear()
+            async with run_in_background(send_and_receive_commit_notifications(store)):
+                await asyncio.wait_for(wakeup.wait(), TEST_TIMEOUT_SECONDS)
+
     async def test_notification_loop_raises_when_its_connection_is_lost(self, store: EventStore) -> None:
         notifying = asyncio.create_task(send_and_receive_commit_notifications(store))
         async with asyncio.timeout(TEST_TIMEOUT_SECONDS):

@@ -73,7 +73,7 @@ async def _listen_and_notify(connection: DbConnection, store: EventStore, on_not
     """
     await connection.add_listener(NOTIFY_CHANNEL, on_notification)
     cache.clear_cache()  # an erasure may have been announced while this process was not listening
-    store.wake_waiting_readers()
+    store.notify_commit()  # a notification from this process, or from the one that it replaces, may have been lost
     for signal in store.change_signals.values():
         signal.set()
     while True:
