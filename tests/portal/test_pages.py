@@ -545,6 +545,18 @@ async def test_case_page_shows_the_terms_of_the_signed_contract(signed_case):
     assert "2\u00a0500\u00a0000\u00a0₸" in text
 
 
+@pytest.mark.parametrize(("query", "lists_documents"), [("", False), ("?all", True)])
+async def test_first_view_leaves_out_the_documents_but_not_a_failed_email(signed_case, query, lists_documents):
+    papers = [{"kind": "receipt", "title": "Receipt", "href": "/api/intake/v1/receipt"}]
+    channels = {"cabinet": True, "email": True, "result_by_email": "failed"}
+    api, _ = stub_api(**{CASE_ID: signed_case}, commands=[], papers=papers, channels=channels)
+    page = await portal_browser(api, session=fake_token(role="chancellery")).get(
+        f"/cases/{CASE_ID}{query}", headers={"Accept-Language": "en"}
+    )
+    assert ("Receipt" in page.text) == lists_documents
+    assert page.text.count("could not be delivered by e-mail") == 1
+
+
 @pytest.mark.parametrize("status", [403, 404])
 async def test_case_page_omits_a_contract_that_the_visitor_cannot_read(signed_case, status):
     """The API returns 404 to an official who is also an applicant."""
