@@ -51,6 +51,16 @@ async def fetch_available_commands(caller: Client, application: str, *services: 
     return commands
 
 
+async def is_step_missing_from_first_view(caller: Client, application: str, href: str) -> bool:
+    """Tell whether the caller's first view of the case lacks the command. Users who cannot read its state get no such view."""
+    service, headers = href.split("/")[2], build_headers(caller)
+    state = await caller.http.get(f"/api/notification/v1/applications/{application}", headers=headers)
+    if not state.is_success:
+        return False
+    due = await caller.get(f"/api/{service}/v1/applications/{application}/commands?part=due")
+    return service not in state.json()["active_services"] or href not in [command["href"] for command in due]
+
+
 def build_headers(caller: Client) -> dict[str, str]:
     return {"Authorization": f"Bearer {caller.token}", "Accept-Language": caller.language}
 
@@ -180,11 +190,12 @@ class CommandCheckingDriver(ExampleCaseDriver):
     _seen_commands: dict[tuple[str, str], Json] = field(default_factory=dict)
 
     async def send_command(self, handle: str, path: str, body: Any = None, **options: Any) -> str:
-        available = await fetch_available_commands(
-            await self.stage.get_client(handle), self.application, path.split("/")[2]
-        )
-        if not any(c["href"] == path and c["blocked"] is None for c in available):
+        caller = await self.stage.get_client(handle)
+        available = await fetch_available_commands(caller, self.application, path.split("/")[2])
+        if not (offered := [c for c in available if c["href"] == path and c["blocked"] is None]):
             self.problems.append(f"{handle} has to do {path}, but it is not offered")
+        elif offered[0]["step"] and await is_step_missing_from_first_view(caller, self.application, path):
+            self.problems.append(f"{handle} has to do {path}, but the first view of the case lacks it")
         return await super().send_command(handle, path, body, **options)
 
     async def wait_for_automatic_steps(self, after: str) -> Json:
