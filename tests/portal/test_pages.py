@@ -517,7 +517,7 @@ def signed_case():
         "procedure": {"short": "Грант"},
         "provider": {"code": "karaganda"},
         "complaints": None,
-        "status": {"title": "Договор заключён"},
+        "status": {"code": "contract", "title": "Договор заключён"},
         "messages": [
             {
                 "template": "contract-signed",
