@@ -178,9 +178,10 @@ class _Response:
         if (status := self._parser.get_status_code()) >= HTTPStatus.OK:  # 1xx is only interim
             self.status, self.keeps_alive = status, self._parser.should_keep_alive()
             self.is_complete = not self._has_body
-            self.ends_with_connection = not any(
-                name.lower() in (b"content-length", b"transfer-encoding") for name, _ in self.headers
-            )
+            names = {name.lower() for name, _ in self.headers}
+            self.ends_with_connection = names.isdisjoint((b"content-length", b"transfer-encoding"))
+            if self.is_complete and b"content-length" not in names:
+                self.keeps_alive = False  # After HEAD, the server may still be producing the stream that it omits.
 
     def on_body(self, chunk: bytes) -> None:
         if self.is_complete:

@@ -167,6 +167,7 @@ class ApiClient(TypedRoutes):
     - `browser`: the user's User-Agent, which is shown in their list of sessions.
     - `now`: the current time on the server's clock for legal deadlines, from the latest API response that included it.
     - `is_token_outdated`: the API has reported that the token names a lost role or an ended session.
+    - `after`: the read-your-writes token of the last command on a case that this client has sent.
     """
 
     http: httpx.AsyncClient
@@ -176,6 +177,7 @@ class ApiClient(TypedRoutes):
     browser: str
     now: str | None = None
     is_token_outdated: bool = False
+    after: str | None = None
     _batches: ReadBatches = field(init=False)
 
     def __post_init__(self) -> None:
@@ -244,6 +246,8 @@ class ApiClient(TypedRoutes):
         headers = {"Idempotency-Key": key, **({"Reglament-Trial": dry_run} if dry_run else {})}
         response = await self.send_request(method, path, headers, **body)
         result: CommandResult = response.json() if response.content else {}
+        if "/applications" in path:  # Other services never get the events of some other commands.
+            self.after = result.get("after") or self.after
         return result
 
     async def send_request(

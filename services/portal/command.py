@@ -5,6 +5,7 @@ The command runs only once, even if the user presses the button several times.
 
 import asyncio
 from typing import TypedDict
+from urllib.parse import urlsplit
 from uuid import uuid4
 
 from starlette.datastructures import QueryParams
@@ -53,6 +54,7 @@ REDIRECT_PATH_BY_COMMAND = {
     **dict.fromkeys(("add-points", "correct-points"), "/sittings/{id}/ranking"),
     **dict.fromkeys(("turn-away", "list-missing-documents"), "/incomplete/{id}"),
     "add-note": "/cases/{id}#notes",
+    "write-inquiry": "/cases/{application}?all=1#papers",
     "annul-registration": "/cases/{id}/register-again",
     "cancel-refusal": "/cases/{id}",
     "announce-call": "/acts/{act}",
@@ -296,11 +298,9 @@ def _respond_to_successful_command(
         return visit.render_page("offices/operator/code.html", code=result, says=offer["says"], back=back)
     if offer["name"] == "import-staff":
         return visit.render_page("regulations/region/staff_codes.html", result=result)
-    next_path, _, query = (
-        REDIRECT_PATH_BY_COMMAND.get(offer["name"], back)
-        .format_map({**visit.request.path_params, **result})
-        .partition("?")
-    )
+    next_page = REDIRECT_PATH_BY_COMMAND.get(offer["name"], back).format_map({**visit.request.path_params, **result})
+    parts = urlsplit(next_page)
+    next_path, query = parts._replace(query="").geturl(), parts.query
     message = _build_success_message(visit, offer, result)
     next_query = {"after": result.get("after", ""), **QueryParams(query)}
     if result.get("remarks") or "stopped" in result:  # Names and a table's headings do not belong in a URL either.

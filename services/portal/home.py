@@ -116,6 +116,7 @@ async def _render_work_queue(visit: PortalRequestContext) -> Response:
         cursor=cursor,
         limit=ROWS_PER_PAGE,
         names="true",
+        after=visit.after,
     )
     queue, waiting, beside_queue = await asyncio.gather(
         none_if_forbidden_or_not_found(page),
@@ -211,7 +212,7 @@ async def _fetch_own_applications(visit: PortalRequestContext) -> PageMyApplicat
     if not visit.is_applicant:
         return {"items": [], "next": None}
     cursor = None if visit.is_official else visit.request.query_params.get("from")
-    return await visit.api.read("/api/cabinet/v1/applications", cursor=cursor, limit=ROWS_PER_PAGE)
+    return await visit.api.read("/api/cabinet/v1/applications", cursor=cursor, limit=ROWS_PER_PAGE, after=visit.after)
 
 
 def group_commission_sitting_tasks_by_tab(

@@ -33,6 +33,8 @@ def _event_stream_response(
 
     When the stream ends, the browser reconnects with its current cookies.
     """
+    if visit.request.method == "HEAD":
+        return Response(media_type="text/event-stream", headers=PAGE_RESPONSE_HEADERS)
     hello = {"token": visit.api.token, **hello_fields}
     changes = _relay_changes_as_server_sent_events(visit.api.websocket_url(socket_path), hello, version_field)
     return StreamingResponse(changes, media_type="text/event-stream", headers=PAGE_RESPONSE_HEADERS)

@@ -47,6 +47,8 @@ CASE_HANDLER_ROLES = ("chancellery", "executor", "head", "secretary")
 cases.
 """
 SECONDS_PER_YEAR = 365 * 86_400
+OWN_COMMAND_COOKIE, OWN_COMMAND_SECONDS = "after", 5
+"""For this long after the user's command on a case, lists wait until their read models include it."""
 ACCESS_TOKEN_PATTERN = re.compile(r"[!-~]+")
 """Matches a value that is valid in an Authorization header. Another site on this host may set a cookie named like ours."""
 FIELD_LABEL_KEYS = {
@@ -201,6 +203,11 @@ class PortalRequestContext:
         return self.read_encrypted_cookie("name")
 
     @property
+    def after(self) -> str | None:
+        """The read-your-writes token of the user's command on a case, if they have just sent one."""
+        return self.read_encrypted_cookie(OWN_COMMAND_COOKIE) or None
+
+    @property
     def is_demonstration(self) -> bool:
         return getattr(self.request.app.state, "demonstration", False)
 
@@ -316,6 +323,8 @@ class PortalRequestContext:
         return self.cipher.decrypt(self.account_id, cookie)
 
     def apply_cookies(self, response: Response) -> None:
+        if self.api.after:
+            self.set_encrypted_cookie(OWN_COMMAND_COOKIE, self.api.after, OWN_COMMAND_SECONDS)
         secure = is_https_request(self.request.scope)
         prefix = HOST_COOKIE_PREFIX if secure else ""
         for name, cookie in self.cookies.items():

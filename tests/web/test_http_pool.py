@@ -16,6 +16,7 @@ HEAD = b"HTTP/1.1 200 OK\r\nSet-Cookie: user=first\r\nContent-Length: 2\r\n\r\n"
 LARGE_BODY = b"x" * 3_000_000
 ANSWERS = {
     b"/": HEAD + b"ok",
+    b"/head": HEAD,
     b"/silent": b"",
     b"/half": HEAD + b"o",
     b"/cut": HEAD + b"o",
@@ -23,6 +24,7 @@ ANSWERS = {
     b"/chunked": b"HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n1\r\no\r\n1\r\nk\r\n0\r\nX-Sum: 1\r\n\r\n",
     b"/unframed": b"HTTP/1.1 200 OK\r\n\r\nok",
     b"/twice": HEAD + b"ok" + HEAD + b"no",
+    b"/stream": b"HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n",
     b"/garbage": b"hello",
     b"/large": b"HTTP/1.1 200 OK\r\nContent-Length: %d\r\n\r\n%b" % (len(LARGE_BODY), LARGE_BODY),
 }
@@ -110,6 +112,13 @@ async def test_a_response_that_breaks_off_gives_its_turn_back_without_being_clos
 @pytest.mark.parametrize(("path", "connections"), [("/interim", 1), ("/chunked", 1), ("/unframed", 2), ("/twice", 2)])
 async def test_a_response_never_spills_into_the_next_one(pool, server, path, connections):
     assert [await fetch(pool, server.url + each) for each in (path, "/")] == [b"ok", b"ok"]
+    assert len(server.connections) == connections
+
+
+@pytest.mark.parametrize(("path", "connections"), [("/stream", 2), ("/head", 1)])
+async def test_a_connection_that_may_still_serve_a_stream_after_head_is_not_reused(pool, server, path, connections):
+    assert (await pool.request("HEAD", server.url + path)).status == 200
+    assert await fetch(pool, server.url) == b"ok"
     assert len(server.connections) == connections
 
 

@@ -55,7 +55,6 @@ commands:
       ground: *ground
       why: {title: {kk: "Не болды", ru: "Что произошло", en: "What happened"}}
   take-stop-back:
-    routine: true
     title: {kk: "Қате тоқтатудың күшін жою", ru: "Отменить ошибочное прекращение", en: "Undo a mistaken stop"}
     effect:
       kk: Осы іс бойынша тағайындалғанның бәрі, өткізіп алған айларды қоса, қайта күшіне енеді.

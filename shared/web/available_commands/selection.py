@@ -28,7 +28,7 @@ class CommandSelection:
 
 
 async def read_command_selection(
-    command: Annotated[str | None, Query(max_length=100, description="List only the commands of this name")] = None,
+    command: Annotated[str | None, Query(description="List only the commands of this name")] = None,
     part: Annotated[
         Literal["all", "due"],
         Query(
@@ -36,7 +36,7 @@ async def read_command_selection(
         ),
     ] = "all",
 ) -> CommandSelection:
-    return CommandSelection(command, part == "due")
+    return CommandSelection(command or None, part == "due")
 
 
 SelectedCommands = Annotated[CommandSelection, Depends(read_command_selection)]

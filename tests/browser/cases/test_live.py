@@ -84,6 +84,17 @@ async def test_confirmation_stays_when_an_update_reloads_the_page(
         assert await page.locator("p.done").all_inner_texts() == [confirmation]
 
 
+async def test_queue_that_opened_in_a_hidden_tab_catches_up_when_shown(installation, visitors):
+    async with visitors.page("executor", DisplaySettings("kk", 1280)) as page:
+        await page.clock.install()
+        await page.add_init_script(f"({SET_VISIBILITY_JS})(false)")
+        await page.goto("/")
+        case = await create_waiting_case(installation, "Жасырын қойындыдағы өтінім")
+        await page.clock.fast_forward(2_000)
+        await page.evaluate(SET_VISIBILITY_JS, True)
+        await page.locator(f'.work a[href="/cases/{case.application}"]').wait_for()
+
+
 async def test_new_work_appears_on_the_open_page(
     installation: Installation, visitors: Visitors, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -107,7 +107,7 @@ async def _fetch_page(
     visit: PortalRequestContext, search_text: str, filters: RegisterFilters
 ) -> RegisterPage | RefusedSearch:
     if not search_text:
-        return await visit.api.read("/api/intake/v1/register", **filters)
+        return await visit.api.read("/api/intake/v1/register", after=visit.after, **filters)
     search = visit.api.post("/api/intake/v1/register/searches", json=build_search(search_text, filters))
     return await empty_page_if_refused(visit, search)
 
@@ -119,7 +119,7 @@ async def _fetch_counts_per_tab(
     if search_text:
         return None
     shared_filters = {name: value for name, value in filters.items() if name not in (*TAB_FILTER_NAMES, "sort")}
-    return await visit.api.read("/api/intake/v1/register/counts", **shared_filters)
+    return await visit.api.read("/api/intake/v1/register/counts", after=visit.after, **shared_filters)
 
 
 async def handle_search(visit: PortalRequestContext) -> Response:
