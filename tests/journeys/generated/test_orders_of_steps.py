@@ -10,6 +10,7 @@ from reglament.client.client import Answered
 from reglament.demo.environment import DemoEnvironment
 from shared.case import custody
 from shared.case.events import CaseEvent, CaseEventSet
+from shared.kernel.commands.cache import clear_cache
 from shared.procedure.format import Procedure
 from tests.journeys.available_commands import fetch_available_commands
 from tests.journeys.generated.player import CasePlayer, publish_act
@@ -90,6 +91,7 @@ async def test_case_that_an_earlier_release_left_stuck_goes_on(
             await player.do_step(case, replace(opened, missing_parts=parts))
         await installation.wait_until_consistent(player.application)
         assert (await installation.load_case("commission", player.application)).progress.get_open_step(signing)
+    clear_cache()  # as the upgrade's restart does, because it holds the progress by the earlier rule
     ended = (await player.play()).progress.ended
     assert ended
     assert ended.outcome == "contract"
