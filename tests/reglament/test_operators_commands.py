@@ -115,7 +115,7 @@ class TestMaintenanceCommands:
 
     async def test_rebuild_of_an_unknown_read_model_lists_the_known_ones(self, demo: RunningDemo) -> None:
         refusal = demo.run("rebuild", "notification", "cabinets")
-        assert (refusal.returncode, "Available: cabinet, " in refusal.stderr) == (2, True)
+        assert (refusal.returncode, "Available: agenda_lines, cabinet, " in refusal.stderr) == (2, True)
 
     async def test_parked_list_is_empty_in_a_healthy_installation(self, demo: RunningDemo) -> None:
         assert demo.run_json("parked", "list", "--waiting") == []

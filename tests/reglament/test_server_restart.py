@@ -17,4 +17,4 @@ async def test_failed_restart_is_followed_by_a_pause(monkeypatch: pytest.MonkeyP
     monkeypatch.setattr(serving, "asyncio", SimpleNamespace(sleep=sleep))
     with pytest.raises(asyncio.CancelledError):
         await serving._restart_dead_servers([server], Mock())
-    assert [call.args[0] for call in sleep.await_args_list] == [0.2, 3, 0.2, 0.2]
+    assert [call.args[0] for call in sleep.await_args_list] == [1, 3, 1, 1]

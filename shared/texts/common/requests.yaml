@@ -66,9 +66,9 @@ problems:
       ru: Этот адрес нельзя прочитать вместе с другими
       en: This address cannot be read in a batch
     fix:
-      kk: Оны жеке сұраумен жіберіңіз. Топтамада осы API-дің JSON деректері ғана оқылады, ал файлдар мен басқа топтамалар оқылмайды.
-      ru: Отправьте его отдельным запросом. В пакете читаются только данные этого API в JSON, но не файлы и не другие пакеты.
-      en: Request it alone. A batch reads only this API's JSON data, and no file or other batch.
+      kk: Оны жеке сұраумен жіберіңіз. Топтамада осы сервистің деректері ғана оқылады, ал файлдар мен басқа топтамалар оқылмайды.
+      ru: Отправьте его отдельным запросом. В пакете читаются только данные этого сервиса, но не файлы и не другие пакеты.
+      en: Request it alone. A batch reads only this service's data, and no file or other batch.
   key-needed:
     title:
       kk: Команданың Idempotency-Key кілті жоқ

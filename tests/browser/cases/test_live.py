@@ -86,11 +86,12 @@ async def test_confirmation_stays_when_an_update_reloads_the_page(
 
 async def test_queue_that_opened_in_a_hidden_tab_catches_up_when_shown(installation, visitors):
     async with visitors.page("executor", DisplaySettings("kk", 1280)) as page:
-        await page.clock.install()
-        await page.add_init_script(f"({SET_VISIBILITY_JS})(false)")
+        await page.route("**/live", lambda route: route.abort())
         await page.goto("/")
+        await page.evaluate(SET_VISIBILITY_JS, False)
+        await page.unroute("**/live")
         case = await create_waiting_case(installation, "Жасырын қойындыдағы өтінім")
-        await page.clock.fast_forward(2_000)
+        await page.evaluate("void (performance.now = () => Infinity)")
         await page.evaluate(SET_VISIBILITY_JS, True)
         await page.locator(f'.work a[href="/cases/{case.application}"]').wait_for()
 
