@@ -246,7 +246,7 @@ class ApiClient(TypedRoutes):
         headers = {"Idempotency-Key": key, **({"Reglament-Trial": dry_run} if dry_run else {})}
         response = await self.send_request(method, path, headers, **body)
         result: CommandResult = response.json() if response.content else {}
-        if "/applications" in path:  # Other services never get the events of some other commands.
+        if "/applications" in path:  # Only a case's events reach the services whose lists would wait.
             self.after = result.get("after") or self.after
         return result
 

@@ -56,7 +56,7 @@ def _parse_case_events(rows: Iterable[EventRow], keys: KeyRing | None) -> list[C
 def _build_case_from_events(
     service: str, subject: str, events: list[CaseEvent], editions: Mapping[str, PublishedEdition]
 ) -> Case:
-    """A case's progress depends only on its events, so requests and the services of one process calculate it once."""
+    """Return a copy of the cached case, so that all requests and services of a process share its calculated progress."""
     registered = next((e.body for e in events if isinstance(e.body, AnyRegistered)), None)
     if registered is None:
         raise EventDependencyMissing(subject)

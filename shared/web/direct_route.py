@@ -219,7 +219,7 @@ def _is_scalar(field: ModelField) -> bool:
 
 
 def _list_query_model_fields(field: ModelField) -> list[ModelField]:
-    """Return nothing unless the parameter is a model in the query that keeps no unknown keys."""
+    """Return a query model's fields. The list is empty for other parameters, and for a model with `extra="allow"`."""
     model = field.field_info.annotation
     if not (isinstance(field.field_info, params.Query) and isinstance(model, type) and issubclass(model, BaseModel)):
         return []

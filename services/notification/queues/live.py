@@ -41,7 +41,7 @@ MIN_UPDATE_INTERVAL_SECONDS = 3.0
 """Limits how often the watched queues are read, because a busy office changes them all the time."""
 SPREAD_SECONDS_PER_WATCHER = 1.0
 MAX_SPREAD_SECONDS = 30.0
-"""A client that gets a new version loads the queue. So the clients whom one change concerns are told by turns."""
+"""Notifications of one change are staggered, because each client then reloads its queue."""
 WEBSOCKET_MESSAGE_TYPES = (
     WebSocketWatchMessage,
     WebSocketTokenRenewalMessage,

@@ -53,9 +53,12 @@ class _BuiltFromEvents(NamedTuple):
     events: Mapping[UUID, object]
     value: Any
 
+    def has_same_events(self, events: Mapping[UUID, object]) -> bool:
+        return len(self.events) == len(events) and all(self.events.get(id_) is event for id_, event in events.items())
+
 
 _current_cache_generation = dict[UUID | str, Any]()
-"""Cached events by id, aggregate snapshots by stream, and cases by their own keys."""
+"""Cached events by id, aggregate snapshots by stream, and the results of `get_cached_or_build` by its key."""
 _previous_cache_generation = dict[UUID | str, Any]()
 
 
@@ -82,13 +85,11 @@ def get_cached_or_build(cache_key: str, events: Mapping[UUID, object], build: Ca
     if BYPASS_CACHE.get():
         return build()
     entry = _get_cache_entry(cache_key)
-    if not (
-        entry and len(entry.events) == len(events) and all(entry.events.get(id_) is e for id_, e in events.items())
-    ):
+    if not (entry and entry.has_same_events(events)):
         evict_from_cache(cache_key)
         entry = _BuiltFromEvents(events, build())
         if not all((cached := _get_cache_entry(id_)) and cached.event is e for id_, e in events.items()):
-            return cast("EventT", entry.value)
+            return cast("EventT", entry.value)  # An uncached event is a new object each time, so it would never match.
     _put_cache_entry(cache_key, entry)
     return cast("EventT", entry.value)
 
