@@ -20,7 +20,7 @@ from services.portal.offices.operator.policies import fetch_recently_switched_of
 from services.portal.offices.operator.system import system_status_page
 from services.portal.offices.overview.pages import overview_page
 from services.portal.offices.selection.actions import STEP_KINDS_WITH_BULK_ACTION
-from services.portal.outages import none_if_service_down
+from services.portal.outages import none_if_refused_or_down
 from services.portal.regulations.catalogue import catalogue_page
 from services.portal.role_reads import (
     CONFIRMING_ROLES,
@@ -203,7 +203,7 @@ async def _count_cases_with_unanswered_message(visit: PortalRequestContext) -> i
     if not visit.oversees_cases and "chancellery" not in visit.roles:
         return 0
     request = visit.api.read("/api/intake/v1/register/counts", unanswered="true")
-    counts = await none_if_service_down(none_if_forbidden_or_not_found(request))
+    counts = await none_if_refused_or_down(request)
     return counts["all"] if counts else 0
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Awaitable
 from typing import TypeVar
 
-from services.portal.api_client import ApiError
+from services.portal.api_client import ApiError, none_if_forbidden_or_not_found
 
 ResultT = TypeVar("ResultT")
 
@@ -16,3 +16,8 @@ async def none_if_service_down(api_call: Awaitable[ResultT]) -> ResultT | None:
         if problem.status < 500:
             raise
         return None
+
+
+async def none_if_refused_or_down(api_call: Awaitable[ResultT]) -> ResultT | None:
+    """Await an optional part of a page. Return None if the user may not see it or its service is down."""
+    return await none_if_service_down(none_if_forbidden_or_not_found(api_call))

@@ -1,17 +1,13 @@
 """Fetches what a case's page shows about the applicant and about the office."""
 
 import asyncio
-from collections.abc import Awaitable
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 from uuid import UUID
 
-from services.portal.api_client import none_if_forbidden_or_not_found
 from services.portal.api_types import ApplicationResponse
 from services.portal.cases.state import CaseState
-from services.portal.outages import none_if_service_down
+from services.portal.outages import none_if_refused_or_down
 from services.portal.visit import PortalRequestContext
-
-AnswerT = TypeVar("AnswerT")
 
 
 class ApplicantAndOffice(NamedTuple):
@@ -33,7 +29,9 @@ async def fetch_applicant_and_office(
     details = visit.api.read("/api/intake/v1/applications/{application}", application=application, after=after)
     return ApplicantAndOffice(
         *await asyncio.gather(
-            _none_if_missing(details), _fetch_history(visit, application, with_history), _fetch_office(visit, state)
+            none_if_refused_or_down(details),
+            _fetch_history(visit, application, with_history),
+            _fetch_office(visit, state),
         )
     )
 
@@ -41,7 +39,7 @@ async def fetch_applicant_and_office(
 async def _fetch_history(visit: PortalRequestContext, application: UUID, is_wanted: bool) -> object:
     if not (is_wanted and (visit.handles_cases or "auditor" in visit.roles)):
         return None
-    return await _none_if_missing(
+    return await none_if_refused_or_down(
         visit.api.read("/api/intake/v1/applications/{application}/history", application=application)
     )
 
@@ -52,8 +50,4 @@ async def _fetch_office(visit: PortalRequestContext, state: CaseState) -> object
     if not (visit.is_applicant or "head" in visit.roles or is_refused):
         return None
     office = state["provider"]["code"] if "status" in state else state["provider"]
-    return await _none_if_missing(visit.api.read("/api/intake/v1/offices/{office}/details", office=office))
-
-
-async def _none_if_missing(api_call: Awaitable[AnswerT]) -> AnswerT | None:
-    return await none_if_service_down(none_if_forbidden_or_not_found(api_call))
+    return await none_if_refused_or_down(visit.api.read("/api/intake/v1/offices/{office}/details", office=office))

@@ -4,9 +4,9 @@ from urllib.parse import quote
 
 from starlette.responses import Response
 
-from services.portal.api_client import INTAKE_API_PATH, none_if_forbidden_or_not_found
+from services.portal.api_client import INTAKE_API_PATH
 from services.portal.api_types import ProviderPolicyResponse
-from services.portal.outages import none_if_service_down
+from services.portal.outages import none_if_refused_or_down
 from services.portal.visit import PortalRequestContext
 
 ROLES_WARNED_OF_SWITCHED_OFF_POLICIES = {"head", "auditor"}
@@ -31,7 +31,5 @@ async def fetch_recently_switched_off_policies(visit: PortalRequestContext) -> l
     """Return the recently switched-off policies, for a warning on a head's or auditor's start page. Other users get none."""
     if ROLES_WARNED_OF_SWITCHED_OFF_POLICIES.isdisjoint(visit.roles):
         return []
-    policies = (
-        await none_if_service_down(none_if_forbidden_or_not_found(visit.api.read("/api/intake/v1/policies"))) or []
-    )
+    policies = await none_if_refused_or_down(visit.api.read("/api/intake/v1/policies")) or []
     return [policy for policy in policies if policy["switched_off"] and policy["switched_off"]["is_recent"]]

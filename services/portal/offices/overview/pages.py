@@ -4,27 +4,26 @@ Every number on the overview links to the register of applications, filtered to 
 """
 
 import asyncio
-from collections.abc import Awaitable, Mapping
+from collections.abc import Mapping
 from datetime import date, datetime
 from decimal import Decimal
 from functools import partial
-from typing import TypedDict, TypeVar
+from typing import TypedDict
 from urllib.parse import urlencode
 
 from starlette.responses import Response
 
-from services.portal.api_client import INTAKE_API_PATH, none_if_forbidden_or_not_found
+from services.portal.api_client import INTAKE_API_PATH
 from services.portal.api_types import RegisterReportResponse
 from services.portal.formatting import DEFAULT_TIME_ZONE, PageFormatter
 from services.portal.offices.operator.policies import fetch_recently_switched_off_policies
 from services.portal.offices.overview.chart import CASE_OUTCOMES_IN_CHART, build_chart
 from services.portal.offices.overview.periods import Period, list_preset_periods, parse_period
-from services.portal.outages import none_if_service_down
+from services.portal.outages import none_if_refused_or_down, none_if_service_down
 from services.portal.regulations.diagrams.load import fetch_public_service_workload
 from services.portal.role_reads import CONFIRMING_ROLES, SITTING_PARTICIPANT_ROLES, fetch_if_role_allows
 from services.portal.visit import PageRoute, PortalRequestContext
 
-ResultT = TypeVar("ResultT")
 REPORT_FILTER_NAMES = ("from", "to", "by", "provider")
 
 
@@ -42,7 +41,7 @@ async def overview_page(visit: PortalRequestContext) -> Response:
     running, unanswered, payers, own_work, grant_budgets, switched_off = await asyncio.gather(
         visit.api.read("/api/intake/v1/register/report", **scope, outcome="running"),
         visit.api.read("/api/intake/v1/register/counts", **scope, unanswered="true"),
-        _fetch_if_available(visit.api.read("/api/commission/v1/payments")),
+        none_if_refused_or_down(visit.api.read("/api/commission/v1/payments")),
         _count_users_own_tasks(visit),
         _fetch_grant_budgets(visit, scope),
         fetch_recently_switched_off_policies(visit),
@@ -82,17 +81,12 @@ def _build_filtered_case_list_url(*filters: Mapping[str, str], **more_filters: s
     return "/cases?" + urlencode({name: value for part in (*filters, more_filters) for name, value in part.items()})
 
 
-async def _fetch_if_available(read: Awaitable[ResultT]) -> ResultT | None:
-    """Fetch optional data for the overview. Return None if the user may not see it or its service is down."""
-    return await none_if_service_down(none_if_forbidden_or_not_found(read))
-
-
 async def _count_users_own_tasks(visit: PortalRequestContext) -> OwnWork | None:
     """Count the user's open tasks, tasks due today and requests to confirm. Return None if the user has no work queue."""
     if not visit.has_work_queue:
         return None
     queue, waiting, requests = await asyncio.gather(
-        _fetch_if_available(visit.api.read("/api/notification/v1/work", limit=1)),
+        none_if_refused_or_down(visit.api.read("/api/notification/v1/work", limit=1)),
         none_if_service_down(
             fetch_if_role_allows(visit, SITTING_PARTICIPANT_ROLES, visit.api.read("/api/commission/v1/waiting"))
         ),
@@ -119,7 +113,7 @@ async def _fetch_budget(
     """
     read, year = visit.api.read, str(today.year)
     if (
-        payments := await _fetch_if_available(read("/api/commission/v1/payments/{provider}", provider=provider))
+        payments := await none_if_refused_or_down(read("/api/commission/v1/payments/{provider}", provider=provider))
     ) is None:
         return None
     entry: dict[str, object] = {"provider": provider, "title": payments["title"], "year": year, "amounts": None}
@@ -128,7 +122,7 @@ async def _fetch_budget(
         after_decisions = Decimal(amounts["left"]) - Decimal(proposed)
         return entry | {"amounts": {**amounts, "proposed": proposed, "after_decisions": str(after_decisions)}}
     commands = (
-        await _fetch_if_available(read("/api/commission/v1/payments/{provider}/commands", provider=provider)) or []
+        await none_if_refused_or_down(read("/api/commission/v1/payments/{provider}/commands", provider=provider)) or []
     )
     return entry if any(c["name"] == "set-budget" and c["item"] == year for c in commands) else None
 
@@ -139,7 +133,7 @@ async def _fetch_grant_budgets(visit: PortalRequestContext, scope: Mapping[str, 
     A provider that has set no budget is included only if the user is its head.
     """
     entries: list[dict[str, object]] = []
-    for holder in await _fetch_if_available(visit.api.read("/api/commission/v1/budgets")) or ():
+    for holder in await none_if_refused_or_down(visit.api.read("/api/commission/v1/budgets")) or ():
         this_year, provider = holder["years"][0], holder["provider"]
         amounts = this_year["amounts"]
         is_wanted = amounts or ("head" in visit.roles and provider in visit.provider_codes)

@@ -2,8 +2,7 @@
 
 from pydantic import TypeAdapter
 
-from services.portal.api_client import none_if_forbidden_or_not_found
-from services.portal.outages import none_if_service_down
+from services.portal.outages import none_if_refused_or_down
 from services.portal.visit import PortalRequestContext
 from shared.diagrams.model import Diagram
 
@@ -23,7 +22,7 @@ async def fetch_diagrams(visit: PortalRequestContext, procedure: str, edition: s
         call = visit.api.read(
             "/api/intake/v1/procedures/{act}/{procedure}/diagrams", act=act, procedure=name, edition=edition
         )
-        if (found := await none_if_service_down(none_if_forbidden_or_not_found(call))) is None:
+        if (found := await none_if_refused_or_down(call)) is None:
             return ()
         if len(cache) >= MAX_CACHED_EDITIONS:
             del cache[next(iter(cache))]
