@@ -6,7 +6,6 @@ from typing import Annotated, Any
 from urllib.parse import unquote
 
 from fastapi import APIRouter, Depends, FastAPI, Query, Request, Response
-from fastapi.middleware.asyncexitstack import AsyncExitStackMiddleware
 from pydantic import BaseModel, Field, StringConstraints
 from pydantic_core import to_json
 from starlette.middleware.exceptions import ExceptionMiddleware
@@ -18,7 +17,8 @@ from shared.refusal import Refused
 from shared.telemetry.correlation import get_current_correlation_id
 from shared.web.access import allow_anyone
 from shared.web.command_execution import get_service_node
-from shared.web.direct_route import JSON_MEDIA_TYPE, returns_json
+from shared.web.direct_route import JSON_MEDIA_TYPE
+from shared.web.fastapi_internals import add_request_cleanup, get_route_search, returns_json
 from shared.web.legal_time import OFFICIAL_CLOCK_TIME_HEADER
 from shared.web.problem import build_problem_response
 from shared.web.request_context import RequestContextMiddleware
@@ -86,7 +86,7 @@ async def _read_several(
 def _get_part_server(app: FastAPI, batch_path: str) -> ASGIApp:
     """Return the app that serves one part, with its own span, log line and error handling. The first call builds it."""
     if not hasattr(app.state, "part_server"):
-        serve = AsyncExitStackMiddleware(partial(_serve_json_route, app.router.middleware_stack, batch_path))
+        serve = add_request_cleanup(partial(_serve_json_route, get_route_search(app), batch_path))
         app.state.part_server = RequestContextMiddleware(ExceptionMiddleware(serve, dict(app.exception_handlers)))
     part_server: ASGIApp = app.state.part_server
     return part_server

@@ -14,7 +14,6 @@ from typing import Any
 
 from fastapi import FastAPI
 from fastapi.exceptions import RequestValidationError
-from fastapi.params import Form
 from fastapi.routing import APIRoute, RouteContext, iter_route_contexts
 from pydantic import TypeAdapter
 from starlette.requests import ClientDisconnect, Request
@@ -30,9 +29,9 @@ from shared.web.body_bounds import (
     derive_size_bounds_from_schema,
     find_oversized_lists_and_objects,
 )
+from shared.web.fastapi_internals import find_request_body, iter_dependencies
 from shared.web.field_errors import describe_refusal_as_field_error, translate_validation_errors
 from shared.web.problem import MAX_REPORTED_FIELD_ERRORS, build_problem_response
-from shared.web.route_inspection import iter_dependencies
 
 BYTES_PER_KILOBYTE = 1000
 BYTES_PER_MEGABYTE = 1_000_000
@@ -71,15 +70,15 @@ class RouteRequestBodyLimits:
 
     @cached_property
     def requires_login(self) -> bool:
-        return any(isinstance(call, RoleGuard) for call in iter_dependencies(self.route.dependant))
+        return any(isinstance(call, RoleGuard) for call in iter_dependencies(self.route))
 
     @cached_property
     def json_bounds(self) -> JsonSizeBounds | None:
         """The bounds of the route's JSON body, or None if the route takes a form or no body."""
-        body = self.route.body_field
-        if body is None or isinstance(body.field_info, Form):
+        body = find_request_body(self.route)
+        if body is None or body.is_form:
             return None
-        schema = TypeAdapter(body.field_info.annotation).json_schema()
+        schema = TypeAdapter(body.annotation).json_schema()
         return derive_size_bounds_from_schema(schema, schema.get("$defs", {}))
 
     @cached_property

@@ -7,7 +7,6 @@ from contextlib import suppress
 import asyncpg
 from fastapi import FastAPI, Request, Response
 from fastapi.exceptions import RequestValidationError
-from fastapi.params import Form
 from starlette.exceptions import HTTPException
 
 from shared.kernel.commands.dry_run import DryRunSucceeded
@@ -27,6 +26,7 @@ from shared.refusal import (
 from shared.telemetry.log import log_failure
 from shared.texts.languages import choose_locale
 from shared.web.access import find_authentication_error
+from shared.web.fastapi_internals import find_request_body
 from shared.web.field_errors import (
     list_field_errors_of_refused_request,
     list_fields_with_nul,
@@ -91,8 +91,8 @@ async def _handle_http_exception(request: Request, error: Exception) -> Response
 
 def _find_expected_media_type(request: Request, error: RequestValidationError) -> str | None:
     """Return the media type that the route expects if the body was sent as another one, else None."""
-    field = getattr(request.scope.get("route"), "body_field", None)
-    if isinstance(getattr(field, "field_info", None), Form):
+    body = find_request_body(request.scope.get("route"))
+    if body and body.is_form:
         content_type = request.headers.get("content-type", "multipart/form-data")
         return (
             None
@@ -134,10 +134,10 @@ async def _handle_unstorable_value(request: Request, _: Exception) -> Response:
     The response lists the fields that contain NUL characters.
     """
     values: dict[str, object] = {"path": request.path_params, "query": request.query_params}
-    field = getattr(request.scope.get("route"), "body_field", None)
-    if field and isinstance(field.field_info, Form):
+    body = find_request_body(request.scope.get("route"))
+    if body and body.is_form:
         values["body"] = await request.form()
-    elif field:
+    elif body:
         with suppress(ValueError):  # The body may be empty, or a file.
             values["body"] = json.loads(request.state.body)
     errors = list_fields_with_nul(values, choose_locale(request.headers.get("accept-language")))

@@ -4,9 +4,10 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 from fastapi import FastAPI, Request
-from fastapi.dependencies.models import Dependant
-from fastapi.routing import APIRoute, APIWebSocketRoute, iter_route_contexts
+from fastapi.routing import APIRoute, APIWebSocketRoute, RouteContext, iter_route_contexts
 from starlette.routing import Match
+
+from shared.web.fastapi_internals import iter_dependencies
 
 _ALL_ROUTE_METHODS = frozenset({"GET", "POST", "PUT", "PATCH", "DELETE", "WEBSOCKET"})
 
@@ -17,8 +18,8 @@ def find_routes_without_dependency(
     """Return `METHOD /path` for each route with one of these methods that has no dependency matching the predicate."""
     return sorted(
         f"{method} {path}"
-        for method, path, dependant in _iter_route_operations(app)
-        if method in methods and not any(predicate(call) for call in iter_dependencies(dependant))
+        for method, path, route in _iter_route_operations(app)
+        if method in methods and not any(predicate(call) for call in iter_dependencies(route))
     )
 
 
@@ -34,17 +35,10 @@ def list_allowed_methods(request: Request) -> list[str]:
     ]
 
 
-def _iter_route_operations(app: FastAPI) -> Iterator[tuple[str, str, Dependant]]:
+def _iter_route_operations(app: FastAPI) -> Iterator[tuple[str, str, RouteContext]]:
     for route in iter_route_contexts(app.routes):
         if isinstance(route.original_route, APIRoute):
             for method in route.methods or ():
-                yield method, str(route.path_format), route.dependant
+                yield method, str(route.path_format), route
         elif isinstance(route.original_route, APIWebSocketRoute):
-            yield "WEBSOCKET", str(route.path), route.dependant
-
-
-def iter_dependencies(dependant: Dependant) -> Iterator[object]:
-    """Yield the callables of all of a route's dependencies, including nested ones."""
-    for inner in dependant.dependencies:
-        yield inner.call
-        yield from iter_dependencies(inner)
+            yield "WEBSOCKET", str(route.path), route

@@ -17,6 +17,7 @@ from shared.web.access import allow_anyone
 from shared.web.api_docs import build_api_docs_router
 from shared.web.body_limit import BodyLimitMiddleware
 from shared.web.exception_handlers import add_exception_handlers
+from shared.web.fastapi_internals import replace_route_search
 from shared.web.legal_time import OfficialClockHeaderMiddleware
 from shared.web.live_socket import WebSocketTimingSettings
 from shared.web.load_shedding import LoadSheddingMiddleware
@@ -65,7 +66,7 @@ def create_app(title: str, version: str, prefix: str, public_key: Ed25519PublicK
     app.state.secret, app.state.notary = secret, SignatureVerifier(EMPTY_TRUST_CONFIG)
     app.state.readiness, app.state.sockets = _always_ready, WebSocketTimingSettings()
     app.state.refusal_quota = DeniedAccessLogQuota()
-    app.router.middleware_stack = RouteIndex(app.router)
+    replace_route_search(app, RouteIndex(app.router))
     customize_openapi(app)
     add_exception_handlers(app)
     app.add_middleware(BodyLimitMiddleware, api=app)

@@ -5,7 +5,7 @@ from fastapi.routing import APIRoute, APIWebSocketRoute, iter_route_contexts
 
 from shared.identity.roles import AGENCY_ROLES
 from shared.web.access import RoleGuard
-from shared.web.route_inspection import iter_dependencies
+from shared.web.fastapi_internals import iter_dependencies
 from tests.access.matrix import Operation, find_section, get_expectation, iter_operations, load_expectations
 from tests.support.service_apps import APPS
 
@@ -56,7 +56,7 @@ def test_no_route_is_open_to_both_users_and_agencies() -> None:
     mixed = [
         route.path
         for route in routes
-        for guard in iter_dependencies(route.dependant)
+        for guard in iter_dependencies(route)
         if isinstance(guard, RoleGuard) and len({role in AGENCY_ROLES for role in guard.roles}) > 1
     ]
     assert mixed == []

@@ -1,10 +1,18 @@
 """Tests of the import rules between packages."""
 
+import re
 import sys
 
 import pytest
 
-from tests.architecture.sources import FRONTENDS, Source, is_within_packages, list_services, list_sources
+from tests.architecture.sources import (
+    FRONTENDS,
+    PRODUCT_FOLDERS,
+    Source,
+    is_within_packages,
+    list_services,
+    list_sources,
+)
 
 IO_MODULES = ("asyncpg", "asyncio", "httpx", "fastapi", "starlette", "aiokafka", "faststream", "os", "pathlib", "time")
 """Modules that do I/O or read the clock."""
@@ -100,3 +108,12 @@ class TestDomainModule:
 
     def test_domain_uses_no_random_ids_and_no_clock(self, domain: Source) -> None:
         assert [call for call in ("uuid4(", "datetime.now(", "utcnow(", "random.") if call in domain.text] == []
+
+
+def test_only_one_module_uses_the_internals_of_fastapi() -> None:
+    internals = re.compile(
+        r"fastapi\.(_compat|dependencies|middleware\.asyncexitstack)"
+        r"|\b(dependant|body_field|response_field|middleware_stack|DefaultPlaceholder)\b"
+    )
+    users = [str(source) for source in list_sources(*PRODUCT_FOLDERS) if internals.search(source.text)]
+    assert users == ["shared/web/fastapi_internals.py"]

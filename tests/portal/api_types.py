@@ -16,7 +16,7 @@ from pydantic import TypeAdapter
 
 from reglament.demo.attachment import DemoAttachment
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
-from shared.web.direct_route import returns_json
+from shared.web.fastapi_internals import returns_json
 from shared.web.problem import Problem
 from tests.architecture.sources import ROOT
 from tests.support.service_apps import APPS

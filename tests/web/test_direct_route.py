@@ -10,7 +10,8 @@ from fastapi.routing import iter_route_contexts
 from pydantic import BaseModel, Field, field_validator
 
 from shared.web.body_limit import BodyLimitMiddleware
-from shared.web.direct_route import DirectRoute, returns_json
+from shared.web.direct_route import DirectRoute
+from shared.web.fastapi_internals import replace_route_search, returns_json
 from shared.web.route_index import RouteIndex
 from tests.support.service_apps import APPS
 
@@ -84,7 +85,7 @@ async def call(method, address, options, *, is_direct):
     app.include_router(router)
     app.add_middleware(BodyLimitMiddleware, api=app)
     if is_direct:
-        app.router.middleware_stack = RouteIndex(app.router)
+        replace_route_search(app, RouteIndex(app.router))
     async with httpx.AsyncClient(transport=httpx.ASGITransport(app), base_url="http://api") as http:
         response = await http.request(method, address, **options)
     return response.status_code, response.headers.multi_items(), response.content, app.state.calls

@@ -4,6 +4,7 @@ import httpx
 import pytest
 from fastapi import APIRouter, FastAPI
 
+from shared.web.fastapi_internals import replace_route_search
 from shared.web.route_index import RouteIndex
 
 
@@ -16,7 +17,7 @@ def build_app() -> FastAPI:
     app.include_router(second)
     app.include_router(second, prefix="/old")
     app.get("/items/{item}")(lambda item: f"item {item}")
-    app.router.middleware_stack = RouteIndex(app.router)
+    replace_route_search(app, RouteIndex(app.router))
     return app
 
 

@@ -6,8 +6,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from fastapi import FastAPI
-from fastapi.dependencies.models import Dependant
-from fastapi.routing import APIRoute, iter_route_contexts
+from fastapi.routing import APIRoute, RouteContext, iter_route_contexts
 
 from deploy.manual.reference.markup import escape_text
 from reglament.service_apps import NODE_BUILDER_BY_SERVICE, build_service_apps
@@ -17,7 +16,7 @@ from shared.identity.roles import ACCOUNT_ROLES, Role
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.store.vault import DisabledKeyVault
 from shared.web.access import RoleGuard, ValidTokenGuard
-from shared.web.route_inspection import iter_dependencies
+from shared.web.fastapi_internals import iter_dependencies
 
 
 def render_blocks() -> Iterator[str]:
@@ -49,14 +48,14 @@ def _group_items_by_tag(prefix: str, app: FastAPI) -> dict[str, list[str]]:
             path = str(route.path_format).removeprefix(prefix)
             purpose = f"{route.summary}{' (deprecated)' if route.deprecated else ''}"
             items[str(route.tags[0]) if route.tags else ""] += [
-                f"- `{method} {path}`<br>{escape_text(purpose)}<br>**Roles:** {_describe_roles(route.dependant)}"
+                f"- `{method} {path}`<br>{escape_text(purpose)}<br>**Roles:** {_describe_roles(route)}"
                 for method in sorted(route.methods or ())
             ]
     return items
 
 
-def _describe_roles(dependant: Dependant) -> str:
-    guards = [call for call in iter_dependencies(dependant) if isinstance(call, RoleGuard)]
+def _describe_roles(route: RouteContext) -> str:
+    guards = [call for call in iter_dependencies(route) if isinstance(call, RoleGuard)]
     if not guards:
         return "*public*"
     allowed = [ACCOUNT_ROLES if isinstance(guard, ValidTokenGuard) else guard.roles for guard in guards]

@@ -18,16 +18,10 @@ from shared.web.available_commands.form import JsonSchemaDict, build_command_for
 from shared.web.available_commands.offer import CandidateCommand
 from shared.web.command_execution import get_service_node
 from shared.web.command_router import get_declared_function
+from shared.web.fastapi_internals import ASGI_SCOPE_KEYS_OF_ROUTING, iter_dependencies
 from shared.web.idempotency import DRY_RUN_HEADER
-from shared.web.route_inspection import iter_dependencies
 
 HEADERS_COPIED_TO_DRY_RUN = (b"authorization", b"accept-language")
-ASGI_SCOPE_KEYS_TO_DROP = ("starlette.exception_handlers", "route", "endpoint", "fastapi")
-"""ASGI scope entries that a dry-run request does not inherit from the real request.
-
-The exception handlers are dropped so that a command's error reaches the calling code as an exception, not as a
-response. FastAPI keeps the state of its routing under "fastapi", which belongs to the real request.
-"""
 DryRunResult = DryRunSucceeded | Refused
 
 
@@ -79,7 +73,7 @@ def _index_routes_by_function(app: FastAPI) -> Mapping[Callable[..., Any], _Rout
     if not hasattr(app.state, "routes_by_endpoint"):
         app.state.routes_by_endpoint = {
             get_declared_function(r.original_route.endpoint): _RouteWithRoleGuards(
-                r, [d for d in iter_dependencies(r.dependant) if isinstance(d, RoleGuard)]
+                r, [d for d in iter_dependencies(r) if isinstance(d, RoleGuard)]
             )
             for r in iter_route_contexts(app.routes)
             if isinstance(r.original_route, APIRoute)
@@ -91,13 +85,14 @@ def _index_routes_by_function(app: FastAPI) -> Mapping[Callable[..., Any], _Rout
 async def _dry_run_command(
     request: Request, offer: CandidateCommand, route: Any, form: Mapping[str, Any]
 ) -> DryRunResult:
+    """The request's exception handlers are left out, so that the command's error arrives here as an exception."""
     content, media_type = encode_request_body(
         {**build_example_from_schema(form), **offer.example}, form, get_request_body_media_type(offer)
     )
     path = route.path_format.format(**offer.path_params)
     headers = [(name, value) for name, value in request.scope["headers"] if name in HEADERS_COPIED_TO_DRY_RUN]
     scope = {
-        **{key: value for key, value in request.scope.items() if key not in ASGI_SCOPE_KEYS_TO_DROP},
+        **{key: value for key, value in request.scope.items() if key not in ASGI_SCOPE_KEYS_OF_ROUTING},
         "method": next(iter(route.methods)),
         "path": path,
         "raw_path": path.encode(),

@@ -17,7 +17,7 @@ from shared.web.available_commands.example import build_example_from_schema, enc
 from shared.web.available_commands.form import get_request_body_media_type, get_request_body_schema
 from shared.web.available_commands.offer import CandidateCommand
 from shared.web.command_router import get_declared_function
-from shared.web.route_inspection import iter_dependencies
+from shared.web.fastapi_internals import iter_dependencies
 from tests.journeys.filing import (
     COMMISSION,
     CONVENED_AT,
@@ -83,7 +83,7 @@ VALID_FIELDS = {
 
 def is_for_case_officials(route: Any) -> bool:
     """Return whether the route admits a role that works on cases. A public route does not act in any role."""
-    guards = [call for call in iter_dependencies(route.dependant) if isinstance(call, RoleGuard)]
+    guards = [call for call in iter_dependencies(route) if isinstance(call, RoleGuard)]
     return any(role not in (Role.OPERATOR, Role.AUDITOR, *AGENCY_ROLES) for guard in guards for role in guard.roles)
 
 
