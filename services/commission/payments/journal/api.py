@@ -37,10 +37,11 @@ from shared.web.read_your_writes import MAX_WAIT_SECONDS, STALE_READ_HEADER
 ENTRIES_PER_WORKBOOK_PAGE = 200
 WORKBOOK_CONCURRENCY_LIMIT = ConcurrencyLimit(2, retry_after_seconds=10)
 HAS_DEAD_LETTERS_SQL = f"select exists(select from held where reader = '{JOURNAL_NAME}' and error is not null)"
-CODE_PATTERN = r"^[\w/.-]{0,200}$"
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX + "/payments/{provider}", tags=["payments"])
 Year = Annotated[int | None, Query(ge=1900, le=2200, description="The budget's year; by default the current one")]
+Code = Annotated[str, Field(max_length=200, pattern=r"^[\w/.-]*$")]
+"""The length is not in the pattern: with a counted `\\w`, each compiled copy of it takes 10 MB."""
 CursorPosition = Annotated[int, Field(ge=0, lt=2**63)]
 
 
@@ -70,8 +71,8 @@ async def list_statement_entries(
     language: RequestLanguage,
     figure: FigureName = "committed",
     year: Year = None,
-    procedure: Annotated[str | None, Query(pattern=CODE_PATTERN, description="Only one line of `benefits`")] = None,
-    benefit: Annotated[str, Query(pattern=CODE_PATTERN, description="Needs `procedure`")] = "",
+    procedure: Annotated[Code | None, Query(description="Only one line of `benefits`")] = None,
+    benefit: Annotated[Code, Query(description="Needs `procedure`")] = "",
     month: Annotated[date | None, Query(lt=date(2200, 1, 1), description="Any day of the wanted month")] = None,
     cursor: Cursor = None,
     limit: PageSize = 50,
