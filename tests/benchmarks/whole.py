@@ -38,7 +38,7 @@ from tests.benchmarks.processes import read_cpu_milliseconds, start_process
 from tests.benchmarks.releases import CHECKOUT, extract_release
 from tests.benchmarks.sample_case import BODIES, VOTER_HANDLES, build_registration, next_unused_iin
 from tests.benchmarks.town import make_access_token
-from tests.benchmarks.usage import read_megabytes_by_name
+from tests.benchmarks.usage import track_peak_memory
 
 ACT_CODE = "benchmarks"
 PROCEDURE = "new-business-ideas"
@@ -180,8 +180,9 @@ async def _start_installation(stack: AsyncExitStack, count: int, bodies: int, re
     measure_cpu = make_cpu_measurer(pid, partial(_run_cases_and_settle, installation), count)
 
     async def measure_round() -> dict[str, float]:
-        values = await measure_cpu()
-        return {**values, MEMORY_METRIC: read_megabytes_by_name(pid).total()}
+        async with track_peak_memory(pid) as peak:
+            values = await measure_cpu()
+        return {**values, MEMORY_METRIC: peak.total()}
 
     return pid, measure_round
 
@@ -241,6 +242,6 @@ async def measure(scale: RunOptions) -> Report:
         lines,
         [
             "Each side has its own PostgreSQL, whose CPU time is included. The client's CPU time is not.",
-            "Memory is the proportional set size after each round's 16 callers, while all their connections are open.",
+            "Memory is each round's highest proportional set size, sampled four times a second.",
         ],
     )
