@@ -26,7 +26,7 @@ def build_row(outcome: str, received: str = "2019-11-04", procedure: str = HARDS
         {} if outcome == "running" else {"ended_on": day + timedelta(days=8), "ended_at": YESTERDAY, "working_days": 6}
     )
     identity = {"subject": uuid4(), "person": uuid4(), "name_key": "", "unanswered": False, "offices": []}
-    identity |= {"heard": False, "has_open_complaint": False, "channel": "paper"}
+    identity |= {"heard": False, "has_open_complaint": False, "channel": "paper", "words": []}
     service = {
         "procedure": procedure,
         "edition": published.digest,

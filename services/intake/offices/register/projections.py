@@ -25,7 +25,7 @@ from services.intake.offices.register.totals.projections import (
     format_totals_sql,
 )
 from services.intake.offices.search.context import load_register_projection_context
-from services.intake.offices.search.projections import SearchCondition
+from services.intake.offices.search.projections import WORDS_MATCH_SQL, SearchCondition
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.projections import is_case_event
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -59,16 +59,16 @@ CREATE_TABLE_SQL = f"""create table {{table}}(
   sum numeric, -- tenge granted, once the case has ended
   proposed numeric, -- tenge that a body has supported and the head has yet to decide on
   offices text[] not null, -- the offices beside the provider that the case has reached
-  subject text,
+  subject text primary key,
   edition text not null,
   name_key text not null,
+  words text[] not null, -- the search words of this case and of the earlier ones
   earlier_cases text[], -- the cases of this application whose decisions were cancelled
   anew_of text, -- the number of the last of them
   limits json, -- the limits that were not kept or are still running, by deadline
   done_actions text[], -- the completed actions; the next two arrays have the same order
   done_on date[],
-  done_minutes int[], -- the working time that the case spent at the action
-  primary key (subject) include (provider, received_at) -- a search counts and sorts its matches from this index alone
+  done_minutes int[] -- the working time that the case spent at the action
 );
 create index on {{table}}(provider, outcome, procedure, unit, executor, step, unanswered);
 create index on {{table}}(provider, received_at, subject);
@@ -85,6 +85,7 @@ create index on {{table}}(provider) where refuse_from is not null;
 create index on {{table}}(provider) where earlier_cases is not null;
 create index on {{table}}(received_at);
 create index on {{table}} using gin (offices);
+create index on {{table}} using gin (array_to_tsvector(words));
 create index on {{table}}(person)"""
 """The SQL that creates the table and indexes of the register of cases.
 
@@ -267,6 +268,8 @@ async def list_executors(store: EventStore, providers: Sequence[str]) -> list[UU
 
 
 def add_search_condition(predicate: RegisterSqlCondition, search: SearchCondition) -> None:
+    """A common name has thousands of matches, so the register's own words save a second lookup for each of them."""
     found_sql = search.sql_template.format(predicate.bind(search.value))
-    predicate.conditions.append(SEARCH_CONDITION_SQL.format(found=found_sql))
+    has_own_words = search.sql_template == WORDS_MATCH_SQL and predicate.table == "views.register"
+    predicate.conditions.append(found_sql if has_own_words else SEARCH_CONDITION_SQL.format(found=found_sql))
     predicate.has_search = True

@@ -10,7 +10,7 @@ from typing import Any
 
 from services.intake.offices.register.filters import RegisterOutcome
 from services.intake.offices.search.context import RegisterProjectionContext
-from services.intake.offices.search.projections import list_open_steps_by_deadline
+from services.intake.offices.search.projections import list_open_steps_by_deadline, list_search_words
 from shared.calendar.calendar import Calendar
 from shared.calendar.explanation import list_dates_in_inclusive_range
 from shared.case.annulment import is_left_out_of_register
@@ -63,6 +63,7 @@ def build_case_register_rows(subject: str, rows: list[EventRow], context: Regist
             "name_key": build_name_sort_key(
                 case.corrected_fields.get("applicant.name", registered.applicant.name.text)
             ),
+            "words": list_search_words(chain),
             **_build_date_columns(case),
             **_build_deadline_columns(chain),
             **_build_outcome_and_sum_columns(chain, context),

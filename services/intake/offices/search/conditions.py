@@ -6,7 +6,7 @@ from services.intake.identity.account import accounts
 from services.intake.identity.account.login import get_installation_secret
 from services.intake.numbers import normalize_application_number
 from services.intake.offices.search.normalization import build_tsquery, extract_application_number, extract_iin_or_bin
-from services.intake.offices.search.projections import SearchCondition
+from services.intake.offices.search.projections import WORDS_MATCH_SQL, SearchCondition
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 ID_IN_LIST_SQL = "subject = any({}::text[])"
@@ -29,5 +29,5 @@ async def build_search_condition(request: Request, work: UnitOfWork, text: str) 
         )
         return SearchCondition(ID_IN_LIST_SQL, [str(application) for application in applications])
     if tsquery := build_tsquery(text):
-        return SearchCondition("array_to_tsvector(words) @@ {}::text::tsquery", tsquery)
+        return SearchCondition(WORDS_MATCH_SQL, tsquery)
     return SearchCondition(ID_IN_LIST_SQL, [])

@@ -4,6 +4,7 @@ Every filter is fast at any table size. The index groups the rows of an office o
 group is called a "lane". A page is built by merging the first rows of the requested lanes.
 """
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import NamedTuple
@@ -41,6 +42,7 @@ create index on {table}(provider);
 create index on {table}(number);
 create index on {table}(person);
 create index on {table} using gin (array_to_tsvector(words))"""
+WORDS_MATCH_SQL = "array_to_tsvector(words) @@ {}::text::tsquery"
 MAX_COUNTED_APPLICATIONS = 1_000
 MAX_SEARCH_MATCHES = 20_000
 BEFORE_ALL_DATES, NO_DEADLINE, AFTER_ALL_DATES = (datetime(year, 1, 1, tzinfo=UTC) for year in (1, 9998, 9999))
@@ -157,6 +159,19 @@ def list_open_steps_by_deadline(case: Case) -> list[tuple[datetime, str]]:
     )
 
 
+def _get_title_and_applicant(case: Case) -> tuple[str | None, str | None]:
+    registered, corrected = case.registered, case.corrected_fields
+    title = corrected.get("project.title") or registered.project.title
+    return title, corrected.get("applicant.name", registered.applicant.name.text)
+
+
+def list_search_words(cases: Iterable[Case]) -> list[str]:
+    """Return the words by which these cases are found: of their titles, applicants and serial numbers."""
+    return extract_words_for_search_index(
+        text for case in cases for text in (*_get_title_and_applicant(case), case.registered.number.rpartition("/")[2])
+    )
+
+
 def build_application_search_index_rows(
     subject: str, rows: list[EventRow], context: ProjectionContext
 ) -> ReadModelRows:
@@ -165,8 +180,7 @@ def build_application_search_index_rows(
         return []
     registered, ended = case.registered, case.progress.ended
     steps_by_deadline = list_open_steps_by_deadline(case)
-    project_title = case.corrected_fields.get("project.title") or registered.project.title
-    applicant = case.corrected_fields.get("applicant.name", registered.applicant.name.text)
+    project_title, applicant = _get_title_and_applicant(case)
     row = {
         "subject": subject,
         "person": case.person,
@@ -184,7 +198,7 @@ def build_application_search_index_rows(
         "executor": find_assigned_or_last_executor(case, rows),
         "about": project_title,
         "applicant": applicant,
-        "words": extract_words_for_search_index([project_title, applicant, registered.number.rpartition("/")[2]]),
+        "words": list_search_words([case]),
     }
     offices = [registered.provider, *sorted(get_involved_offices_except_provider(case))]
     return [{**row, "office": office, "earlier": offices[:index]} for index, office in enumerate(offices)]
