@@ -231,6 +231,8 @@ async def test_voting_bodys_call_counts_the_cases_that_were_filed_before_its_mon
     await office.post_ok(FARIDA, f"/sittings/{sitting}/items/{first}/decision", reasons="-")
     await competition.publish(tenge="1999999.99")
     assert (await competition.get_call())["free"] == "999999.99"
+    calls = await office.get_json(HEAD, "/calls")
+    assert [call["free"] for call in calls if call["procedure"] == competition.procedure] == ["999999.99"]
     closing = f"/sittings/{sitting}/items/{second}/decision"
     assert await office.post_refused(FARIDA, closing, reasons="-") == "call-money-exceeded"
 

@@ -21,6 +21,7 @@ from shared.case.case import Case
 from shared.case.competition import find_call_for_applications
 from shared.case.loading import load_case, load_regulation_edition_contents
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.event_store import EventRow
 from shared.procedure.act import RegulationEdition
 from shared.procedure.calls import Call, local_time_to_instant
 from shared.refusal import NotFound
@@ -34,6 +35,11 @@ APPLICATIONS_FILED_IN_PERIOD_SQL = (
 
 It reads the event store, because a read model may lag, and a missed application would be left out of the ranking.
 """
+APPLICATIONS_THAT_MAY_HOLD_MONEY_SQL = (
+    f"{APPLICATIONS_FILED_IN_PERIOD_SQL} and (data::jsonb ->> 'anew_of' is not null or subject = any($4::text[])"
+    " or exists(select from events vote where vote.subject = events.subject and vote.type = 'ApplicationDecided'))"
+)
+"""Selects only the successors and the applications that were voted on. `$4` names those whose vote may be uncommitted."""
 
 
 class CallForApplicationsKey(NamedTuple):
@@ -90,6 +96,10 @@ async def load_latest_call_definition(work: UnitOfWork, key: CallForApplications
 async def load_cases_of_call_for_applications(work: UnitOfWork, current: LatestCallDefinition) -> list[Case]:
     """Return every case filed in this call for applications, including ended cases and their successors."""
     rows = await work.store.pool.fetch(APPLICATIONS_FILED_IN_PERIOD_SQL, current.key.procedure, *current.period)
+    return await _load_cases_in_call(work, current, rows)
+
+
+async def _load_cases_in_call(work: UnitOfWork, current: LatestCallDefinition, rows: Iterable[EventRow]) -> list[Case]:
     subjects = [row["subject"] for row in rows]
     await work.prefetch_events(subjects)
     cases = [await load_case(work, subject) for subject in subjects]
@@ -108,9 +118,10 @@ async def load_call_budget(
         return stored
     budget = CallBudget(*current.key, current.edition.procedure.provider.code)
     if current.has_budget and not current.edition.procedure.scores:
-        shares = await load_sums_taken_from_budget_by_case(
-            work, await load_cases_of_call_for_applications(work, current)
+        rows = await work.store.pool.fetch(
+            APPLICATIONS_THAT_MAY_HOLD_MONEY_SQL, current.key.procedure, *current.period, list(work.loaded_subjects)
         )
+        shares = await load_sums_taken_from_budget_by_case(work, await _load_cases_in_call(work, current, rows))
         budget.set_granted_sums(
             {c.application: share for c, share in shares.items() if c.application not in changing}, None
         )
