@@ -46,7 +46,7 @@ def build_case(
     Raises EventDependencyMissing if its registration event or its edition of the regulation has not arrived yet.
     """
     case = _build_case_from_events(service, subject, _parse_case_events(rows, keys), editions)
-    return case if keys is None else _blank_sensitive_fields_if_erased(case)
+    return case if keys is None else blank_sensitive_fields_if_erased(case)
 
 
 def _parse_case_events(rows: Iterable[EventRow], keys: KeyRing | None) -> list[CaseEvent]:
@@ -68,7 +68,7 @@ def _build_case_from_events(
     return case
 
 
-def _blank_sensitive_fields_if_erased(case: Case) -> Case:
+def blank_sensitive_fields_if_erased(case: Case) -> Case:
     """Return an erased applicant's case with blank sensitive fields, even in events that store them unencrypted."""
     if not case.is_erased:
         return case
@@ -139,7 +139,7 @@ async def _parse_case(work: UnitOfWork, subject: str, rows: Iterable[EventRow]) 
     events = _parse_case_events(rows, work.key_ring)
     digests = {event.body.edition for event in events if isinstance(event.body, AnyRegistered)}
     editions = await load_regulation_editions(work.store, digests)
-    return _blank_sensitive_fields_if_erased(_build_case_from_events(work.service.name, subject, events, editions))
+    return blank_sensitive_fields_if_erased(_build_case_from_events(work.service.name, subject, events, editions))
 
 
 def get_loaded_case(work: UnitOfWork, application: UUID | str) -> Case:

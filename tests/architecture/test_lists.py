@@ -20,14 +20,10 @@ ALLOWED_LOADS = {
     "_query_sittings": "only a sitting that has changed since its row was written",
     "mark_invitations_delivered": "a command, on the sittings that the member sees for the first time",
     "list_my_tasks": "unfinished sittings, whose tasks change with every vote",
-    "load_call_budget": "only a call whose budget is not stored yet",
+    "load_call_budget": "only the cases that were voted on before their call's budget was stored",
     "list_counter_requests": "the few requests that have not expired",
     "list_my_disclosures": "the caller's own cases",
     "list_my_benefits": "the caller's own cases",
-    "load_entitlements_with_cases": "one page; sums and payees come from the aggregates that pay them",
-    "list_contract_tasks": "one page; sums and payees come from the aggregates that pay them",
-    "_describe_origin": "one page; the journal stores no names",
-    "_load_names_of_listed_people": "one page; the journal stores no names",
     "_find_blank_values_for_erased_fields": "one page of stored events, which must hide what was erased",
 }
 """The functions that may load cases or sittings for a list, with the reason."""

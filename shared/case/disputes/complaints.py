@@ -37,6 +37,14 @@ COMPLAINT_EVENT_TYPES = (
     ComplaintDecided,
     ComplaintDecisionRetracted,
 )
+DEBT_DISPUTE_EVENT_TYPES = (
+    *COMPLAINT_EVENT_TYPES,
+    DebtDisputeChanged,
+    GrantRevoked,
+    ContractBalanceChanged,
+    BenefitEvent,
+)
+"""The event types that `is_overpayment_debt_disputed` and `is_benefit_resumption_awaited` read."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -171,16 +171,21 @@ class CaseAccessScope:
     is_contract_open: bool = False
 
     @classmethod
+    def from_registration(cls, case: Case) -> "CaseAccessScope":
+        """Build the part of the scope that never changes. It is enough for the payments and the bank accounts."""
+        steps = case.procedure.steps.values()
+        payers = [(step.role, case.get_step_office(step)) for _, step in steps if step.kind == PAY_STEP_KIND]
+        return cls(case.registered.provider, payers=payers)
+
+    @classmethod
     def from_case(cls, case: Case) -> "CaseAccessScope":
         """Build the scope from a case's events.
 
         The caller sets `invited_members` and `is_contract_open` if it needs them.
         """
-        steps = case.procedure.steps.values()
-        return cls(
-            case.registered.provider,
+        return replace(
+            cls.from_registration(case),
             offices=get_involved_offices_except_provider(case),
-            payers=[(step.role, case.get_step_office(step)) for _, step in steps if step.kind == PAY_STEP_KIND],
             experts=get_assigned_experts(case),
             are_materials_sent=case.get_latest_event(MaterialsSent) is not None,
         )

@@ -10,8 +10,11 @@ from services.commission.benefits.entitlement.values import PaymentDetailsChange
 from shared.case.case import Case
 from shared.case.money.payment_details import PaymentHoldReason, get_payment_details
 from shared.case.money.payment_status import is_granted_in_kind
-from shared.contracts.payment_details import PaymentDetails, PaymentDetailsChanged
+from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails, PaymentDetailsChanged
 from shared.contracts.personal import Personal
+
+PAYEE_EVENT_TYPES = (ApplicantDetailsGiven, PaymentDetailsChanged)
+"""The event types that say how the applicant is paid."""
 
 
 class Payee(NamedTuple):
@@ -54,6 +57,11 @@ def get_payee(case: Case, entitlement: Entitlement) -> Payee:
     return Payee(
         case.person, get_personal_text_or_empty(applicant.number), name, details or get_payment_details(case), ""
     )
+
+
+def blank_entitlement_if_payee_erased(case: Case, entitlement: Entitlement) -> None:
+    if get_payee(case, entitlement).is_personal_data_erased:
+        entitlement.blank_sensitive_fields()
 
 
 def get_applicant_name(case: Case) -> str:

@@ -15,7 +15,7 @@ from services.commission.benefits.entitlement.commands import (
     SetBankAccount,
 )
 from services.commission.benefits.entitlement.domain import Entitlement
-from services.commission.benefits.entitlement.payee import get_payee
+from services.commission.benefits.entitlement.payee import blank_entitlement_if_payee_erased, get_payee
 from services.commission.benefits.entitlement.refusals import (
     ApplicantNotNotifiedYet,
     BankDateBeforePayment,
@@ -150,8 +150,7 @@ async def load_entitlement_with_case(work: UnitOfWork, key: UUID) -> tuple[Case,
     """
     entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(key))
     case = await load_case(work, entitlement.application)
-    if get_payee(case, entitlement).is_personal_data_erased:
-        entitlement.blank_sensitive_fields()
+    blank_entitlement_if_payee_erased(case, entitlement)
     return case, entitlement
 
 

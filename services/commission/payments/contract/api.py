@@ -13,7 +13,7 @@ from services.commission.benefits.entitlement.payer import load_payer
 from services.commission.payments.contract import commands
 from services.commission.payments.contract.account import set_account_or_queue_for_confirmation
 from services.commission.payments.contract.four_eyes import run_or_queue_contract_command
-from services.commission.payments.contract.money import find_contract_money, load_contract_money
+from services.commission.payments.contract.money import load_contract_money, load_money_of_listed_contracts
 from services.commission.payments.contract.projections import CONTRACT_TASKS_PROJECTION, query_contract_tasks
 from services.commission.payments.contract.schemas import ContractMoneyResponse, build_contract_money_response
 from shared.case.loading import load_case
@@ -62,12 +62,10 @@ async def list_contract_tasks(
     applications = await query_contract_tasks(
         work.store, (await load_payer(work, provider)).code, ordered, limit + 1, skip
     )
-    await work.prefetch_events(map(str, applications[:limit]))
-    cases = [await load_case(work, application) for application in applications[:limit]]
-    found = [await find_contract_money(work, case) for case in cases if not case.is_erased]
+    found = await load_money_of_listed_contracts(work, applications[:limit])
     await log_data_access(request, caller, applications[:limit])
     return Page(
-        items=[await build_contract_money_response(work, money, caller) for money in found if money],
+        items=[await build_contract_money_response(work, money, caller) for money in found],
         next=encode_cursor(skip + limit) if len(applications) > limit else None,
     )
 

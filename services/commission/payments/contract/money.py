@@ -1,9 +1,11 @@
 """Loads a contract's money, and saves a change of it together with everything that follows."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 from uuid import UUID
 
+from services.commission.benefits.entitlement.payee import PAYEE_EVENT_TYPES
 from services.commission.benefits.grant_budget.budget import record_grants_in_budgets, record_moved_money_in_budgets
 from services.commission.contract.account import find_account_in_requisites
 from services.commission.contract.domain import GrantContract, contract_stream_id
@@ -11,6 +13,8 @@ from services.commission.contract.values import ContractOrder, MoneyEntry
 from services.commission.payments.contract.balance import ContractBalance, OrderState
 from services.commission.payments.outcome.domain import PaymentOutcomes
 from shared.case.case import Case
+from shared.case.disputes.complaints import DEBT_DISPUTE_EVENT_TYPES
+from shared.case.excerpts import load_case_excerpts
 from shared.case.loading import load_case
 from shared.case.money.payment_details import get_payment_details_filed_with_application
 from shared.contracts.money import MoneyMovement
@@ -80,12 +84,26 @@ async def find_contract_money(work: UnitOfWork, case: Case) -> ContractMoney | N
 
     Every change is published in the case, which was read first. So two concurrent changes always conflict.
     """
-    streams = contract_stream_id(case.application), PaymentOutcomes.create_id(case.application)
+    streams = _get_money_streams(case.application)
     await work.prefetch_events((), streams)
     contract = await work.find_aggregate(GrantContract, streams[0])
     if not (contract and contract.orders):
         return None
     return ContractMoney(case, contract, await work.find_aggregate(PaymentOutcomes, streams[1]))
+
+
+def _get_money_streams(application: UUID) -> tuple[str, str]:
+    return contract_stream_id(application), PaymentOutcomes.create_id(application)
+
+
+async def load_money_of_listed_contracts(work: UnitOfWork, applications: Sequence[UUID]) -> list[ContractMoney]:
+    """Return the contracts' money with excerpts of their cases, which a command cannot use. Erased payees are left out."""
+    cases = await load_case_excerpts(
+        work, applications, (ContractBalanceChanged, *PAYEE_EVENT_TYPES, *DEBT_DISPUTE_EVENT_TYPES)
+    )
+    await work.prefetch_events((), (stream for one in applications for stream in _get_money_streams(one)))
+    found = [await find_contract_money(work, cases[one]) for one in applications if not cases[one].is_erased]
+    return [money for money in found if money]
 
 
 async def load_contract_money(work: UnitOfWork, application: UUID) -> ContractMoney:

@@ -104,7 +104,7 @@ async def build_contract_money_response(
 
 
 def _build_order_responses(money: ContractMoney, reader: Caller) -> list[ContractOrderResponse]:
-    shows_account = can_read_case_part(reader, CasePart.BANK_ACCOUNTS, CaseAccessScope.from_case(money.case))
+    shows_account = can_read_case_part(reader, CasePart.BANK_ACCOUNTS, CaseAccessScope.from_registration(money.case))
     return [
         ContractOrderResponse(
             number=number,

@@ -1,18 +1,20 @@
 """Adds names and titles to entries when they are read. The journal stores none, so an erasure removes them at once."""
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 from uuid import UUID
 
 from services.commission.benefits.entitlement.domain import Entitlement
-from services.commission.benefits.entitlement.payee import get_applicant_name, get_payee
+from services.commission.benefits.entitlement.payee import PAYEE_EVENT_TYPES, get_applicant_name, get_payee
 from services.commission.benefits.entitlement.updates import find_stop_ground
+from services.commission.benefits.recipient_list.shares import load_recipient_list_payment
 from services.commission.payments.journal.entries import ACCOUNTS_BY_KIND, Entry, Figure
 from services.commission.payments.journal.schemas import JournalEntry
 from services.commission.payments.journal.statement import get_benefit_title, load_procedures
-from services.commission.payments.order.recipient_lists import load_payment_order_for_recipient_list
-from shared.case.loading import load_case
+from services.commission.payments.order.recipient_lists import LINE_SOURCE_EVENT_TYPES, load_line_source
+from shared.case.case import Case
+from shared.case.excerpts import load_case_excerpts
 from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER, load_names_of_officials
 from shared.contracts.payment_orders import ORDERS_PATH
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -23,12 +25,12 @@ from shared.texts.texts import get_display_name_for_code, load_display_names
 async def describe_entries(
     work: UnitOfWork, entries: Sequence[Entry], figure: Figure, language: Language
 ) -> list[JournalEntry]:
-    await work.prefetch_events({str(entry.application) for entry in entries if entry.application})
+    cases = await load_case_excerpts(work, (entry.application for entry in entries if entry.application))
     procedures, listed = await load_procedures(work.store, entries), await _load_names_of_listed_people(work, entries)
     officials = await load_names_of_officials(work, {entry.author for entry in entries if entry.author})
     treasury, described = get_display_name_for_code("statement", "treasury", language), []
     for entry in entries:
-        fields = await _describe_origin(work, entry, listed, language)
+        fields = _describe_origin(entry, cases, listed, language)
         if fields and entry.author:
             author = treasury if entry.is_by_treasury else officials[entry.author].name
             fields["author"] = None if author == UNKNOWN_NAME_PLACEHOLDER else author
@@ -50,13 +52,13 @@ async def describe_entries(
     return described
 
 
-async def _describe_origin(
-    work: UnitOfWork, entry: Entry, listed: dict[UUID, str], language: Language
+def _describe_origin(
+    entry: Entry, cases: Mapping[UUID, Case], listed: dict[UUID, str], language: Language
 ) -> dict[str, Any]:
     """Return nothing for an erased person, even if the journal has not yet replaced their entries."""
     if entry.application is None:
         return {"day": entry.day} if entry.kind == "budget" else {}
-    case = await load_case(work, entry.application)
+    case = cases[entry.application]
     payee = listed.get(entry.key, get_applicant_name(case)) if entry.key else None
     if payee == "" and (entry.key in listed or case.data_owner.is_private):
         return {}
@@ -90,14 +92,17 @@ async def _load_names_of_listed_people(work: UnitOfWork, entries: Sequence[Entry
     """Return the names by key. A person without an entitlement is found by their line in the list's order."""
     listed = {entry.key: entry for entry in entries if entry.key and entry.key != entry.application}
     await work.prefetch_events((), map(Entitlement.create_id, listed))
+    lists = (entry.application for entry in listed.values() if entry.application)
+    cases = await load_case_excerpts(work, lists, (*PAYEE_EVENT_TYPES, *LINE_SOURCE_EVENT_TYPES))
     names, lines_by_list = {}, defaultdict[UUID, list[int]](list)
     for key, entry in listed.items():
         assert entry.application
         if entitlement := await work.find_aggregate(Entitlement, Entitlement.create_id(key)):
-            names[key] = get_payee(await load_case(work, entry.application), entitlement).name
+            names[key] = get_payee(cases[entry.application], entitlement).name
         elif entry.line:
             lines_by_list[entry.application].append(entry.line)
     for application, numbers in lines_by_list.items():
-        order = await load_payment_order_for_recipient_list(application, work, None)
-        names |= {line.key: line.payee.name for line in await order.source.load_lines(numbers)}
+        case = cases[application]
+        source = await load_line_source(work, case, await load_recipient_list_payment(work, case))
+        names |= {line.key: line.payee.name for line in await source.load_lines(numbers)}
     return names

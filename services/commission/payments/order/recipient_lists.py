@@ -19,12 +19,14 @@ from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.money.payment_orders import find_payment_order_of_case
 from shared.contracts.commission import ApplicationDetermined
-from shared.contracts.people import ListedPerson, PeopleProposed, part_of
+from shared.contracts.people import ListedPerson, PeopleProposed, PersonStruck, part_of
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
 
 COUNT_PAYABLE_PEOPLE_SQL = """select jsonb_array_length((data::jsonb -> 'granted') - $2::text[]) as people from events
   where subject = any($1::text[]) and type = 'PeopleGranted' order by (data::json ->> 'part')::int"""
+LINE_SOURCE_EVENT_TYPES = (ApplicationDetermined, PeopleProposed, PersonStruck)
+"""The event types of a case that `load_line_source` reads."""
 MAX_CACHED_RECIPIENT_LISTS = 16
 _batch_end_line_numbers_cache: dict[UUID, list[int]] = {}  # a paid list never changes
 
@@ -81,14 +83,22 @@ async def load_payment_order_for_recipient_list(
     """
     payment = await work.load_aggregate(RecipientListPayment, RecipientListPayment.create_id(application))
     case = await load_case(work, application)
-    order, determined = find_payment_order_of_case(case), case.get_latest_event(ApplicationDetermined)
-    if not (order and payment.paid_at and determined and determined.gives):
+    if not ((order := find_payment_order_of_case(case)) and payment.paid_at):
         raise NotFound
     if procedures is not None and case.registered.procedure not in procedures:
         raise NotFound
+    source = await load_line_source(work, case, payment)
+    numbers = range(1, source.last_lines[-1] + 1)
+    return PaymentOrder(order.path, case.registered.provider, payment.paid_at, numbers, source)
+
+
+async def load_line_source(work: UnitOfWork, case: Case, payment: RecipientListPayment) -> RecipientListOrderLineSource:
+    """Return the source of a paid list's lines. Raises NotFound."""
+    determined = case.get_latest_event(ApplicationDetermined)
+    if not (determined and determined.gives):
+        raise NotFound
     last_lines = await _find_last_line_number_of_each_batch(work, case, payment)
-    source = RecipientListOrderLineSource(work, case, payment, determined.gives.sum, last_lines)
-    return PaymentOrder(order.path, case.registered.provider, payment.paid_at, range(1, last_lines[-1] + 1), source)
+    return RecipientListOrderLineSource(work, case, payment, determined.gives.sum, last_lines)
 
 
 async def _find_last_line_number_of_each_batch(

@@ -20,6 +20,7 @@ from services.commission.payments.payment.schemas import (
     build_entitlement_response,
     build_payment_totals_response,
     build_payments_overview_response,
+    load_entitlements_with_excerpts,
 )
 from shared.case.people.read_access import (
     READER_ROLES_BY_CASE_PART,
@@ -105,13 +106,13 @@ async def list_entitlements(
         decode_cursor(cursor, tuple[CursorOffset])[0] if cursor else 0,
     )
     today = (await load_payer(work, provider)).today
-    keys = await projections.query_entitlement_keys_in_category(work.store, provider, today, part, limit + 1, skip)
+    conditions = await projections.query_entitlements_in_category(work.store, provider, today, part, limit + 1, skip)
     items = [
-        build_entitlement_response(*entry, today, language, caller)
-        for entry in await handlers.load_entitlements_with_cases(work, keys[:limit])
+        build_entitlement_response(case, entitlement, conditions[entitlement.key], today, language, caller)
+        for case, entitlement in await load_entitlements_with_excerpts(work, list(conditions)[:limit])
     ]
     await log_data_access(request, caller, {entry.application for entry in items})
-    return Page(items=items, next=encode_cursor(skip + limit) if len(keys) > limit else None)
+    return Page(items=items, next=encode_cursor(skip + limit) if len(conditions) > limit else None)
 
 
 @router.get("/entitlements/{entitlement}", name="one_entitlement", summary="An entitlement and its payment status")
@@ -122,7 +123,8 @@ async def get_entitlement(
     case, loaded_entitlement = await load_entitlement_with_case(work, entitlement)
     require_may_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(case.registered.provider))
     await log_data_access(request, caller, [case.application])
-    return build_entitlement_response(case, loaded_entitlement, case.calendar.to_local_date(work.now), language, caller)
+    conditions, today = projections.PaymentConditions.from_case(case), case.calendar.to_local_date(work.now)
+    return build_entitlement_response(case, loaded_entitlement, conditions, today, language, caller)
 
 
 @router.post(

@@ -168,8 +168,8 @@ async def _load_due_payments(
     bars: list[OfficialBarredFromCase | PaymentAwaitsCheckOfReturn] = []
     seen = 0
     while (wanted := limit - len(payments)) > 0:
-        keys = await projections.query_entitlement_keys_in_category(
-            work.store, provider, today, "payable", wanted, seen
+        keys = list(
+            await projections.query_entitlements_in_category(work.store, provider, today, "payable", wanted, seen)
         )
         seen += len(keys)
         for case, entitlement in await load_entitlements_with_cases(work, keys):

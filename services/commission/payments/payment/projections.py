@@ -1,16 +1,21 @@
 """The read model of entitlements that are still to be paid, were stopped or have a debt.
 
-It is only an index. The amount to pay always comes from the entitlement itself.
+It finds them, and holds what only a whole case can tell about them. The amount to pay always comes from the entitlement itself.
 """
 
 from collections.abc import Collection, Mapping
 from datetime import date, datetime
 from decimal import Decimal
-from typing import Any, Literal
+from typing import Any, Literal, NamedTuple
 from uuid import UUID
 
+from pydantic_core import from_json
+
 from services.commission.benefits.entitlement.returned_accounts import JOIN_REGISTRATION_EVENT_SQL, PAYEE_PSEUDONYM_SQL
+from shared.calendar.calendar import get_all_calendar_data_versions
+from shared.case.case import Case
 from shared.case.disputes.complaints import is_overpayment_debt_disputed
+from shared.case.money.carry_out import build_payment_deadline_response_fields
 from shared.case.money.payment_details import get_payment_details
 from shared.case.money.payment_status import (
     ZERO_TENGE,
@@ -31,7 +36,7 @@ CREATE_TABLE_SQL = """create table {table}(
   subject text not null, entitlement uuid not null, provider text not null, number text not null, sums numeric[] not null,
   has_details boolean not null,
   goods boolean not null, due date[] not null, owed numeric not null, stopped boolean not null, changed timestamptz not null,
-  person uuid not null, is_disputed boolean not null, primary key (subject, entitlement)
+  person uuid not null, is_disputed boolean not null, pay_by json, primary key (subject, entitlement)
 );
 create index on {table}(provider, number, entitlement);
 create index on {table}(entitlement);
@@ -145,6 +150,17 @@ PAYMENT_TOTALS_SQL = f"""select *, due - unbanked - returned as payable, sum - h
 ) totals"""
 
 
+class PaymentConditions(NamedTuple):
+    """What a whole case says about its benefit. `pay_by` is a `PaymentDueResponse` whose reasons are not rendered yet."""
+
+    is_disputed: bool
+    pay_by: dict[str, Any] | None
+
+    @classmethod
+    def from_case(cls, case: Case) -> "PaymentConditions":
+        return cls(is_overpayment_debt_disputed(case), build_payment_deadline_response_fields(case, list))
+
+
 def is_entitlement_projection_event(row: EventRow) -> bool:
     return row.type == ShareChanged.name() or is_case_event(row)
 
@@ -165,7 +181,7 @@ def project_entitlements(subject: str, rows: list[EventRow], context: Projection
                 "provider": case.registered.provider,
                 "number": case.registered.number,
                 "person": case.person,
-                "is_disputed": is_overpayment_debt_disputed(case),
+                **PaymentConditions.from_case(case)._asdict(),
             }
             status = calculate_payment_status(case, gives)
             status_columns = _build_payment_status_columns(
@@ -198,6 +214,7 @@ ENTITLEMENTS_PROJECTION = Projection(
     load_projection_context,
     project_entitlements,
     person_column="person",
+    inputs_version=get_all_calendar_data_versions,
     totals=ENTITLEMENT_TOTALS,
 )
 
@@ -212,19 +229,22 @@ async def query_payment_totals(store: EventStore, provider: str, today: date) ->
     return dict(row)
 
 
-async def query_entitlement_keys_in_category(
+async def query_entitlements_in_category(
     store: EventStore, provider: str, today: date, category: EntitlementCategory, limit: int, skip: int = 0
-) -> list[UUID]:
-    """Return one page of the keys of the provider's entitlements in a category, such as due or stopped.
+) -> dict[UUID, PaymentConditions]:
+    """Return one page of the provider's entitlements in a category, such as due or stopped, by key.
 
     They are sorted by case number. In the category `stopped`, the most recently changed come first.
     """
     order = "changed desc, number" if category == "stopped" else "number"
     query = (
-        f"select entitlement {FROM_PROVIDER_ENTITLEMENTS_SQL} and {SQL_FILTER_BY_ENTITLEMENT_CATEGORY[category]}"
-        f" order by {order}, entitlement limit $3 offset $4"
+        f"select entitlement, is_disputed, pay_by {FROM_PROVIDER_ENTITLEMENTS_SQL}"
+        f" and {SQL_FILTER_BY_ENTITLEMENT_CATEGORY[category]} order by {order}, entitlement limit $3 offset $4"
     )
-    return [row["entitlement"] for row in await store.pool.fetch(query, provider, today, limit, skip)]
+    return {
+        row["entitlement"]: PaymentConditions(row["is_disputed"], row["pay_by"] and from_json(row["pay_by"]))
+        for row in await store.pool.fetch(query, provider, today, limit, skip)
+    }
 
 
 async def query_benefits_on_hold_without_notice(

@@ -1,7 +1,9 @@
 """Response schemas for a provider's payments, as shown to its officials."""
 
+from collections.abc import Sequence
 from datetime import date
 from itertools import groupby
+from typing import Any
 from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
@@ -9,17 +11,23 @@ from pydantic import AwareDatetime, BaseModel, Field
 from services.commission.benefits.confirmation.handlers import load_confirmation_queue
 from services.commission.benefits.entitlement.budget import YearlyBudget
 from services.commission.benefits.entitlement.domain import Entitlement
-from services.commission.benefits.entitlement.payee import find_reason_payment_cannot_be_sent, get_payee
+from services.commission.benefits.entitlement.payee import (
+    PAYEE_EVENT_TYPES,
+    blank_entitlement_if_payee_erased,
+    find_reason_payment_cannot_be_sent,
+    get_payee,
+)
 from services.commission.benefits.entitlement.payer import PayingProvider
 from services.commission.benefits.entitlement.schemas import YearlyBudgetResponse, build_budget_response
 from services.commission.benefits.entitlement.values import Repayment
 from services.commission.payments.contract.projections import count_contract_tasks
 from services.commission.payments.payment import projections
-from services.commission.payments.payment.handlers import load_entitlements_with_cases, load_pay_list_register
+from services.commission.payments.payment.handlers import load_pay_list_register
+from shared.calendar.reason import DeadlineReason
 from shared.case.case import Case
-from shared.case.disputes.complaints import is_overpayment_debt_disputed
+from shared.case.excerpts import load_case_excerpts
 from shared.case.money.benefit_texts import describe_benefit
-from shared.case.money.carry_out import PaymentDueResponse, build_payment_deadline_response_fields
+from shared.case.money.carry_out import PaymentDueResponse
 from shared.case.money.payment_details import PaymentHoldReason
 from shared.case.money.payment_status import (
     describe_debt,
@@ -28,10 +36,15 @@ from shared.case.money.payment_status import (
     list_uncancelled_returns,
 )
 from shared.case.people.read_access import CaseAccessScope, CasePart, can_read_case_part
+from shared.contracts.commission import ApplicationDetermined, PaymentSentBack
+from shared.contracts.money import PaymentReturnCancelled
 from shared.contracts.schema_names import published_as
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
+
+ENTITLEMENT_RESPONSE_EVENT_TYPES = (*PAYEE_EVENT_TYPES, ApplicationDetermined, PaymentSentBack, PaymentReturnCancelled)
+"""The event types of a case that `build_entitlement_response` reads."""
 
 
 @published_as("PayerShown")
@@ -187,7 +200,7 @@ async def build_payments_overview_response(
         await work.find_aggregate(YearlyBudget, YearlyBudget.create_id(payer.code, year)) for year in payer.budget_years
     ]
     pay_lists = reversed((await load_pay_list_register(work, payer.code)).lists)
-    doubted = await load_entitlements_with_cases(
+    doubted = await load_entitlements_with_excerpts(
         work, await projections.query_contradicted_returns(work.store, payer.code)
     )
     return PaymentsOverviewResponse(
@@ -206,19 +219,29 @@ async def build_payments_overview_response(
     )
 
 
+async def load_entitlements_with_excerpts(work: UnitOfWork, keys: Sequence[UUID]) -> list[tuple[Case, Entitlement]]:
+    """Load entitlements for a list, each with as much of its case as its response needs."""
+    streams = [Entitlement.create_id(key) for key in keys]
+    await work.prefetch_events((), streams)
+    entitlements = [await work.load_aggregate(Entitlement, stream) for stream in streams]
+    cases = await load_case_excerpts(work, (one.application for one in entitlements), ENTITLEMENT_RESPONSE_EVENT_TYPES)
+    for entitlement in entitlements:
+        blank_entitlement_if_payee_erased(cases[entitlement.application], entitlement)
+    return [(cases[entitlement.application], entitlement) for entitlement in entitlements]
+
+
 def build_entitlement_response(
-    case: Case, entitlement: Entitlement, today: date, language: Language, reader: Caller
+    case: Case,
+    entitlement: Entitlement,
+    conditions: projections.PaymentConditions,
+    today: date,
+    language: Language,
+    reader: Caller,
 ) -> EntitlementResponse:
-    payee, status, months = (
-        get_payee(case, entitlement),
-        entitlement.payment_status,
-        entitlement.get_months_due_for_payment(today),
-    )
-    shows_account = can_read_case_part(reader, CasePart.BANK_ACCOUNTS, CaseAccessScope.from_case(case))
+    payee, status = get_payee(case, entitlement), entitlement.payment_status
+    months = entitlement.get_months_due_for_payment(today)
+    shows_account = can_read_case_part(reader, CasePart.BANK_ACCOUNTS, CaseAccessScope.from_registration(case))
     benefit_texts = {} if payee.is_personal_data_erased else describe_benefit(case.procedure, entitlement.gives)
-    pay_by = build_payment_deadline_response_fields(
-        case, lambda reasons: [r.render(language, case.calendar.zone) for r in reasons]
-    )
     return EntitlementResponse(
         id=entitlement.key,
         provider=case.registered.provider,
@@ -235,16 +258,24 @@ def build_entitlement_response(
         goods=is_granted_in_kind(case),
         due=f"{entitlement.calculate_unpaid_sum_for_months(months):.2f}",
         months=list(months),
-        pay_by=PaymentDueResponse.model_validate(pay_by) if pay_by else None,
+        pay_by=_describe_deadline(case, conditions.pay_by, language),
         paid=sorted(entitlement.paid_months),
         stopped=status.ground and get_titles_of_reasons_to_stop_benefit(case, language)[status.ground],
         since=status.since,
         next=min(status.due, default=None),
-        disputed=is_overpayment_debt_disputed(case),
+        disputed=conditions.is_disputed,
         **describe_debt(status),
         payments=_list_payments(case, entitlement),
         repayments=[_describe_repayment(case, repayment) for repayment in entitlement.recorded_repayments],
     )
+
+
+def _describe_deadline(case: Case, fields: dict[str, Any] | None, language: Language) -> PaymentDueResponse | None:
+    """Return None for an erased person, even if the read model still has their deadline."""
+    if fields is None or (case.is_erased and case.data_owner.is_private):
+        return None
+    why = [DeadlineReason.model_validate(reason).render(language, case.calendar.zone) for reason in fields["why"]]
+    return PaymentDueResponse.model_validate(fields | {"why": why})
 
 
 def _list_payments(case: Case, entitlement: Entitlement) -> list[BenefitPaymentResponse]:
