@@ -13,11 +13,13 @@ The deadline columns:
 - `untold`: the next deadline that has not been escalated, of the step or of another running time limit of the case.
 """
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Literal, NamedTuple, cast
 from uuid import UUID
+
+from pydantic_core import to_json
 
 from services.notification.cabinet.projections import get_calendar_and_display_names_version
 from services.notification.queues.tasks import UNASSIGNED_ACCOUNT_ID, build_task_read_model_rows
@@ -68,21 +70,31 @@ create index on {table}(first);
 create index on {table}(remind_at) where remind_at is not null;
 create index on {table}(person) where person is not null;
 """
-# Each lane (office, role, assignee) is one index range. An escalated task also appears in the queue of the role that it
-# was escalated to, unless a demo's clock has since been set back before the missed deadline.
-# The subselects hide the parameters' values, so that PostgreSQL plans each query once.
-LANES_SQL = "unnest((select $1::text[]), (select $2::text[]), (select $3::uuid[]))"
-IS_NOT_OWN_CASE_SQL = "not parties && (select $7::text[])"
+# Who sees which task. Each lane (office, role, assignee) is one index range. An escalated task also appears in the queue
+# of the role that it was escalated to, unless a demo's clock has since been set back before the missed deadline.
+VISIBILITY_SQL_TEMPLATE = """(select {columns}
+  from {scopes} {lanes} lane(office, role, holder), unnest({at_sitting}) kind(at_sitting), lateral (
+  select * from {tasks} q where (q.office, q.role, q.holder) = (lane.office, lane.role, lane.holder)
+    and q.at_sitting = kind.at_sitting and not parties && {party_keys} and {own}) row
+  union all select {columns} from {scopes} unnest({providers}) told(provider), lateral (
+  select * from {tasks} q where escalated and q.provider = told.provider and not parties && {party_keys}
+    and (office, role, holder) not in (select * from {lanes}) and {escalated}) row)"""
+IS_ESCALATED_BY_SQL_TEMPLATE = "missed < {now}"
 ORDER_BY_URGENCY_SQL = "order by first, subject, step, part"
-VISIBLE_TASKS_SQL_TEMPLATE = f"""(select row.*
-  from {LANES_SQL} lane(office, role, holder), unnest((select $4::bool[])) kind(at_sitting), lateral (
-  select * from {{tasks}} q where (q.office, q.role, q.holder) = (lane.office, lane.role, lane.holder)
-    and q.at_sitting = kind.at_sitting and {IS_NOT_OWN_CASE_SQL} and {{own}} {{order}} limit (select $5::int)) row
-  union all select row.* from unnest((select $6::text[])) told(provider), lateral (
-  select * from {{tasks}} q where escalated and q.provider = told.provider and {IS_NOT_OWN_CASE_SQL} and {{escalated}}
-    and (office, role, holder) not in (select * from {LANES_SQL}) {ORDER_BY_URGENCY_SQL} limit (select $5::int)) row)"""
+# The rule for one queue. The subselects hide the parameters' values, so that PostgreSQL plans each query once.
+VISIBLE_TASKS_SQL_TEMPLATE = VISIBILITY_SQL_TEMPLATE.format(
+    columns="row.*",
+    scopes="",
+    lanes="unnest((select $1::text[]), (select $2::text[]), (select $3::uuid[]))",
+    at_sitting="(select $4::bool[])",
+    providers="(select $6::text[])",
+    party_keys="(select $7::text[])",
+    tasks="{tasks}",
+    own="{own} {order} limit (select $5::int)",
+    escalated=f"{{escalated}} {ORDER_BY_URGENCY_SQL} limit (select $5::int)",
+)
 DeadlineColumn = Literal["first", "earliest"]
-IS_ESCALATED_BY_NOW_SQL = "missed < (select $13::timestamptz)"
+IS_ESCALATED_BY_NOW_SQL = IS_ESCALATED_BY_SQL_TEMPLATE.format(now="(select $13::timestamptz)")
 TASK_PAGE_FILTER_SQL = (
     "(first, subject, step, part) > ((select $8::timestamptz), (select $9::text), (select $10::text), (select $11::text))"
     " and {deadline} < (select $12::timestamptz)"
@@ -101,7 +113,10 @@ NOW_SQL = "(select $8::timestamptz)"
 COUNT_ALL_SQL, COUNT_OVERDUE_SQL, COUNT_LATE_SQL, COUNT_DUE_TODAY_SQL = (
     "(select count(*) from (select from {} visible limit (select $5::int)) counted)".format(
         VISIBLE_TASKS_SQL_TEMPLATE.format(
-            tasks="views.queue", own=tab, escalated=f"{tab} and missed < {NOW_SQL}", order=f"order by {indexed_column}"
+            tasks="views.queue",
+            own=tab,
+            escalated=f"{tab} and {IS_ESCALATED_BY_SQL_TEMPLATE.format(now=NOW_SQL)}",
+            order=f"order by {indexed_column}",
         )
     )
     for indexed_column, tab in (
@@ -142,31 +157,51 @@ COUNT_OVERDUE_STEPS_SQL = (
     "select (select count(*) from views.queue where escalated) as escalated,"
     " (select count(*) from views.queue where not escalated and untold < $1) as untold"
 )
-RANKED_TASK_COLUMNS_SQL = """office, role, holder, parties, digest, first, earliest, due, missed,
-  row_number() over (order by first, subject, step, part) as rank"""
-IS_VISIBLE_SQL = "(escalated_at is null or missed < $6)"
-SUMMARISE_LANES_SQL = f"""select office, role, holder, escalated_at,
-  case when (select jsonb_object($5::text[], $5::text[])) ?| parties then parties end as parties,
+RANKED_TASK_COLUMNS_SQL = f"""office, role, holder, at_sitting, parties, digest, first, earliest, due, missed,
+  row_number() over ({ORDER_BY_URGENCY_SQL}) as rank"""
+SUM_TASK_GROUPS_SQL = f"""select office, role, holder, at_sitting, provider, provider is not null as escalated,
+  case when (select jsonb_object($5::text[], $5::text[])) ?| parties then parties else '{{}}' end as parties,
+  max(missed) as missed,
   coalesce(sum(digest * (1 + (first < $6)::int + (earliest < $6)::int + ((due < $6) is true)::int))
-    filter (where {IS_VISIBLE_SQL} and rank <= $8), 0) as digest,
-  count(*) filter (where {IS_VISIBLE_SQL}) as total,
-  count(*) filter (where {IS_VISIBLE_SQL} and first < $6) as overdue,
-  count(*) filter (where {IS_VISIBLE_SQL} and earliest < $6) as late,
-  count(*) filter (where {IS_VISIBLE_SQL} and first >= $6 and first < $7) as today,
+    filter (where rank <= $8), 0) as digest,
+  count(*) as total,
+  count(*) filter (where first < $6) as overdue,
+  count(*) filter (where earliest < $6) as late,
+  count(*) filter (where first >= $6 and first < $7) as today,
   min(least(case when first >= $6 then first end, case when earliest >= $6 then earliest end,
-    case when due >= $6 then due end, case when missed >= $6 then missed end, $7)) as valid_until
+    case when due >= $6 then due end, case when missed >= $6 then missed end)) as valid_until
 from (
-  select null as escalated_at, task.* from unnest($1::text[], $2::text[], $3::uuid[]) lane(office, role, holder), lateral (
+  select null as provider, task.* from unnest($1::text[], $2::text[], $3::uuid[]) lane(office, role, holder), lateral (
     select {RANKED_TASK_COLUMNS_SQL} from views.queue q
     where q.office = lane.office and q.role = lane.role and q.holder = lane.holder and not at_sitting) task
   union all select told.provider, task.* from unnest($4::text[]) told(provider), lateral (
     select {RANKED_TASK_COLUMNS_SQL} from views.queue q where escalated and q.provider = told.provider) task
-) task group by 1, 2, 3, 4, 5"""
-"""Counts each lane's tasks, and sums the digests of the first ones. A digest is multiplied as the task's deadlines pass.
+) task group by 1, 2, 3, 4, 5, 7, {IS_ESCALATED_BY_SQL_TEMPLATE.format(now="$6")}"""
+"""Reads each watched lane and each provider's escalations once, in groups of tasks that every watcher sees alike.
 
-The tasks of a case to which any of the officials is a party get a row of their own. The officials' keys are looked up
-in a JSON object, because `&&` would compare every task with every key.
+A group has the columns that VISIBILITY_SQL_TEMPLATE reads, its counts, and the sum of the first tasks' digests. A digest
+is multiplied as the task's deadlines pass. The watchers' keys are looked up in a JSON object, because `&&` would compare
+every task with every key.
 """
+VISIBLE_TASK_GROUPS_SQL = VISIBILITY_SQL_TEMPLATE.format(
+    columns="scope.queue, row.*",
+    scopes="scopes scope,",
+    lanes="unnest(scope.offices, scope.roles, scope.holders)",
+    at_sitting="array[false]",
+    providers="scope.providers",
+    party_keys="scope.party_keys",
+    tasks="task_groups",
+    own="not escalated",  # An escalated task is also in a group of its lane.
+    escalated=IS_ESCALATED_BY_SQL_TEMPLATE.format(now="$6"),
+)
+SUMMARISE_LANES_SQL = f"""with task_groups as materialized ({SUM_TASK_GROUPS_SQL}), scopes as (
+  select * from json_to_recordset($9::json)
+    scope(queue int, offices text[], roles text[], holders uuid[], providers text[], party_keys text[])
+) select * from (select least(min(valid_until), $7) as valid_until from task_groups) validity left join (
+  select queue, office, role, holder, sum(digest) as digest,
+    sum(total)::int as total, sum(overdue)::int as overdue, sum(late)::int as late, sum(today)::int as today
+  from {VISIBLE_TASK_GROUPS_SQL} visible group by 1, 2, 3, 4
+) lanes on true"""
 
 
 WORK_QUEUE_PROJECTION = Projection(
@@ -208,9 +243,12 @@ class WorkQueueFilter:
 
     def build_sql_query_args(self, limit: int) -> tuple[object, ...]:
         """Return the first seven parameters of a query that is built from VISIBLE_TASKS_SQL_TEMPLATE."""
-        offices, roles, holders = ([lane[n] for lane in self.lanes] for n in range(3))
         at_sitting = [False, True] if self.include_sittings else [False]
-        return offices, roles, holders, at_sitting, limit, self.escalation_providers, self.party_keys
+        return *_split_into_columns(self.lanes), at_sitting, limit, self.escalation_providers, self.party_keys
+
+
+def _split_into_columns(lanes: Collection[OfficeRoleTaskSelector]) -> tuple[list[str], list[Role], list[UUID]]:
+    return [lane.office for lane in lanes], [lane.role for lane in lanes], [lane.holder for lane in lanes]
 
 
 class TaskCounts(NamedTuple):
@@ -269,14 +307,27 @@ async def fetch_new_tasks(
 async def summarise_lanes(
     store: EventStore, scopes: Sequence[WorkQueueFilter], now: datetime, day_ends: datetime, page_size: int
 ) -> list[EventRow]:
-    """Return the rows of SUMMARISE_LANES_SQL for all these queues together."""
-    lanes = list({lane for scope in scopes for lane in scope.lanes})
-    offices, roles, holders = ([lane[n] for lane in lanes] for n in range(3))
+    """Return a row for each lane in which a queue has tasks. Its column `queue` is an index into `scopes`.
+
+    Every row has the same `valid_until`. If all queues are empty, there is one row with nothing else.
+    """
+    lanes = _split_into_columns({lane for scope in scopes for lane in scope.lanes})
     providers = list({provider for scope in scopes for provider in scope.escalation_providers})
     party_keys = list({key for scope in scopes for key in scope.party_keys})
-    return await store.pool.fetch(
-        SUMMARISE_LANES_SQL, offices, roles, holders, providers, party_keys, now, day_ends, page_size
-    )
+    records = to_json([_build_scope_record(queue, scope) for queue, scope in enumerate(scopes)]).decode()
+    return await store.pool.fetch(SUMMARISE_LANES_SQL, *lanes, providers, party_keys, now, day_ends, page_size, records)
+
+
+def _build_scope_record(queue: int, scope: WorkQueueFilter) -> dict[str, object]:
+    offices, roles, holders = _split_into_columns(set(scope.lanes))
+    return {
+        "queue": queue,
+        "offices": offices,
+        "roles": roles,
+        "holders": holders,
+        "providers": scope.escalation_providers,
+        "party_keys": scope.party_keys,
+    }
 
 
 async def fetch_next_deadline(store: EventStore, now: datetime) -> EventRow | None:

@@ -5,7 +5,7 @@ process gets the same one.
 """
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from datetime import datetime
 from typing import NamedTuple
 
@@ -43,36 +43,25 @@ async def fetch_read_model_marker(store: EventStore) -> str:
 
 async def fetch_queue_versions(store: EventStore, scopes: Sequence[WorkQueueFilter], now: datetime) -> QueueVersions:
     """Read the versions of these queues in one statement, without the tasks that are done at sittings."""
-    day_ends = end_of_day(now)
-    rows = await summarise_lanes(store, scopes, now, day_ends, FIRST_PAGE_SIZE)
-    sums = defaultdict[OfficeRoleTaskSelector | str, list[EventRow]](list)
+    rows = await summarise_lanes(store, scopes, now, end_of_day(now), FIRST_PAGE_SIZE)
+    rows_by_queue = defaultdict[int | None, list[EventRow]](list)
     for row in rows:
-        sums[row["escalated_at"] or _get_lane(row)].append(row)
-    valid_until = min((row["valid_until"] for row in rows), default=day_ends)
-    return QueueVersions([_build_version(scope, sums) for scope in scopes], valid_until)
+        rows_by_queue[row["queue"]].append(row)
+    return QueueVersions([_build_version(rows_by_queue[queue]) for queue in range(len(scopes))], rows[0]["valid_until"])
 
 
 def format_queue_version(version: QueueVersion) -> str:
     return f"{sum(number for _, number in version):x}"
 
 
-def _build_version(scope: WorkQueueFilter, sums: Mapping[OfficeRoleTaskSelector | str, list[EventRow]]) -> QueueVersion:
-    lanes, party_keys = set(scope.lanes), set(scope.party_keys)
-    own = [row for lane in lanes for row in sums.get(lane, ())]
-    escalated = [row for at in scope.escalation_providers for row in sums.get(at, ()) if _get_lane(row) not in lanes]
-    visible = defaultdict[OfficeRoleTaskSelector, list[EventRow]](list)
-    for row in own + escalated:
-        if row["total"] and party_keys.isdisjoint(row["parties"] or ()):
-            visible[_get_lane(row)].append(row)
-    return frozenset((lane, _compute_lane_number(rows)) for lane, rows in visible.items())
+def _build_version(rows: Sequence[EventRow]) -> QueueVersion:
+    return frozenset(
+        (OfficeRoleTaskSelector(row["office"], row["role"], row["holder"]), _compute_lane_number(row)) for row in rows
+    )
 
 
-def _compute_lane_number(rows: Sequence[EventRow]) -> int:
+def _compute_lane_number(row: EventRow) -> int:
     counts = 0
     for name in TaskCounts._fields:
-        counts = counts * (MAX_TASKS_TO_COUNT + 1) + min(sum(row[name] for row in rows), MAX_TASKS_TO_COUNT)
-    return counts + sum(int(row["digest"]) for row in rows)
-
-
-def _get_lane(row: EventRow) -> OfficeRoleTaskSelector:
-    return OfficeRoleTaskSelector(row["office"], row["role"], row["holder"])
+        counts = counts * (MAX_TASKS_TO_COUNT + 1) + min(row[name], MAX_TASKS_TO_COUNT)
+    return counts + int(row["digest"])
