@@ -20,8 +20,10 @@ from shared.case.checklist import collect_checklist_answers
 from shared.case.loading import build_case
 from shared.case.money.benefit_texts import build_benefit_dropdown_label, get_benefit_amount_unit
 from shared.case.people.assignees import get_assigned_executor
+from shared.case.people.representation import iter_offices_that_may_read_case
 from shared.case.progress import OpenStep
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
+from shared.case.successors import get_original_application_id
 from shared.contracts.canonical import canonical
 from shared.contracts.commission import ApplicationScheduled
 from shared.identity.roles import Role
@@ -38,6 +40,7 @@ CREATE_TABLE_SQL = """create table {table}(
   subject text primary key, person uuid not null, applicant uuid not null, provider text not null,
   terms text not null, -- those with the same can stand on one agenda
   holder uuid, -- whom the head named, where that one convenes
+  original uuid not null, offices text[] not null, -- by which a limited password covers the case
   sitting uuid, open text[] not null, parties text[] not null, due timestamptz, shown json not null
 );
 create index on {table}(provider, terms, due, subject) where open @> array['convene'];
@@ -111,6 +114,8 @@ def project_commission_case_row(subject: str, rows: list[EventRow], context: Pro
             "holder": get_assigned_executor(case)
             if case.get_current_step(CONVENE_SITTING_STEP_KIND).role == Role.EXECUTOR
             else None,
+            "original": get_original_application_id(case),
+            "offices": sorted(iter_offices_that_may_read_case(case)),
             "sitting": get_scheduled_sitting_id(case),
             "open": list(steps),
             "parties": [party for o in own_steps if o.step.kind == SIGN_CONTRACT_STEP for party in o.missing_parts],
@@ -231,7 +236,7 @@ async def query_cases_on_agenda(store: EventStore, applications: Iterable[UUID])
 
 async def query_unsigned_contracts(store: EventStore, caller: Caller) -> list[tuple[str, CommissionCaseEntry]]:
     """Return the contracts that lack the caller's signature, each with the party that the caller signs for, most urgent
-    first.
+    first. A limited password gets only the cases that it covers.
     """
     held = {
         (p, g.provider)
@@ -241,6 +246,8 @@ async def query_unsigned_contracts(store: EventStore, caller: Caller) -> list[tu
     }
     parties, providers = [party for party, _ in held], [provider for _, provider in held]
     rows = await store.pool.fetch(UNSIGNED_CONTRACTS_SQL, parties, providers, caller.account)
+    if scope := caller.counter_scope:
+        rows = [row for row in rows if scope.covers_application(row["original"], row["offices"])]
     return [(row["party"], _parse_commission_case_entry(row)) for row in rows]
 
 

@@ -17,9 +17,9 @@ from tests.support.service_apps import APPS
 LOADERS = (load_case, build_case, Sitting)
 PARAMETERS_OF_ONE_OBJECT = {"application", "sitting", "entitlement", "draft", "confirmation"}
 ALLOWED_LOADS = {
-    "_query_sittings": "only a sitting that has changed since its row was written",
+    "_read_current_summaries": "only a sitting that has changed since its row was written",
     "mark_invitations_delivered": "a command, on the sittings that the member sees for the first time",
-    "list_my_tasks": "unfinished sittings, whose tasks change with every vote",
+    "_load_sittings_under_way": "from the roll call to the protocol; a row would cost more than the vote that changes it",
     "load_call_budget": "only a call whose budget is not stored yet",
     "list_counter_requests": "the few requests that have not expired",
     "list_my_disclosures": "the caller's own cases",

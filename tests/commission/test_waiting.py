@@ -2,9 +2,12 @@
 
 from datetime import timedelta
 from typing import Any
-from uuid import UUID
+from uuid import UUID, uuid4
 
+from services.commission.projections import query_unsigned_contracts
+from shared.contracts.counter_scope import CounterScope
 from shared.identity.roles import AccountRoleGrant, Role
+from shared.identity.tokens import Caller
 from tests.commission.office import (
     AGENCY,
     ASEL,
@@ -17,6 +20,7 @@ from tests.commission.office import (
     FARIDA,
     HEAD,
     MEMBERS,
+    PROVIDER,
     STARTS_AT,
     CommissionDriver,
 )
@@ -150,6 +154,19 @@ class TestContractTask:
     async def test_head_of_another_provider_has_no_contract_task(self, office: CommissionDriver, granted: UUID) -> None:
         office.grants[HEAD] = (AccountRoleGrant(role=Role.HEAD, provider="atyrau-region"),)
         assert await get_task_kinds(office, HEAD, granted) == []
+
+    async def test_limited_password_lists_only_the_contracts_that_it_covers(
+        self, office: CommissionDriver, granted: UUID
+    ) -> None:
+        await office.wait_until_processed()
+        applicant = await office.store.pool.fetchval(
+            "select applicant from views.docket where subject = $1", str(granted)
+        )
+        for counter, is_listed in ((PROVIDER, True), ("atyrau-region", False)):
+            scope = CounterScope(offices=(counter,), key=uuid4())
+            caller = Caller.model_construct(account=applicant, grants=(), counter_scope=scope)
+            contracts = await query_unsigned_contracts(office.store, caller)
+            assert (granted in [entry.application for _, entry in contracts]) is is_listed
 
 
 class TestTaskList:

@@ -1,8 +1,9 @@
-"""The read model of sittings: what the lists of sittings and of invitations show.
+"""The read model of sittings: what the lists of sittings, invitations and tasks show.
 
-The lists take no `after` token, so a sitting that has changed since its row was written is loaded instead.
+No `after` token covers this read model, so a sitting that has changed since its row was written is loaded instead.
 """
 
+from collections.abc import Sequence
 from datetime import UTC, date, datetime
 from typing import NamedTuple
 from uuid import UUID
@@ -36,10 +37,15 @@ EVENT_NAMES_THAT_CHANGE_NO_SUMMARY = (
     "sitting.points-recorded",
 )
 """The frequent events of a sitting under way. Replaying the sitting after each would be wasted work."""
-LIST_SITTINGS_SQL = f"""select subject, summary, exists(
-  select from events where stream = listed.subject and events.version > listed.version
+IS_OUTDATED_SQL = f"""exists(
+  select from events where stream = listed.subject and events.version > coalesce(listed.version, 0)
     and type not in {EVENT_NAMES_THAT_CHANGE_NO_SUMMARY}
-) as is_outdated, starts_at from (
+)"""
+SITTINGS_BY_ID_SQL = f"""select subject, summary, {IS_OUTDATED_SQL} as is_outdated from (
+  select asked.*, version, summary from unnest((select $1::text[])) with ordinality asked(subject, place)
+  left join lateral (select * from views.sittings where subject = asked.subject limit 1) stored on true
+) listed order by place"""
+LIST_SITTINGS_SQL = f"""select subject, summary, {IS_OUTDATED_SQL} as is_outdated, starts_at from (
   select * from views.sittings where {{matches}}
     and (starts_at, subject) < ((select $2::timestamptz), (select $3::text)) order by starts_at desc, subject desc
     limit (select $4::int)
@@ -49,7 +55,10 @@ FIRST_PAGE_KEY: SittingSortKey = datetime(9999, 1, 1, tzinfo=UTC), ""
 
 
 class SittingSummary(BaseModel):
-    """`starts_at` is in the local time of `zone`. `first_application` may have left the `agenda`."""
+    """`starts_at` is in the local time of `zone`. `first_application` may have left the `agenda`.
+
+    `awaited_approver` is set while the protocol lacks only its approval.
+    """
 
     sitting: UUID
     body: UUID
@@ -62,6 +71,8 @@ class SittingSummary(BaseModel):
     members: list[UUID]
     delivered_to: list[UUID]
     read_by: list[UUID]
+    pending_signers: list[UUID]
+    awaited_approver: UUID | None
 
     def to_local_date(self, at: datetime) -> date:
         return at.astimezone(self.zone).date()
@@ -75,6 +86,7 @@ class PageOfSittings(NamedTuple):
 
 
 def summarize_sitting(sitting: Sitting) -> SittingSummary:
+    protocol = sitting.protocol
     return SittingSummary(
         sitting=sitting.sitting,
         body=sitting.body,
@@ -87,6 +99,8 @@ def summarize_sitting(sitting: Sitting) -> SittingSummary:
         members=list(sitting.composition.members),
         delivered_to=sorted(sitting.delivered_to),
         read_by=sorted(sitting.read_by),
+        pending_signers=protocol.pending_signers if protocol else [],
+        awaited_approver=protocol.approver if protocol and protocol.awaits_approval else None,
     )
 
 
@@ -107,6 +121,7 @@ SITTINGS_PROJECTION = Projection(
     can_change_summary,
     load_empty_projection_context,
     project_sitting,
+    fold_version=2,
     stream_kind="sitting",
 )
 
@@ -127,18 +142,28 @@ async def query_sittings_of_member(
     return page._replace(sittings=[sitting for sitting in page.sittings if member in sitting.members])
 
 
+async def query_sittings_by_id(work: UnitOfWork, ids: Sequence[UUID]) -> list[SittingSummary]:
+    """Return these sittings in the given order, including those that have no row yet."""
+    rows = await work.store.pool.fetch(SITTINGS_BY_ID_SQL, [f"sitting:{id_}" for id_ in ids]) if ids else []
+    return await _read_current_summaries(work, rows)
+
+
 async def _query_sittings(
     work: UnitOfWork, matches: str, sought: object, limit: int, after: SittingSortKey | None
 ) -> PageOfSittings:
     starts_at, sitting = after or FIRST_PAGE_KEY
     statement = LIST_SITTINGS_SQL.format(matches=matches)
     rows = await work.store.pool.fetch(statement, sought, starts_at, f"sitting:{sitting}", limit + 1)
-    await work.prefetch_events((), [row["subject"] for row in rows[:limit] if row["is_outdated"]])
-    sittings = [
+    sittings = await _read_current_summaries(work, rows[:limit])
+    has_more = len(rows) > limit
+    return PageOfSittings(sittings, (rows[limit - 1]["starts_at"], str(sittings[-1].sitting)) if has_more else None)
+
+
+async def _read_current_summaries(work: UnitOfWork, rows: Sequence[EventRow]) -> list[SittingSummary]:
+    await work.prefetch_events((), [row["subject"] for row in rows if row["is_outdated"]])
+    return [
         summarize_sitting(await work.load_aggregate(Sitting, row["subject"]))
         if row["is_outdated"]
         else SittingSummary.model_validate_json(row["summary"])
-        for row in rows[:limit]
+        for row in rows
     ]
-    has_more = len(rows) > limit
-    return PageOfSittings(sittings, (rows[limit - 1]["starts_at"], str(sittings[-1].sitting)) if has_more else None)

@@ -6,6 +6,7 @@ from datetime import datetime
 from uuid import UUID
 
 from services.commission.sitting.model.domain import Sitting
+from services.commission.sitting.projections import SittingSummary
 from shared.identity.roles import Role
 
 
@@ -27,43 +28,46 @@ class SittingTask:
     at: datetime | None = None
 
 
-def iter_pending_tasks(
-    sitting: Sitting, account: UUID, is_secretary: bool, without_account: Container[UUID] = ()
+def iter_tasks_outside_meeting(
+    sitting: SittingSummary, account: UUID, is_secretary: bool, without_account: Container[UUID]
 ) -> Iterator[SittingTask]:
-    """Yield the tasks that this account has at the sitting now.
+    """Yield the account's task before the roll call, or after the protocol was drafted.
 
     `without_account` lists the members who have no account. Recording their signatures is the secretary's task.
     """
-    applications, own_part = tuple(item.application for item in sitting.active_agenda_items), str(account)
-    if not applications:
-        return
-    if sitting.roll is None:
+    applications, own_part = tuple(sitting.agenda), str(account)
+    if sitting.state == "scheduled":
         if is_secretary:
             yield SittingTask("sit", Role.SECRETARY, applications, at=sitting.starts_at)
-        elif sitting.is_invited(account):
+        elif account in sitting.members:
             yield SittingTask("sit", Role.MEMBER, applications, own_part, at=sitting.starts_at)
-    elif sitting.protocol is None and sitting.terms.competition and not sitting.is_ranking_closed:
-        items = sitting.active_agenda_items
+    elif account in sitting.pending_signers:
+        yield SittingTask("sign-protocol", Role.MEMBER, applications, own_part, "sign-protocol")
+    elif account == sitting.awaited_approver:
+        yield SittingTask("approve-protocol", Role.CHAIR, applications, command="approve-protocol")
+    elif is_secretary and any(signer in without_account for signer in sitting.pending_signers):
+        yield SittingTask("sign-protocol", Role.SECRETARY, applications, command="record-paper-signatures")
+    elif is_secretary and sitting.awaited_approver in without_account:
+        yield SittingTask("approve-protocol", Role.SECRETARY, applications, command="record-paper-approval")
+
+
+def iter_tasks_during_meeting(sitting: Sitting, account: UUID, is_secretary: bool) -> Iterator[SittingTask]:
+    """Yield the account's tasks between the roll call and the drafting of the protocol."""
+    items, own_part = sitting.active_agenda_items, str(account)
+    if sitting.terms.competition and not sitting.is_ranking_closed:
         if unscored := tuple(
             item.application for item in items if account in sitting.list_members_yet_to_give_points(item)
         ):
             yield SittingTask("decide", Role.MEMBER, unscored, own_part, "score")
         if is_secretary:
+            applications = tuple(item.application for item in items)
             yield SittingTask("decide", Role.SECRETARY, applications, command="close-ranking")
-    elif sitting.protocol is None:
-        for item in sitting.active_agenda_items:
+    else:
+        for item in items:
             if sitting.is_awaiting_vote(item, account):
                 yield SittingTask("decide", Role.MEMBER, (item.application,), own_part, "vote")
         if is_secretary:
             yield _get_next_secretary_task(sitting)
-    elif account in sitting.protocol.pending_signers:
-        yield SittingTask("sign-protocol", Role.MEMBER, applications, own_part, "sign-protocol")
-    elif sitting.protocol.awaits_approval and account == sitting.protocol.approver:
-        yield SittingTask("approve-protocol", Role.CHAIR, applications, command="approve-protocol")
-    elif is_secretary and any(signer in without_account for signer in sitting.protocol.pending_signers):
-        yield SittingTask("sign-protocol", Role.SECRETARY, applications, command="record-paper-signatures")
-    elif is_secretary and sitting.protocol.awaits_approval and sitting.protocol.approver in without_account:
-        yield SittingTask("approve-protocol", Role.SECRETARY, applications, command="record-paper-approval")
 
 
 def _get_next_secretary_task(sitting: Sitting) -> SittingTask:

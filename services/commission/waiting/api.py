@@ -2,7 +2,9 @@
 sign.
 """
 
+from collections.abc import Iterable
 from typing import Annotated
+from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request, Response
 
@@ -16,10 +18,9 @@ from services.commission.projections import (
 )
 from services.commission.sitting.access import load_sittings
 from services.commission.sitting.model.domain import Sitting
-from services.commission.sitting.tasks import SittingTask, iter_pending_tasks
+from services.commission.sitting.projections import SittingSummary, query_sittings_by_id
+from services.commission.sitting.tasks import SittingTask, iter_tasks_during_meeting, iter_tasks_outside_meeting
 from services.commission.waiting.schemas import PendingCommissionTask, build_task_response
-from shared.case.loading import load_case
-from shared.case.people.representation import is_case_within_login_scope
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -59,8 +60,6 @@ async def list_my_tasks(
             language,
         )
         for party, e in await query_unsigned_contracts(work.store, caller)
-        if caller.counter_scope is None
-        or is_case_within_login_scope(await load_case(work, e.application), caller.counter_scope)
     ]
     at_sittings = await _list_tasks_at_sittings(work, caller)
     applications = {application for _, task in at_sittings for application in task.applications}
@@ -71,18 +70,27 @@ async def list_my_tasks(
     return Page(items=sorted(tasks, key=lambda w: (w.due is None, w.due)))
 
 
-async def _list_tasks_at_sittings(work: UnitOfWork, caller: Caller) -> list[tuple[Sitting, SittingTask]]:
+async def _list_tasks_at_sittings(work: UnitOfWork, caller: Caller) -> list[tuple[SittingSummary, SittingTask]]:
     """Return the caller's tasks at the unfinished sittings of their service providers."""
     providers = {g.provider for g in caller.grants if g.role in SITTING_PARTICIPANT_ROLES and g.provider}
-    tasks = list[tuple[Sitting, SittingTask]]()
-    for sitting in (
-        await load_sittings(work, await query_sittings_with_unapproved_protocol(work.store, providers))
-        if providers
-        else ()
-    ):
+    ids = await query_sittings_with_unapproved_protocol(work.store, providers) if providers else []
+    sittings = await query_sittings_by_id(work, ids)
+    under_way = await _load_sittings_under_way(work, sittings)
+    tasks = list[tuple[SittingSummary, SittingTask]]()
+    for sitting in sittings:
         day = sitting.to_local_date(work.now)
         body = await load_deciding_body(work, sitting.body) if caller.has_role(Role.SECRETARY) else None
         is_secretary = body is not None and body.is_secretary(caller.account, day)
-        pending = iter_pending_tasks(sitting, caller.account, is_secretary, body.without_account if body else ())
+        pending = (
+            iter_tasks_during_meeting(under_way[sitting.sitting], caller.account, is_secretary)
+            if sitting.sitting in under_way
+            else iter_tasks_outside_meeting(sitting, caller.account, is_secretary, body.without_account if body else ())
+        )
         tasks += [(sitting, task) for task in pending]
     return tasks
+
+
+async def _load_sittings_under_way(work: UnitOfWork, sittings: Iterable[SittingSummary]) -> dict[UUID, Sitting]:
+    """Load the sittings whose tasks change with every vote, which the read model does not follow."""
+    loaded = await load_sittings(work, [sitting.sitting for sitting in sittings if sitting.state == "begun"])
+    return {sitting.sitting: sitting for sitting in loaded}

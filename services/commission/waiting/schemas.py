@@ -7,7 +7,7 @@ from pydantic import AwareDatetime, BaseModel, Field
 
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.projections import CommissionCaseEntry
-from services.commission.sitting.model.domain import Sitting
+from services.commission.sitting.projections import SittingSummary
 from services.commission.sitting.tasks import SittingTask
 from shared.contracts.schema_names import published_as
 from shared.texts.commands import get_command_text
@@ -58,14 +58,12 @@ def build_task_response(
     entries: list[CommissionCaseEntry],
     now: datetime,
     language: Language,
-    sitting: Sitting | None = None,
+    sitting: SittingSummary | None = None,
 ) -> PendingCommissionTask:
     """Build the response for a pending task. `entries` are the cases that it concerns, most urgent first."""
     first = entries[0].summary
     step = first["steps"].get(task.kind) or next(iter(first["steps"].values()))  # the docket may lag
-    due = datetime.fromisoformat(step["due"]) if step["due"] else None
-    if sitting and task.at:
-        due = sitting.terms.to_local_time(task.at)
+    due = task.at or (datetime.fromisoformat(step["due"]) if step["due"] else None)
     return PendingCommissionTask(
         application=entries[0].application,
         applications=[e.application for e in entries],
