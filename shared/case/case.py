@@ -48,6 +48,16 @@ class CalculatedFromEvents:
     time_limits: Sequence[Any] | None = None
 
 
+def get_case_data_owner(registered: AnyRegistered, procedure: Procedure) -> DataOwner:
+    """Return the person whose key encrypts a case's sensitive fields.
+
+    A case with a list of benefit recipients does not count as private, because its benefit says nothing about the
+    applicant.
+    """
+    applicant = registered.get_data_owner()
+    return DataOwner(applicant.person, applicant.is_private and not procedure.people)
+
+
 class Case:
     """One application as one service sees it: its events and the edition of the regulation that it follows.
 
@@ -82,12 +92,7 @@ class Case:
 
     @property
     def data_owner(self) -> DataOwner:
-        """The person whose key encrypts the case's sensitive fields.
-
-        A case with a list of benefit recipients does not count as private, because its benefit says nothing about the
-        applicant.
-        """
-        return DataOwner(self.person, self.registered.get_data_owner().is_private and not self.procedure.people)
+        return get_case_data_owner(self.registered, self.procedure)
 
     @property
     def is_erased(self) -> bool:

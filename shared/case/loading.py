@@ -5,6 +5,7 @@ applies.
 from collections.abc import Iterable, Mapping, Set
 from datetime import datetime
 from functools import partial
+from typing import cast
 from uuid import UUID
 
 from pydantic_core import from_json
@@ -19,6 +20,7 @@ from shared.contracts.topics import topic_of
 from shared.kernel.commands.cache import get_cached_or_build, get_cached_or_parse_event
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow, EventStore
+from shared.kernel.store.read_sql import SELECT_EVENTS_SQL
 from shared.kernel.store.vault import KeyRing
 from shared.kernel.subscriptions.subscription import EventDependencyMissing
 from shared.procedure.act import RegulationEdition
@@ -26,6 +28,7 @@ from shared.procedure.editions import PublishedEdition, parse_edition
 from shared.procedure.expiry import list_unexpired_editions
 
 PUBLISHED_EDITION_DIGESTS_SQL = "select subject from events where type = 'EditionPublished' order by at, subject"
+REGISTRATIONS_SQL = f"{SELECT_EVENTS_SQL} where subject = any($1::text[]) and type = 'ApplicationRegistered'"
 _regulation_edition_text_cache: dict[str, str] = {}  # cache by digest; the text behind a digest never changes
 
 
@@ -118,6 +121,16 @@ async def load_regulation_edition_contents(
     """Return the parsed content of every edition. With `active_at`, leave out acts that have expired by that time."""
     contents = [published.edition for published in await load_published_editions(store)]
     return contents if active_at is None else list_unexpired_editions(contents, active_at)
+
+
+async def load_registrations(store: EventStore, subjects: Set[str]) -> dict[str, AnyRegistered]:
+    """Return the registration events of those subjects that have one. Their encrypted fields read as erased."""
+    rows = await store.pool.fetch(REGISTRATIONS_SQL, list(subjects)) if subjects else []
+    events = {
+        row["subject"]: topic_of(row.source_service, row.type, row.meta).fact.model_validate_json(row.data)
+        for row in rows
+    }
+    return cast("dict[str, AnyRegistered]", events)
 
 
 async def load_case(work: UnitOfWork, application: UUID | str) -> Case:

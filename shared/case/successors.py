@@ -13,7 +13,7 @@ from shared.case.case import Case
 from shared.case.events import CaseEvent, get_event_time_sort_key
 from shared.contracts.commission import ApplicationDecided, ApplicationDetermined, CaseClosed, Giving
 from shared.contracts.complaints import ComplaintDecided
-from shared.contracts.intake import ApplicationRefused
+from shared.contracts.intake import AnyRegistered, ApplicationRefused
 from shared.contracts.successors import DecisionCancelled, GrantReinstated, GrantReplaced
 from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
 
@@ -72,8 +72,11 @@ def get_original_application_id(case: Case) -> UUID:
 
     It differs from this case's id only after a cancelled decision.
     """
-    predecessors = case.registered.predecessors
-    return predecessors[0].application if predecessors else case.application
+    return get_original_id_from_registration(case.application, case.registered)
+
+
+def get_original_id_from_registration(application: UUID, registered: AnyRegistered) -> UUID:
+    return registered.predecessors[0].application if registered.predecessors else application
 
 
 def get_ids_of_case_and_predecessors(case: Case) -> set[UUID]:

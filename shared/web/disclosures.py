@@ -6,17 +6,17 @@ services, with a signed list of those ids.
 
 import hmac
 from base64 import urlsafe_b64decode, urlsafe_b64encode
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping, Sequence, Set
 from typing import Annotated
 from uuid import UUID
 
 from fastapi import APIRouter, Depends, Query, Request
 from pydantic import AwareDatetime, BaseModel, Field
 
-from shared.case.case import Case
-from shared.case.loading import load_case, load_regulation_edition_contents
-from shared.case.people.assignees import get_involved_offices_except_provider
+from shared.case.loading import load_case, load_registrations, load_regulation_edition_contents
 from shared.case.people.providers import build_provider_and_office_titles
+from shared.case.people.representation import iter_offices_that_may_read_case
+from shared.contracts.intake import AnyRegistered
 from shared.identity.digests import compute_keyed_digest
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import Caller
@@ -116,21 +116,36 @@ async def build_page_of_personal_data_reads(
     own_ids = {account, holder_id or account}
     before = decode_cursor(cursor, tuple[AwareDatetime, AccessLogPosition]) if cursor else None
     found = await list_personal_data_reads(work.store.pool, account, [*own_ids, *applications], before, limit + 1)
-    opened = {disclosure.subject for disclosure in found} - own_ids
-    await work.prefetch_events(map(str, opened))
-    cases = {application: await load_case(work, application) for application in opened}
+    registrations = await load_registrations(
+        work.store, {str(read.subject) for read in found if read.subject not in own_ids}
+    )
     titles = build_provider_and_office_titles(await load_regulation_edition_contents(work.store))
-    items = [
-        _describe_access_to_personal_data(disclosure, cases.get(disclosure.subject), titles, language)
-        for disclosure in found[:limit]
-    ]
+    items = []
+    for disclosure in found[:limit]:
+        registered = registrations.get(str(disclosure.subject))
+        offices = await _find_offices_for_choosing_roles(work, disclosure, registered) if registered else set()
+        grants = _select_reader_roles_to_show(disclosure.grants, offices)
+        items.append(_describe_access_to_personal_data(disclosure, registered, grants, titles, language))
     return Page(items=items, next=items[-1].cursor if len(found) > limit else None)
 
 
+async def _find_offices_for_choosing_roles(
+    work: UnitOfWork, disclosure: Disclosure, registered: AnyRegistered
+) -> set[str]:
+    """Return the offices that work on the case, or only its provider if the others cannot change the choice of roles."""
+    held_at = {grant.provider for grant in disclosure.grants}
+    if len(held_at) == 1 or held_at <= {None, registered.provider}:
+        return {registered.provider}
+    return set(iter_offices_that_may_read_case(await load_case(work, disclosure.subject)))
+
+
 def _describe_access_to_personal_data(
-    disclosure: Disclosure, case: Case | None, titles: Mapping[str, TrilingualName], language: Language
+    disclosure: Disclosure,
+    registered: AnyRegistered | None,
+    grants: Sequence[AccountRoleGrant],
+    titles: Mapping[str, TrilingualName],
+    language: Language,
 ) -> DisclosureItem:
-    grants = _select_reader_roles_to_show(disclosure.grants, case)
     roles = dict.fromkeys(get_display_name_for_code("roles", grant.role, language) for grant in grants)
     offices = dict.fromkeys(
         getattr(titles[g.provider], language) for g in grants if g.provider and g.provider in titles
@@ -145,16 +160,15 @@ def _describe_access_to_personal_data(
         agency=agency.title if agency else None,
         ground=agency.ground if agency else None,
         what=describe_data_read_by_route(disclosure.route, language),
-        application=disclosure.subject if case else None,
-        number=case.registered.number if case else None,
+        application=disclosure.subject if registered else None,
+        number=registered.number if registered else None,
         cursor=encode_cursor(disclosure.at, disclosure.position),
     )
 
 
-def _select_reader_roles_to_show(grants: Sequence[AccountRoleGrant], case: Case | None) -> Sequence[AccountRoleGrant]:
+def _select_reader_roles_to_show(grants: Sequence[AccountRoleGrant], offices: Set[str]) -> Sequence[AccountRoleGrant]:
     """Return which of an official's roles to show to a citizen whose data the official has read.
 
-    Prefer roles in the offices that work on the case, then roles that belong to no office. Failing both, return all.
+    Prefer roles in the `offices` that work on the case, then roles that belong to no office. Failing both, return all.
     """
-    offices = {case.registered.provider, *get_involved_offices_except_provider(case)} if case else set()
     return [g for g in grants if g.provider in offices] or [g for g in grants if g.provider is None] or grants

@@ -21,14 +21,12 @@ ALLOWED_LOADS = {
     "mark_invitations_delivered": "a command, on the sittings that the member sees for the first time",
     "_load_sittings_under_way": "from the roll call to the protocol; a row would cost more than the vote that changes it",
     "load_call_budget": "only a call whose budget is not stored yet",
-    "list_counter_requests": "the few requests that have not expired",
-    "list_my_disclosures": "the caller's own cases",
-    "list_my_benefits": "the caller's own cases",
+    "_find_offices_for_choosing_roles": "only a case that was read by an official of several offices",
+    "list_my_benefits": "the caller's own cases; payments must be current, and no read model stores a bank account",
     "load_entitlements_with_cases": "one page; sums and payees come from the aggregates that pay them",
     "list_contract_tasks": "one page; sums and payees come from the aggregates that pay them",
     "_describe_origin": "one page; the journal stores no names",
     "_load_names_of_listed_people": "one page; the journal stores no names",
-    "_find_blank_values_for_erased_fields": "one page of stored events, which must hide what was erased",
 }
 """The functions that may load cases or sittings for a list, with the reason."""
 

@@ -5,7 +5,7 @@ from services.intake.identity.absence import domain as absence_domain
 from services.intake.identity.absence import handlers as absence_handlers
 from services.intake.identity.absence.publish import absence_event_to_integration_events
 from services.intake.identity.account import api as account_api
-from services.intake.identity.account import counter, counter_api, disclosures_api
+from services.intake.identity.account import counter, counter_api
 from services.intake.identity.account import domain as account_domain
 from services.intake.identity.account import handlers as account_handlers
 from services.intake.identity.account.publish import account_event_to_integration_events
@@ -22,7 +22,6 @@ AREA = Area(
         account_api.router,
         counter.router,
         counter_api.router,
-        disclosures_api.router,
         account_handlers.router,
         strong_login_api.router,
         absence_api.router,

@@ -176,6 +176,7 @@ class TestAccountInUseElsewhere:
         [task] = [
             t for t in await installation.get("head", f"{INTAKE}/counter-requests") if t["application"] == filing.id
         ]
+        assert task["number"] == receipt["number"]
         path, body = f"{filing.path}/counter-requests/confirmations", {"request": task["id"]}
         assert "confirm-code" not in await find_offers(filing, "clerk")
         await installation.send_refused("clerk", path, body, code="second-official-must-confirm", status=403)
@@ -200,6 +201,10 @@ class TestCabinetOpenedByAnotherOffice:
         assert (await newcomer.enter_receipt_code(await get_receipt(filing), CLERKS_PASSWORD)).is_success
         clerk = await newcomer.log_in(CLERKS_PASSWORD)
         assert await list_cases(clerk) == {filing.id}
+        await (await newcomer.sozak.stage.get_client("executor")).get(f"{INTAKE}/applications/{hidden}")
+        await installation.get("head", filing.path)
+        disclosures = (await clerk.get(f"{INTAKE}/accounts/me/disclosures"))["items"]
+        assert {item["application"] for item in disclosures} - {None} == {filing.id}
         for path in (
             f"{CABINET}/applications/{hidden}",
             f"{CABINET}/applications/{hidden}/papers",

@@ -109,3 +109,11 @@ async def test_citizen_sees_which_office_opened_their_data_but_not_the_official(
     ) as browser:
         page = get_visible_text(await browser.get("/account/disclosures?lang=en"))
     assert page.index("Operator, auditor") < page.index(f"{by_head['office'][1:]} Head")
+
+    grants = [
+        AccountRoleGrant(role=Role.HEAD, provider="karaganda-region"),
+        AccountRoleGrant(role=Role.EXECUTOR, provider="atyrau-region"),
+    ]
+    await installation.make_client(None, *grants).get(filing.path)
+    latest = (await citizen.get(DISCLOSURES))["items"][0]
+    assert (latest["reader"], latest["number"]) == ("head of the provider", by_head["number"])

@@ -15,11 +15,12 @@ from services.intake.identity.account.schemas import (
     CounterRequestListItem,
 )
 from shared.case.case import Case
-from shared.case.loading import load_case, load_regulation_edition_contents
+from shared.case.loading import load_regulation_edition_contents
 from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER
 from shared.case.people.providers import build_provider_and_office_titles
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.lookups import find_application_numbers
 from shared.texts.texts import get_display_name_for_code
 from shared.web.access import allow_roles
 from shared.web.available_commands.offer import CandidateCommand
@@ -62,16 +63,20 @@ async def get_my_account_security(
 @router.get("/counter-requests", summary="List colleagues' requests that wait for the caller's confirmation")
 async def list_counter_requests(request: Request, caller: ConfirmingOfficialCaller) -> list[CounterRequestListItem]:
     work = await begin_unit_of_work_for_reading(request, caller)
+    waiting = [asked for _, asked in await counter.list_open_requests_to_change_accounts(work, caller)]
+    numbers = (
+        await find_application_numbers(work.store, {str(asked.application) for asked in waiting}) if waiting else {}
+    )
     return [
         CounterRequestListItem(
             id=asked.id,
             change="name" if asked.name else "password",
             application=asked.application,
-            number=(await load_case(work, asked.application)).registered.number,
+            number=numbers[str(asked.application)],
             clerk=await accounts.find_account_holder_name(work, asked.clerk),
             until=asked.until,
         )
-        for _, asked in await counter.list_open_requests_to_change_accounts(work, caller)
+        for asked in waiting
         if asked.clerk != caller.account
     ]
 

@@ -4,6 +4,7 @@ Every filter is fast at any table size. The index groups the rows of an office o
 group is called a "lane". A page is built by merging the first rows of the requested lanes.
 """
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import NamedTuple
@@ -45,6 +46,8 @@ MAX_COUNTED_APPLICATIONS = 1_000
 MAX_SEARCH_MATCHES = 20_000
 BEFORE_ALL_DATES, NO_DEADLINE, AFTER_ALL_DATES = (datetime(year, 1, 1, tzinfo=UTC) for year in (1, 9998, 9999))
 
+OFFICES_BY_APPLICATION_SQL = """select subject, array_agg(office) as offices from views.applications
+where subject = any($1::text[]) group by subject"""
 DISTINCT_PROCEDURES_AND_STATES_SQL = """with recursive lanes as (
   select first.* from unnest($1::text[]) asked(whose), lateral (
     select {of} as whose, procedure, state from views.applications where {of} = asked.whose
@@ -200,6 +203,13 @@ APPLICATIONS_PROJECTION = Projection(
     fold_version=4,
     inputs_version=get_all_calendar_data_versions,
 )
+
+
+async def query_offices_by_application(store: EventStore, subjects: Iterable[str]) -> dict[str, list[str]]:
+    """Return the provider of each of these cases, and the other offices that it has reached."""
+    return {
+        row["subject"]: row["offices"] for row in await store.pool.fetch(OFFICES_BY_APPLICATION_SQL, list(subjects))
+    }
 
 
 async def list_application_rows(store: EventStore, query: ApplicationListQuery, limit: int) -> list[EventRow]:
