@@ -17,14 +17,12 @@ from tests.support.service_apps import APPS
 LOADERS = (load_case, build_case, Sitting)
 PARAMETERS_OF_ONE_OBJECT = {"application", "sitting", "entitlement", "draft", "confirmation"}
 ALLOWED_LOADS = {
-    "_query_sittings": "only a sitting that has changed since its row was written",
+    "_read_current_summaries": "only a sitting that has changed since its row was written",
     "mark_invitations_delivered": "a command, on the sittings that the member sees for the first time",
-    "list_my_tasks": "unfinished sittings, whose tasks change with every vote",
+    "_load_sittings_under_way": "from the roll call to the protocol; a row would cost more than the vote that changes it",
     "load_call_budget": "only the cases that were voted on before their call's budget was stored",
-    "list_counter_requests": "the few requests that have not expired",
-    "list_my_disclosures": "the caller's own cases",
-    "list_my_benefits": "the caller's own cases",
-    "_find_blank_values_for_erased_fields": "one page of stored events, which must hide what was erased",
+    "_find_offices_for_choosing_roles": "only a case that was read by an official of several offices",
+    "list_my_benefits": "the caller's own cases; payments must be current, and no read model stores a bank account",
 }
 """The functions that may load cases or sittings for a list, with the reason."""
 
