@@ -19,6 +19,7 @@ from services.portal.formatting import DEFAULT_TIME_ZONE
 from services.portal.read_batches import BATCHABLE_ADDRESS_PATTERN, Read, ReadBatches
 from shared.identity.source_address import ACCESS_PROBE_HEADER, build_source_address_headers, get_signed_source_address
 
+ONLY_REPEAT_HEADER = "Reglament-Only-Repeat"
 ResultT = TypeVar("ResultT")
 ItemT = TypeVar("ItemT")
 INTAKE_API_PATH = "/api/intake/v1"
@@ -56,6 +57,10 @@ class ApiError(Exception):
     def is_idempotency_key_reused(self) -> bool:
         """True if this form was already submitted with different data. Submitting again needs a new idempotency key."""
         return self.details.get("code") == "key-reused"
+
+    @property
+    def is_not_sent_before(self) -> bool:
+        return self.details.get("code") == "not-sent-before"
 
     @property
     def would_repeat(self) -> bool:
@@ -236,14 +241,24 @@ class ApiClient(TypedRoutes):
         ]
 
     async def send_command(
-        self, method: str, path: str, key: str, dry_run: str | None = None, **body: Any
+        self,
+        method: str,
+        path: str,
+        key: str,
+        dry_run: str | None = None,
+        *,
+        only_repeat: bool = False,
+        version: int | None = None,
+        **body: Any,
     ) -> CommandResult:
         """Send a command with an idempotency key and return the response body.
 
         Pass `json`, or `data` and `files`. Repeating a key returns the first response. With `dry_run`, nothing is
-        written.
+        written. With `only_repeat`, a command that has not run with this key is refused.
         """
         headers = {"Idempotency-Key": key, **({"Reglament-Trial": dry_run} if dry_run else {})}
+        headers |= {ONLY_REPEAT_HEADER: "1"} if only_repeat else {}
+        headers |= {} if version is None else {"If-Match": f'"{version}"'}
         response = await self.send_request(method, path, headers, **body)
         result: CommandResult = response.json() if response.content else {}
         if "/applications" in path:  # Only a case's events reach the services whose lists would wait.

@@ -747,6 +747,7 @@ class AvailableCommandResponse(TypedDict):
     href: str
     media_type: Literal["application/json", "multipart/form-data"]
     form: dict[str, OpenJson]
+    version: int | None
     zone: str | None
     item: str | None
     step: WebAvailableCommandsStepShown | None

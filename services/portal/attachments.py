@@ -13,7 +13,7 @@ from starlette.datastructures import UploadFile
 from services.portal.api_client import ApiError, encode_path_segment
 from services.portal.api_types import RequestFieldError
 from services.portal.form_types import FormValue, JsonSchema, SubmittedForm
-from services.portal.forms import FILE_DIGEST_AND_NAME_SEPARATOR, FormField, list_chosen_files
+from services.portal.forms import FILE_DIGEST_AND_NAME_SEPARATOR, FormField, list_all_fields, list_chosen_files
 from services.portal.visit import PortalRequestContext
 
 MAX_SHOWN_FILE_NAME_CHARACTERS = 80
@@ -73,7 +73,7 @@ async def copy_files_from_other_case(
 
 
 def _iter_documents_listed_in_form(fields: list[FormField]) -> Iterator[tuple[FormField, JsonSchema]]:
-    for form_field in (inner for top in fields for inner in top.self_and_nested_fields):
+    for form_field in list_all_fields(fields):
         if form_field.kind == "documents":
             yield from ((form_field, option) for option in form_field.options)
 

@@ -4,7 +4,7 @@ The command runs only once, even if the user presses the button several times.
 """
 
 import asyncio
-from typing import TypedDict
+from typing import NamedTuple, TypedDict
 from urllib.parse import urlsplit
 from uuid import uuid4
 
@@ -13,8 +13,8 @@ from starlette.responses import JSONResponse, Response
 
 from services.portal import eds, session
 from services.portal.agencies.questions import COMMANDS_SHOWING_AGENCY_ANSWERS, fetch_questions_to_agencies
-from services.portal.api_client import ApiError, none_if_forbidden_or_not_found
-from services.portal.api_types import AvailableCommandResponse, CommandResult, Problem
+from services.portal.api_client import ApiError, none_if_forbidden_or_not_found, none_if_unavailable
+from services.portal.api_types import AvailableCommandResponse, CommandResult, Problem, RequestFieldError
 from services.portal.attachments import copy_files_from_other_case, upload_chosen_files
 from services.portal.cases.incomplete.prefill import prefill_missing_documents_form
 from services.portal.cases.state import fetch_case_commands, fetch_case_state
@@ -23,19 +23,25 @@ from services.portal.expertise.forms import (
     DRAFT_KIND_BY_COMMAND,
     FORM_TEMPLATE_BY_COMMAND,
     fetch_institute_form_context,
+    is_draft_unchanged,
     keep_draft,
 )
 from services.portal.form_types import FormValue, FormValues, JsonSchema, SubmittedForm
 from services.portal.forms import (
     FormField,
+    advance_untouched_times,
     attach_errors_to_fields,
     build_form_fields,
     build_request_body,
     drop_unneeded_override_checkboxes,
     has_identification_number_field,
+    list_all_fields,
+    list_overlong_fields,
     restore_submitted_values,
 )
 from services.portal.resource_commands import fetch_resource_commands
+from services.portal.stale_commands import describe_changed_fields, find_changed_fields
+from services.portal.stale_forms import HTTP_STATUS_OF_STALE_FORM, ChangedInput
 from services.portal.table_errors import group_spreadsheet_errors
 from services.portal.visit import PortalRequestContext
 from shared.texts.commands import load_command_texts
@@ -91,6 +97,13 @@ class PreparedForm(TypedDict):
     key: str
 
 
+class PresentForm(NamedTuple):
+    """A sent command as it is offered now, and its inputs whose stored values have changed since the form was opened."""
+
+    offer: AvailableCommandResponse
+    changed: list[ChangedInput]
+
+
 async def command_form_page(visit: PortalRequestContext) -> Response:
     """Show a command's form on GET, and submit the command on POST. Repeated submissions run it only once."""
     back = visit.request.url.path.rsplit("/", 1)[0]
@@ -130,13 +143,13 @@ def _find_form_field_url(offer: AvailableCommandResponse, key: str) -> str | Non
 
 
 async def _find_available_command(
-    visit: PortalRequestContext, name: str | None = None
+    visit: PortalRequestContext, name: str | None = None, item: str | None = None
 ) -> AvailableCommandResponse | None:
     """Return the command that the URL names, or None if it is not available to the user.
 
-    With `name`, return the command of that name for the same resource instead.
+    With `name`, return the command of that name for the same resource instead. A sent form's URL has no `item`.
     """
-    params, item = visit.request.path_params, visit.request.query_params.get("item")
+    params, item = visit.request.path_params, item or visit.request.query_params.get("item")
     if "application" in params:
         commands = await fetch_case_commands(visit, params["application"], name=name or params["command"])
     else:
@@ -155,7 +168,7 @@ async def prepare_command_form(visit: PortalRequestContext, offer: CommandWithFo
 
 def prefill_from_query(fields: list[FormField], query: QueryParams) -> None:
     """Prefill form fields from the URL's query parameters."""
-    for field in (inner for top in fields for inner in top.self_and_nested_fields):
+    for field in list_all_fields(fields):
         if field.name in query:
             field.value = query.getlist(field.name) if field.kind == "several" else query[field.name]
 
@@ -178,6 +191,7 @@ async def render_command_form(
     prefill_from_query(form["fields"], visit.request.query_params)
     if submitted:
         restore_submitted_values(form["fields"], submitted)
+        advance_untouched_times(form["fields"], visit.api.now, offer["zone"])
         form["key"] = submitted.get("key", [form["key"]])[0]
     form["fields"] = drop_unneeded_override_checkboxes(form["fields"], problem or {})
     summary = attach_errors_to_fields(form["fields"], problem) if problem else []
@@ -241,40 +255,109 @@ async def _fetch_public_service_for_form(visit: PortalRequestContext, act: str, 
 
 
 async def _submit_command(visit: PortalRequestContext, back: str, submitted: dict[str, list[FormValue]]) -> Response:
-    if visit.api.token is None:
+    """The script sends `keep` with a form whose files it has left out, so that form must never run."""
+    if visit.api.token is None or "keep" in visit.request.query_params:
         return await session.render_login(visit, 401, to=back, kept=submitted)
     offer: AvailableCommandResponse = visit.signer.verify(visit.account_id, submitted.get("command", [""])[0])
-    key = submitted.get("key", [""])[0]
     fields = await build_form_fields(offer["form"], _fetch_drop_down_choices_stub)
-    dry_run = next(
-        (value for name, value in DRY_RUN_MODE_BY_QUERY_PARAMETER.items() if name in visit.request.query_params), None
-    )
     if "turn-away" in submitted and offer["name"] == "register":
         return await _render_turn_away_form(visit, offer, submitted, back)
     try:
-        await upload_chosen_files(visit, fields, submitted)
-        if "upload-only" in submitted:
-            return await render_command_form(visit, offer, submitted, back)
-        if not dry_run:
-            await copy_files_from_other_case(visit, fields, submitted)
-        body = build_request_body(offer["form"], fields, submitted, offer["zone"])
-        if "keep-draft" in submitted and offer["name"] in DRAFT_KIND_BY_COMMAND:
-            return await keep_draft(visit, offer["name"], body, submitted.get("replaces", [None])[0])
+        return await _send_form(visit, offer, fields, submitted, back)
+    except ApiError as error:
+        problem = _point_to_overlong_texts(visit, error, fields, submitted)
+    dry_run = _get_dry_run_mode(visit)
+    if dry_run == DRY_RUN_MODE_BY_QUERY_PARAMETER["check"]:
+        attach_errors_to_fields(fields, visit.describe_error(problem))
+        return JSONResponse({f.name: f.wrong for f in list_all_fields(fields) if f.wrong})
+    if dry_run and (text := problem.details.get("text")):
+        return await eds.signing_request_for_command(visit, text, problem.details.get("bin"))
+    if problem.is_idempotency_key_reused and has_identification_number_field(fields):
+        return await _render_cleared_form(visit, offer, back, problem.status)
+    return await _handle_rejected_command(visit, offer, submitted, back, problem)
+
+
+def _get_dry_run_mode(visit: PortalRequestContext) -> str | None:
+    query = visit.request.query_params
+    return next((mode for name, mode in DRY_RUN_MODE_BY_QUERY_PARAMETER.items() if name in query), None)
+
+
+async def _send_form(
+    visit: PortalRequestContext,
+    offer: AvailableCommandResponse,
+    fields: list[FormField],
+    submitted: dict[str, list[FormValue]],
+    back: str,
+) -> Response:
+    """Do what the pressed button asks for. Raises ApiError."""
+    dry_run = _get_dry_run_mode(visit)
+    await upload_chosen_files(visit, fields, submitted)
+    if "upload-only" in submitted:
+        return await render_command_form(visit, offer, submitted, back)
+    if not dry_run:
+        await copy_files_from_other_case(visit, fields, submitted)
+    body = build_request_body(offer["form"], fields, submitted, offer["zone"])
+    if "keep-draft" in submitted and offer["name"] in DRAFT_KIND_BY_COMMAND:
+        return await keep_draft(visit, offer["name"], body, submitted.get("replaces", [None])[0])
+    present = await _fetch_present_form(visit, offer, fields, submitted)
+    if present.changed and dry_run:
+        return await _render_stale_form(visit, offer, present, submitted, back)
+    try:
         result = await visit.api.send_command(
-            offer["method"], offer["href"], key, dry_run, **_build_command_request_arguments(offer, body)
+            offer["method"],
+            offer["href"],
+            submitted.get("key", [""])[0],
+            dry_run,
+            only_repeat=bool(present.changed),
+            version=None if dry_run else present.offer.get("version"),
+            **_build_command_request_arguments(offer, body),
         )
     except ApiError as problem:
-        if dry_run == DRY_RUN_MODE_BY_QUERY_PARAMETER["check"]:
-            attach_errors_to_fields(fields, visit.describe_error(problem))
-            return JSONResponse({f.name: f.wrong for top in fields for f in top.self_and_nested_fields if f.wrong})
-        if dry_run and (text := problem.details.get("text")):
-            return await eds.signing_request_for_command(visit, text, problem.details.get("bin"))
-        if problem.is_idempotency_key_reused and has_identification_number_field(fields):
-            return await _render_cleared_form(visit, offer, back, problem.status)
-        return await _handle_rejected_command(visit, offer, submitted, back, problem)
-    if dry_run:
-        return JSONResponse({})
-    return _respond_to_successful_command(visit, offer, result, back)
+        if not problem.is_not_sent_before:
+            raise
+        return await _render_stale_form(visit, offer, present, submitted, back)
+    return JSONResponse({}) if dry_run else _respond_to_successful_command(visit, offer, result, back)
+
+
+async def _fetch_present_form(
+    visit: PortalRequestContext, offer: AvailableCommandResponse, fields: list[FormField], submitted: SubmittedForm
+) -> PresentForm:
+    """Find no changes if the command is not offered any more. The API then refuses it, or repeats its result."""
+    is_check = _get_dry_run_mode(visit) == DRY_RUN_MODE_BY_QUERY_PARAMETER["check"]
+    if is_check or not fields or await is_draft_unchanged(visit, offer["name"], submitted):
+        return PresentForm(offer, [])
+    if (present := await none_if_unavailable(_find_available_command(visit, offer["name"], offer["item"]))) is None:
+        return PresentForm(offer, [])
+    present_fields = await build_form_fields(present["form"], _fetch_drop_down_choices_stub)
+    return PresentForm(present, find_changed_fields(fields, present_fields, submitted))
+
+
+async def _render_stale_form(
+    visit: PortalRequestContext,
+    offer: AvailableCommandResponse,
+    present: PresentForm,
+    submitted: SubmittedForm,
+    back: str,
+) -> Response:
+    now, before = await asyncio.gather(
+        *(build_form_fields(one["form"], visit.api.read_supplied_url) for one in (present.offer, offer))
+    )
+    visit.form_changes = describe_changed_fields(visit, present.changed, [*now, *before])
+    merged = {**submitted, **{change.name: change.merged for change in present.changed}}
+    kept = {name: values for name, values in merged.items() if values}
+    return await render_command_form(visit, present.offer, kept, back, status=HTTP_STATUS_OF_STALE_FORM)
+
+
+def _point_to_overlong_texts(
+    visit: PortalRequestContext, error: ApiError, fields: list[FormField], submitted: SubmittedForm
+) -> ApiError:
+    """The API refuses a body that is far too large unread, so it cannot name the field or its limit."""
+    overlong = list_overlong_fields(fields, submitted) if error.status == 413 else []
+    errors: list[RequestFieldError] = [
+        {"pointer": f"/{field.name}", "what": visit.translate("too-long").format(length, field.schema["maxLength"])}
+        for field, length in overlong
+    ]
+    return ApiError(422, {**error.details, "errors": errors}) if errors else error
 
 
 async def _render_turn_away_form(
@@ -347,14 +430,12 @@ async def _handle_rejected_command(
     """Show the form again with the user's input and the error."""
     if problem.status == 401:
         return await session.render_login(visit, 401, to=back, kept=submitted)
-    # Another device changed the draft first.
-    if "draft" in visit.request.path_params and problem.status in (404, 409):
+    is_draft_changed = "draft" in visit.request.path_params and problem.status in (404, 409)
+    if (
+        is_draft_changed or problem.details.get("code") == "opinions-changed"
+    ):  # The form needs the new digest or version.
         fresh = await none_if_forbidden_or_not_found(_find_available_command(visit))
-        if fresh is None:
-            return visit.redirect(back)
-        offer = fresh
-    if problem.details.get("code") == "opinions-changed":  # The form now shows the new opinions.
-        offer = await _find_available_command(visit) or offer
+        offer = fresh or offer
     if problem.is_idempotency_key_reused:
         submitted = {name: values for name, values in submitted.items() if name != "key"}
     status = eds.HTTP_STATUS_OVERRIDE_BY_ERROR_CODE.get(problem.details.get("code", ""), problem.status)

@@ -25,6 +25,8 @@ MAX_TEXT_ONLY_FORM_BYTES = 250_000
 
 A form up to this size is read even after the user's session has ended, so that no input is lost.
 """
+MAX_FORM_FIELDS = 10_000
+"""The most inputs of any form. It is enough for 200 agenda items with 40 votes or 30 criteria each."""
 DEFAULT_FORM_SIZE_LIMIT = FormSizeLimit(24_000)
 """The size limit of most forms. It allows a few short fields and an electronic signature with its certificates."""
 FORM_SIZE_LIMIT_BY_PATH_SUFFIX = {
@@ -35,7 +37,7 @@ FORM_SIZE_LIMIT_BY_PATH_SUFFIX = {
     "/agencies/{name}/change": FormSizeLimit(MAX_TEXT_ONLY_FORM_BYTES),
     "/take-over-act": FormSizeLimit(MAX_TEXT_ONLY_FORM_BYTES),
     "/values": FormSizeLimit(4 * MAX_TEXT_ONLY_FORM_BYTES, requires_login=True),
-    "/login/resume": FormSizeLimit(2 * MAX_TEXT_ONLY_FORM_BYTES),
+    "/login/resume": FormSizeLimit(4 * MAX_TEXT_ONLY_FORM_BYTES),  # URL encoding triples a Cyrillic text.
     "/sittings/{sitting:uuid}/results": FormSizeLimit(5_000_000, requires_login=True),
     "/sittings/{sitting:uuid}/points": FormSizeLimit(4 * MAX_TEXT_ONLY_FORM_BYTES, requires_login=True),
     "/papers": FormSizeLimit(1_000_000, "too-large-to-check"),
@@ -63,7 +65,7 @@ async def refuse_oversized_form(visit: PortalRequestContext, limit: FormSizeLimi
         problem = visit.build_portal_error(limit.error, limit.max_bytes // 1_000_000)
         return visit.render_page("problem.html", 413, problem=problem)
     if limit.requires_login and length > MAX_TEXT_ONLY_FORM_BYTES and not await _is_logged_in(visit):
-        return await render_login(visit, 401, to=visit.request.url.path)
+        return await render_login(visit, 401, to=visit.request.url.path.rpartition("/")[0] or "/")
     return None
 
 

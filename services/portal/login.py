@@ -12,6 +12,7 @@ from services.portal.command import render_command_form
 from services.portal.evaluation.batches import SIGNED_BATCH_INPUT_NAME, restore_batch_form
 from services.portal.form_signing import ForgedForm
 from services.portal.form_types import SubmittedForm
+from services.portal.identity.account import CONTACT_FORM_INPUT, show_contact_form_after_login
 from services.portal.identity.second_factor import render_second_factor_step
 from services.portal.offices.contacts import OFFICE_CODE_INPUT_NAME, show_office_form_after_login
 from services.portal.offices.selection.pages import SELECTION_FORM_INPUT, show_selection_again
@@ -108,6 +109,8 @@ async def _restore_interrupted_form(
             return await restore_agency_form(visit, saved_input)
         if OFFICE_CODE_INPUT_NAME in saved_input:
             return await show_office_form_after_login(visit, saved_input)
+        if CONTACT_FORM_INPUT in saved_input:
+            return await show_contact_form_after_login(visit, saved_input)
         if SELECTION_FORM_INPUT in saved_input:
             return await show_selection_again(visit, saved_input)
         if SIGNED_BATCH_INPUT_NAME in saved_input:

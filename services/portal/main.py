@@ -27,7 +27,7 @@ from services.portal.demonstration import examples, playback, stories
 from services.portal.demonstration.access import detect_demo_installation
 from services.portal.evaluation import pages as evaluation
 from services.portal.expertise import routes as expertise
-from services.portal.form_limits import FormSizeLimit, get_form_size_limit, refuse_oversized_form
+from services.portal.form_limits import MAX_FORM_FIELDS, FormSizeLimit, get_form_size_limit, refuse_oversized_form
 from services.portal.form_signing import ForgedForm, FormSigner
 from services.portal.help import pages as guides
 from services.portal.home import home_page, work_queue_page
@@ -171,7 +171,7 @@ def _wrap_page_handler_as_endpoint(page: PageHandler, limit: FormSizeLimit) -> C
                 raise ApiError(404, {})
             await renew_session(visit)
             await detect_demo_installation(visit)
-            response = await refuse_oversized_form(visit, limit) or await serve_page_with_current_token(visit, page)
+            response = await refuse_oversized_form(visit, limit) or await _serve_page(visit, page)
         except ApiError as problem:
             if page is log_out:  # The API is down, but the next user of this browser must not inherit the session.
                 clear_session(visit)
@@ -193,6 +193,13 @@ def _wrap_page_handler_as_endpoint(page: PageHandler, limit: FormSizeLimit) -> C
         return response
 
     return handle_page_request
+
+
+async def _serve_page(visit: PortalRequestContext, page: PageHandler) -> Response:
+    """Parse a form first, so that every page, and the login that carries its input, accepts as many inputs."""
+    if visit.request.method == "POST":
+        await visit.request.form(max_fields=MAX_FORM_FIELDS)
+    return await serve_page_with_current_token(visit, page)
 
 
 async def _not_found_page(visit: PortalRequestContext) -> Response:

@@ -4,7 +4,7 @@ import re
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import cast
+from typing import NamedTuple, cast
 from urllib.parse import quote, urlencode
 
 import httpx
@@ -77,13 +77,21 @@ FRAMED_PAGE_RESPONSE_HEADERS = {
 FILE_RESPONSE_HEADERS = PAGE_RESPONSE_HEADERS | {"Content-Security-Policy": "frame-ancestors 'self'"}
 
 
+class FormChange(NamedTuple):
+    """One line of the notice above a stale form. `anchor` is the id of the field or row."""
+
+    anchor: str
+    title: str
+    text: str
+
+
 @dataclass
 class PortalRequestContext:
     """One browser request to the portal, with its user and language.
 
     `api` calls the public API as this user. `cookies` holds the cookies to set, as (value, lifetime in seconds). A
     lifetime of None makes a session cookie, and an entry of None deletes the cookie. `is_framed` marks a page that
-    another page of the portal shows.
+    another page of the portal shows. `form_changes` are shown above a form whose record changed while it was open.
     """
 
     request: Request
@@ -93,6 +101,7 @@ class PortalRequestContext:
     language: Language
     cookies: dict[str, tuple[str, int | None] | None] = field(default_factory=dict)
     is_framed: bool = False
+    form_changes: list[FormChange] = field(default_factory=list)
 
     @classmethod
     def from_request(cls, request: Request) -> "PortalRequestContext":

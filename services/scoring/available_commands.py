@@ -60,7 +60,7 @@ def list_commands_to_open_evaluations(
             open_evaluations,
             {},
             schema={
-                "period": {"type": "integer", "default": period, "oneOf": years},
+                "period": {"type": "integer", "default": period, "suggested": True, "oneOf": years},
                 "bodies": _build_multi_select_schema(
                     {str(body.id): getattr(body.name, language) for body in state_bodies}
                 ),
@@ -216,4 +216,4 @@ def _list_evaluation_review_commands(
 def _build_multi_select_schema(choices: dict[str, str]) -> dict[str, object]:
     """Return a multi-select form field with all options selected by default."""
     options = [{"const": value, "title": title} for value, title in choices.items()]
-    return {"type": "array", "minItems": 1, "default": list(choices), "items": {"oneOf": options}}
+    return {"type": "array", "minItems": 1, "default": list(choices), "suggested": True, "items": {"oneOf": options}}

@@ -4,7 +4,7 @@ It describes a route's dependencies, parameters and response in plain values. `t
 the result with FastAPI's own answers.
 """
 
-from collections.abc import Awaitable, Callable, Iterator, Mapping
+from collections.abc import Awaitable, Callable, Coroutine, Iterator, Mapping
 from copy import deepcopy
 from inspect import iscoroutinefunction
 from typing import Any, NamedTuple
@@ -24,7 +24,7 @@ from fastapi.middleware.asyncexitstack import AsyncExitStackMiddleware
 from fastapi.routing import APIRoute, RouteContext
 from pydantic import BaseModel
 from starlette.datastructures import QueryParams
-from starlette.types import ASGIApp
+from starlette.types import ASGIApp, Receive, Scope, Send
 
 WHOLE_BODY = ""
 """The name under which `Inputs` holds the parsed JSON body."""
@@ -152,7 +152,7 @@ def build_response_serializer(route: RouteContext) -> Callable[[object], bytes]:
     return serialize
 
 
-def replace_route_search(app: FastAPI, search: ASGIApp) -> None:
+def replace_route_search(app: FastAPI, search: Callable[[Scope, Receive, Send], Coroutine[None, None, None]]) -> None:
     """Make `search` receive every request that reaches the app's router."""
     app.router.middleware_stack = search
 

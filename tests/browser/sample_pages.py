@@ -22,6 +22,15 @@ from tests.support.hearing import prepare_heard_case
 from tests.support.law_today import build_grant, prepare_stage
 from tests.support.whole_system import PROCEDURE
 
+TYPED_AT_COUNTER = {
+    "applicant.name": "Күләш Сейітова",
+    "applicant.phone": "+77015550123",
+    "project.title": "Наубайхана",
+    "project.kind_of_activity": "Нан пісіру",
+    "project.amount": "3000000",
+    **{f"documents.{code}.sheets": "1" for code in ("application-form", "business-plan", "no-tax-arrears")},
+}
+TICKED_AT_COUNTER = {"applicant.kind": "entrepreneur", "applicant.language": "kk", "consent": "yes"}
 REFUSAL_REASONS = "Сметада есеп жоқ: 3-бет."
 LIST_PROCEDURE = "sozak-2015/memorial-days"
 MARKUP_INPUT = '<b id=hurt>Нан</b> <img src="x" onerror="document.title = 1"> "&amp;" {{ 7 * 7 }}'

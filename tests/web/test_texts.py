@@ -152,6 +152,7 @@ DEVELOPER_ERROR_CODES = {
     "unknown-feed-cursor",
     "malformed",
     "method-not-allowed",
+    "not-sent-before",
     "not-to-be-tried",
     "unknown-route",
 }

@@ -56,8 +56,8 @@ async def offer_command_to_convene_sitting(
     preset_fields, choices = ({"body": next(iter(bodies))}, {}) if len(bodies) == 1 else ({}, {"body": bodies})
     place = get_request_body_schema(convening.convene_sitting)["properties"]["place"]
     schema = {
-        "place": place | await _load_last_sitting_place_as_form_default(work, bodies),
-        "agenda": {"type": "array", "minItems": 1, "default": list(agenda)[:MAX_AGENDA_ITEMS]},
+        "place": place | {"suggested": True} | await _load_last_sitting_place_as_form_default(work, bodies),
+        "agenda": {"type": "array", "minItems": 1, "default": list(agenda)[:MAX_AGENDA_ITEMS], "suggested": True},
     }
     offer = CandidateCommand(
         "convene",

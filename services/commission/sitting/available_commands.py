@@ -140,7 +140,10 @@ def _offer_to_record_paper_signatures(
         {"digest": protocol.digest, **({} if protocol.approver else {"approved": False})},
         choices={"members": unanswered, "dissenting": unanswered},
         step_kind="sign-protocol",
-        schema={"members": {"type": "array", "minItems": 1, "default": present}, **PAPER_SIGNATURE_SCHEMA},
+        schema={
+            "members": {"type": "array", "minItems": 1, "default": present, "suggested": True},
+            **PAPER_SIGNATURE_SCHEMA,
+        },
         summary_values={"approver": names[protocol.approver]} if protocol.approver else {},
     )
 

@@ -41,6 +41,13 @@ def build_initial_agency_form_values(agency: AgencyResponse) -> FormValues:
     return {**texts, **{name: agency[name] for name in (*LIST_FIELDS, "kafka", "version")}, "keys": keys}
 
 
+def list_prefilled_inputs(agency: AgencyResponse) -> dict[str, list[str]]:
+    """Return what the untouched form would send."""
+    values = build_initial_agency_form_values(agency)
+    texts = {name: [values[name]] for name in (*TEXT_FIELDS, *OPTIONAL_TEXT_FIELDS)}
+    return texts | {name: list(values[name]) for name in LIST_FIELDS} | {"kafka": ["on"] if values["kafka"] else []}
+
+
 def build_agency_request_body(typed: FormValues) -> FormValues:
     body = {name: typed[name] for name in (*TEXT_FIELDS, *LIST_FIELDS, "kafka")}
     body |= {name: typed[name] or None for name in OPTIONAL_TEXT_FIELDS}

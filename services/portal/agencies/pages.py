@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Awaitable
+from functools import partial
 from hashlib import sha256
 
 from starlette.datastructures import FormData
@@ -12,6 +13,7 @@ from services.portal.api_client import INTAKE_API_PATH, ApiError, encode_path_se
 from services.portal.api_types import AgencyResponse, Problem, ProcedureListItem
 from services.portal.form_types import FormValues, SubmittedForm
 from services.portal.session import render_login
+from services.portal.stale_forms import HTTP_STATUS_OF_STALE_FORM, describe_change, find_changed_inputs
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 
 AGENCIES_API_PATH = f"{INTAKE_API_PATH}/agencies"
@@ -63,9 +65,29 @@ async def restore_agency_form(visit: PortalRequestContext, kept: SubmittedForm) 
     Raises ForgedForm if the form belongs to another account.
     """
     name = visit.signer.verify(visit.account_id, kept[SIGNED_AGENCY_NAME_INPUT_NAME][0])["name"]
-    agency = await visit.api.read("/api/intake/v1/agencies/{name}", name=name) if name else None
     sent = FormData([(field, value) for field, values in kept.items() for value in values])
-    return await _render_agency_form(visit, agency, form.read_agency_form_values(sent))
+    if name is None:
+        return await _render_agency_form(visit, None, form.read_agency_form_values(sent))
+    agency = await visit.api.read("/api/intake/v1/agencies/{name}", name=name)
+    return await _render_agency_form(visit, agency, _merge_present_values(visit, agency, sent))
+
+
+def _merge_present_values(visit: PortalRequestContext, agency: AgencyResponse, sent: FormData) -> FormValues:
+    """Return the input with what others have changed since the form was opened, and note those changes for the page."""
+    shown = visit.signer.verify(visit.account_id, str(sent.get(SIGNED_AGENCY_NAME_INPUT_NAME, ""))).get("shown", {})
+    typed = {name: [str(value) for value in sent.getlist(name)] for name in sent}
+    changed = find_changed_inputs(shown, form.list_prefilled_inputs(agency), typed, form.LIST_FIELDS)
+    visit.form_changes = [
+        describe_change(visit, c, visit.translate(f"agency-{c.name}"), partial(_name_option, visit, c.name))
+        for c in changed
+    ]
+    merged = typed | {change.name: change.merged for change in changed} | {"version": [str(agency["version"])]}
+    return form.read_agency_form_values(FormData([(name, text) for name, texts in merged.items() for text in texts]))
+
+
+def _name_option(visit: PortalRequestContext, field: str, value: str) -> str:
+    words = {"rights": f"agency-right-{value}", "questions": f"agency-question-{value}", "kafka": "stale-ticked"}
+    return visit.translate(words[field]) if field in words else value
 
 
 async def _keep_form_input_if_session_expired(visit: PortalRequestContext, handling: Awaitable[Response]) -> Response:
@@ -91,8 +113,8 @@ async def _add_agency(visit: PortalRequestContext) -> Response:
 
 
 async def _change_agency(visit: PortalRequestContext) -> Response:
-    """Save the form that edits an agency. If another user changed the agency meanwhile, show its current settings instead."""
-    agency, typed = await _fetch_agency(visit), form.read_agency_form_values(await visit.request.form())
+    agency, sent = await _fetch_agency(visit), await visit.request.form()
+    typed = form.read_agency_form_values(sent)
     version = encode_path_segment(typed["version"])
     headers = {"Idempotency-Key": await _read_idempotency_key(visit), "If-Match": f'"{version}"'}
     try:
@@ -102,10 +124,8 @@ async def _change_agency(visit: PortalRequestContext) -> Response:
     except ApiError as error:
         if error.status in (401, 403):
             raise
-        is_outdated = version != str(agency["version"])
-        return await _render_agency_form(
-            visit, agency, form.build_initial_agency_form_values(agency) if is_outdated else typed, error
-        )
+        agency = await _fetch_agency(visit)
+        return await _render_agency_form(visit, agency, _merge_present_values(visit, agency, sent), error)
     return _redirect_to_agency(visit, agency["name"], "agency-saved")
 
 
@@ -153,12 +173,14 @@ async def _render_agency_form(
     typed: FormValues,
     error: ApiError | None = None,
 ) -> Response:
-    problem: Problem = visit.describe_error(error) if error else {}
+    is_stale = error is not None and error.status == 412 and bool(visit.form_changes)
+    problem: Problem = visit.describe_error(error) if error and not is_stale else {}
+    shown = form.list_prefilled_inputs(agency) if agency else {}
     return visit.render_page(
         "agencies/form.html",
-        error.status if error else 200,
+        HTTP_STATUS_OF_STALE_FORM if is_stale else error.status if error else 200,
         agency=agency,
-        seal=visit.signer.sign(visit.account_id, {"name": agency and agency["name"]}),
+        seal=visit.signer.sign(visit.account_id, {"name": agency and agency["name"], "shown": shown}),
         typed=typed,
         problem=problem,
         wrong=form.list_field_errors(problem),

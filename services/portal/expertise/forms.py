@@ -8,6 +8,7 @@ from starlette.responses import JSONResponse, Response
 
 from services.portal.cases.conversation import fetch_conversation
 from services.portal.cases.examination import EXPERTISE_API_PATH, fetch_examination
+from services.portal.form_types import SubmittedForm
 from services.portal.visit import PortalRequestContext
 
 DRAFT_KIND_BY_COMMAND = {"opine": "opinion", "conclude": "conclusion"}
@@ -31,6 +32,15 @@ async def fetch_institute_form_context(
         fetch_examination(visit, application), fetch_conversation(visit, application)
     )
     return {"examination": examination, "conversation": conversation, "draft_kind": DRAFT_KIND_BY_COMMAND.get(command)}
+
+
+async def is_draft_unchanged(visit: PortalRequestContext, command: str, submitted: SubmittedForm) -> bool:
+    """Return whether this form saved the expert's latest draft. The command's defaults have then only followed the form."""
+    if command not in DRAFT_KIND_BY_COMMAND:
+        return False
+    examination = await fetch_examination(visit, visit.request.path_params["application"])
+    digest = examination["form_digests"].get(DRAFT_KIND_BY_COMMAND[command]) if examination else None
+    return submitted.get("replaces") == [digest]
 
 
 async def keep_draft(

@@ -6,10 +6,21 @@ from collections.abc import Awaitable, Callable, Mapping
 from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, ApiError, encode_path_segment, none_if_forbidden_or_not_found
-from services.portal.api_types import AccountSecurityResponse
-from services.portal.visit import PortalRequestContext
+from services.portal.api_types import AccountResponse, AccountSecurityResponse
+from services.portal.form_types import SubmittedForm
+from services.portal.session import render_login
+from services.portal.stale_forms import (
+    HTTP_STATUS_OF_STALE_FORM,
+    ChangedInput,
+    describe_change,
+    find_changed_texts,
+    merge_texts,
+)
+from services.portal.visit import FIELD_LABEL_KEYS, LANGUAGE_NAMES, PortalRequestContext
 
 MY_ACCOUNT_PATH = f"{INTAKE_API_PATH}/accounts/me"
+CONTACT_FORM_INPUT = "contact-form"
+"""The name of the hidden, signed input that holds what the form of contacts showed at first."""
 AccountForm = Mapping[str, str]
 
 
@@ -22,12 +33,20 @@ async def account_page(visit: PortalRequestContext) -> Response:
         return await _render_account(visit)
     apply_change, confirmation = change
     try:
+        if visit.api.token is None:
+            raise ApiError(401, {})
         await apply_change(visit, form)
     except ApiError as problem:
         if problem.status == 401:
-            raise
+            kept = {name: [text] for name, text in form.items()} if CONTACT_FORM_INPUT in form else {}
+            return await render_login(visit, 401, to="/account", kept=kept)
         return await _render_account(visit, problem, form)
     return visit.redirect_with_message(visit.translate(confirmation), "/account")
+
+
+async def show_contact_form_after_login(visit: PortalRequestContext, kept: SubmittedForm) -> Response:
+    """Raises ForgedForm if the form belongs to another account."""
+    return await _render_account(visit, form={name: texts[0] for name, texts in kept.items()})
 
 
 async def _render_account(
@@ -39,16 +58,33 @@ async def _render_account(
         visit.api.read("/api/intake/v1/sessions"),
         fetch_login_limits_and_account_notices(visit),
     )
-    details = visit.describe_error(problem) if problem else None
+    present, given = _list_contact_inputs(me), form or {}
+    changed = _find_changed_contacts(visit, present, given)
+    visit.form_changes = [
+        describe_change(visit, c, visit.translate(FIELD_LABEL_KEYS[c.name]), lambda v: LANGUAGE_NAMES.get(v, v))
+        for c in changed
+    ]
+    is_stale = problem is not None and problem.is_not_sent_before
     return visit.render_page(
         "identity/account.html",
-        problem.status if problem else 200,
+        HTTP_STATUS_OF_STALE_FORM if is_stale else problem.status if problem else 200,
         me=me,
         sessions=sessions,
         security=security,
-        problem=details,
-        given=form or {},
+        problem=visit.describe_error(problem) if problem and not is_stale else None,
+        given=merge_texts(given, changed),
+        contact_seal=visit.signer.sign(visit.account_id, present),
     )
+
+
+def _list_contact_inputs(me: AccountResponse) -> dict[str, str]:
+    return {"email": me["email"] or "", "language": me["language"] or ""}
+
+
+def _find_changed_contacts(visit: PortalRequestContext, present: AccountForm, form: AccountForm) -> list[ChangedInput]:
+    if CONTACT_FORM_INPUT not in form:
+        return []
+    return find_changed_texts(visit.signer.verify(visit.account_id, form[CONTACT_FORM_INPUT]), present, form)
 
 
 async def fetch_login_limits_and_account_notices(visit: PortalRequestContext) -> AccountSecurityResponse:
@@ -59,7 +95,9 @@ async def fetch_login_limits_and_account_notices(visit: PortalRequestContext) ->
 
 async def _change_contact_details(visit: PortalRequestContext, form: AccountForm) -> None:
     body = {"language": form.get("language"), "email": form.get("email", "").strip() or None}
-    await visit.api.send_command("POST", f"{MY_ACCOUNT_PATH}/contact", form.get("key", ""), json=body)
+    present = _list_contact_inputs(await visit.api.read("/api/intake/v1/accounts/me"))
+    path, is_stale = f"{MY_ACCOUNT_PATH}/contact", bool(_find_changed_contacts(visit, present, form))
+    await visit.api.send_command("POST", path, form.get("key", ""), only_repeat=is_stale, json=body)
 
 
 async def _change_password(visit: PortalRequestContext, form: AccountForm) -> None:

@@ -9,14 +9,15 @@ from services.portal.api_client import INTAKE_API_PATH, ApiError
 from services.portal.api_types import OfficeDetailsResponse, Problem, TranslatedText
 from services.portal.form_types import SubmittedForm
 from services.portal.session import render_login
-from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
+from services.portal.stale_forms import HTTP_STATUS_OF_STALE_FORM, describe_change, find_changed_texts, merge_texts
+from services.portal.visit import GET_AND_POST, LANGUAGE_NAMES, PageRoute, PortalRequestContext
 from shared.texts.languages import LANGUAGES
 from shared.texts.phones import format_phone
 
 TEXT_FIELDS: Final = ("address", "hours", "head_post")
 ELIGIBILITY_INPUT_NAME_PREFIX = "eligibility."
 OFFICE_CODE_INPUT_NAME = "details-of"
-"""The name of the hidden, signed input that says which office the form edits."""
+"""The name of the hidden, signed input that says which office the form edits, and what it showed at first."""
 
 
 async def office_list_page(visit: PortalRequestContext) -> Response:
@@ -48,19 +49,38 @@ async def show_office_form_after_login(visit: PortalRequestContext, kept: Submit
     """
     typed = {name: texts[0] for name, texts in kept.items()}
     code = visit.signer.verify(visit.account_id, typed[OFFICE_CODE_INPUT_NAME])["office"]
-    return _render_office_form(visit, await _fetch_editable_office(visit, code), typed)
+    office = await _fetch_editable_office(visit, code)
+    return _render_office_form(visit, office, _merge_present_values(visit, office, typed))
+
+
+def _merge_present_values(
+    visit: PortalRequestContext, office: OfficeDetailsResponse, typed: Mapping[str, str]
+) -> Mapping[str, str]:
+    """Return the input with what others have changed since the form was opened, and note those changes for the page."""
+    shown = visit.signer.verify(visit.account_id, typed.get(OFFICE_CODE_INPUT_NAME, "")).get("shown", {})
+    changed = find_changed_texts(shown, _build_initial_office_form_values(office), typed)
+    for change in changed:
+        group, _, language = change.name.rpartition(".") if "." in change.name else (change.name, "", "")
+        service = group.removeprefix(ELIGIBILITY_INPUT_NAME_PREFIX)
+        title = office["services"].get(service, service) if service != group else visit.translate(f"office-{group}")
+        title += f" ({LANGUAGE_NAMES[language]})" if language else ""
+        visit.form_changes.append(describe_change(visit, change, title)._replace(anchor=group))
+    return merge_texts(typed, changed)
 
 
 async def _save_office_details(
     visit: PortalRequestContext, office: OfficeDetailsResponse, form: Mapping[str, str]
 ) -> Response:
     code, body = office["office"], _build_office_request_body(form, office)
+    path, merged = f"{INTAKE_API_PATH}/offices/{code}/details", _merge_present_values(visit, office, form)
     try:
-        await visit.api.send_command("PUT", f"{INTAKE_API_PATH}/offices/{code}/details", form.get("key", ""), json=body)
+        await visit.api.send_command("PUT", path, form.get("key", ""), only_repeat=bool(visit.form_changes), json=body)
     except ApiError as error:
         if error.status == 401:
             raise
-        return _render_office_form(visit, office, form, visit.describe_error(error), error.status)
+        if error.is_not_sent_before:
+            return _render_office_form(visit, office, merged, status=HTTP_STATUS_OF_STALE_FORM)
+        return _render_office_form(visit, office, merged, visit.describe_error(error), error.status)
     return visit.redirect_with_message(visit.translate("office-saved"), f"/offices/{code}")
 
 
@@ -77,7 +97,8 @@ def _render_office_form(
         )
         for error in (problem or {}).get("errors") or ()
     }
-    seal = visit.signer.sign(visit.account_id, {"office": office["office"]})
+    shown = _build_initial_office_form_values(office)
+    seal = visit.signer.sign(visit.account_id, {"office": office["office"], "shown": shown})
     return visit.render_page(
         "offices/contacts/office.html", status, office=office, typed=typed, problem=problem, wrong=wrong, seal=seal
     )

@@ -17,6 +17,7 @@ from services.portal.api_types import (
 )
 from services.portal.cases.examination import add_details_to_conclusions
 from services.portal.command import prepare_command_form
+from services.portal.sittings.stale_table import describe_shown_table, merge_present_table
 from services.portal.sittings.table_form import (
     SittingResultsInput,
     group_errors_by_application,
@@ -73,6 +74,8 @@ async def render_sitting(
     has_begun = sitting["state"] == "begun" or any(c["name"] == "call-roll" and not c["blocked"] for c in commands)
     is_printed = "print" in visit.request.query_params
     is_editable = bool("rows" in table and current_item and has_begun and not is_printed)
+    if typed and "rows" in table:
+        typed, visit.form_changes = merge_present_table(visit, typed, table)
     typed, row_errors = typed or SittingResultsInput.for_new_form(sitting), group_errors_by_application(problem or {})
     values = {
         "sitting": sitting,
@@ -86,7 +89,7 @@ async def render_sitting(
         "vote": vote,
         "is_printed": is_printed,
         "is_editable": is_editable,
-        "table_seal": visit.signer.sign(visit.account_id, {"sitting": sitting_id}),
+        "table_seal": visit.signer.sign(visit.account_id, describe_shown_table(sitting_id, sitting)),
     }
     errors = {"problem": problem, "row_errors": row_errors, "summary": summarize_form_errors(problem or {}, sitting)}
     form: Mapping[str, object] = await prepare_command_form(visit, vote) if vote else {}

@@ -11,6 +11,7 @@ from services.portal.api_types import Problem, RequestFieldError
 from services.portal.form_types import SubmittedForm
 from services.portal.session import render_login
 from services.portal.sittings.page import SITTINGS_API_PATH, render_sitting
+from services.portal.sittings.stale_table import merge_present_table
 from services.portal.sittings.table_form import (
     ResultsRequest,
     SittingResultsInput,
@@ -18,30 +19,24 @@ from services.portal.sittings.table_form import (
     list_applications_refused_without_ground,
     replace_row_numbers_in_errors,
 )
+from services.portal.stale_forms import HTTP_STATUS_OF_STALE_FORM
 from services.portal.visit import PortalRequestContext
-
-MAX_RESULTS_FORM_FIELDS = 10_000
-"""The most inputs that a sitting's results form may have. It is enough for 200 agenda items with 40 votes each."""
 
 
 async def submit_sitting_results(visit: PortalRequestContext) -> Response:
     sitting_id = str(visit.request.path_params["sitting"])
-    submitted = await visit.request.form(max_fields=MAX_RESULTS_FORM_FIELDS)
-    typed, button, seal = (
-        SittingResultsInput.from_submitted(submitted),
-        submitted.get("do"),
-        str(submitted.get("table", "")),
-    )
+    submitted = await visit.request.form()
+    typed, button = SittingResultsInput.from_submitted(submitted), submitted.get("do")
     try:
         if button == "edit":
             return await render_sitting(visit, sitting_id, typed)
         if button in ("record", "record-and-draw") and visit.api.token:
             return await _record_results(visit, sitting_id, typed, submitted)
-        return await _render_results_preview(visit, sitting_id, typed, seal)
+        return await _render_results_preview(visit, sitting_id, typed)
     except ApiError as problem:
         if problem.status != 401:
             raise
-        kept = {name: [value] for name, value in {**typed.values, "table": seal}.items()}
+        kept = {name: [value] for name, value in {**typed.values, "table": typed.seal}.items()}
         return await render_login(visit, 401, to=f"/sittings/{sitting_id}", kept=kept)
 
 
@@ -56,10 +51,10 @@ async def restore_results_form_after_login(visit: PortalRequestContext, kept: Su
     )
 
 
-async def _render_results_preview(
-    visit: PortalRequestContext, sitting_id: str, typed: SittingResultsInput, seal: str
-) -> Response:
+async def _render_results_preview(visit: PortalRequestContext, sitting_id: str, typed: SittingResultsInput) -> Response:
     table = await visit.api.read("/api/commission/v1/sittings/{sitting}/results", sitting=sitting_id)
+    if merge_present_table(visit, typed, table)[1]:
+        return await render_sitting(visit, sitting_id, typed, status=HTTP_STATUS_OF_STALE_FORM)
     request = typed.build_request(table)
     errors = [
         _build_row_error(visit, row, "votes", "vote-not-chosen")
@@ -89,7 +84,7 @@ async def _render_results_preview(
         is_attendance_new="present" in request,
         held_at=request.get("at"),
         typed=typed,
-        table_seal=seal,
+        table_seal=typed.seal,
         sealed_request=visit.signer.sign(
             visit.account_id, expand_to_individual_member_votes(request, preview["sitting"])
         ),

@@ -39,9 +39,11 @@ class SittingResultsInput:
 
     A row's `vote` is `for` or `against` if the vote is unanimous, `split` if each member's vote is in a separate `hand`
     input, or `later` if the item is deferred. If the `rest` input is set, rows without a vote count as `for`.
+    `seal` is the signed input that says what the table showed when it was opened.
     """
 
     values: Mapping[str, str]
+    seal: str = ""
 
     @classmethod
     def for_new_form(cls, sitting: SittingResponse) -> "SittingResultsInput":
@@ -49,7 +51,7 @@ class SittingResultsInput:
         values = {f"present.{member}": "yes" for member in sitting["composition"]["members"]}
         for item in sitting["items"]:
             values |= {
-                f"{field}.{item['application']}": value for field, value in _get_proposal_form_values(item).items()
+                f"{field}.{item['application']}": value for field, value in get_proposal_form_values(item).items()
             }
         return cls(values)
 
@@ -65,7 +67,8 @@ class SittingResultsInput:
                 name: text
                 for name, text in texts.items()
                 if text and name not in FORM_CONTROL_FIELDS and not (name.startswith("hand.") and text == "for")
-            }
+            },
+            texts.get("table", ""),
         )
 
     def get(self, *name_parts: str) -> str:
@@ -78,7 +81,7 @@ class SittingResultsInput:
         """Return the body of `POST /results` for the undecided rows that have a vote or are deferred."""
         sitting = table["sitting"]
         present = sitting["present"] or [m for m in sitting["composition"]["members"] if self.get("present", m)]
-        items = [item for item in _list_undecided_items(sitting) if self.get_vote(item["application"])]
+        items = [item for item in list_undecided_items(sitting) if self.get_vote(item["application"])]
         request: ResultsRequest = {"items": [self._build_request_row(item, table, present) for item in items]}
         if sitting["present"] is None:
             request["present"] = present
@@ -88,11 +91,11 @@ class SittingResultsInput:
 
     def list_rows_without_vote(self, sitting: SittingResponse) -> list[str]:
         """Return the applications whose row has new input but no vote. Recording the table would lose that input."""
-        unmarked = [item for item in _list_undecided_items(sitting) if not self.get_vote(item["application"])]
+        unmarked = [item for item in list_undecided_items(sitting) if not self.get_vote(item["application"])]
         return [item["application"] for item in unmarked if self._has_new_input(item)]
 
     def _has_new_input(self, item: AgendaItemResponse) -> bool:
-        application, proposal = item["application"], _get_proposal_form_values(item)
+        application, proposal = item["application"], get_proposal_form_values(item)
         visible = ("what", "count", "reasons") if self.get("what", application) else ("sum", "reasons")
         return any(self.get(field, application) not in ("", proposal.get(field)) for field in visible)
 
@@ -126,7 +129,7 @@ class SittingResultsInput:
         application = item["application"]
         row: ResultRow = {"application": application}
         if not options:
-            is_changed = self.get("sum", application) not in ("", _get_proposal_form_values(item).get("sum"))
+            is_changed = self.get("sum", application) not in ("", get_proposal_form_values(item).get("sum"))
             return {**row, "sum": self.get("sum", application)} if is_changed else row
         what = self.get("what", application) or (
             self.get("rest-what") if self.get_vote(application) != "against" else ""
@@ -139,11 +142,11 @@ class SittingResultsInput:
         )
 
 
-def _list_undecided_items(sitting: SittingResponse) -> list[AgendaItemResponse]:
+def list_undecided_items(sitting: SittingResponse) -> list[AgendaItemResponse]:
     return [item for item in sitting["items"] if not (item["off"] or item["count"])]
 
 
-def _get_proposal_form_values(item: AgendaItemResponse) -> dict[str, str]:
+def get_proposal_form_values(item: AgendaItemResponse) -> dict[str, str]:
     """Return the form values for the benefit or amount that is currently proposed for an agenda item."""
     if item["benefit"]:
         return {"what": item["benefit"]["what"], "count": item["benefit"]["count"]}

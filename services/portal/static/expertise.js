@@ -5,8 +5,7 @@ const keepDraft = async () => {
   clearTimeout(draftTimer);
   draftTimer = null;
   if (!form || form.ariaBusy) return;
-  const typed = new FormData(form);
-  for (const [name, value] of [...typed]) if (value instanceof File) typed.delete(name);
+  const typed = readTexts(form);
   typed.set("keep-draft", "yes");
   const answer = await fetch(form.getAttribute("action") + "?autosave", { method: "POST", body: typed }).catch(() => null);
   const isKept = Boolean(answer?.ok && answer.headers.get("content-type").includes("json"));

@@ -25,11 +25,18 @@ const keepSittingDraft = (form) => {
   const key = `${DRAFT_PREFIX}${form.getAttribute("action")} ${form.dataset.account}`, notice = form.querySelector("[data-draft]");
   const draft = JSON.parse(sessionStorage.getItem(key)) ?? {};
   const property = (field) => (field.type === "checkbox" ? "checked" : "value");
+  const lost = new Map(); // the typed reasons of the rows that were recorded meanwhile, by row
   for (const [name, value] of Object.entries(draft)) {
-    const field = form.elements[name];
-    if (!field) delete draft[name]; // its row was recorded meanwhile
-    else if (field[property(field)] !== value) [field[property(field)], notice.hidden] = [value, false];
+    const field = form.elements[name], [kind, application] = name.split(".");
+    if (!field) {
+      const row = document.getElementById(`item-${application}`)?.querySelector("td").textContent;
+      if (row) lost.set(row, kind === "reasons" && value ? ` («${value}»)` : lost.get(row) ?? "");
+      delete draft[name];
+    } else if (field[property(field)] !== value) [field[property(field)], notice.hidden] = [value, false];
   }
+  const lostNotice = form.querySelector("[data-draft-lost]");
+  lostNotice.querySelector("span").textContent = [...lost].map(([row, reasons]) => `№ ${row}${reasons}`).join(", ");
+  lostNotice.hidden = !lost.size || Boolean(document.getElementById("stale"));
   const save = () => sessionStorage.setItem(key, JSON.stringify(draft));
   save();
   form.addEventListener("input", ({ target }) => { draft[target.name] = target[property(target)]; save(); });

@@ -78,6 +78,15 @@ problems:
       kk: Әр жаңа командаға Idempotency-Key тақырыбында жаңа UUID беріңіз және қайталағанда соны өзгертпеңіз (бос орынсыз 1-200 латын таңбасы).
       ru: Передавайте с каждой новой командой новый UUID в заголовке Idempotency-Key и не меняйте его при повторе (от 1 до 200 латинских знаков без пробелов).
       en: Send a new UUID in the Idempotency-Key header with each new command and the same one when you repeat it (1 to 200 ASCII characters, no spaces).
+  not-sent-before:
+    title:
+      kk: Бұл сұрау бұрын орындалмаған
+      ru: Этот запрос раньше не выполнялся
+      en: This request has not been carried out before
+    fix:
+      kk: Оны орындау үшін сұрауды Reglament-Only-Repeat тақырыбынсыз жіберіңіз.
+      ru: Чтобы выполнить его, отправьте запрос без заголовка Reglament-Only-Repeat.
+      en: Send the request without the Reglament-Only-Repeat header to carry it out.
   key-reused:
     title:
       kk: Бұл Idempotency-Key басқа мазмұнмен қолданылған

@@ -39,6 +39,7 @@ class CandidateCommand:
     - `field_texts`: for a field's name, the name of the label to use instead of its usual one.
     - `shares_dry_run`: the dry run has the same result for all candidates of this name, so only the first is tried.
     - `caution`: a reason for pages not to offer the command, although its route accepts it for existing clients.
+    - `version`: the version of the record that the form shows, if the route checks If-Match against it.
     """
 
     name: str
@@ -60,6 +61,7 @@ class CandidateCommand:
     field_texts: Mapping[str, str] = field(default_factory=dict)
     example_refusals: tuple[type[Refused], ...] = ()
     omitted_fields: tuple[str, ...] = ()
+    version: int | None = None
 
 
 def preset_fields_to_stop_applicant_backdating(caller: Caller) -> dict[str, None]:

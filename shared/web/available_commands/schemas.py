@@ -94,8 +94,10 @@ class AvailableCommandResponse(BaseModel):
         "shown within that one; `default` is the field's present value; the scans in a `default` with `copy_from` must be "
         "fetched from that URL plus their digest, and uploaded again; for a table, `empty` is the URL of a blank template and "
         "`progress` the URL of the upload progress; a `rare` field may be folded away; a `send_blank` field is sent "
-        "even if it is empty"
+        "even if it is empty; a `suggested` default is no stored value; a field with `default_is_now` is left out unless the "
+        "user has changed it"
     )
+    version: int | None = Field(None, description="The value for If-Match, if the command replaces a whole record")
     zone: str | None = Field(description="The time zone for the times that the form asks for")
     item: str | None = Field(
         description="The item that the command is for, if several have it: an application in a sitting, or a seat"
@@ -129,6 +131,7 @@ def build_available_command_response(
         href=route.path_format.format(**offer.path_params),
         media_type=get_request_body_media_type(offer),
         form=form,
+        version=offer.version,
         zone=str(zone) if zone else None,
         item=offer.item,
         step=offer.step or describe_open_step(offer.step_kind, offer.item, cases, language),

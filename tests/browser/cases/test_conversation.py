@@ -8,6 +8,7 @@ from playwright.async_api import FilePayload, expect
 
 from reglament.demo.driver import ExampleCaseDriver
 from shared.documents.sample_scan import make_sample_scan_pdf
+from tests.browser.sample_pages import TICKED_AT_COUNTER, TYPED_AT_COUNTER
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.journeys.filing import INTAKE, NOTIFICATION, REGISTERED_AT
 from tests.journeys.installation import Installation
@@ -15,15 +16,6 @@ from tests.journeys.officials import HARDSHIP, play_between, prepare_example_cas
 from tests.support.variations import variations
 from tests.support.whole_system import PROCEDURE
 
-TYPED_AT_COUNTER = {
-    "applicant.name": "Күләш Сейітова",
-    "applicant.phone": "+77015550123",
-    "project.title": "Наубайхана",
-    "project.kind_of_activity": "Нан пісіру",
-    "project.amount": "3000000",
-    **{f"documents.{code}.sheets": "1" for code in ("application-form", "business-plan", "no-tax-arrears")},
-}
-TICKED_AT_COUNTER = {"applicant.kind": "entrepreneur", "applicant.language": "kk", "consent": "yes"}
 NEW_CARD = make_sample_scan_pdf("a sharper identity card")
 QUESTION, NOTE = "Шешім қашан болады?", "Плохо слышит, звонить дочери"
 

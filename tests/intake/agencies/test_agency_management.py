@@ -172,7 +172,7 @@ class TestPages:
             form: dict[str, Any] = FORM | hidden | {"questions": ["alive"]}
             assert "are saved" in (await browser.post("/agencies/new/change", data=form | {"key": "3"})).text
             outdated = await browser.post("/agencies/new/change", data=form | {"key": "4", "rights": ["people"]})
-            assert outdated.status_code == 412
+            assert outdated.status_code == 409
             assert "can&#39;t be undone" in (await browser.get("/agencies/new/end")).text
             await browser.post("/agencies/new/end", data={"key": "5"})
         [agency] = await counter.operator.get(MANAGEMENT_API)

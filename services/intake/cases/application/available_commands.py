@@ -236,7 +236,7 @@ def build_register_application_command(
         preset_fields=_build_values_for_fields_not_on_form(edition, optional_choices),
         choices={"kind": get_choice_titles(procedure.applicants, language), **optional_choices},
         schema={
-            "receipt": {"type": "string", "format": "date-time", "default": now},
+            "receipt": {"type": "string", "format": "date-time", "default": now, "default_is_now": True},
             **({"address": ADDRESS_FORM_SCHEMA} if does_procedure_include_home_visit(edition) else {}),
             "project": build_application_form_schema(edition, language),
             "documents": {**build_documents_form_schema(edition, language, codes, required), "compared": compared},

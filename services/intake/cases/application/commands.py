@@ -171,13 +171,13 @@ class SubmittedDocumentInput(Command):
 class RegisterApplication(Command):
     """Request to register an application that was submitted on paper.
 
-    - `receipt`: the time when the documents were handed in.
+    - `receipt`: the time when the documents were handed in. By default, it is the time of the registration.
     - `unit`: the code of the applicant's town or village. It is needed if each town or village has its own office.
     - `counter`: the code of the service counter. It is needed if the clerk works at several counters.
     """
 
     procedure: str = Field(max_length=130, examples=["karaganda-2019/new-business-ideas"])
-    receipt: PlausibleDatetime = Field(examples=["2019-11-25T10:05:00+06:00"])
+    receipt: PlausibleDatetime | None = Field(None, examples=["2019-11-25T10:05:00+06:00"])
     at: EffectiveTime = None
     applicant: ApplicantInput
     representative: RepresentativeInput | None = None

@@ -156,6 +156,7 @@ async def prepare_registration(
     - `signed_edition`: the edition of the regulation under which the applicant signed, if any.
     """
     at = command.at or work.now
+    receipt = command.receipt or at
     published = signed_edition or await editions.load_edition_in_force(work.store, command.procedure, at)
     procedure, number = published.edition.procedure, command.applicant.number
     step = procedure.registration_step
@@ -164,8 +165,8 @@ async def prepare_registration(
     office = find_office_where_caller_may_register(caller, published.edition, step.role, *place) if caller else provider
     system_actor = replace(SYSTEM_ACTOR, provider=provider, via=work.actor.via)
     work.actor = build_event_actor(caller, step.role, provider=office) if caller else system_actor
-    submission.validate_submission(command, published.edition, channel)
-    await require_requested_sum_within_ceiling(work, published.edition, command.project, command.receipt)
+    submission.validate_submission(command, published.edition, channel, receipt)
+    await require_requested_sum_within_ceiling(work, published.edition, command.project, receipt)
     package_stream = DocumentPackage.create_id(_hash_documents_to_detect_repeat_filing(secret, command))
     await work.prefetch_events((), [accounts.account_stream_id(secret, number), package_stream])
     person = await accounts.find_or_generate_person_id(work, secret, number)
@@ -173,11 +174,13 @@ async def prepare_registration(
     stored_scans = await documents.find_document_metadata_by_digest(work.store.pool, person, scans)
     representative = command.representative
     represented_by = await resolve_representative_account(work, secret, representative) if representative else None
-    draft = submission.build_registration(command, published, person, at, stored_scans, represented_by, channel)
+    draft = submission.build_registration(
+        command, published, person, at, receipt, stored_scans, represented_by, channel
+    )
     draft = draft.model_copy(update={"received_by": None if office == provider else office})
     draft = add_household_to_registration(draft, secret, command, procedure)
     case = build_provisional_case(work, application or uuid4(), registration_to_integration_event(draft), published)
-    _validate_time_application_was_received(case, command.receipt, work.now)
+    _validate_time_application_was_received(case, receipt, work.now)
     validate_representative(command.representative, number, case.calendar.to_local_date(at))
     case.require_open_step(step.code, caller, at, work.now)
     return case, draft

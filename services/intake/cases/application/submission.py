@@ -54,13 +54,15 @@ PAPER_CHANNEL: SubmissionChannel = "paper"
 PORTAL_CHANNEL: SubmissionChannel = "portal"
 
 
-def validate_submission(command: RegisterApplication, edition: RegulationEdition, channel: SubmissionChannel) -> None:
+def validate_submission(
+    command: RegisterApplication, edition: RegulationEdition, channel: SubmissionChannel, receipt: datetime
+) -> None:
     """Raise one refusal that lists every way in which the application violates the procedure's rules."""
-    raise_combined_request_errors(_iter_submission_errors(command, edition, channel))
+    raise_combined_request_errors(_iter_submission_errors(command, edition, channel, receipt))
 
 
 def _iter_submission_errors(
-    command: RegisterApplication, edition: RegulationEdition, channel: SubmissionChannel
+    command: RegisterApplication, edition: RegulationEdition, channel: SubmissionChannel, receipt: datetime
 ) -> Iterator[Refused]:
     procedure, submitted_codes = edition.procedure, {d.code for d in command.documents}
     if not command.consent:
@@ -85,7 +87,7 @@ def _iter_submission_errors(
     yield from details.check_payment_details(command.payment)
     yield from list_benefit.check_recipient_list_specifies_benefit(command, procedure)
     yield from [*check_form_answers(procedure, command.project)] or check_life_event_date(
-        edition, command.project, command.receipt
+        edition, command.project, receipt
     )
 
 
@@ -137,6 +139,7 @@ def build_registration(
     published: PublishedEdition,
     person: UUID,
     at: datetime,
+    receipt: datetime,
     stored_scans: dict[str, StoredDocumentMetadata],
     represented_by: UUID | None,
     channel: SubmissionChannel,
@@ -145,11 +148,11 @@ def build_registration(
 
     Raise DocumentsNotUploaded or NoOpenCallForApplications.
     """
-    edition, procedure, moments = published.edition, published.edition.procedure, {"receipt": command.receipt}
-    if call := find_open_call_for_applications(published, command.receipt):
+    edition, procedure, moments = published.edition, published.edition.procedure, {"receipt": receipt}
+    if call := find_open_call_for_applications(published, receipt):
         moments["call-close"] = local_time_to_instant(call.closes, edition.act.zone)
     if benefit := list_benefit.find_benefit_for_recipient_list(command.what, procedure):
-        moments["day"] = list_benefit.get_commemorative_day_start(benefit, command.receipt, edition.provider_calendar)
+        moments["day"] = list_benefit.get_commemorative_day_start(benefit, receipt, edition.provider_calendar)
     return StoredApplicationRegistration(
         happened_at=at,
         moments=moments,

@@ -119,7 +119,11 @@ async def _build_register_again_command(
         blank.preset_fields,
         blank.choices,
         example=blank.example,
-        schema={**blank.schema, "documents": blank.schema["documents"] | scans},
+        schema={
+            **blank.schema,
+            "receipt": blank.schema["receipt"] | {"default_is_now": False},
+            "documents": blank.schema["documents"] | scans,
+        },
         present_values=_collect_values_to_prefill_registration(case, caller),
     )
 

@@ -104,6 +104,7 @@ def _build_set_roles_command(
             | {"default": _serialize_role_grants(held)}
         },
         example={"grants": _serialize_role_grants(example_grants)},
+        version=account.version,
     )
 
 

@@ -40,6 +40,7 @@ async def replace_roles(work: UnitOfWork, acting: ActorContext, account: UUID, c
     Raise CannotRevokeOwnOperatorRole, RoleRequiresServiceProvider, UnknownServiceProvider or RoleRequiresStateBody.
     """
     aggregate = await accounts.load_account_by_id(work, account)
+    acting.require_current_version(aggregate)
     offices = [grant for grant in aggregate.grants if grant.role not in APPLICANT_AND_REPRESENTATIVE_ROLES]
     if account == acting.account and any(g.role is Role.OPERATOR and g not in command.grants for g in offices):
         raise CannotRevokeOwnOperatorRole

@@ -24,9 +24,12 @@ from services.portal.command import command_form_page, render_command_form
 from services.portal.form_types import FormValues, SubmittedForm
 from services.portal.forms import build_form_fields, build_request_body
 from services.portal.regulations.region import value_form
+from services.portal.regulations.region.stale_values import list_shown_values, merge_present_values
 from services.portal.regulations.region.value_form import Inputs, select_inputs_by_name_prefix
+from services.portal.stale_forms import HTTP_STATUS_OF_STALE_FORM
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 
+CHECKS_ROUTE: Final = "/api/intake/v1/procedures/{act}/{procedure}/values/checks"
 SIGNED_FORM_STATE_INPUT_NAME = "values-of"
 """The name of the hidden, signed input that carries the form's state between requests.
 
@@ -34,7 +37,6 @@ The state names the act and the procedures being edited, and holds the input fro
 """
 EXPAND_BUTTON_NAME = "open"
 """The name of the buttons that expand a row or add a new one. A button's value is the id of the row or list."""
-MAX_FORM_FIELDS = 10_000
 
 
 class TakeoverCommand(AvailableCommandResponse):
@@ -44,7 +46,10 @@ class TakeoverCommand(AvailableCommandResponse):
 
 
 class FormState(TypedDict):
-    """What the signed input carries. `takeover` is the first page's request, and `checked` a digest of the checked values."""
+    """What the signed input carries. `takeover` is the first page's request, and `checked` a digest of the checked values.
+
+    `shown` holds each procedure's stored values, as far as the form has inputs for them.
+    """
 
     act: str
     codes: list[str]
@@ -53,6 +58,7 @@ class FormState(TypedDict):
     checked: NotRequired[str | None]
     version: NotRequired[int | None]
     key: NotRequired[str]
+    shown: NotRequired[dict[str, Inputs]]
 
 
 @dataclass
@@ -120,7 +126,7 @@ async def regional_values_page(visit: PortalRequestContext) -> Response:
     params = visit.request.path_params
     if visit.request.method != "POST":
         return await _render_regional_values_page(visit, {"act": params["act"], "codes": [params["procedure"]]}, {})
-    form = await visit.request.form(max_fields=MAX_FORM_FIELDS)
+    form = await visit.request.form()
     submitted = {name: form.getlist(name) for name in form}
     try:
         if visit.api.token is not None:
@@ -190,7 +196,10 @@ async def _render_regional_values_page(
     visit: PortalRequestContext, subject: FormState, typed: Inputs, problem: ApiError | None = None
 ) -> Response:
     """Render the page of a procedure's values, after checking any inputs in `typed`. `problem` says why publishing failed."""
-    forms = [await _fetch_regional_values_form(visit, subject, code, typed) for code in subject["codes"]]
+    stored = {code: await _fetch_stored_values(visit, subject, code) for code in subject["codes"]}
+    for code, shown in subject.get("shown", {}).items():
+        typed = merge_present_values(visit, code, shown, stored[code], typed)
+    forms = [await _check_regional_values_form(visit, subject, code, stored[code], typed) for code in subject["codes"]]
     if "takeover" not in subject and not forms[0].before["amendable"]:
         return visit.redirect(f"/acts/{subject['act']}")
     is_wrong = any(form.errors for form in forms)
@@ -199,9 +208,13 @@ async def _render_regional_values_page(
     )
     checked = _compute_values_digest(subject, typed) if is_complete and not is_wrong else None
     signed: FormState = {**subject, "checked": checked, "version": forms[0].before["version"], "key": uuid4().hex}
+    if "takeover" not in subject:
+        signed["shown"] = {form.code: list_shown_values(visit, form.before, form.inputs) for form in forms}
+    if visit.form_changes:
+        problem = None  # The notice says more than the API's refusal of the old version.
     return visit.render_page(
         "regulations/region/values.html",
-        problem.status if problem else 422 if is_wrong else 200,
+        HTTP_STATUS_OF_STALE_FORM if visit.form_changes else problem.status if problem else 422 if is_wrong else 200,
         forms=forms,
         act=subject["act"],
         takeover=subject.get("takeover"),
@@ -214,13 +227,17 @@ async def _render_regional_values_page(
     )
 
 
-async def _fetch_regional_values_form(
-    visit: PortalRequestContext, subject: FormState, code: str, typed: Inputs
+def _build_check_request(subject: FormState) -> FormValues:
+    return {"takeover": True, "since": subject["takeover"]["since"]} if "takeover" in subject else {}
+
+
+async def _fetch_stored_values(visit: PortalRequestContext, subject: FormState, code: str) -> ProcedureValuesResponse:
+    return await visit.api.post(CHECKS_ROUTE, act=subject["act"], procedure=code, json=_build_check_request(subject))
+
+
+async def _check_regional_values_form(
+    visit: PortalRequestContext, subject: FormState, code: str, before: ProcedureValuesResponse, typed: Inputs
 ) -> RegionalValuesForm:
-    route: Final = "/api/intake/v1/procedures/{act}/{procedure}/values/checks"
-    act, takeover = subject["act"], subject.get("takeover")
-    request = {"takeover": True, "since": takeover["since"]} if takeover else {}
-    before = await visit.api.post(route, act=act, procedure=code, json=request)
     original = value_form.convert_regional_values_to_form_inputs(before["values"], visit.language)
     if not select_inputs_by_name_prefix(typed, code):
         return RegionalValuesForm(code, before, before, value_form.collapse_rows(original))
@@ -230,11 +247,11 @@ async def _fetch_regional_values_form(
     )
     request = {
         "since": typed.get("since") or None,
-        **request,
+        **_build_check_request(subject),
         "values": value_form.convert_form_inputs_to_regional_values(form.inputs),
     }
     try:
-        form.after = await visit.api.post(route, act=act, procedure=code, json=request)
+        form.after = await visit.api.post(CHECKS_ROUTE, act=subject["act"], procedure=code, json=request)
     except ApiError as problem:
         if problem.status != 422:
             raise

@@ -8,11 +8,11 @@ from services.portal.api_client import ApiError
 from services.portal.api_types import Problem
 from services.portal.sittings.competition.points_form import (
     ScoreSheetForm,
-    are_any_points_entered,
+    list_typed_points,
     parse_points_from_form,
 )
 from services.portal.sittings.page import SITTINGS_API_PATH
-from services.portal.visit import PortalRequestContext
+from services.portal.visit import FormChange, PortalRequestContext
 
 
 async def paper_score_sheet_page(visit: PortalRequestContext) -> Response:
@@ -37,6 +37,12 @@ async def render_score_sheet_form(
     ranking = await visit.api.read("/api/commission/v1/sittings/{sitting}/ranking", sitting=sitting_id)
     if member not in ranking["members"]:
         raise ApiError(404, {})
+    visit.form_changes = [
+        FormChange("", row["title"] or row["number"], visit.translate("stale-row").format(" + ".join(points)))
+        for row in ranking["rows"]
+        if member not in row["awaited"]
+        and (points := list_typed_points(ranking["criteria"], typed or {}, row["application"]))
+    ]
     return visit.render_page(
         "sittings/competition/paper.html",
         status,
@@ -59,7 +65,7 @@ async def submit_score_sheet_form(
     ranking = await visit.api.read("/api/commission/v1/sittings/{sitting}/ranking", sitting=sitting_id)
     rows, errors = [], dict[str, str]()
     for application in (row["application"] for row in ranking["rows"]):
-        if are_any_points_entered(ranking["criteria"], typed, application):
+        if list_typed_points(ranking["criteria"], typed, application):
             points, wrong = parse_points_from_form(visit, ranking["criteria"], typed, application)
             rows.append({"application": application, "member": member, "points": points})
             errors |= wrong

@@ -1,7 +1,7 @@
 """Reads the points that were typed into a form, and finds the inputs that hold no valid points."""
 
 from collections.abc import Mapping, Sequence
-from typing import TypedDict
+from typing import NotRequired, TypedDict
 
 from services.portal.api_types import CriterionResponse
 from services.portal.visit import PortalRequestContext
@@ -12,10 +12,11 @@ SIGNED_FORM_ID_INPUT = "points-form"
 
 
 class OwnPointsForm(TypedDict):
-    """What the signed input of a member's own form holds."""
+    """What the signed input of a member's own form holds. `shown` are the points that it was prefilled with."""
 
     sitting: str
     item: str
+    shown: NotRequired[Mapping[str, str]]
 
 
 class ScoreSheetForm(TypedDict):
@@ -40,5 +41,5 @@ def parse_points_from_form(
     return points, errors
 
 
-def are_any_points_entered(criteria: Sequence[CriterionResponse], typed: Mapping[str, str], application: str) -> bool:
-    return any(typed.get(f"{application}.{criterion['code']}", "").strip() for criterion in criteria)
+def list_typed_points(criteria: Sequence[CriterionResponse], typed: Mapping[str, str], application: str) -> list[str]:
+    return [text for criterion in criteria if (text := typed.get(f"{application}.{criterion['code']}", "").strip())]

@@ -19,16 +19,13 @@ from services.portal.sittings.competition.scoring import (
 )
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 
-MAX_POINTS_FORM_FIELDS = 6100
-"""The most inputs that a points form may have. It is enough for the longest agenda: 200 applications with 30 criteria each."""
-
 
 async def submit_points(visit: PortalRequestContext) -> Response:
     """Handle a points form: either a member's own points, or a paper score sheet that the secretary has entered.
 
     If the session has ended, show the login page and carry the typed points through it.
     """
-    submitted = await visit.request.form(max_fields=MAX_POINTS_FORM_FIELDS)
+    submitted = await visit.request.form()
     typed = {name: value for name, value in submitted.items() if isinstance(value, str) and value}
     try:
         if visit.api.token:
@@ -52,7 +49,7 @@ async def restore_points_after_login(visit: PortalRequestContext, kept: Submitte
     form = visit.signer.verify(visit.account_id, typed[SIGNED_FORM_ID_INPUT])
     if "member" in form:
         return await render_score_sheet_form(visit, form["sitting"], form["member"], typed)
-    return await render_scoring_page(visit, form["sitting"], form["item"], typed)
+    return await render_scoring_page(visit, form["sitting"], form["item"], typed, shown=form.get("shown"))
 
 
 ROUTES: tuple[PageRoute, ...] = (

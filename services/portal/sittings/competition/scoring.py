@@ -1,14 +1,16 @@
 """The page on which a commission member scores the applications of a competition, one after another."""
 
 from collections.abc import Mapping
+from functools import partial
 
 from starlette.responses import Response
 
 from services.portal.api_client import ApiError
-from services.portal.api_types import Problem
+from services.portal.api_types import OwnPointsResponse, Problem
 from services.portal.cases.state import fetch_case_state
 from services.portal.sittings.competition.points_form import OwnPointsForm, parse_points_from_form
 from services.portal.sittings.page import SITTINGS_API_PATH
+from services.portal.stale_forms import HTTP_STATUS_OF_STALE_FORM, describe_change, find_changed_texts, merge_texts
 from services.portal.visit import PortalRequestContext
 
 
@@ -27,11 +29,17 @@ async def render_scoring_page(
     errors: Mapping[str, str] | None = None,
     problem: Problem | None = None,
     status: int = 200,
+    *,
+    shown: Mapping[str, str] | None = None,
 ) -> Response:
     own = await visit.api.read("/api/commission/v1/sittings/{sitting}/points", sitting=sitting_id)
     chosen = next((item for item in own["items"] if item["application"] == application), None)
     item = chosen or next((item for item in own["items"] if item["is_awaited"]), None)
-    recorded = {f"{item['application']}.{code}": n for code, n in (item["points"] or {}).items()} if item else {}
+    recorded = _list_recorded_points(own, item["application"]) if item else {}
+    changed = find_changed_texts(shown, recorded, typed) if chosen and typed and shown is not None else []
+    titles = {f"{application}.{criterion['code']}": criterion["title"] for criterion in own["criteria"]}
+    visit.form_changes = [describe_change(visit, change, titles[change.name]) for change in changed]
+    seal = {"sitting": sitting_id, "item": item and item["application"], "shown": recorded}
     is_readable = item and not item["is_recused"]  # a party to the case may not read it as an official
     return visit.render_page(
         "sittings/competition/scoring.html",
@@ -40,11 +48,16 @@ async def render_scoring_page(
         item=item,
         state=await fetch_case_state(visit, item["application"]) if item and is_readable else None,
         sitting_url=f"/sittings/{sitting_id}",
-        typed=typed or recorded,
+        typed=merge_texts(typed or recorded, changed),
         errors=errors or {},
         problem=problem,
-        seal=visit.signer.sign(visit.account_id, {"sitting": sitting_id, "item": item and item["application"]}),
+        seal=visit.signer.sign(visit.account_id, seal),
     )
+
+
+def _list_recorded_points(own: OwnPointsResponse, application: str) -> dict[str, str]:
+    points = next((item["points"] for item in own["items"] if item["application"] == application), None)
+    return {f"{application}.{code}": str(given) for code, given in (points or {}).items()}
 
 
 async def submit_commission_member_points(
@@ -52,19 +65,20 @@ async def submit_commission_member_points(
 ) -> Response:
     """Record the commission member's points for one application, and go on to the next application."""
     sitting_id, application = form["sitting"], form["item"]
-    path = f"{SITTINGS_API_PATH}/{sitting_id}"
+    path = f"{SITTINGS_API_PATH}/{sitting_id}/items/{application}/points"
     own = await visit.api.read("/api/commission/v1/sittings/{sitting}/points", sitting=sitting_id)
     points, errors = parse_points_from_form(visit, own["criteria"], typed, application)
+    render_again = partial(render_scoring_page, visit, sitting_id, application, typed, shown=form.get("shown"))
     if errors:
-        return await render_scoring_page(visit, sitting_id, application, typed, errors, status=422)
+        return await render_again(errors, status=422)
+    is_stale = bool(find_changed_texts(form.get("shown", {}), _list_recorded_points(own, application), typed))
     try:
-        await visit.api.send_command(
-            "POST", f"{path}/items/{application}/points", typed.get("key", ""), json={"points": points}
-        )
+        await visit.api.send_command("POST", path, typed.get("key", ""), only_repeat=is_stale, json={"points": points})
     except ApiError as refused:
         if refused.status == 401:
             raise
-        problem = visit.describe_error(refused)
-        return await render_scoring_page(visit, sitting_id, application, typed, None, problem, refused.status)
+        if refused.is_not_sent_before:
+            return await render_again(status=HTTP_STATUS_OF_STALE_FORM)
+        return await render_again(problem=visit.describe_error(refused), status=refused.status)
     message = visit.translate("own-points-recorded").format(sum(points.values()))
     return visit.redirect_with_message(message, f"/sittings/{sitting_id}/points")

@@ -1,0 +1,55 @@
+"""Applies the check for stale forms to every command's form. Its prefilled values are the defaults of its schema."""
+
+from collections.abc import Iterator, Sequence
+
+from services.portal.form_types import FormValue, SubmittedForm
+from services.portal.forms import FormField, encode_default_value, list_all_fields
+from services.portal.stale_forms import ChangedInput, describe_change, find_changed_inputs
+from services.portal.visit import FormChange, PortalRequestContext
+
+
+def find_changed_fields(
+    shown: list[FormField], present: list[FormField], submitted: SubmittedForm
+) -> list[ChangedInput]:
+    sets = {f.name for f in list_all_fields([*shown, *present]) if f.kind == "several"}
+    before, now = dict(_iter_prefilled_inputs(shown)), dict(_iter_prefilled_inputs(present))
+    return find_changed_inputs(before, now, submitted, sets | {name for name in before | now if name.endswith(".kept")})
+
+
+def _iter_prefilled_inputs(fields: list[FormField]) -> Iterator[tuple[str, list[str]]]:
+    """Leave out a default that is no stored value: a suggestion, or the present time."""
+    for field in list_all_fields(fields):
+        if field.kind == "group" or field.schema.get("suggested") or field.defaults_to_now:
+            continue
+        value = encode_default_value(field.schema)
+        parts = {f"{field.name}.{part}": text for part, text in value.items()} if isinstance(value, dict) else None
+        yield from ((name, _list_input_texts(text)) for name, text in (parts or {field.name: value}).items())
+
+
+def _list_input_texts(value: FormValue) -> list[str]:
+    """A ticked checkbox is True among the parts of a document."""
+    values = value if isinstance(value, list) else [value]
+    return ["yes" if one is True else str(one) for one in values if one]
+
+
+def describe_changed_fields(
+    visit: PortalRequestContext, changed: Sequence[ChangedInput], fields: list[FormField]
+) -> list[FormChange]:
+    """`fields` are those of the present form and then of the sent one, with their options."""
+    return [_describe_changed_field(visit, change, fields) for change in changed]
+
+
+def _describe_changed_field(visit: PortalRequestContext, change: ChangedInput, fields: list[FormField]) -> FormChange:
+    owners = [f for f in list_all_fields(fields) if f"{change.name}.".startswith(f"{f.name}.")]
+    name = max((owner.name for owner in owners), key=len)
+    labels = {
+        str(option["const"]): ", ".join(filter(None, (option.get("title"), option.get("group"))))
+        for owner in owners
+        for option in owner.options
+    }
+    title = ". ".join(dict.fromkeys(owner.title for owner in owners))
+    if any(owner.kind == "documents" for owner in owners):
+        document = labels.get(change.name.removeprefix(f"{name}.").rpartition(".")[0], title)
+        return FormChange(name, document, visit.translate("stale-files"))
+    labels |= {"yes": visit.translate("stale-ticked")} if any(owner.kind == "yes" for owner in owners) else {}
+    return describe_change(visit, change, title, lambda value: labels.get(value, value))._replace(anchor=name)
