@@ -326,7 +326,7 @@ async def _fetch_present_form(
     is_check = _get_dry_run_mode(visit) == DRY_RUN_MODE_BY_QUERY_PARAMETER["check"]
     if is_check or not fields or await is_draft_unchanged(visit, offer["name"], submitted):
         return PresentForm(offer, [])
-    if (present := await none_if_unavailable(_find_available_command(visit, offer["name"], offer["item"]))) is None:
+    if (present := await none_if_unavailable(_find_available_command(visit, offer["name"], offer.get("item")))) is None:
         return PresentForm(offer, [])
     present_fields = await build_form_fields(present["form"], _fetch_drop_down_choices_stub)
     return PresentForm(present, find_changed_fields(fields, present_fields, submitted))

@@ -27,6 +27,8 @@ def build_browser(commands: list[object]) -> httpx.AsyncClient:
     def respond(request: httpx.Request) -> httpx.Response:
         if request.url.path == "/register":
             commands.append(json.loads(request.content)["documents"])
+        if request.url.path.endswith("/commands"):
+            return httpx.Response(200, json=[])
         if request.url.path != "/documents":
             return httpx.Response(200, json={"id": "a", "after": "", "short": "Grant", "act": {}})
         if (name := re.findall(r'filename="(\w+)"', request.content.decode())[0]) == "bad":

@@ -78,7 +78,7 @@ async def _render_account(
 
 
 def _list_contact_inputs(me: AccountResponse) -> dict[str, str]:
-    return {"email": me["email"] or "", "language": me["language"] or ""}
+    return {"email": me.get("email") or "", "language": me.get("language") or ""}
 
 
 def _find_changed_contacts(visit: PortalRequestContext, present: AccountForm, form: AccountForm) -> list[ChangedInput]:

@@ -53,6 +53,11 @@ def _select_commands_for_page(
     return [c for c in commands if c["name"] != "close-ranking" and c["item"] in (None, application)]
 
 
+def _split_off_barred_commands(commands: list[AvailableCommandResponse]) -> dict[str, object]:
+    barred = [c for c in commands if c["blocked"] and c["blocked"].get("barred")]
+    return {"commands": [c for c in commands if c not in barred], "barred": barred}
+
+
 async def render_sitting(
     visit: PortalRequestContext,
     sitting_id: str,
@@ -70,7 +75,6 @@ async def render_sitting(
     current_item = None if sitting["call"] else next((item for item in items if not item["count"]), None)
     commands = _select_commands_for_page(commands, current_item)
     vote = next((c for c in commands if c["name"] == "vote" and not c["blocked"]), None)
-    barred = [c for c in commands if c["blocked"] and c["blocked"].get("barred")]
     has_begun = sitting["state"] == "begun" or any(c["name"] == "call-roll" and not c["blocked"] for c in commands)
     is_printed = "print" in visit.request.query_params
     is_editable = bool("rows" in table and current_item and has_begun and not is_printed)
@@ -84,8 +88,7 @@ async def render_sitting(
         "items": items,
         "now": current_item,
         **await _fetch_item_details(visit, sitting_id, sitting, current_item),
-        "commands": [c for c in commands if c is not vote and c not in barred],
-        "barred": barred,
+        **_split_off_barred_commands([c for c in commands if c is not vote]),
         "vote": vote,
         "is_printed": is_printed,
         "is_editable": is_editable,

@@ -36,7 +36,7 @@ async def test_live_update_waits_for_a_half_written_message(installation: Instal
         await expect(message).to_have_value(MESSAGE)
         await page.context.add_cookies(cookies)
         await message.fill("")
-        await page.get_by_text(REFUSAL_REASONS).first.wait_for()
+        await page.get_by_role("heading", name="How to complain").wait_for()
 
 
 async def test_text_comes_back_after_a_login_although_a_photo_was_attached(

@@ -51,6 +51,7 @@ from shared.identity.roles import OFFICIAL_ROLES
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.kernel.store import documents
+from shared.procedure.act import RegulationEdition
 from shared.procedure.editions import PublishedEdition
 from shared.web.command_execution import build_event_actor
 from shared.web.command_router import CommandRouter
@@ -156,15 +157,11 @@ async def prepare_registration(
     - `signed_edition`: the edition of the regulation under which the applicant signed, if any.
     """
     at = command.at or work.now
-    receipt = command.receipt or at
+    receipt = command.receipt or at.replace(microsecond=0)
     published = signed_edition or await editions.load_edition_in_force(work.store, command.procedure, at)
     procedure, number = published.edition.procedure, command.applicant.number
-    step = procedure.registration_step
-    provider, channel = procedure.provider.code, submission.PAPER_CHANNEL if caller else submission.PORTAL_CHANNEL
-    place = command.counter, command.unit
-    office = find_office_where_caller_may_register(caller, published.edition, step.role, *place) if caller else provider
-    system_actor = replace(SYSTEM_ACTOR, provider=provider, via=work.actor.via)
-    work.actor = build_event_actor(caller, step.role, provider=office) if caller else system_actor
+    channel = submission.PAPER_CHANNEL if caller else submission.PORTAL_CHANNEL
+    office = _act_as_registering_office(work, caller, published.edition, command)
     submission.validate_submission(command, published.edition, channel, receipt)
     await require_requested_sum_within_ceiling(work, published.edition, command.project, receipt)
     package_stream = DocumentPackage.create_id(_hash_documents_to_detect_repeat_filing(secret, command))
@@ -177,13 +174,26 @@ async def prepare_registration(
     draft = submission.build_registration(
         command, published, person, at, receipt, stored_scans, represented_by, channel
     )
-    draft = draft.model_copy(update={"received_by": None if office == provider else office})
+    draft = draft.model_copy(update={"received_by": None if office == procedure.provider.code else office})
     draft = add_household_to_registration(draft, secret, command, procedure)
     case = build_provisional_case(work, application or uuid4(), registration_to_integration_event(draft), published)
     _validate_time_application_was_received(case, receipt, work.now)
     validate_representative(command.representative, number, case.calendar.to_local_date(at))
-    case.require_open_step(step.code, caller, at, work.now)
+    case.require_open_step(procedure.registration_step.code, caller, at, work.now)
     return case, draft
+
+
+def _act_as_registering_office(
+    work: UnitOfWork, caller: Caller | None, edition: RegulationEdition, command: RegisterApplication
+) -> str:
+    """Make the clerk, or the system for an online application, the author of the events. Return the office."""
+    role, provider = edition.procedure.registration_step.role, edition.procedure.provider.code
+    if caller is None:
+        work.actor = replace(SYSTEM_ACTOR, provider=provider, via=work.actor.via)
+        return provider
+    office = find_office_where_caller_may_register(caller, edition, role, command.counter, command.unit)
+    work.actor = build_event_actor(caller, role, provider=office)
+    return office
 
 
 def _validate_time_application_was_received(case: Case, receipt: datetime, now: datetime) -> None:
