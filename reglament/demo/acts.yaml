@@ -8,7 +8,7 @@ send: {kk: "Материалдар сараптамаға жіберіледі",
 bring: {kk: "Өтініш беруші сұралған құжатты әкеледі", ru: "Заявитель приносит документ, о котором просили", en: "The applicant brings the requested documents"}
 examine: {kk: "Сарапшылар жобаны бағалайды", ru: "Эксперты оценивают проект", en: "Experts assess the project"}
 name-experts: {kk: "Институт сарапшыларды тағайындайды", ru: "Институт назначает экспертов", en: "The institute names its experts"}
-give-opinions: {kk: "Әр сарапшы өз пікірін береді", ru: "Каждый эксперт даёт своё мнение", en: "Each expert gives an opinion"}
+give-opinions: {kk: "Әр сарапшы өз пікірін береді", ru: "Каждый эксперт даёт своё заключение", en: "Each expert gives an opinion"}
 conclude: {kk: "Жетекші сарапшы қорытындыға қол қояды", ru: "Ведущий эксперт подписывает заключение", en: "The lead expert signs the conclusion"}
 pay-contract: {kk: "Грант төленеді", ru: "Грант выплачивают", en: "The grant is paid"}
 pass-on: {kk: "Құжаттар келесі лауазымды адамға жіберіледі", ru: "Документы передают дальше", en: "The documents are forwarded to the next office"}
@@ -29,7 +29,7 @@ sign-result: {kk: "Нәтижеге қол қойылады", ru: "Резуль�
 register-result: {kk: "Нәтиже тізілімге енгізіледі", ru: "Результат вносят в реестр", en: "The result is entered in the register"}
 issue: {kk: "Нәтиже өтініш берушіге беріледі", ru: "Результат выдают заявителю", en: "The result is given to the applicant"}
 sign-contract: {kk: "Шартқа қол қойылады", ru: "Подписывают договор", en: "The contract is signed"}
-withdraw: {kk: "Өтініш беруші өтінімін қайтарып алады", ru: "Заявитель отзывает заявку", en: "The applicant withdraws the application"}
+withdraw: {kk: "Өтініш беруші өтінішін қайтарып алады", ru: "Заявитель отзывает заявление", en: "The applicant withdraws the application"}
 decline: {kk: "Өтініш беруші шарттан бас тартады", ru: "Заявитель отказывается от договора", en: "The applicant declines the contract"}
 close: {kk: "Қол қойылмаған шарт бойынша іс жабылады", ru: "Дело закрывают: договор не подписан", en: "The case is closed, since the contract wasn't signed"}
 overdue: {kk: "Мерзім өтеді, ешкім ештеңе істемейді", ru: "Срок проходит, никто ничего не делает", en: "The deadline passes without any action"}
@@ -38,15 +38,15 @@ intend-refusal: {kk: "Өтініш берушіге бас тарту ниеті
 object: {kk: "Өтініш беруші қарсылық білдіреді", ru: "Заявитель возражает", en: "The applicant objects"}
 waive-hearing: {kk: "Өтініш беруші шешімді күттірмей шығаруды сұрайды", ru: "Заявитель просит решить, не дожидаясь возражений", en: "The applicant asks for the decision without a hearing"}
 complain: {kk: "Өтініш беруші шағым береді", ru: "Заявитель подаёт жалобу", en: "The applicant complains"}
-decide-complaint: {kk: "Шағым қанағаттандырылады: шешімнің күші жойылып, өтінім қайта қаралады", ru: "Жалобу удовлетворяют: решение отменено, заявку рассматривают заново", en: "The complaint succeeds: the decision is cancelled and the application is considered again"}
+decide-complaint: {kk: "Шағым қанағаттандырылады: шешімнің күші жойылып, өтініш қайта қаралады", ru: "Жалобу удовлетворяют: решение отменено, заявление рассматривают заново", en: "The complaint succeeds: the decision is cancelled and the application is considered again"}
 score: {kk: "Мүшелер әр жобаға балл қояды", ru: "Члены комиссии ставят баллы каждому проекту", en: "The members give points to each project"}
 # Captions of a kind with one outcome, or in one situation.
 decide-complaint.dismissed: {kk: "Жоғары тұрған орган шағымды қанағаттандырмайды", ru: "Вышестоящий орган оставляет жалобу без удовлетворения", en: "The higher body dismisses the complaint"}
 decide-complaint.unconsidered: {kk: "Шағым қараусыз қалдырылады", ru: "Жалобу оставляют без рассмотрения", en: "The complaint is left unconsidered"}
-determine.granted: {kk: "Лауазымды адам өтінімді қанағаттандырады", ru: "Должностное лицо удовлетворяет заявку", en: "An official grants the application"}
+determine.granted: {kk: "Лауазымды адам өтінішті қанағаттандырады", ru: "Должностное лицо удовлетворяет заявление", en: "An official grants the application"}
 determine.refused: {kk: "Лауазымды адам бас тартады", ru: "Должностное лицо отказывает", en: "An official refuses the application"}
 decide.by-points: {kk: "Рейтинг шығарылады: ақша жеткенше үздік жобалар жеңеді, қалғандары тыңдалады", ru: "Подводят рейтинг: лучшие побеждают, пока хватает денег, остальных заслушивают", en: "The ranking is closed: the best win while the money lasts, and the others are heard"}
-register.with-rivals: {kk: "Өтінім конкурсқа бәсекелестерімен бірге тіркеледі", ru: "Заявку регистрируют на конкурс вместе с соперниками", en: "The application is registered for the competition, and so are its rivals"}
+register.with-rivals: {kk: "Өтініш конкурсқа бәсекелестерімен бірге тіркеледі", ru: "Заявление регистрируют на конкурс вместе с соперниками", en: "The application is registered for the competition, and so are its rivals"}
 pay.benefit: {kk: "Тиесілі ақша төленеді", ru: "Выплачивают то, что причитается", en: "The money that is due is paid"}
 not-allowed: {kk: "{action}, бірақ жүйе бұған жол бермейді", ru: "{action}, но система этого не допускает", en: "{action}, but the system does not allow it"}
 not-allowed.not-heard-yet: {kk: "Бас тартуға әлі ерте: өтініш берушіні тыңдау мерзімі өтпегендіктен, жүйе жол бермейді", ru: "Отказывать ещё рано: срок заслушивания не истёк, и система этого не допускает", en: "It is too early to refuse: the hearing still runs, so the system does not allow it"}

@@ -12,8 +12,8 @@ title:
   ru: "Вас ждёт новая работа: {count}"
   en: "New tasks are waiting for you: {count}"
 line:
-  kk: "{title}. Өтінім: {number}."
-  ru: "{title}. Заявка: {number}."
+  kk: "{title}. Өтініш: {number}."
+  ru: "{title}. Заявление: {number}."
   en: "{title}. Application: {number}."
 due: {kk: "Мерзімі: {due}.", ru: "Срок: {due}.", en: "Due: {due}."}
 overdue: {kk: Мерзімі өтті., ru: Просрочено., en: Overdue.}

@@ -36,6 +36,7 @@ from services.portal.forms import (
     restore_submitted_values,
 )
 from services.portal.resource_commands import fetch_resource_commands
+from services.portal.submit_labels import choose_submit_label
 from services.portal.table_errors import group_spreadsheet_errors
 from services.portal.visit import PortalRequestContext
 from shared.texts.commands import load_command_texts
@@ -187,6 +188,7 @@ async def render_command_form(
         else FORM_TEMPLATE_BY_COMMAND.get(offer["name"], "command.html"),
         status,
         command=offer,
+        submit_label=choose_submit_label(visit, offer),
         back=back,
         problem=problem,
         summary=summary,

@@ -86,7 +86,7 @@ sentences:
     en: "Working day by a correction of the calendar: {days:days} ({source})"
   paused:
     kk: "Мерзім тоқтатыла тұрған уақыт есептелмейді: {start:instant} – {end:instant}"
-    ru: "Приостановка не считается: {start:instant} – {end:instant}"
+    ru: "Приостановление не считается: {start:instant} – {end:instant}"
     en: "Time stopped, not counted: {start:instant} – {end:instant}"
   extended:
     kk: "Мерзім ұзартылды, ұзартылған сәті: {at:instant}; бұрынғы мерзімнің соңы: {was:instant}"

@@ -14,7 +14,7 @@ def build_office_template_values(edition: RegulationEdition, details: OfficeDeta
     """Return the template values that depend on the issuing office: `office`, `posts`, `by_citizen` and `by_council`.
 
     - `posts`: the post that is printed beside a signature, by the Russian title of the signer's role in the act.
-    - `by_citizen`: whether the case is called өтініш and заявление, as in acts for citizens, or else өтінім and заявка.
+    - `by_citizen`: always true. An act's own template may choose by it the gender that agrees with `claim`.
     - `by_council`: whether the deciding body's members are called members of a council, or else of a commission.
     """
     posts = {role: title.model_dump() for role, title in load_display_names("posts").items()}
@@ -27,6 +27,6 @@ def build_office_template_values(edition: RegulationEdition, details: OfficeDeta
     return {
         "office": contacts,
         "posts": {get_participant_title(edition, role).ru: post for role, post in posts.items()},
-        "by_citizen": bool(edition.procedure.gives) or "citizen" in edition.procedure.applicants,
+        "by_citizen": True,
         "by_council": bool(edition.procedure.body and "council" in edition.procedure.body.kind),
     }

@@ -37,7 +37,7 @@ receipt:
     - {title: {kk: бизнес-жоспар, ru: бизнес-план}, sheets: 12, files: 0, compared: true}
     - {title: {kk: жеке басты куәландыратын құжат, ru: "документ, удостоверяющий личность"}, sheets: null, files: 2, compared: false}
   terms:
-    - {what: {kk: өтінімді тіркеу, ru: регистрация заявки}, due: *hour, paragraph: "§5.1"}
+    - {what: {kk: өтінішті тіркеу, ru: регистрация заявления}, due: *hour, paragraph: "§5.1"}
     - {what: null, due: *hour, paragraph: "§3"}
   cabinet: 7K3QD-M0XRT-9AB
   cabinet_for: null
@@ -62,7 +62,7 @@ complaint-receipt:
   application: KRG/2019/000003
   service: *service
   applicant: *applicant
-  about: &complained {kk: Өтінім бойынша шешім, ru: Решение по заявке}
+  about: &complained {kk: Өтініш бойынша шешім, ru: Решение по заявлению}
   received: *hour
   registered: *hour
   text: Барлық құжатты тапсырдым, бірақ олардың бірі ескерілмеген.
@@ -83,7 +83,7 @@ complaint-answer:
   title: {kk: Шағым қанағаттандырылды, ru: Жалоба удовлетворена}
   decider: {kk: Мекеме басшысы, ru: Руководитель учреждения}
   reasons: Құжат уақытында тапсырылған, бірақ тексеру кезінде ескерілмеген.
-  next_step: {kk: "Шешімнің күші жойылды, өтінім жаңадан қаралады.", ru: "Решение отменено, заявку рассмотрят заново."}
+  next_step: {kk: "Шешімнің күші жойылды, өтініш жаңадан қаралады.", ru: "Решение отменено, заявление рассмотрят заново."}
   signers: [*head]
 refusal:
   number: null
@@ -349,7 +349,7 @@ notice:
   number: KRG/2019/000001
   day: *day
   applicant: *applicant
-  title: {kk: Өтінім қарауға жіберілді, ru: Заявка допущена к рассмотрению}
+  title: {kk: Өтініш қарауға жіберілді, ru: Заявление допущено к рассмотрению}
   text: {kk: Құжаттар тексерілді. Жоба отырыста қаралады., ru: Документы проверены. Проект будет рассмотрен на заседании.}
 signatures:
   number: 2/2019

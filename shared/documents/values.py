@@ -17,7 +17,7 @@ from shared.eds.evidence import DigitalSignatureEvidence
 from shared.eds.proofs import SignatureProof
 from shared.procedure.act import RegulationEdition
 from shared.procedure.basics import TrilingualName
-from shared.procedure.display_names import get_participant_title
+from shared.procedure.display_names import get_signer_title
 
 BilingualText = dict[str, str]
 SigningMethod = Literal["account", "dissent", "scan", "refused"]
@@ -114,7 +114,7 @@ def add_certificates_to_signature_lines(
         )
         if line is None:
             role, at = (
-                to_bilingual_text(get_participant_title(edition, proof.role)),
+                to_bilingual_text(get_signer_title(edition, proof.role)),
                 format_datetime_in_kazakh_and_russian(proof.at.astimezone(edition.provider_calendar.zone)),
             )
             line = {

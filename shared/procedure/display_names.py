@@ -19,7 +19,7 @@ from shared.procedure.format import PrescribedAction, Procedure, StepPreconditio
 from shared.procedure.wording import DisplayNamesFile, DisplayNameWithHint
 from shared.texts.commands import load_command_texts
 from shared.texts.languages import LANGUAGES, Language
-from shared.texts.texts import get_display_name_for_code, load_display_names
+from shared.texts.texts import compute_built_in_names_digest, get_display_name_for_code, load_display_names
 
 
 class DisplayNames(NamedTuple):
@@ -67,15 +67,12 @@ class DisplayNames(NamedTuple):
 
 
 def compute_display_names_digest() -> str:
-    """Return a digest of the display names of all legal acts.
+    """Return a digest of the built-in display names and those of all legal acts.
 
     When it changes, data that contains them must be rebuilt.
     """
-    return digest_of(
-        "\n".join(
-            f"{act} {wording.model_dump_json()}" for act, wording in sorted(_get_display_names_by_legal_act().items())
-        )
-    )
+    of_acts = (f"{act} {names.model_dump_json()}" for act, names in sorted(_get_display_names_by_legal_act().items()))
+    return digest_of("\n".join([compute_built_in_names_digest(), *of_acts]))
 
 
 def get_display_names(edition: RegulationEdition) -> DisplayNames:
@@ -145,6 +142,14 @@ def get_participant_title(edition: RegulationEdition, participant: str) -> Trili
     return get_custom_display_names(edition).participants.get(participant) or _get_built_in_participant_title(
         participant
     )
+
+
+def get_signer_title(edition: RegulationEdition, role: str) -> TrilingualName:
+    """Return the title beside a signature. It stays as people signed it, also after the pages have renamed the role."""
+    title = load_display_names("signers").get(role)
+    if title is None or role in get_custom_display_names(edition).participants:
+        return get_participant_title(edition, role)
+    return TrilingualName(**title.model_dump())
 
 
 @cache

@@ -4,45 +4,45 @@
 # (reasons) comes last, because it may not end with a full stop.
 registered:
   values: [number, "receipt:instant", "due:instant"]
-  title: {kk: Өтінім тіркелді, ru: Заявка зарегистрирована, en: The application is registered}
+  title: {kk: Өтініш тіркелді, ru: Заявление зарегистрировано, en: The application is registered}
   text:
-    kk: "Құжаттарыңызды қабылдадық ({receipt:instant}). Өтініміңіздің нөмірі – {number}. Жауап берудің соңғы мерзімі – {due:instant}."
-    ru: "Мы приняли Ваши документы {receipt:instant}. Номер Вашей заявки – {number}. Ответим не позднее {due:instant}."
+    kk: "Құжаттарыңызды қабылдадық ({receipt:instant}). Өтінішіңіздің нөмірі – {number}. Жауап берудің соңғы мерзімі – {due:instant}."
+    ru: "Мы приняли ваши документы {receipt:instant}. Номер вашего заявления – {number}. Ответим не позднее {due:instant}."
     en: "We received your documents on {receipt:instant}. Your application number is {number}. Our answer is due by {due:instant}."
 registered-anew:
   values: [number, earlier, "applied:day", least, "due:instant"]
-  title: {kk: Өтініміңіз қайта қаралады, ru: Вашу заявку рассмотрят заново, en: Your application will be considered again}
+  title: {kk: Өтінішіңіз қайта қаралады, ru: Ваше заявление рассмотрят заново, en: Your application will be considered again}
   text:
-    kk: "№ {earlier} істегі шешімнің күші жойылды. Өтініміңіздің жаңа нөмірі – {number}; мекемеге келгенде осы нөмірді атаңыз. Құқықтарыңыз алғаш өтінім берген күннен есептеледі: {applied:day}. Жаңа сома {least} теңгеден кем болмайды. Жауап берудің соңғы мерзімі – {due:instant}."
-    ru: "Решение по делу № {earlier} отменено. Новый номер Вашей заявки – {number}; назовите его, если придёте в учреждение. Ваши права считаются со дня первого обращения: {applied:day}. Новая сумма будет не меньше {least} тенге. Ответим не позднее {due:instant}."
+    kk: "№ {earlier} істегі шешімнің күші жойылды. Өтінішіңіздің жаңа нөмірі – {number}; мекемеге келгенде осы нөмірді атаңыз. Құқықтарыңыз алғаш өтініш берген күннен есептеледі: {applied:day}. Жаңа сома {least} теңгеден кем болмайды. Жауап берудің соңғы мерзімі – {due:instant}."
+    ru: "Решение по делу № {earlier} отменено. Новый номер вашего заявления – {number}; назовите его, если придёте в учреждение. Ваши права считаются со дня первого обращения: {applied:day}. Новая сумма будет не меньше {least} тенге. Ответим не позднее {due:instant}."
     en: "The decision in the case {earlier} is cancelled. The new number of your application is {number}; quote it at the counter. Your rights count from the day on which you first applied: {applied:day}. The new sum will be at least {least} tenge. Our answer is due by {due:instant}."
 refusal-cancelled:
   values: [successor, reasons]
   title: {kk: Бас тартудың күші жойылды, ru: Отказ отменён, en: The refusal is cancelled}
   text:
-    kk: "Өтініміңізді № {successor} істе қайта қарап, жаңа шешімді хабарлаймыз. Қайта өтінім берудің және құжат әкелудің қажеті жоқ. Себебі: {reasons}"
-    ru: "Мы рассмотрим Вашу заявку заново в деле № {successor} и сообщим новое решение. Подавать заявку и приносить документы заново не нужно. Причина: {reasons}"
+    kk: "Өтінішіңізді № {successor} істе қайта қарап, жаңа шешімді хабарлаймыз. Қайта өтініш берудің және құжат әкелудің қажеті жоқ. Себебі: {reasons}"
+    ru: "Мы рассмотрим ваше заявление заново в деле № {successor} и сообщим новое решение. Подавать заявление и приносить документы заново не нужно. Причина: {reasons}"
     en: "We will consider your application again in the case {successor}, and tell you the new decision. You need not apply or bring your documents again. Reason: {reasons}"
 contract-closed-for-successor:
   values: []
   title: {kk: Бұл шартқа қол қоюдың қажеті жоқ, ru: Этот договор подписывать не нужно, en: You need not sign this contract}
   text:
     kk: "Шағымыңыз қанағаттандырылды. Жаңа шешімнен кейін жаңа шарт аласыз. Сізге берілгені оған дейін сақталады."
-    ru: "Ваша жалоба удовлетворена. После нового решения Вы получите новый договор. То, что Вам предоставили, до тех пор сохраняется за Вами."
+    ru: "Ваша жалоба удовлетворена. После нового решения вы получите новый договор. То, что вам предоставили, до тех пор сохраняется за вами."
     en: "Your complaint has succeeded. You will get a new contract after the new decision. Until then, what you were granted is kept for you."
 lapsed-grant-cancelled:
   values: [successor, reasons]
   title: {kk: Шешім қайта қабылданады, ru: Решение примут заново, en: The decision will be made again}
   text:
-    kk: "Өтініміңізді № {successor} істе қайта қарап, жаңа шешімді хабарлаймыз. Бұрынғы шарт жасалмағандықтан, ол бойынша берілетіні басқаға өтіп кетуі мүмкін. Қайта өтінім берудің қажеті жоқ. Себебі: {reasons}"
-    ru: "Мы рассмотрим Вашу заявку заново в деле № {successor} и сообщим новое решение. Прежний договор не был заключён, поэтому предназначенное Вам могло перейти к другим. Подавать заявку заново не нужно. Причина: {reasons}"
+    kk: "Өтінішіңізді № {successor} істе қайта қарап, жаңа шешімді хабарлаймыз. Бұрынғы шарт жасалмағандықтан, ол бойынша берілетіні басқаға өтіп кетуі мүмкін. Қайта өтініш берудің қажеті жоқ. Себебі: {reasons}"
+    ru: "Мы рассмотрим ваше заявление заново в деле № {successor} и сообщим новое решение. Прежний договор не был заключён, поэтому предназначенное вам могло перейти к другим. Подавать заявление заново не нужно. Причина: {reasons}"
     en: "We will consider your application again in the case {successor}, and tell you the new decision. The earlier contract was not concluded, so what it offered may have gone to others. You need not apply again. Reason: {reasons}"
 grant-cancelled:
   values: [successor, reasons]
   title: {kk: Шешім қайта қабылданады, ru: Решение примут заново, en: The decision will be made again}
   text:
-    kk: "Өтініміңізді № {successor} істе қайта қарап, жаңа шешімді хабарлаймыз. Оған дейін бұрын берілгеннің бәрі сақталады, ал жаңа шешім бұрынғыдан кем бермейді. Қайта өтінім берудің қажеті жоқ. Себебі: {reasons}"
-    ru: "Мы рассмотрим Вашу заявку заново в деле № {successor} и сообщим новое решение. До тех пор всё, что Вы получаете, сохраняется, а новое решение не даст меньше прежнего. Подавать заявку заново не нужно. Причина: {reasons}"
+    kk: "Өтінішіңізді № {successor} істе қайта қарап, жаңа шешімді хабарлаймыз. Оған дейін бұрын берілгеннің бәрі сақталады, ал жаңа шешім бұрынғыдан кем бермейді. Қайта өтініш берудің қажеті жоқ. Себебі: {reasons}"
+    ru: "Мы рассмотрим ваше заявление заново в деле № {successor} и сообщим новое решение. До тех пор всё, что вы получаете, сохраняется, а новое решение не даст меньше прежнего. Подавать заявление заново не нужно. Причина: {reasons}"
     en: "We will consider your application again in the case {successor}, and tell you the new decision. Until then you keep what you receive, and the new decision will not give less. You need not apply again. Reason: {reasons}"
 registration-corrected:
   values: [field]
@@ -53,31 +53,31 @@ registration-corrected:
     en: "The chancellery corrected a mistake in the registration. Corrected: {field}."
 check-admitted:
   values: [number, body, ground, reasons, protocol, "protocol_day:day"]
-  title: {kk: Өтінім қарауға жіберілді, ru: Заявка допущена к рассмотрению, en: The application is admitted}
+  title: {kk: Өтініш қарауға жіберілді, ru: Заявление допущено к рассмотрению, en: The application is admitted}
   text:
-    kk: "Құжаттар тексерілді. Жоба отырыста қаралады. Қарайтын орган: {body}. Өтінім нөмірі: {number}."
-    ru: "Документы проверены. Проект будет рассмотрен на заседании. Его рассмотрит: {body}. Номер заявки: {number}."
+    kk: "Құжаттар тексерілді. Жоба отырыста қаралады. Қарайтын орган: {body}. Өтініш нөмірі: {number}."
+    ru: "Документы проверены. Проект будет рассмотрен на заседании. Его рассмотрит: {body}. Номер заявления: {number}."
     en: "The documents were checked. The project will be considered at a sitting. Considered by: {body}. Number of the application: {number}."
 check-refused:
   values: [number, body, ground, reasons, protocol, "protocol_day:day"]
   title: {kk: Бас тарту туралы дәлелді жауап, ru: Мотивированный ответ об отказе, en: Refusal with its reasons}
   text:
-    kk: "Сізге мемлекеттік қызмет көрсетуден бас тартылды. Өтінім нөмірі: {number}. Негізі: {ground}. Себептері: {reasons}"
-    ru: "Вам отказано в оказании государственной услуги. Номер заявки: {number}. Основание: {ground}. Причины: {reasons}"
+    kk: "Сізге мемлекеттік қызмет көрсетуден бас тартылды. Өтініш нөмірі: {number}. Негізі: {ground}. Себептері: {reasons}"
+    ru: "Вам отказано в оказании государственной услуги. Номер заявления: {number}. Основание: {ground}. Причины: {reasons}"
     en: "You were refused the public service. Number of the application: {number}. Ground: {ground}. Reasons: {reasons}"
 fee-unpaid:
   values: [number]
   title: {kk: Қызмет ақысы төленбеген, ru: Услуга не оплачена, en: The fee is not paid}
   text:
-    kk: "Төлем шлюзі № {number} өтінім бойынша төлемді таппады. Қызмет ақысын төлеңіз; төлеп қойған болсаңыз, түбіртекті бізге көрсетіңіз. Сомасы өтінім бетінде жазылған."
-    ru: "Платёжный шлюз не нашёл оплату по заявке № {number}. Оплатите услугу, а если уже оплатили, покажите нам квитанцию. Сумма указана на странице заявки."
+    kk: "Төлем шлюзі № {number} өтініш бойынша төлемді таппады. Қызмет ақысын төлеңіз; төлеп қойған болсаңыз, түбіртекті бізге көрсетіңіз. Сомасы өтініш бетінде жазылған."
+    ru: "Платёжный шлюз не нашёл оплату по заявлению № {number}. Оплатите услугу, а если уже оплатили, покажите нам квитанцию. Сумма указана на странице заявления."
     en: "The payment gateway found no payment for application {number}. Please pay the fee or, if you have paid it, show us the receipt. The amount is on the application's page."
 materials-sent:
   values: [number, institute]
   title: {kk: Материалдар сараптамаға жіберілді, ru: Материалы направлены на экспертизу, en: The materials were sent for expert review}
   text:
-    kk: "Сараптама жүргізетін ұйым: {institute}. Өтінім нөмірі: {number}."
-    ru: "Экспертизу проводит: {institute}. Номер заявки: {number}."
+    kk: "Сараптама жүргізетін ұйым: {institute}. Өтініш нөмірі: {number}."
+    ru: "Экспертизу проводит: {institute}. Номер заявления: {number}."
     en: "The expert review is carried out by: {institute}. Number of the application: {number}."
 report-filed:
   values: [action, outcome, findings]
@@ -97,35 +97,35 @@ expertise-concluded:
   values: [number, institute, body]
   title: {kk: Сараптама аяқталды, ru: Экспертиза завершена, en: The expert review is complete}
   text:
-    kk: "Қорытынды шешім қабылдайтын органға берілді. Шешім қабылдайтын орган: {body}. Өтінім нөмірі: {number}."
-    ru: "Заключение передано органу, принимающему решение. Решение примет: {body}. Номер заявки: {number}."
+    kk: "Қорытынды шешім қабылдайтын органға берілді. Шешім қабылдайтын орган: {body}. Өтініш нөмірі: {number}."
+    ru: "Заключение передано органу, принимающему решение. Решение примет: {body}. Номер заявления: {number}."
     en: "The conclusion was sent to the deciding body: {body}. Number of the application: {number}."
 expertise-corrected:
   values: [number, institute, body]
   title: {kk: Сараптама қорытындысы түзетілді, ru: Заключение экспертизы исправлено, en: The experts' conclusion was corrected}
   text:
-    kk: "Қорытындының жаңа нұсқасын берген ұйым: {institute}. Өтінім нөмірі: {number}."
-    ru: "Новую версию заключения представил: {institute}. Номер заявки: {number}."
+    kk: "Қорытындының жаңа нұсқасын берген ұйым: {institute}. Өтініш нөмірі: {number}."
+    ru: "Новую редакцию заключения представил: {institute}. Номер заявления: {number}."
     en: "A later version was filed by: {institute}. Number of the application: {number}."
 sitting-scheduled:
   values: [body, "starts_at:instant", place]
-  title: {kk: Өтінім отырыстың күн тәртібіне енгізілді, ru: Заявка включена в повестку дня заседания, en: The application is on the agenda of a sitting}
+  title: {kk: Өтініш отырыстың күн тәртібіне енгізілді, ru: Заявление включено в повестку дня заседания, en: The application is on the agenda of a sitting}
   text:
-    kk: "{body} өтініміңізді отырыста қарайды. Отырыс уақыты – {starts_at:instant}, өтетін орны – {place}."
-    ru: "{body} рассмотрит Вашу заявку {starts_at:instant}. Место заседания – {place}."
+    kk: "{body} өтінішіңізді отырыста қарайды. Отырыс уақыты – {starts_at:instant}, өтетін орны – {place}."
+    ru: "{body} рассмотрит ваше заявление {starts_at:instant}. Место заседания – {place}."
     en: "{body}: your application will be considered on {starts_at:instant}. Place of the sitting: {place}."
 sitting-postponed:
   values: [body, "starts_at:instant", place]
   title: {kk: Отырыс уақыты өзгерді, ru: Заседание перенесено, en: The sitting was moved}
   text:
-    kk: "{body} өтініміңізді басқа уақытта қарайды. Отырыстың жаңа уақыты – {starts_at:instant}, өтетін орны – {place}."
-    ru: "{body} рассмотрит Вашу заявку в другое время – {starts_at:instant}. Место заседания – {place}."
+    kk: "{body} өтінішіңізді басқа уақытта қарайды. Отырыстың жаңа уақыты – {starts_at:instant}, өтетін орны – {place}."
+    ru: "{body} рассмотрит ваше заявление в другое время – {starts_at:instant}. Место заседания – {place}."
     en: "{body}: your application will now be considered on {starts_at:instant}. Place of the sitting: {place}."
 unscheduled-cancelled:
   title: {kk: Отырыс өткізілмейді, ru: Заседание отменено, en: The sitting was cancelled}
   text:
-    kk: Өтінім басқа отырыстың күн тәртібіне енгізіледі.
-    ru: Заявка будет включена в повестку дня другого заседания.
+    kk: Өтініш басқа отырыстың күн тәртібіне енгізіледі.
+    ru: Заявление будет включено в повестку дня другого заседания.
     en: The application will be put on the agenda of another sitting.
 unscheduled-postponed:
   title: {kk: Отырыс кейінге қалдырылды, ru: Заседание отложено, en: The sitting was postponed}
@@ -136,47 +136,47 @@ unscheduled-postponed:
 unscheduled-no-quorum:
   title: {kk: Отырыс кворум болмағандықтан өтпеді, ru: Заседание не состоялось из-за отсутствия кворума, en: The sitting had no quorum}
   text:
-    kk: Өтінім басқа отырыстың күн тәртібіне енгізіледі.
-    ru: Заявка будет включена в повестку дня другого заседания.
+    kk: Өтініш басқа отырыстың күн тәртібіне енгізіледі.
+    ru: Заявление будет включено в повестку дня другого заседания.
     en: The application will be put on the agenda of another sitting.
 unscheduled-taken-off:
-  title: {kk: Өтінім күн тәртібінен алынды, ru: Заявка снята с повестки дня заседания, en: The application was taken off the agenda}
+  title: {kk: Өтініш күн тәртібінен алынды, ru: Заявление снято с повестки дня заседания, en: The application was taken off the agenda}
   text:
-    kk: Өтінім басқа отырыстың күн тәртібіне енгізіледі.
-    ru: Заявка будет включена в повестку дня другого заседания.
+    kk: Өтініш басқа отырыстың күн тәртібіне енгізіледі.
+    ru: Заявление будет включено в повестку дня другого заседания.
     en: The application will be put on the agenda of another sitting.
 heard-again:
-  title: {kk: Өтінім қайта қаралады, ru: Заявку рассмотрят повторно, en: The application will be heard again}
+  title: {kk: Өтініш қайта қаралады, ru: Заявление рассмотрят повторно, en: The application will be heard again}
   text:
-    kk: Өтінім келесі отырыстардың бірінде қайта қаралады. Шешім қабылдау мерзімі өзгермейді.
-    ru: Заявку ещё раз рассмотрят на одном из следующих заседаний. Срок принятия решения не меняется.
+    kk: Өтініш келесі отырыстардың бірінде қайта қаралады. Шешім қабылдау мерзімі өзгермейді.
+    ru: Заявление ещё раз рассмотрят на одном из следующих заседаний. Срок принятия решения не меняется.
     en: The application will be heard again at a later sitting. The deadline for the decision does not change.
 refusal-intended:
   values: [number, "until:instant", ground, reasons]
   title: {kk: Сізге бас тартылуы мүмкін. Қарсылық білдіре аласыз, ru: Вам могут отказать. Вы можете возразить, en: We intend to refuse. You may object}
   text:
-    kk: "Біз № {number} өтінім бойынша бас тартуды жоспарлап отырмыз. Бұл түпкілікті шешім емес. Қарсылық білдірудің соңғы мерзімі: {until:instant}. Ол үшін жеке кабинетте «Қарсылық білдіру» түймесін басыңыз немесе құжат тапсырған жерге келіп, жазбаша не ауызша айтыңыз. Негізі: {ground}. Себептері: {reasons}"
-    ru: "Мы намерены отказать по заявке № {number}. Это не окончательное решение. Последний срок для возражения: {until:instant}. Нажмите «Возразить» в личном кабинете или придите туда, где подавали документы, и возразите письменно или устно. Основание: {ground}. Причины: {reasons}"
+    kk: "Біз № {number} өтініш бойынша бас тартуды жоспарлап отырмыз. Бұл түпкілікті шешім емес. Қарсылық білдірудің соңғы мерзімі: {until:instant}. Ол үшін жеке кабинетте «Қарсылық білдіру» батырмасын басыңыз немесе құжат тапсырған жерге келіп, жазбаша не ауызша айтыңыз. Негізі: {ground}. Себептері: {reasons}"
+    ru: "Мы намерены отказать по заявлению № {number}. Это не окончательное решение. Последний срок для возражения: {until:instant}. Нажмите «Возразить» в личном кабинете или придите туда, где подавали документы, и возразите письменно или устно. Основание: {ground}. Причины: {reasons}"
     en: "We intend to refuse application {number}. This is not the final decision. You may object until {until:instant}. Press “Object” in your cabinet, or come to the counter and object in writing or in person. Ground: {ground}. Reasons: {reasons}"
 revocation-intended:
   values: [number, "until:instant", reasons]
-  title: {kk: "Сізге берілгеннің күші жойылуы мүмкін. Қарсылық білдіре аласыз", ru: "Назначенное Вам могут отменить. Вы можете возразить", en: "We intend to cancel your grant. You may object"}
+  title: {kk: "Сізге берілгеннің күші жойылуы мүмкін. Қарсылық білдіре аласыз", ru: "Назначенное вам могут отменить. Вы можете возразить", en: "We intend to cancel your grant. You may object"}
   text:
-    kk: "Біз № {number} өтінім бойынша құжаттарды көрінеу жалған деп санаймыз және берілгеннің күшін жоюды жоспарлап отырмыз. Онда төленгенді қайтару қажет болады. Бұл түпкілікті шешім емес. Қарсылықты жеке кабинеттен немесе құжат тапсырған жерде білдірудің соңғы мерзімі: {until:instant}. Себептері: {reasons}"
-    ru: "Мы считаем документы по заявке № {number} заведомо ложными и намерены отменить назначенное. Тогда выплаченное придётся вернуть. Это не окончательное решение. Последний срок для возражения в личном кабинете или при личном обращении: {until:instant}. Причины: {reasons}"
+    kk: "Біз № {number} өтініш бойынша құжаттарды көрінеу жалған деп санаймыз және берілгеннің күшін жоюды жоспарлап отырмыз. Онда төленгенді қайтару қажет болады. Бұл түпкілікті шешім емес. Қарсылықты жеке кабинеттен немесе құжат тапсырған жерде білдірудің соңғы мерзімі: {until:instant}. Себептері: {reasons}"
+    ru: "Мы считаем документы по заявлению № {number} заведомо ложными и намерены отменить назначенное. Тогда выплаченное придётся вернуть. Это не окончательное решение. Последний срок для возражения в личном кабинете или при личном обращении: {until:instant}. Причины: {reasons}"
     en: "We believe that the documents of application {number} were knowingly false, and intend to cancel the grant. You would then have to repay what was paid. This is not the final decision. You may object until {until:instant}, in your cabinet or at the counter. Reasons: {reasons}"
 revocation-dropped:
-  title: {kk: "Сізге берілгені күшінде қалады", ru: "Назначенное Вам остаётся в силе", en: "Your grant stays in force"}
+  title: {kk: "Сізге берілгені күшінде қалады", ru: "Назначенное вам остаётся в силе", en: "Your grant stays in force"}
   text:
     kk: "Біз оның күшін жоймау туралы шешім қабылдадық."
     ru: "Мы решили его не отменять."
     en: "We have decided not to cancel it."
 grant-revoked:
   values: [number, law, reasons]
-  title: {kk: "Сізге берілгеннің күші жойылды", ru: "Назначенное Вам отменено", en: "Your grant is cancelled"}
+  title: {kk: "Сізге берілгеннің күші жойылды", ru: "Назначенное вам отменено", en: "Your grant is cancelled"}
   text:
-    kk: "Құжаттар көрінеу жалған болғандықтан, № {number} өтінім бойынша берілгеннің күші жойылды. Бұдан былай ештеңе төленбейді, төленгені қайтарылуға тиіс. Негізі: {law}. Себептері: {reasons}"
-    ru: "Назначенное по заявке № {number} отменено, так как документы были заведомо ложными. Выплат больше не будет, а выплаченное подлежит возврату. Основание: {law}. Причины: {reasons}"
+    kk: "Құжаттар көрінеу жалған болғандықтан, № {number} өтініш бойынша берілгеннің күші жойылды. Бұдан былай ештеңе төленбейді, төленгені қайтарылуға тиіс. Негізі: {law}. Себептері: {reasons}"
+    ru: "Назначенное по заявлению № {number} отменено, так как документы были заведомо ложными. Выплат больше не будет, а выплаченное подлежит возврату. Основание: {law}. Причины: {reasons}"
     en: "The grant on application {number} is cancelled, because its documents were knowingly false. Nothing more is paid, and what was paid must be repaid. Legal basis: {law}. Reasons: {reasons}"
 contract-closed-for-revocation:
   title: {kk: "Шарт жабылды", ru: "Договор закрыт", en: "The contract is closed"}
@@ -189,19 +189,19 @@ announcement-delivered:
   title: {kk: Қарсылық білдіру мерзімі нақтыланды, ru: Уточнён срок для возражения, en: Your time to object was confirmed}
   text:
     kk: "Алдын ала шешімді алған күніңіз: {told_at:day}. Қарсылық білдірудің соңғы мерзімі: {until:instant}. Оны жеке кабинеттен немесе құжат тапсырған жерде беруге болады."
-    ru: "День, когда Вы получили предварительное решение: {told_at:day}. Последний срок для возражения: {until:instant}. Возразить можно в личном кабинете или там, где Вы подавали документы."
+    ru: "День, когда вы получили предварительное решение: {told_at:day}. Последний срок для возражения: {until:instant}. Возразить можно в личном кабинете или там, где вы подавали документы."
     en: "The preliminary decision reached you on {told_at:day}. You may object until {until:instant}, in your cabinet or at the counter."
 objection-received:
   title: {kk: Қарсылығыңыз тіркелді, ru: Ваше возражение получено, en: Your objection was received}
   text:
-    kk: Ол шешім қабылдайтын қызметкерге жіберілді. Шешім туралы Сізге хабарлаймыз.
-    ru: Оно направлено сотруднику, который принимает решение. О решении мы Вам сообщим.
+    kk: Ол шешім қабылдайтын қызметкерге жіберілді. Шешім туралы сізге хабарлаймыз.
+    ru: Оно направлено сотруднику, который принимает решение. О решении мы вам сообщим.
     en: It was sent to the official who decides. We will tell you the decision.
 hearing-waived:
   title: {kk: Сіз қарсылығыңыз жоқ екенін хабарладыңыз, ru: "Вы сообщили, что не возражаете", en: You said that you have no objections}
   text:
     kk: Шешім қарсылық білдіру мерзімі бітпей-ақ қабылдануы мүмкін. Оған шағым беру құқығыңыз сақталады.
-    ru: Решение могут принять, не дожидаясь конца срока для возражения. Право обжаловать его у Вас остаётся.
+    ru: Решение могут принять, не дожидаясь конца срока для возражения. Право обжаловать его у вас остаётся.
     en: The decision may be made before the time to object is over. You keep the right to complain of it.
 protocol-reopened:
   title: {kk: Отырыс хаттамасы түзетілді, ru: Протокол заседания исправлен, en: The protocol of the sitting was corrected}
@@ -213,78 +213,78 @@ approve-protocol-granted:
   values: [number, body, ground, reasons, protocol, "protocol_day:day", awarded, requested, points, place]
   title: {kk: Оң шешім қабылданды, ru: Принято положительное решение, en: A positive decision was taken}
   text:
-    kk: "{body} грант беру туралы шешім қабылдады. Жинаған балыңыз: {points}, алған орныңыз: {place}. Бөлінген сома: {awarded} теңге (сұралғаны: {requested} теңге). Хаттама: {protocol_day:day}, № {protocol}. Өтінім нөмірі: {number}."
-    ru: "Принято решение предоставить Вам грант. Ваши баллы: {points}, место: {place}. Выделенная сумма: {awarded} тенге (запрошено: {requested} тенге). Решение принял орган: {body}. Протокол от {protocol_day:day} № {protocol}. Номер заявки: {number}."
+    kk: "{body} грант беру туралы шешім қабылдады. Жинаған балыңыз: {points}, алған орныңыз: {place}. Бөлінген сома: {awarded} теңге (сұралғаны: {requested} теңге). Хаттама: {protocol_day:day}, № {protocol}. Өтініш нөмірі: {number}."
+    ru: "Принято решение предоставить вам грант. Ваши баллы: {points}, место: {place}. Выделенная сумма: {awarded} тенге (запрошено: {requested} тенге). Решение принял орган: {body}. Протокол от {protocol_day:day} № {protocol}. Номер заявления: {number}."
     en: "It was decided to give you the grant. Your points: {points}, place: {place}. Sum granted: {awarded} tenge (requested: {requested} tenge). Decided by: {body}. Protocol of {protocol_day:day}, no. {protocol}. Number of the application: {number}."
 approve-protocol-refused:
   values: [number, body, ground, reasons, protocol, "protocol_day:day"]
   title: {kk: Бас тарту туралы дәлелді жауап, ru: Мотивированный ответ об отказе, en: Refusal with its reasons}
   text:
-    kk: "{body} грант беруден бас тарту туралы шешім қабылдады. Хаттама: {protocol_day:day}, № {protocol}. Өтінім нөмірі: {number}. Негізі: {ground}. Себептері: {reasons}"
-    ru: "Вам отказано в предоставлении гранта. Решение принял орган: {body}. Протокол от {protocol_day:day} № {protocol}. Номер заявки: {number}. Основание: {ground}. Причины: {reasons}"
+    kk: "{body} грант беруден бас тарту туралы шешім қабылдады. Хаттама: {protocol_day:day}, № {protocol}. Өтініш нөмірі: {number}. Негізі: {ground}. Себептері: {reasons}"
+    ru: "Вам отказано в предоставлении гранта. Решение принял орган: {body}. Протокол от {protocol_day:day} № {protocol}. Номер заявления: {number}. Основание: {ground}. Причины: {reasons}"
     en: "You were refused the grant. Decided by: {body}. Protocol of {protocol_day:day}, no. {protocol}. Number of the application: {number}. Ground: {ground}. Reasons: {reasons}"
 determine-granted:
   values: [number, body, ground, reasons, protocol, "protocol_day:day", what, sum, months, reckoning, limit, goods, last, renew, awarded, requested, points, place]
   title: {kk: Оң шешім қабылданды, ru: Принято положительное решение, en: A positive decision was taken}
   text:
-    kk: "Сізге мемлекеттік қызмет көрсету туралы шешім қабылданды. Жинаған балыңыз: {points}, алған орныңыз: {place}. Бөлінген сома: {awarded} теңге (сұралғаны: {requested} теңге). Көмек: {what}, мөлшері: {sum}. Қай айлар үшін: {months}. Есебі: {reckoning}. Неге бұдан көп емес: {limit}. Заттай түрде: {goods}. Берілді: {what}, соңғы күні: {last}. Қайта өтініш қабылдана бастайтын күн: {renew}. Шешім қабылдаған: {body}. Өтінім нөмірі: {number}. Түсіндірме: {reasons}"
-    ru: "Принято решение оказать Вам государственную услугу. Ваши баллы: {points}, место: {place}. Выделенная сумма: {awarded} тенге (запрошено: {requested} тенге). Помощь: {what}, размер: {sum}. За какие месяцы: {months}. Расчёт: {reckoning}. Почему не больше: {limit}. В натуральной форме: {goods}. Выдано: {what}, последний день действия: {last}. Снова подать заявление можно с этого дня: {renew}. Решение принял: {body}. Номер заявки: {number}. Объяснение: {reasons}"
+    kk: "Сізге мемлекеттік қызмет көрсету туралы шешім қабылданды. Жинаған балыңыз: {points}, алған орныңыз: {place}. Бөлінген сома: {awarded} теңге (сұралғаны: {requested} теңге). Көмек: {what}, мөлшері: {sum}. Қай айлар үшін: {months}. Есебі: {reckoning}. Неге бұдан көп емес: {limit}. Заттай түрде: {goods}. Берілді: {what}, соңғы күні: {last}. Қайта өтініш қабылдана бастайтын күн: {renew}. Шешім қабылдаған: {body}. Өтініш нөмірі: {number}. Түсіндірме: {reasons}"
+    ru: "Принято решение оказать вам государственную услугу. Ваши баллы: {points}, место: {place}. Выделенная сумма: {awarded} тенге (запрошено: {requested} тенге). Помощь: {what}, размер: {sum}. За какие месяцы: {months}. Расчёт: {reckoning}. Почему не больше: {limit}. В натуральной форме: {goods}. Выдано: {what}, последний день действия: {last}. Снова подать заявление можно с этого дня: {renew}. Решение принял: {body}. Номер заявления: {number}. Объяснение: {reasons}"
     en: "It was decided to provide the public service to you. Your points: {points}, place: {place}. Sum granted: {awarded} tenge (requested: {requested} tenge). Benefit: {what}, amount: {sum}. For the months: {months}. Calculation: {reckoning}. Why not more: {limit}. In goods: {goods}. You were granted: {what}, last day: {last}. You can apply for it again from: {renew}. Decided by: {body}. Number of the application: {number}. Explanation: {reasons}"
 determine-refused:
   values: [number, body, ground, reasons, protocol, "protocol_day:day"]
   title: {kk: Бас тарту туралы дәлелді жауап, ru: Мотивированный ответ об отказе, en: Refusal with its reasons}
   text:
-    kk: "Сізге мемлекеттік қызмет көрсетуден бас тартылды. Өтінім нөмірі: {number}. Негізі: {ground}. Себептері: {reasons}"
-    ru: "Вам отказано в оказании государственной услуги. Номер заявки: {number}. Основание: {ground}. Причины: {reasons}"
+    kk: "Сізге мемлекеттік қызмет көрсетуден бас тартылды. Өтініш нөмірі: {number}. Негізі: {ground}. Себептері: {reasons}"
+    ru: "Вам отказано в оказании государственной услуги. Номер заявления: {number}. Основание: {ground}. Причины: {reasons}"
     en: "You were refused the public service. Number of the application: {number}. Ground: {ground}. Reasons: {reasons}"
 payment-made:
   values: [sum, account]
   title: {kk: Ақша банкке жіберілді, ru: Деньги отправлены в банк, en: The money was sent to the bank}
   text:
-    kk: "Банкке {sum} теңге жібердік. Шоттың соңғы таңбалары – {account}. Ақша түспесе немесе шот сіздікі болмаса, бөлімге хабарласыңыз."
-    ru: "Мы отправили в банк {sum} тенге. Номер счёта оканчивается на {account}. Если деньги не поступят или счёт не Ваш, обратитесь в отдел."
+    kk: "Банкке {sum} теңге жібердік. Шоттың соңғы таңбалары – {account}. Ақша түспесе немесе шот сіздікі болмаса, мекемеге хабарласыңыз."
+    ru: "Мы отправили в банк {sum} тенге. Номер счёта оканчивается на {account}. Если деньги не поступят или счёт не ваш, обратитесь в учреждение."
     en: "We sent {sum} tenge to the bank. The account ends in {account}. If the money does not arrive or the account is not yours, contact the department."
 payment-in-cash:
   values: [sum]
   title: {kk: Ақша қолма-қол беруге жіберілді, ru: Деньги направлены на выдачу наличными, en: The money was released for payment in cash}
   text:
-    kk: "Сізге {sum} теңге беріледі. Оны қайдан және қашан алуға болатынын бөлімнен біліңіз."
-    ru: "Вам выдадут {sum} тенге. Где и когда их получить, узнайте в отделе."
+    kk: "Сізге {sum} теңге беріледі. Оны қайдан және қашан алуға болатынын мекемеден біліңіз."
+    ru: "Вам выдадут {sum} тенге. Где и когда их получить, узнайте в учреждении."
     en: "You will be given {sum} tenge. Ask the department where and when to collect it."
 payment-recorded:
   values: [sum]
-  title: {kk: Бөлім төлемді жібергенін белгіледі, ru: Отдел отметил отправку выплаты, en: The department recorded that it sent a payment}
+  title: {kk: Мекеме төлемді жібергенін белгіледі, ru: Учреждение отметило отправку выплаты, en: The department recorded that it sent a payment}
   text:
-    kk: "Бөлімнің жазбасы бойынша Сізге {sum} теңге жіберілді. Ақшаны алмасаңыз, бөлімге хабарласыңыз."
-    ru: "По записи отдела, Вам отправлено {sum} тенге. Если Вы не получите деньги, обратитесь в отдел."
+    kk: "Мекеменің жазбасы бойынша сізге {sum} теңге жіберілді. Ақшаны алмасаңыз, мекемеге хабарласыңыз."
+    ru: "По записи учреждения, вам отправлено {sum} тенге. Если вы не получите деньги, обратитесь в учреждение."
     en: "By its record, {sum} tenge was sent to you. If you do not receive it, contact the department."
 payment-confirmed:
   values: [sum, "day:day"]
   title: {kk: Ақша төленді, ru: Деньги выплачены, en: The money was paid}
   text:
-    kk: "Қазынашылық Сізге {sum} теңге төленгенін растады (төлем күні: {day:day}). Ақшаны алмасаңыз, бөлімге хабарласыңыз."
-    ru: "Казначейство подтвердило, что {day:day} Вам выплачено {sum} тенге. Если Вы не получили деньги, обратитесь в отдел."
+    kk: "Қазынашылық сізге {sum} теңге төленгенін растады (төлем күні: {day:day}). Ақшаны алмасаңыз, мекемеге хабарласыңыз."
+    ru: "Казначейство подтвердило, что {day:day} вам выплачено {sum} тенге. Если вы не получили деньги, обратитесь в учреждение."
     en: "The treasury confirmed that {sum} tenge was paid to you on {day:day}. If you did not receive it, contact the department."
 grant-payment-returned:
   values: [sum]
   title: {kk: Банк грант сомасын қайтарды, ru: Банк вернул сумму гранта, en: The bank returned the grant}
   text:
-    kk: "{sum} теңге Сізге жетпеді. Грант сақталады. Шотыңызды нақтылау үшін бөлімге хабарласыңыз."
-    ru: "До Вас не дошло {sum} тенге. Грант за Вами сохраняется. Обратитесь в отдел, чтобы уточнить счёт."
+    kk: "{sum} теңге сізге жетпеді. Грант сақталады. Шотыңызды нақтылау үшін мекемеге хабарласыңыз."
+    ru: "До вас не дошло {sum} тенге. Грант за вами сохраняется. Обратитесь в учреждение, чтобы уточнить счёт."
     en: "{sum} tenge didn't reach you. The grant stays due. Contact the department to check your account."
 grant-paid:
   values: [sum, "day:day"]
   title: {kk: "Грант төленді", ru: "Грант выплачен", en: "The grant was paid"}
   text:
-    kk: "Мекеме Сізге {sum} теңге төленгенін жазды (төлем күні: {day:day}). Ақшаны алмасаңыз, оның басшысына хабарлаңыз."
-    ru: "Учреждение записало, что {day:day} Вам выплачено {sum} тенге. Если Вы не получили деньги, сообщите его руководителю."
+    kk: "Мекеме сізге {sum} теңге төленгенін жазды (төлем күні: {day:day}). Ақшаны алмасаңыз, оның басшысына хабарлаңыз."
+    ru: "Учреждение записало, что {day:day} вам выплачено {sum} тенге. Если вы не получили деньги, сообщите его руководителю."
     en: "The office recorded that {sum} tenge was paid to you on {day:day}. If you did not receive it, tell its head."
 grant-ordered-again:
   values: [sum]
   title: {kk: "Грантқа жаңа төлем тапсырмасы берілді", ru: "На грант выдано новое платёжное поручение", en: "The grant was ordered again"}
   text:
     kk: "Сізге {sum} теңге төлеуге тапсырма берілді."
-    ru: "Выдано поручение выплатить Вам {sum} тенге."
+    ru: "Выдано поручение выплатить вам {sum} тенге."
     en: "A payment of {sum} tenge to you was ordered."
 grant-record-reversed:
   values: [sum, owed]
@@ -297,8 +297,8 @@ grant-owed:
   values: [sum]
   title: {kk: "Шарт бойынша берешек бар", ru: "По договору возник долг", en: "You owe money under the contract"}
   text:
-    kk: "Берешек: {sum} теңге. Оны қалай қайтару керегін бөлімнен сұраңыз. Күшін жою туралы шағым қаралып жатқанда, ол талап етілмейді."
-    ru: "Долг: {sum} тенге. Как его вернуть, узнайте в отделе. Пока рассматривается жалоба на отмену, его не требуют."
+    kk: "Берешек: {sum} теңге. Оны қалай қайтару керегін мекемеден сұраңыз. Күшін жою туралы шағым қаралып жатқанда, ол талап етілмейді."
+    ru: "Долг: {sum} тенге. Как его вернуть, узнайте в учреждении. Пока рассматривается жалоба на отмену, его не требуют."
     en: "The debt is {sum} tenge. Ask the department how to repay it. It is not collected while a complaint about a cancellation is open."
 grant-restored:
   title: {kk: "Грант қалпына келтірілді", ru: "Грант восстановлен", en: "Your grant is restored"}
@@ -307,30 +307,30 @@ grant-restored:
     ru: "Договор снова действует. Возвращать грант не нужно."
     en: "The contract is in force again. You do not have to repay the grant."
 payment-held:
-  title: {kk: Төлем үшін банк шотыңыз қажет, ru: Для выплаты нужен Ваш счёт, en: Your bank account is needed for the payment}
+  title: {kk: Төлем үшін банк шотыңыз қажет, ru: Для выплаты нужен ваш счёт, en: Your bank account is needed for the payment}
   text:
-    kk: "Ақша тағайындалды, бірақ оны жіберетін шот көрсетілмеген. Бөлімге банк шотыңызды хабарлаңыз немесе қолма-қол төлеуді сұраңыз. Ақшаңыз сақталады."
-    ru: "Деньги назначены, но счёт для их отправки не указан. Сообщите в отдел свой счёт в банке или попросите выплату наличными. Деньги за Вами сохраняются."
+    kk: "Ақша тағайындалды, бірақ оны жіберетін шот көрсетілмеген. Мекемеге банк шотыңызды хабарлаңыз немесе қолма-қол төлеуді сұраңыз. Ақшаңыз сақталады."
+    ru: "Деньги назначены, но счёт для их отправки не указан. Сообщите в учреждение свой счёт в банке или попросите выплату наличными. Деньги за вами сохраняются."
     en: "The money was granted, but there is no account to send it to. Give the department your bank account, or ask to be paid in cash. The money stays due to you."
 account-changed:
   values: [account]
   title: {kk: Төлем үшін шот жазылды, ru: Записан счёт для выплат, en: An account was recorded for your payments}
   text:
-    kk: "Бұдан былай ақша соңғы таңбалары {account} болатын шотқа жіберіледі. Бұл шот сіздікі болмаса, дереу бөлім басшысына хабарлаңыз."
-    ru: "Теперь деньги будут отправлять на счёт, который оканчивается на {account}. Если это не Ваш счёт, сразу сообщите руководителю отдела."
+    kk: "Бұдан былай ақша соңғы таңбалары {account} болатын шотқа жіберіледі. Бұл шот сіздікі болмаса, дереу мекеме басшысына хабарлаңыз."
+    ru: "Теперь деньги будут отправлять на счёт, который оканчивается на {account}. Если это не ваш счёт, сразу сообщите руководителю учреждения."
     en: "From now on, money is sent to the account that ends in {account}. If this is not your account, tell the head of the department at once."
 cash-chosen:
   title: {kk: Ақша қолма-қол төленеді, ru: Выплата будет наличными, en: You will be paid in cash}
   text:
-    kk: "Бұдан былай ақша шотқа жіберілмей, қолма-қол беріледі. Мұны сұрамаған болсаңыз, дереу бөлім басшысына хабарлаңыз."
-    ru: "Теперь деньги будут выдавать наличными, а не отправлять на счёт. Если Вы об этом не просили, сразу сообщите руководителю отдела."
+    kk: "Бұдан былай ақша шотқа жіберілмей, қолма-қол беріледі. Мұны сұрамаған болсаңыз, дереу мекеме басшысына хабарлаңыз."
+    ru: "Теперь деньги будут выдавать наличными, а не отправлять на счёт. Если вы об этом не просили, сразу сообщите руководителю учреждения."
     en: "From now on, money is paid in cash instead of into an account. If you did not ask for this, tell the head of the department at once."
 payment-sent-back:
   values: [sum]
   title: {kk: Банк төлемді қайтарды, ru: Банк вернул выплату, en: The bank returned a payment}
   text:
-    kk: "{sum} теңге сізге жетпеді. Бөлімге хабарласып, шотыңызды растаңыз немесе жаңасын беріңіз; сізге тиесілі ақша содан кейін қайта жіберіледі."
-    ru: "До Вас не дошло {sum} тенге. Обратитесь в отдел, чтобы подтвердить счёт или указать новый; после этого причитающиеся деньги отправят снова."
+    kk: "{sum} теңге сізге жетпеді. Мекемеге хабарласып, шотыңызды растаңыз немесе жаңасын беріңіз; сізге тиесілі ақша содан кейін қайта жіберіледі."
+    ru: "До вас не дошло {sum} тенге. Обратитесь в учреждение, чтобы подтвердить счёт или указать новый; после этого причитающиеся деньги отправят снова."
     en: "{sum} tenge didn't reach you. Contact the department to confirm your account or give a new one; whatever is due is then sent again."
 grant-stopped:
   values: [ground, owed]
@@ -350,15 +350,15 @@ complaint-registered:
   values: [number, "answer_by:day", "complain_by:day"]
   title: {kk: Шағымыңыз тіркелді, ru: Ваша жалоба зарегистрирована, en: Your complaint is registered}
   text:
-    kk: "Шағымның нөмірі – {number}. Жауап берудің соңғы күні – {answer_by:day}. Шағымдану мерзімі ({complain_by:day}) өтіп кеткен, сондықтан шағым қараусыз қалуы мүмкін. Қолхатты өтінім бетінен немесе кеңседен ала аласыз."
-    ru: "Номер жалобы – {number}. Последний день для ответа – {answer_by:day}. Срок обжалования ({complain_by:day}) уже прошёл, поэтому жалобу могут оставить без рассмотрения. Расписку можно взять на странице заявки или в канцелярии."
+    kk: "Шағымның нөмірі – {number}. Жауап берудің соңғы күні – {answer_by:day}. Шағымдану мерзімі ({complain_by:day}) өтіп кеткен, сондықтан шағым қараусыз қалуы мүмкін. Қолхатты өтініш бетінен немесе кеңседен ала аласыз."
+    ru: "Номер жалобы – {number}. Последний день для ответа – {answer_by:day}. Срок обжалования ({complain_by:day}) уже прошёл, поэтому жалобу могут оставить без рассмотрения. Расписку можно взять на странице заявления или в канцелярии."
     en: "Its number is {number}. The answer is due by {answer_by:day}. The time to complain ended on {complain_by:day}, so the complaint may be left unconsidered. You can get the receipt on the application's page or at the counter."
 complaint-passed-on:
   values: [number, "answer_by:day", to]
   title: {kk: Шағымыңыз жоғары тұрған органға жіберілді, ru: Ваша жалоба направлена в вышестоящий орган, en: Your complaint was passed to the higher body}
   text:
     kk: "№ {number} шағымды іс материалдарымен бірге жібердік. Жауап берудің соңғы күні – {answer_by:day}. Сізден ештеңе талап етілмейді. Қарайтын орган: {to}"
-    ru: "Жалобу № {number} мы направили вместе с делом. Последний день для ответа – {answer_by:day}. От Вас ничего не требуется. Её рассмотрит: {to}"
+    ru: "Жалобу № {number} мы направили вместе с делом. Последний день для ответа – {answer_by:day}. От вас ничего не требуется. Её рассмотрит: {to}"
     en: "We sent complaint {number} together with the case's file. The answer is due by {answer_by:day}. You do not have to do anything. It is considered by: {to}"
 complaint-extended:
   values: [number, "answer_by:day", reason]
@@ -371,8 +371,8 @@ complaint-decided:
   values: [number, outcome, decider, next_step, reasons]
   title: {kk: "{outcome}", ru: "{outcome}", en: "{outcome}"}
   text:
-    kk: "Шағымның нөмірі – {number}. Кім шешті: {decider}. {next_step} Жазбаша хабарламаны өтінім бетінен немесе кеңседен ала аласыз. Себептері: {reasons}"
-    ru: "Номер жалобы – {number}. Кто решил: {decider}. {next_step} Письменное уведомление можно взять на странице заявки или в канцелярии. Причины: {reasons}"
+    kk: "Шағымның нөмірі – {number}. Кім шешті: {decider}. {next_step} Жазбаша хабарламаны өтініш бетінен немесе кеңседен ала аласыз. Себептері: {reasons}"
+    ru: "Номер жалобы – {number}. Кто решил: {decider}. {next_step} Письменное уведомление можно взять на странице заявления или в канцелярии. Причины: {reasons}"
     en: "This is about complaint {number}. Decided by: {decider}. {next_step} You can get the written notice on the application's page or at the counter. The reasons: {reasons}"
 complaint-decision-retracted:
   values: [number, "answer_by:day", reason]
@@ -400,28 +400,28 @@ money-returned:
   title: {kk: Қайтарған ақшаңыз түсті, ru: Возвращённые деньги получены, en: Your repayment was received}
   text:
     kk: "Сізден {sum} теңге алдық. Тағы {owed} теңге қайтару қалды."
-    ru: "Мы получили от Вас {sum} тенге. Осталось вернуть {owed} тенге."
+    ru: "Мы получили от вас {sum} тенге. Осталось вернуть {owed} тенге."
     en: "We received {sum} tenge from you. {owed} tenge remains to be repaid."
 repayment-cancelled:
   values: [sum, owed]
   title: {kk: Қайтару туралы жазба қате болған, ru: Возврат денег был записан по ошибке, en: A repayment was recorded by mistake}
   text:
     kk: "Сізден {sum} теңге алынды деген жазбаның күші жойылды. Қайтарылуға тиіс сома: {owed} теңге."
-    ru: "Запись о получении от Вас {sum} тенге отменена. Осталось вернуть {owed} тенге."
+    ru: "Запись о получении от вас {sum} тенге отменена. Осталось вернуть {owed} тенге."
     en: "The record that you repaid {sum} tenge was cancelled. {owed} tenge remains to be repaid."
 payment-return-cancelled:
   values: [sum, owed]
   title: {kk: Банк қайтарды деген жазба қате болған, ru: Возврат банком был записан по ошибке, en: A returned payment was recorded by mistake}
   text:
-    kk: "Банк {sum} теңгені қайтарды деген жазбаның күші жойылды. Бұл ақша сізге жетпеген болса, бөлімге хабарласыңыз. Артық төленген, қайтарылуға тиіс сома: {owed} теңге."
-    ru: "Запись о том, что банк вернул {sum} тенге, отменена. Если эти деньги до Вас не дошли, обратитесь в отдел. Излишне выплачено и подлежит возврату: {owed} тенге."
+    kk: "Банк {sum} теңгені қайтарды деген жазбаның күші жойылды. Бұл ақша сізге жетпеген болса, мекемеге хабарласыңыз. Артық төленген, қайтарылуға тиіс сома: {owed} теңге."
+    ru: "Запись о том, что банк вернул {sum} тенге, отменена. Если эти деньги до вас не дошли, обратитесь в учреждение. Излишне выплачено и подлежит возврату: {owed} тенге."
     en: "The record that the bank returned {sum} tenge was cancelled. If this money did not reach you, contact the department. Overpaid, to be repaid: {owed} tenge."
 told:
   values: [number, body, ground, reasons, protocol, "protocol_day:day"]
   title: {kk: Нәтиже туралы хабарлама, ru: Уведомление о результате, en: Notice of the result}
   text:
-    kk: "Өтініміңіз бойынша шешім қабылданды. Өтінім нөмірі: {number}."
-    ru: "По Вашей заявке принято решение. Номер заявки: {number}."
+    kk: "Өтінішіңіз бойынша шешім қабылданды. Өтініш нөмірі: {number}."
+    ru: "По вашему заявлению принято решение. Номер заявления: {number}."
     en: "Your application was decided. Its number: {number}."
 result-contract:
   values: [number, body, ground, reasons, protocol, "protocol_day:day", registered, awarded, requested, points, place]
@@ -467,42 +467,42 @@ code-given:
     en: "A one-time code was given at the counter to {holder}, by {clerk}. If nobody asked for one, contact the counter at once."
 message-posted:
   values: [number]
-  title: {kk: Өтінім бойынша жаңа хабарлама бар, ru: Новое сообщение по заявке, en: There is a new message about your application}
+  title: {kk: Өтініш бойынша жаңа хабарлама бар, ru: Новое сообщение по заявлению, en: There is a new message about your application}
   text:
-    kk: "№ {number} өтінім бойынша Сізге хат жаздық. Оны жеке кабинетте, өтінім бетінен оқып, сол жерде жауап бере аласыз."
-    ru: "Мы написали Вам по заявке № {number}. Прочитать сообщение и ответить можно в личном кабинете, на странице заявки."
+    kk: "№ {number} өтініш бойынша сізге хат жаздық. Оны жеке кабинетте, өтініш бетінен оқып, сол жерде жауап бере аласыз."
+    ru: "Мы написали вам по заявлению № {number}. Прочитать сообщение и ответить можно в личном кабинете, на странице заявления."
     en: "We wrote to you about application {number}. You can read the message and reply in your cabinet, on the application's page."
 document-asked-again:
   values: [number]
   title: {kk: Бір құжатты қайта жіберу керек, ru: Один из документов нужно прислать заново, en: One of your documents is needed again}
   text:
-    kk: "Қай құжат екені жеке кабинетте, № {number} өтінім бетінде жазылған. Оны сол жерде тіркеуге немесе кеңсеге әкелуге болады."
-    ru: "Какой именно, написано в личном кабинете, на странице заявки № {number}. Его можно приложить там же или принести в канцелярию."
+    kk: "Қай құжат екені жеке кабинетте, № {number} өтініш бетінде жазылған. Оны сол жерде тіркеуге немесе кеңсеге әкелуге болады."
+    ru: "Какой именно, написано в личном кабинете, на странице заявления № {number}. Его можно приложить там же или принести в канцелярию."
     en: "The page of application {number} in your cabinet says which one. You can attach it there or bring it to the office."
 withdrawal-asked:
   values: ["asked_at:instant"]
-  title: {kk: Өтінімді кері қайтарып алу сұралды, ru: Запрошен отзыв заявки, en: Withdrawal was requested}
+  title: {kk: Өтінішті кері қайтарып алу сұралды, ru: Запрошен отзыв заявления, en: Withdrawal was requested}
   text:
-    kk: "Өтінімді кері қайтарып алу туралы сұрауыңызды алдық ({asked_at:instant}). Жауабы өтінім бетінде шығады."
-    ru: "Просьба отозвать заявку поступила {asked_at:instant}. Ответ появится на странице заявки."
+    kk: "Өтінішті кері қайтарып алу туралы сұрауыңызды алдық ({asked_at:instant}). Жауабы өтініш бетінде шығады."
+    ru: "Просьба отозвать заявление поступила {asked_at:instant}. Ответ появится на странице заявления."
     en: "We received the request to withdraw on {asked_at:instant}. The answer will appear on the application's page."
 withdrawal-granted:
   values: ["asked_at:instant"]
-  title: {kk: Өтінім кері қайтарып алынды, ru: Заявка отозвана, en: The application was withdrawn}
+  title: {kk: Өтініш кері қайтарып алынды, ru: Заявление отозвано, en: The application was withdrawn}
   text:
-    kk: "Іс Сіздің сұрауыңыз бойынша ({asked_at:instant}) аяқталды."
-    ru: "Дело завершено по Вашей просьбе от {asked_at:instant}."
+    kk: "Іс сіздің сұрауыңыз бойынша ({asked_at:instant}) аяқталды."
+    ru: "Дело завершено по вашей просьбе от {asked_at:instant}."
     en: "The case has ended, as you requested on {asked_at:instant}."
 withdrawal-declined:
   values: ["asked_at:instant", "shut_at:instant"]
-  title: {kk: Өтінімді кері қайтарып алуға болмайды, ru: Отозвать заявку уже нельзя, en: The application can't be withdrawn any more}
+  title: {kk: Өтінішті кері қайтарып алуға болмайды, ru: Отозвать заявление уже нельзя, en: The application can't be withdrawn any more}
   text:
     kk: "Сұрау уақыты: {asked_at:instant}. Кері қайтарып алу мүмкіндігі аяқталған уақыт: {shut_at:instant}."
     ru: "Время запроса: {asked_at:instant}. Возможность отзыва закончилась: {shut_at:instant}."
     en: "Requested at: {asked_at:instant}. Withdrawal was possible until: {shut_at:instant}."
 withdrawal-declined-contract:
   values: ["asked_at:instant", "shut_at:instant"]
-  title: {kk: Өтінімді кері қайтарып алуға болмайды, ru: Отозвать заявку уже нельзя, en: The application can't be withdrawn any more}
+  title: {kk: Өтінішті кері қайтарып алуға болмайды, ru: Отозвать заявление уже нельзя, en: The application can't be withdrawn any more}
   text:
     kk: "Сұрау уақыты: {asked_at:instant}. Кері қайтарып алу мүмкіндігі аяқталған уақыт: {shut_at:instant}. Грант беру туралы шарттан бас тартуға әлі де болады."
     ru: "Время запроса: {asked_at:instant}. Возможность отзыва закончилась: {shut_at:instant}. От договора о предоставлении гранта ещё можно отказаться."
@@ -611,10 +611,10 @@ corrections-asked:
     en: "Documents: {documents}. Deadline for your answer: {until:instant}. The time limit of the service is paused until you answer. Reasons: {reasons}"
 papers-asked:
   values: [documents, "due:instant"]
-  title: {kk: Сізден құжат күтілуде, ru: От Вас ждут документы, en: It is your turn to bring documents}
+  title: {kk: Сізден құжат күтілуде, ru: От вас ждут документы, en: It is your turn to bring documents}
   text:
-    kk: "Қажетті құжаттар: {documents}. Тапсыру мерзімі: {due:instant}. Оларды жеке кабинеттен жіберіңіз немесе кеңсеге әкеліңіз. Мерзім өтсе, өтінім оларсыз қаралады."
-    ru: "Нужны документы: {documents}. Срок: {due:instant}. Отправьте их из личного кабинета или принесите в канцелярию. После срока заявку рассмотрят без них."
+    kk: "Қажетті құжаттар: {documents}. Тапсыру мерзімі: {due:instant}. Оларды жеке кабинеттен жіберіңіз немесе кеңсеге әкеліңіз. Мерзім өтсе, өтініш оларсыз қаралады."
+    ru: "Нужны документы: {documents}. Срок: {due:instant}. Отправьте их из личного кабинета или принесите в канцелярию. После срока заявление рассмотрят без них."
     en: "What is needed: {documents}. Due: {due:instant}. Send it from your cabinet, or bring it to the counter. After that the application is considered without it."
 papers-brought:
   values: [documents]
@@ -627,8 +627,8 @@ papers-missed:
   values: [documents, "due:instant"]
   title: {kk: Құжаттар мерзімінде тапсырылмады, ru: Документы не поступили в срок, en: The documents did not arrive in time}
   text:
-    kk: "Құжаттар: {documents}. Тапсыру мерзімі: {due:instant}. Өтінім оларсыз қаралады."
-    ru: "Документы: {documents}. Срок был: {due:instant}. Заявка будет рассмотрена без них."
+    kk: "Құжаттар: {documents}. Тапсыру мерзімі: {due:instant}. Өтініш оларсыз қаралады."
+    ru: "Документы: {documents}. Срок был: {due:instant}. Заявление будет рассмотрено без них."
     en: "Documents: {documents}. They were due: {due:instant}. The application continues without them."
 package-corrected:
   values: [documents]
@@ -639,14 +639,14 @@ package-corrected:
     en: "Received: {at:instant}. Documents: {documents}. The time limit is running again."
 case-suspended:
   values: ["until:instant", reason]
-  title: {kk: Өтінімді қарау тоқтатыла тұрды, ru: Рассмотрение заявки приостановлено, en: The application is suspended}
+  title: {kk: Өтінішті қарау тоқтатыла тұрды, ru: Рассмотрение заявления приостановлено, en: The application is suspended}
   text:
     kk: "Қай уақытқа дейін: {until:instant}. Себебі: {reason}"
     ru: "До какого времени: {until:instant}. Причина: {reason}"
     en: "Suspended until: {until:instant}. Reason: {reason}"
 case-resumed:
   values: [reason]
-  title: {kk: Өтінімді қарау жалғастырылды, ru: Рассмотрение заявки возобновлено, en: The application was resumed}
+  title: {kk: Өтінішті қарау жалғастырылды, ru: Рассмотрение заявления возобновлено, en: The application was resumed}
   text:
     kk: "Жалғастырылған уақыты: {at:instant}. Себебі: {reason}"
     ru: "Возобновлено: {at:instant}. Причина: {reason}"

@@ -251,12 +251,12 @@ amount-as-text:
 source:
   types: [no_source]
   what:
-    kk: Факт дереккөзінсіз берілген
-    ru: Факт дан без источника
+    kk: Мәлімет дереккөзінсіз берілген
+    ru: Сведения даны без источника
     en: The fact has no source
   how:
     kk: "Дереккөзін көрсетіңіз: құжат, тізілім не тексеру және оның нөмірі."
-    ru: "Назовите источник: документ, регистр или проверку, с номером."
+    ru: "Назовите источник: документ, реестр или проверку, с номером."
     en: "Name the source: a document, register or audit, with its number."
 last-day:
   types: [no_last_day]

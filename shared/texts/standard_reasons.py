@@ -1,10 +1,11 @@
 """Translates the reasons of a decision if Reglament wrote them itself. They are stored in one language only."""
 
 import re
+from collections.abc import Mapping
 from functools import cache
 
 from shared.texts.languages import LANGUAGES, Language
-from shared.texts.texts import load_display_names
+from shared.texts.texts import TrilingualText, load_display_names
 
 ESCAPED_PLACEHOLDER_PATTERN = re.compile(r"\\\{(\w+)\\\}")
 
@@ -21,20 +22,24 @@ def translate_standard_reasons(reasons: str | None) -> dict[str, str] | None:
 
 @cache
 def _compile_standard_reasons() -> list[tuple[re.Pattern[str], dict[Language, str]]]:
-    """Return a pattern for each wording in each language, with that wording's templates in all languages."""
+    """Return a pattern for each wording in each language, with today's templates of that wording in all languages."""
     ranking = load_display_names("ranking-reasons")
-    wordings = [
-        [load_display_names("sitting-record")["unanimous"]],
-        *([ranking["result"], end] for end in ranking.values() if end is not ranking["result"]),
-    ]
-    translations = [
-        {language: " ".join(getattr(sentence, language) for sentence in sentences) for language in LANGUAGES}
-        for sentences in wordings
-    ]
+    current, former = _list_wordings(ranking), _list_wordings(ranking | load_display_names("former-ranking-reasons"))
     return [
         (re.compile(ESCAPED_PLACEHOLDER_PATTERN.sub(r"(?P<\1>[0-9.,]+)", re.escape(template))), templates)
-        for templates in translations
-        for template in templates.values()
+        for templates, former_templates in zip(current, former, strict=True)
+        for template in dict.fromkeys([*templates.values(), *former_templates.values()])
+    ]
+
+
+def _list_wordings(ranking: Mapping[str, TrilingualText]) -> list[dict[Language, str]]:
+    wordings = [
+        [load_display_names("sitting-record")["unanimous"]],
+        *([ranking["result"], end] for code, end in ranking.items() if code != "result"),
+    ]
+    return [
+        {language: " ".join(getattr(sentence, language) for sentence in sentences) for language in LANGUAGES}
+        for sentences in wordings
     ]
 
 

@@ -5,6 +5,7 @@ from collections.abc import Iterable, Mapping, Sized
 from dataclasses import dataclass
 from datetime import date, datetime
 from functools import cache
+from hashlib import sha256
 from pathlib import Path
 from typing import Annotated, NamedTuple, cast
 
@@ -106,6 +107,12 @@ def load_display_names(kind: str) -> dict[str, TrilingualText]:
     """Load the display names of all codes in one category, such as `roles`, from `names/<kind>.yaml`."""
     names = load_bundled_yaml(_TEXTS_DIR / "names" / f"{kind}.yaml")
     return TypeAdapter(dict[str, TrilingualText]).validate_python(names)
+
+
+@cache
+def compute_built_in_names_digest() -> str:
+    """Return a digest of all files in `names`."""
+    return sha256(b"".join(file.read_bytes() for file in sorted(_TEXTS_DIR.glob("names/*.yaml")))).hexdigest()
 
 
 @dataclass(frozen=True)

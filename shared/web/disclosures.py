@@ -49,7 +49,7 @@ class DisclosureItem(BaseModel):
     office: str | None = Field(description="The title of the reader's office, or of the agency that read")
     agency: str | None = Field(description="The title of the agency, if another agency read the data")
     ground: str | None = Field(description="That agency's legal ground at the time", examples=["Agreement 7 of 2026"])
-    what: str = Field(description="What was read, in the caller's language", examples=["өтінім"])
+    what: str = Field(description="What was read, in the caller's language", examples=["өтініш"])
     application: UUID | None = Field(description="The application or list that was read; none for the account")
     number: str | None = Field(description="That application's number", examples=["KRG/2019/000001"])
     cursor: str = Field(description="Continues after this item, in the list of any service")

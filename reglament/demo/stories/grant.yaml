@@ -4,7 +4,7 @@ project:
   kind_of_activity: Су тазарту жабдығын шығару
   amount: "12000000.00"
 script:
-  title: {kk: "Грант: өтінімнен төлемге дейін", ru: "Грант: от заявки до выплаты", en: "A grant, from filing to payment"}
+  title: {kk: "Грант: өтініштен төлемге дейін", ru: "Грант: от заявления до выплаты", en: "A grant, from filing to payment"}
   channel: portal
   members: 3
   acts:

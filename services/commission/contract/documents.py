@@ -19,7 +19,7 @@ from shared.documents.values import (
     to_bilingual_text,
 )
 from shared.identity.roles import Role
-from shared.procedure.display_names import get_display_names, get_participant_title
+from shared.procedure.display_names import get_display_names, get_signer_title
 from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT_PARTY
 from shared.texts.amounts import format_money
 
@@ -79,7 +79,7 @@ def build_signature_blocks(
         if representative and applicant_signature and applicant_signature.by == representative.account:
             names[APPLICANT_PARTY_CODE], roles[APPLICANT_PARTY_CODE] = (
                 get_representative_name(case, representative),
-                to_bilingual_text(get_participant_title(case.edition, Role.REPRESENTATIVE)),
+                to_bilingual_text(get_signer_title(case.edition, Role.REPRESENTATIVE)),
             )
     return [
         build_signature_line_values(
@@ -95,7 +95,7 @@ def build_signature_blocks(
 
 
 def _get_signer_role_title(case: Case, party: str) -> BilingualText:
-    return to_bilingual_text(get_participant_title(case.edition, SIGNER_ROLE_BY_CONTRACT_PARTY[party]))
+    return to_bilingual_text(get_signer_title(case.edition, SIGNER_ROLE_BY_CONTRACT_PARTY[party]))
 
 
 def _build_contract_party_details(

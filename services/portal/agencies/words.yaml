@@ -68,8 +68,8 @@ agency-issuer-hint:
   en: The address exactly as the ID tokens of the portal's users state it.
 agency-audience: {kk: Токен алушы, ru: Получатель токенов, en: Audience}
 agency-audience-hint:
-  kk: Сол токендер кімге арналған. Әдетте бұл порталдың кіру қызметіндегі идентификаторы.
-  ru: Для кого выпущены эти токены. Обычно это идентификатор портала в службе входа.
+  kk: Сол токендер кімге арналған. Әдетте бұл порталдың кіру сервисіндегі идентификаторы.
+  ru: Для кого выпущены эти токены. Обычно это идентификатор портала в сервисе входа.
   en: For whom those tokens are issued. Usually it is the portal's client id at its login service.
 agency-keys: {kk: Ашық кілттер, ru: Открытые ключи, en: Public keys}
 agency-keys-hint:
@@ -248,8 +248,8 @@ fee-unpaid-applicant:
   ru: "Платёжный шлюз не нашёл оплату. Оплатите услугу, а если уже оплатили, покажите нам квитанцию."
   en: "The payment gateway found no payment. Please pay the fee or, if you have paid it, show us the receipt."
 fee-pay-first:
-  kk: "Өтінім бергенге дейін төлеңіз, әйтпесе бас тартылады"
-  ru: "Оплатите до подачи заявки, иначе будет отказ"
+  kk: "Өтініш бергенге дейін төлеңіз, әйтпесе бас тартылады"
+  ru: "Оплатите до подачи заявления, иначе будет отказ"
   en: "Pay before you apply, or the application is refused"
 demo-agencies:
   kk: "Орындаушының сұрауларына сыртқы ұйым «Demo register» өзі жауап береді. Өз бағдарламаңызды қосып көру үшін оператор болып кіріп, «Ұйымдар» бөлімінде ұйым қосыңыз."

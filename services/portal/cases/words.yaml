@@ -16,8 +16,8 @@ case-file-missing:
   en: is not in the archive; ask the office for it
 case-file-cancelled: {kk: "{0}, күші жойылған", ru: "{0}, решение отменено", en: "{0}, cancelled"}
 case-file-decision-cancelled:
-  kk: "Осы істегі шешімнің күші {0} күні жойылды. Өтінім № {1} істе қайта қаралады, оның мұрағаты бөлек."
-  ru: "Решение по этому делу отменено {0}. Заявка перенесена в дело № {1}, у которого свой архив."
+  kk: "Осы істегі шешімнің күші {0} күні жойылды. Өтініш № {1} істе қайта қаралады, оның мұрағаты бөлек."
+  ru: "Решение по этому делу отменено {0}. Заявление перенесено в дело № {1}, у которого свой архив."
   en: "The decision in this case was cancelled on {0}. The application went on as case {1}, which has its own archive."
 
 # The answers to the checklist of the document check.
@@ -31,8 +31,8 @@ thread-with-applicant: {kk: "Өтініш берушімен хат алмасу
 thread-with-office: {kk: "Мекемемен хат алмасу", ru: "Переписка с учреждением", en: "Messages with the office"}
 thread-awaits-answer: {kk: "Жауап күтуде", ru: "Ждёт ответа", en: "Awaiting an answer"}
 thread-empty:
-  kk: Өтінім бойынша сұрағыңыз болса, осында жазыңыз. Жауап осы бетте шығады.
-  ru: Если у вас есть вопрос по заявке, напишите его здесь. Ответ появится на этой странице.
+  kk: Өтініш бойынша сұрағыңыз болса, осында жазыңыз. Жауап осы бетте шығады.
+  ru: Если у вас есть вопрос по заявлению, напишите его здесь. Ответ появится на этой странице.
   en: If you have a question about your application, write it here. The answer will appear on this page.
 thread-earlier: {kk: "Бұрынғы хабарламалар: {0}", ru: "Прежние сообщения: {0}", en: "Earlier messages: {0}"}
 thread-you: {kk: "Сіз", ru: "Вы", en: "You"}
@@ -69,36 +69,36 @@ undo-mistake: {kk: "Қатені түзету", ru: "Исправить ошиб
 undo-details: {kk: "Аты-жөні, байланыс немесе өзге деректер", ru: "Имя, контакты или другие данные", en: "Name, contacts or other details"}
 undo-scan: {kk: "Бөтен құжатты алып тастау", ru: "Убрать чужой документ", en: "Remove a wrong document"}
 undo-number: {kk: "ЖСН немесе БСН қате", ru: "Неверный ИИН или БИН", en: "Wrong IIN or BIN"}
-wrong-number: {kk: "Өтінім бөтен ЖСН-мен тіркелген", ru: "Заявка зарегистрирована на чужой ИИН", en: "Registered under another person's IIN"}
+wrong-number: {kk: "Өтініш бөтен ЖСН-мен тіркелген", ru: "Заявление зарегистрировано на чужой ИИН", en: "Registered under another person's IIN"}
 wrong-number-how:
   kk: Егер бұл әлі жасалмаса, оны қайта тіркеңіз. Деректер мен қабылдау уақыты сақталады.
-  ru: Зарегистрируйте её заново, если это ещё не сделано. Данные и время приёма сохранятся.
+  ru: Зарегистрируйте его заново, если это ещё не сделано. Данные и время приёма сохранятся.
   en: Register it again, unless that has been done. The details and the time of receipt carry over.
 next-applicant: {kk: "Келесі өтініш беруші", ru: "Следующий заявитель", en: "Next applicant"}
-sent-for-another: {kk: "Бұл пішін бұрын жіберілген", ru: "Эта форма уже была отправлена", en: "This form was already sent"}
+sent-for-another: {kk: "Бұл нысан бұрын жіберілген", ru: "Эта форма уже была отправлена", en: "This form was already sent"}
 sent-for-another-how:
-  kk: Онда алдыңғы адамның деректері мен құжаттары қалуы мүмкін еді, сондықтан пішін тазартылды. Оны қайта толтырыңыз.
+  kk: Онда алдыңғы адамның деректері мен құжаттары қалуы мүмкін еді, сондықтан нысан тазартылды. Оны қайта толтырыңыз.
   ru: В ней могли остаться данные и документы предыдущего человека, поэтому форма очищена. Заполните её заново.
   en: It could still hold the previous person's details and documents, so it has been cleared. Fill it in again.
 scan-removed: {kk: "Қате файл алынды, дұрысы әлі тіркелмеген", ru: "Ошибочный файл убран, верный ещё не приложен", en: "The wrong file was removed; the right one is still missing"}
 
 # Packages that were turned away as incomplete.
 incomplete-title: {kk: "Толық емес топтамалар", ru: "Неполные пакеты", en: "Incomplete packages"}
-incomplete-about: {kk: "Бұл топтамалар қабылданбаған. Олар өтінімдер журналы мен есептерге кірмейді.", ru: "Эти пакеты не приняты. В журнал заявлений и в отчёты они не входят.", en: "These packages were not accepted. They count in neither the register nor the reports."}
+incomplete-about: {kk: "Бұл топтамалар қабылданбаған. Олар өтініштер журналы мен есептерге кірмейді.", ru: "Эти пакеты не приняты. В журнал заявлений и в отчёты они не входят.", en: "These packages were not accepted. They count in neither the register nor the reports."}
 incomplete-find: {kk: "Өтініш берушінің ЖСН немесе БСН", ru: "ИИН или БИН заявителя", en: "The applicant's IIN or BIN"}
 incomplete-wrong-number: {kk: "Мұндай ЖСН не БСН болмайды. 12 цифрды тексеріңіз.", ru: "Такого ИИН или БИН не бывает. Проверьте все 12 цифр.", en: "This is not a valid IIN or BIN. Check all 12 digits."}
 incomplete-none: {kk: "Жазба жоқ.", ru: "Записей нет.", en: "There are no records."}
 incomplete-one: {kk: "Құжаттар топтамасы толық емес", ru: "Пакет документов неполный", en: "The package is incomplete"}
-incomplete-not-registered: {kk: "Өтінім тіркелген жоқ. Құжаттарды толықтырып, қайта жүгінуге болады.", ru: "Заявка не зарегистрирована. Можно обратиться снова с полным пакетом.", en: "No application was registered. It can be handed in again with all documents."}
+incomplete-not-registered: {kk: "Өтініш тіркелген жоқ. Құжаттарды толықтырып, қайта жүгінуге болады.", ru: "Заявление не зарегистрировано. Можно обратиться снова с полным пакетом.", en: "No application was registered. It can be handed in again with all documents."}
 incomplete-missing: {kk: "Жетіспейтін құжаттар", ru: "Чего не хватает", en: "What is missing"}
 incomplete-when: {kk: "Жүгінген уақыты", ru: "Время обращения", en: "Handed in"}
 incomplete-paper: {kk: "кеңседе", ru: "в канцелярии", en: "at the counter"}
 incomplete-portal: {kk: "порталда", ru: "на портале", en: "online"}
 incomplete-print: {kk: "Тізімді басып шығару", ru: "Распечатать перечень", en: "Print the list"}
-incomplete-go-on: {kk: "Өтінімге оралу", ru: "Вернуться к заявке", en: "Return to the application"}
+incomplete-go-on: {kk: "Өтінішке оралу", ru: "Вернуться к заявлению", en: "Return to the application"}
 incomplete-own: {kk: "Жетіспейтін құжаттар тізімдері", ru: "Перечни недостающих документов", en: "Lists of missing documents"}
 incomplete-turn-away: {kk: "Топтама толық емес", ru: "Пакет неполный", en: "The package is incomplete"}
-incomplete-outside-call: {kk: "Жүгінген кезде қабылдау ашық болған жоқ. Өтінімді тек жарияланған қабылдау кезінде тапсыруға болады.", ru: "В момент обращения приём не был открыт. Подать заявку можно только во время объявленного приёма.", en: "No call was open at that time. Applications are accepted only during an announced call."}
+incomplete-outside-call: {kk: "Жүгінген кезде қабылдау ашық болған жоқ. Өтінішті тек жарияланған қабылдау кезінде тапсыруға болады.", ru: "В момент обращения приём не был открыт. Подать заявление можно только во время объявленного приёма.", en: "No call was open at that time. Applications are accepted only during an announced call."}
 
 # Contacts and earlier help.
 person-address: {kk: "Мекенжайы", ru: "Адрес", en: "Address"}
@@ -168,19 +168,19 @@ receipt-hand-over: {kk: "Құжаттар тіркелді. Қолхатты б�
 receipt-has-code: {kk: "Бұл код қолхатта да бар, оны қалай қолдану керегі сонда жазылған.", ru: "Этот код есть и в расписке, вместе с тем, как им воспользоваться.", en: "The receipt has this code too, and says how to use it."}
 open-our-answer: {kk: "Ресми жауапты ашу", ru: "Открыть официальный ответ", en: "Open the official answer"}
 standing-income: {kk: "Отбасыңыздың табысын есептеп жатырмыз", ru: "Мы считаем доход вашей семьи", en: "We are calculating your household's income"}
-standing-sitting: {kk: "Өтінім отырыста қаралады", ru: "Заявку рассмотрят на заседании", en: "The application will be considered at a sitting"}
-standing-protocol: {kk: "Өтінім қаралды, хаттама күтілуде", ru: "Заявка рассмотрена, ждём протокола", en: "The application was considered, and the protocol is awaited"}
+standing-sitting: {kk: "Өтініш отырыста қаралады", ru: "Заявление рассмотрят на заседании", en: "The application will be considered at a sitting"}
+standing-protocol: {kk: "Өтініш қаралды, хаттама күтілуде", ru: "Заявление рассмотрено, ждём протокола", en: "The application was considered, and the protocol is awaited"}
 standing-decision: {kk: "Шешім қабылдау ғана қалды", ru: "Осталось принять решение", en: "Only the decision remains"}
-refused-heading: {kk: "Өкінішке қарай, Сізге бас тартылды", ru: "К сожалению, вам отказано", en: "Unfortunately, you were refused"}
+refused-heading: {kk: "Өкінішке қарай, сізге бас тартылды", ru: "К сожалению, вам отказано", en: "Unfortunately, you were refused"}
 refused-ground: {kk: "Бас тартудың негізі", ru: "Основание отказа", en: "The legal ground"}
 refused-reasons: {kk: "Түсіндірме", ru: "Объяснение", en: "The explanation"}
 receipt-service: {kk: "Қызмет", ru: "Услуга", en: "Service"}
 
 # How far the request for the result by e-mail has come.
-result-mail-asked: {kk: "Іс аяқталғанда нәтиже эл. поштаға жіберіледі.", ru: "Когда дело завершится, результат придёт на эл. почту.", en: "The result will be sent by e-mail when the case ends."}
-result-mail-sending: {kk: "Нәтиже эл. поштаға жіберіліп жатыр.", ru: "Результат отправляется на эл. почту.", en: "The result is being sent by e-mail."}
-result-mail-sent: {kk: "Нәтиже туралы хат эл. поштаға жіберілді.", ru: "Письмо о результате отправлено на эл. почту.", en: "The e-mail about the result has been sent."}
-result-mail-failed: {kk: "Нәтижені эл. поштаға жеткізу мүмкін болмады. Мекенжайды тексеріңіз.", ru: "Результат не удалось доставить на эл. почту. Проверьте адрес.", en: "The result could not be delivered by e-mail. Check the address."}
+result-mail-asked: {kk: "Іс аяқталғанда нәтиже электрондық поштаға жіберіледі.", ru: "Когда дело завершится, результат придёт на электронную почту.", en: "The result will be sent by e-mail when the case ends."}
+result-mail-sending: {kk: "Нәтиже электрондық поштаға жіберіліп жатыр.", ru: "Результат отправляется на электронную почту.", en: "The result is being sent by e-mail."}
+result-mail-sent: {kk: "Нәтиже туралы хат электрондық поштаға жіберілді.", ru: "Письмо о результате отправлено на электронную почту.", en: "The e-mail about the result has been sent."}
+result-mail-failed: {kk: "Нәтижені электрондық поштаға жеткізу мүмкін болмады. Мекенжайды тексеріңіз.", ru: "Результат не удалось доставить на электронную почту. Проверьте адрес.", en: "The result could not be delivered by e-mail. Check the address."}
 case-my-application: {kk: "Өтініш және құжаттар", ru: "Заявление и документы", en: "Application and documents"}
 way-done: {kk: "Орындалған қадамдар: {0}", ru: "Пройдено шагов: {0}", en: "Steps done: {0}"}
 way-ahead: {kk: "Алдағы қадамдар: {0}", ru: "Шагов впереди: {0}", en: "Steps ahead: {0}"}

@@ -1,10 +1,10 @@
-story-grant: {kk: "Грант: өтінімнен төлемге дейін", ru: "Грант: от заявки до выплаты", en: "A grant, from filing to payment"}
+story-grant: {kk: "Грант: өтініштен төлемге дейін", ru: "Грант: от заявления до выплаты", en: "A grant, from filing to payment"}
 story-grant-how:
-  kk: "Кәсіпкер өтінім береді, институт сараптама жасайды, комиссия дауыс береді. Әр қадамнан кейін кабинет қалай өзгеретінін және сервистер арасында қандай оқиғалар жүретінін көріңіз."
-  ru: "Предприниматель подаёт заявку, институт проводит экспертизу, комиссия голосует. Посмотрите, как после каждого шага меняется кабинет и какие события идут между сервисами."
+  kk: "Кәсіпкер өтініш береді, институт сараптама жасайды, комиссия дауыс береді. Әр қадамнан кейін кабинет қалай өзгеретінін және сервистер арасында қандай оқиғалар жүретінін көріңіз."
+  ru: "Предприниматель подаёт заявление, институт проводит экспертизу, комиссия голосует. Посмотрите, как после каждого шага меняется кабинет и какие события идут между сервисами."
   en: "An entrepreneur applies, an institute examines the project, and a commission votes. Watch each step change the cabinet, and the events pass between the services."
 story-grant-open: {kk: "Бір минутта көру", ru: "Посмотреть за минуту", en: "Watch it in a minute"}
-story-grant-filing: {kk: "Өтінім", ru: "Заявка", en: "Application"}
+story-grant-filing: {kk: "Өтініш", ru: "Заявление", en: "Application"}
 story-grant-expertise: {kk: "Институт сараптамасы", ru: "Экспертиза института", en: "The institute's expertise"}
 story-grant-sitting: {kk: "Комиссия отырысы", ru: "Заседание комиссии", en: "The commission's sitting"}
 story-grant-contract: {kk: "Шарт және төлем", ru: "Договор и выплата", en: "Contract and payment"}
@@ -25,7 +25,7 @@ story-evaluation:
   en: "A year's property evaluation"
 story-evaluation-how:
   kk: "Он мемлекеттік орган, екі жыл. Бағалау парақтарын есептеңіз, жіберіңіз, бекітіңіз және жылдарды салыстырыңыз."
-  ru: "Десять госорганов за два года. Рассчитайте, направьте и утвердите листы оценки, сравните годы."
+  ru: "Десять государственных органов за два года. Рассчитайте, направьте и утвердите оценочные листы, сравните годы."
   en: "Ten state bodies over two years. Compute, send and approve their sheets, and compare the years."
 story-office: {kk: "Әлеуметтік көмек бөлімінің бір айы", ru: "Месяц отдела социальной помощи", en: "A social office's month"}
 story-office-how:
@@ -38,12 +38,12 @@ story-complaint-how:
   ru: "По сегодняшнему закону: возразите против отказа, передайте жалобу или решите её. Здесь же идёт конкурс по баллам. Акт вымышлен."
   en: "Under today's law: object to a refusal, pass a complaint on, or decide it. A competition by points runs here too. The act is invented."
 story-operators:
-  kk: "Оператор мен басқа ұйымдар не көреді"
-  ru: "Что видят оператор и другие ведомства"
+  kk: "Оператор мен сыртқы ұйымдар не көреді"
+  ru: "Что видят оператор и внешние организации"
   en: "What operators and agencies see"
 story-operators-how:
-  kk: "Сол грант ішінен: оның оқиғалар тізбегі, жүйенің күйі және басқа ұйым алатын деректер."
-  ru: "Тот же грант изнутри: цепочка его событий, состояние системы и данные, которые получает другое ведомство."
+  kk: "Сол грант ішінен: оның оқиғалар тізбегі, жүйенің күйі және сыртқы ұйым алатын деректер."
+  ru: "Тот же грант изнутри: цепочка его событий, состояние системы и данные, которые получает внешняя организация."
   en: "The same grant from inside: its chain of events, the system's health, and what another agency receives."
 story-filling: {kk: "Істер дайындалып жатыр", ru: "Поступают дела", en: "The cases are coming in"}
 story-filling-how:
@@ -67,7 +67,7 @@ demo-as-expert: {kk: "Сарапшы", ru: "Эксперт", en: "Expert"}
 demo-as-institute-head: {kk: "Институт басшысы", ru: "Руководитель института", en: "Institute's head"}
 demo-as-entrepreneur: {kk: "Кәсіпкер", ru: "Предприниматель", en: "Entrepreneur"}
 demo-as-evaluator: {kk: "Бағалаушы", ru: "Оценщик", en: "Evaluator"}
-demo-as-evaluated-body: {kk: "Мемлекеттік орган", ru: "Госорган", en: "State body"}
+demo-as-evaluated-body: {kk: "Мемлекеттік орган", ru: "Государственный орган", en: "State body"}
 demo-as-operator: {kk: "Оператор", ru: "Оператор", en: "Operator"}
 stage-step: {kk: "Кім не істеді", ru: "Кто что сделал", en: "Who did what"}
 stage-step-number: {kk: "Қадам", ru: "Шаг", en: "Step"}
@@ -85,7 +85,7 @@ stage-cabinet-how:
   kk: "Нақты бет. WebSocket арқылы жаңарады."
   ru: "Настоящая страница с её WebSocket."
   en: "The real page, updated over its WebSocket."
-stage-no-case-yet: {kk: "Өтінім әлі берілген жоқ.", ru: "Заявка ещё не подана.", en: "The application has not been filed yet."}
+stage-no-case-yet: {kk: "Өтініш әлі берілген жоқ.", ru: "Заявление ещё не подано.", en: "The application has not been filed yet."}
 stage-events: {kk: "Сервистер арасындағы оқиғалар", ru: "События между сервисами", en: "Events between the services"}
 stage-event: {kk: "Оқиға", ru: "Событие", en: "Event"}
 stage-published: {kk: "жариялады", ru: "опубликовал", en: "published it"}
@@ -102,12 +102,12 @@ onlookers-system-how:
   en: "The services' health, delays and backups."
 onlookers-agency-how:
   kk: "Ұйымға қандай деректер ашылған және қандай негізде."
-  ru: "Какие данные открыты ведомству и на каком основании."
+  ru: "Какие данные открыты внешней организации и на каком основании."
   en: "Which data the agency may read, and on what ground."
-onlookers-agency: {kk: "Басқа ұйым", ru: "Другое ведомство", en: "Another agency"}
+onlookers-agency: {kk: "Сыртқы ұйым", ru: "Внешняя организация", en: "Another agency"}
 onlookers-feed-how:
   kk: "Бұл оқиғалар жаңа ғана ұйымның өз кілтімен оның таспасынан оқылды. Оларда ешкімнің аты-жөні жоқ."
-  ru: "Эти события только что прочитаны из ленты ведомства с его собственным ключом. В них нет ничьих имён."
+  ru: "Эти события только что прочитаны из ленты внешней организации с её собственным ключом. В них нет ничьих имён."
   en: "These events were just read from the agency's feed, with its own key. They name nobody."
 demo-examples: {kk: "Басқа істер мен рөлдер", ru: "Другие дела и роли", en: "Other cases and roles"}
 demo-examples-how:

@@ -1,22 +1,22 @@
 # The hearing before a refusal.
 hearing: {kk: "Бас тарту алдындағы тыңдау", ru: "Заслушивание перед отказом", en: "The hearing before a refusal"}
 hearing-not-final: {kk: "Шешім әлі түпкілікті емес", ru: "Решение ещё не окончательное", en: "Not decided yet"}
-hearing-we-intend: {kk: "Сізге бас тартуды жоспарлап отырмыз", ru: "Мы намерены Вам отказать", en: "We intend to refuse"}
+hearing-we-intend: {kk: "Сізге бас тартуды жоспарлап отырмыз", ru: "Мы намерены вам отказать", en: "We intend to refuse"}
 hearing-listed:
-  kk: "Шешім Сіздің пайдаңызға болмауы мүмкін. Қарсылық білдіру мерзімі: {}"
-  ru: "Решение может быть не в Вашу пользу. Возразить можно не позднее: {}"
+  kk: "Шешім сіздің пайдаңызға болмауы мүмкін. Қарсылық білдіру мерзімі: {}"
+  ru: "Решение может быть не в вашу пользу. Возразить можно не позднее: {}"
   en: "We intend to decide against you. You may object until {}"
 hearing-listed-late:
-  kk: Шешім Сіздің пайдаңызға болмауы мүмкін. Ол шыққанша қарсылық білдіре аласыз.
-  ru: Решение может быть не в Вашу пользу. Пока оно не принято, можно возразить.
+  kk: Шешім сіздің пайдаңызға болмауы мүмкін. Ол шыққанша қарсылық білдіре аласыз.
+  ru: Решение может быть не в вашу пользу. Пока оно не принято, можно возразить.
   en: We intend to decide against you. You may object until the decision is made.
-hearing-objection-received: {kk: "Қарсылығыңызды қарап жатырмыз", ru: "Мы рассматриваем Ваше возражение", en: "We are considering your objection"}
+hearing-objection-received: {kk: "Қарсылығыңызды қарап жатырмыз", ru: "Мы рассматриваем ваше возражение", en: "We are considering your objection"}
 hearing-you-waived: {kk: "Сіз қарсылығыңыз жоқ екенін хабарладыңыз", ru: "Вы сообщили, что не возражаете", en: "You said that you have no objections"}
 hearing-decision-any-time:
-  kk: Шешім кез келген уақытта қабылдануы мүмкін. Ол туралы Сізге хабарлаймыз.
-  ru: Решение могут принять в любое время. Мы Вам о нём сообщим.
+  kk: Шешім кез келген уақытта қабылдануы мүмкін. Ол туралы сізге хабарлаймыз.
+  ru: Решение могут принять в любое время. Мы вам о нём сообщим.
   en: The decision may be made at any time. We will tell you of it.
-hearing-object-until: {kk: "Келіспесеңіз, осы уақытқа дейін айтыңыз:", ru: "Если Вы не согласны, скажите нам не позднее:", en: "If you disagree, tell us by:"}
+hearing-object-until: {kk: "Келіспесеңіз, осы уақытқа дейін айтыңыз:", ru: "Если вы не согласны, скажите нам не позднее:", en: "If you disagree, tell us by:"}
 hearing-add-until: {kk: "Қосарыңыз болса, осы уақытқа дейін айтыңыз:", ru: "Если хотите что-то добавить, скажите нам не позднее:", en: "If you have more to say, tell us by:"}
 hearing-time-over:
   kk: Қарсылық білдіру мерзімі өтті. Бірақ шешім қабылданғанша қарсылықты әлі де қараймыз.
@@ -25,7 +25,7 @@ hearing-time-over:
 hearing-object-more: {kk: "Тағы қосу", ru: "Добавить ещё", en: "Add something"}
 hearing-at-counter:
   kk: Құжат тапсырған жерге келіп, жазбаша не ауызша айтуға да болады. Жеке куәлігіңізді ала келіңіз.
-  ru: Можно также прийти туда, где Вы подавали документы, и возразить письменно или устно. Возьмите удостоверение личности.
+  ru: Можно также прийти туда, где вы подавали документы, и возразить письменно или устно. Возьмите удостоверение личности.
   en: You can also come to the counter and object in writing or in person. Bring your identity card.
 hearing-if-silent:
   kk: Ештеңе істемесеңіз, шешім мерзім өткен соң қабылданады. Оған шағым беруге болады.
@@ -161,7 +161,7 @@ complaint-tell-on-paper:
   ru: У заявителя нет ни кабинета, ни электронной почты. Расписку и уведомление о результате распечатайте и вручите или отправьте почтой.
   en: The applicant has neither a cabinet nor e-mail. Print the receipt and the notice of the outcome, and hand them over or post them.
 complaint-resumption-awaited:
-  kk: Көмек әлі қайта жалғасқан жоқ. Мұны мекеме жасайды, Сізден ештеңе талап етілмейді.
+  kk: Көмек әлі қайта жалғасқан жоқ. Мұны мекеме жасайды, сізден ештеңе талап етілмейді.
   ru: Помощь ещё не возобновлена. Это сделает учреждение, от вас ничего не требуется.
   en: The benefit has not been resumed yet. The office does that; you do not have to do anything.
 complaint-resume-by-hand:
@@ -169,7 +169,7 @@ complaint-resume-by-hand:
   ru: Помощь ещё не возобновлена. Если возобновление не ждёт подтверждения второго сотрудника, его проводит исполнитель; система покажет, что мешает.
   en: The benefit has not been resumed yet. Unless that waits for a second official, an executor resumes it and is told what stands in the way.
 restoration-awaited:
-  kk: Шағым қанағаттандырылды, бірақ берілгені әлі қалпына келтірілген жоқ. Мұны мекеме жасайды, Сізден ештеңе талап етілмейді.
+  kk: Шағым қанағаттандырылды, бірақ берілгені әлі қалпына келтірілген жоқ. Мұны мекеме жасайды, сізден ештеңе талап етілмейді.
   ru: Жалоба удовлетворена, но назначенное ещё не восстановлено. Это сделает учреждение, от вас ничего не требуется.
   en: The complaint was satisfied, but the grant has not been restored yet. The office does that; you do not have to do anything.
 restoration-by-hand:
@@ -200,8 +200,8 @@ cancelled-refusal: {kk: "Бұл бас тартудың күші жойылды"
 cancelled-grant: {kk: "Бұл шешімнің күші жойылды", ru: "Это решение отменено", en: "This decision is cancelled"}
 cancelled-on-complaint: {kk: "{}, шағым бойынша.", ru: "{}, по жалобе.", en: "{}, after a complaint."}
 cancelled-unasked: {kk: "{}, басшының шешімімен.", ru: "{}, решением руководителя.", en: "{}, by the head of the office."}
-cancelled-goes-on-in: {kk: "Өтінім жаңа іске көшірілді: №\u00a0{}.", ru: "Заявка перенесена в новое дело №\u00a0{}.", en: "The application has moved to a new case, {}."}
-cancelled-no-new-application: {kk: "Қайта өтінім берудің және құжат әкелудің қажеті жоқ.", ru: "Подавать заявку и приносить документы заново не нужно.", en: "You need not apply or bring your documents again."}
+cancelled-goes-on-in: {kk: "Өтініш жаңа іске көшірілді: №\u00a0{}.", ru: "Заявление перенесено в новое дело №\u00a0{}.", en: "The application has moved to a new case, {}."}
+cancelled-no-new-application: {kk: "Қайта өтініш берудің және құжат әкелудің қажеті жоқ.", ru: "Подавать заявление и приносить документы заново не нужно.", en: "You need not apply or bring your documents again."}
 cancelled-grant-goes-on: {kk: "Жаңа шешім шыққанша, бұрын берілгеннің бәрі сақталады.", ru: "До нового решения всё, что было предоставлено, сохраняется.", en: "Everything that was granted goes on until there is a new decision."}
 cancelled-contract-stands: {kk: "Қол қойылған шарт күшінде қалады.", ru: "Подписанный договор остаётся в силе.", en: "The signed contract stays in force."}
 cancelled-grant-replaced: {kk: "Бұдан былай көмек №\u00a0{} іс бойынша беріледі. Бұрын төленгені есепке алынды.", ru: "Дальше помощь идёт по делу №\u00a0{}. Уже выплаченное зачтено.", en: "The benefit now goes on in the case {}. What was paid counts towards it."}
@@ -212,7 +212,7 @@ cancelled-why-refused: {kk: "Бұрын неге бас тартылған ед�
 cancelled-moved-to: {kk: "жалғасы: №\u00a0{}", ru: "продолжение: №\u00a0{}", en: "continued in {}"}
 anew-of: {kk: "№\u00a0{} істің жалғасы", ru: "продолжение дела №\u00a0{}", en: "continues {}"}
 anew-heading: {kk: "Бұрынғы шешімнің күші жойылған", ru: "Прежнее решение отменено", en: "The earlier decision was cancelled"}
-anew-applied: {kk: "Бұл – сол өтінім. Құқықтар ол берілген күннен есептеледі: {}.", ru: "Это та же заявка. Права считаются со дня её подачи ({}).", en: "This is the same application. Rights count from the day on which it was filed: {}."}
+anew-applied: {kk: "Бұл – сол өтініш. Құқықтар ол берілген күннен есептеледі: {}.", ru: "Это то же заявление. Права считаются со дня его подачи ({}).", en: "This is the same application. Rights count from the day on which it was filed: {}."}
 anew-least: {kk: "Жаңа сома бұрынғыдан ({}) кем болмайды. Төленгені есепке алынады.", ru: "Новая сумма не может быть меньше прежней ({}). Выплаченное будет зачтено.", en: "The new sum cannot be less than the earlier one ({}). What was paid counts towards it."}
 anew-contract-sum: {kk: "Жаңа шарт тек айырмаға жасалады: {}. Бұрынғы шарт күшінде қалады.", ru: "Новый договор заключается только на разницу: {}. Прежний договор остаётся в силе.", en: "The new contract covers only the difference: {}. The earlier contract stays in force."}
 anew-earlier-case: {kk: "Бұрынғы іс: №\u00a0{}", ru: "Прежнее дело №\u00a0{}", en: "Earlier case {}"}

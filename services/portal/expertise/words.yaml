@@ -24,7 +24,7 @@ expert-workloads: {kk: "Сарапшылардың жүктемесі", ru: "Н�
 expert-awaited: {kk: "Сарапшыны күтуде", ru: "Ждут эксперта", en: "Waiting for the expert"}
 expert-next-due: {kk: "Ең жақын мерзім", ru: "Ближайший срок", en: "Next deadline"}
 expert-opinions: {kk: "Сарапшылардың пікірлері", ru: "Заключения экспертов", en: "The experts' opinions"}
-expert-criterion: {kk: "Критерий", ru: "Критерий", en: "Criterion"}
+expert-criterion: {kk: "Өлшемшарт", ru: "Критерий", en: "Criterion"}
 expert-mean: {kk: "орташа: {0}", ru: "в среднем {0}", en: "mean: {0}"}
 expert-total: {kk: "Барлығы", ru: "Всего", en: "Total"}
 expert-recommendation: {kk: "Ұсыным", ru: "Рекомендация", en: "Recommendation"}

@@ -1,8 +1,8 @@
 # The register of applications.
-register-title: {kk: "Өтінімдер журналы", ru: "Журнал заявок", en: "Register of applications"}
+register-title: {kk: "Өтініштер журналы", ru: "Журнал заявлений", en: "Register of applications"}
 register-find-how: {kk: "Тегі, ЖСН не нөмір", ru: "Фамилия, ИИН или номер", en: "Name, IIN or number"}
-register-number: {kk: "Өтінім нөмірі", ru: "Номер заявки", en: "Application number"}
-register-none: {kk: "Мұндай өтінім табылмады", ru: "Таких заявок нет", en: "No matching applications"}
+register-number: {kk: "Өтініш нөмірі", ru: "Номер заявления", en: "Application number"}
+register-none: {kk: "Мұндай өтініш табылмады", ru: "Таких заявлений нет", en: "No matching applications"}
 register-refine: {kk: "Кезең, сүзгілер және реті", ru: "Период, фильтры и порядок", en: "Period, filters and order"}
 register-by: {kk: "Қай күні", ru: "По дате", en: "By the date of"}
 register-by-received: {kk: "қабылданған", ru: "приёма", en: "receipt"}
@@ -58,7 +58,7 @@ register-on-time: {kk: "мерзімінде", ru: "в срок", en: "on time"}
 register-missed: {kk: "{0} мерзім бұзылды", ru: "Нарушен {0} срок|Нарушено {0} срока|Нарушено {0} сроков", en: "{0} deadline missed|{0} deadlines missed"}
 register-erased: {kk: "Деректері жойылған", ru: "Данные удалены", en: "Data erased"}
 register-range: {kk: "{0}–{1}, барлығы {2}", ru: "{0}–{1} из {2}", en: "{0}–{1} of {2}"}
-register-count: {kk: "Барлығы {0} өтінім", ru: "Всего {0} заявка|Всего {0} заявки|Всего {0} заявок", en: "{0} application in all|{0} applications in all"}
+register-count: {kk: "Барлығы {0} өтініш", ru: "Всего {0} заявление|Всего {0} заявления|Всего {0} заявлений", en: "{0} application in all|{0} applications in all"}
 register-granted-in-all: {kk: "Барлығы тағайындалды", ru: "Всего назначено", en: "Granted in all"}
 register-as-of: {kk: "{0} жағдайы бойынша", ru: "По состоянию на {0}", en: "As of {0}"}
 register-print-how: {kk: "Басып шығару үшін Ctrl+P басыңыз.", ru: "Чтобы напечатать, нажмите Ctrl+P.", en: "Press Ctrl+P to print."}
@@ -69,8 +69,8 @@ register-wrong-period-how:
   en: Check both dates. A period cannot begin after it ends.
 register-too-long: {kk: "Басып шығару үшін тым ұзын", ru: "Слишком много строк для печати", en: "Too many rows to print"}
 register-too-long-how:
-  kk: Бір жолы 5 000 өтінімге дейін басып шығаруға болады. Қысқарақ кезеңді таңдаңыз немесе журналды Excel-ге жүктеңіз.
-  ru: За один раз можно напечатать до 5 000 заявок. Выберите период короче или скачайте журнал в Excel.
+  kk: Бір жолы 5 000 өтінішке дейін басып шығаруға болады. Қысқарақ кезеңді таңдаңыз немесе журналды Excel-ге жүктеңіз.
+  ru: За один раз можно напечатать до 5 000 заявлений. Выберите период короче или скачайте журнал в Excel.
   en: Up to 5,000 applications can be printed at once. Choose a shorter period, or download the register for Excel.
 
 # The register of complaints.
@@ -198,9 +198,9 @@ overview-invalid-period:
   en: "Enter two dates, with the last day no earlier than the first. This month is shown meanwhile."
 
 overview-results: {kk: "Кезең қорытындысы", ru: "Итоги периода", en: "Results of the period"}
-overview-received-in: {kk: "{0}: қабылданған өтінімдер", ru: "{0}: принятые заявки", en: "{0}: applications received"}
+overview-received-in: {kk: "{0}: қабылданған өтініштер", ru: "{0}: принятые заявления", en: "{0}: applications received"}
 overview-ended-in: {kk: "{0}: аяқталған істер", ru: "{0}: завершённые дела", en: "{0}: cases ended"}
-overview-none-received: {kk: "Бұл кезеңде өтінім түскен жоқ.", ru: "В этот период заявок не поступало.", en: "No applications were received in this period."}
+overview-none-received: {kk: "Бұл кезеңде өтініш түскен жоқ.", ru: "В этот период заявлений не поступало.", en: "No applications were received in this period."}
 overview-none-ended: {kk: "Бұл кезеңде аяқталған іс жоқ.", ru: "В этот период ни одно дело не завершено.", en: "No case ended in this period."}
 overview-all-received: {kk: "Қабылданды", ru: "Принято", en: "Received"}
 overview-all-ended: {kk: "Аяқталды", ru: "Завершено", en: "Ended"}
@@ -257,10 +257,10 @@ overview-no-budget:
 statistics: {kk: "Қызметтер статистикасы", ru: "Статистика услуг", en: "Service statistics"}
 statistics-of-year: {kk: "Қызметтер {0} жылы қалай көрсетілді", ru: "Как оказывались услуги в {0} году", en: "How services were provided in {0}"}
 statistics-about:
-  kk: "Қанша өтінім қаралды, қаншасы мақұлданды және адамдар нәтижені қанша күтті."
-  ru: "Сколько заявок рассмотрено, сколько из них одобрено и как долго люди ждали результата."
+  kk: "Қанша өтініш қаралды, қаншасы мақұлданды және адамдар нәтижені қанша күтті."
+  ru: "Сколько заявлений рассмотрено, сколько из них одобрено и как долго люди ждали результата."
   en: "How many applications were decided, how many were granted, and how long people waited for the result."
-statistics-decisions: {kk: "Қаралған өтінім", ru: "Рассмотрено заявок", en: "Applications decided"}
+statistics-decisions: {kk: "Қаралған өтініш", ru: "Рассмотрено заявлений", en: "Applications decided"}
 statistics-grants: {kk: "Оның ішінде мақұлданғаны", ru: "Из них одобрено", en: "Of them granted"}
 statistics-median: {kk: "Әдетте күту, жұмыс күні", ru: "Обычно ждут, рабочих дней", en: "Usual wait, working days"}
 statistics-on-time: {kk: "Мерзімі бұзылмай қаралды", ru: "Без нарушения сроков", en: "Within every deadline"}
@@ -270,12 +270,12 @@ statistics-none:
   en: "No service has reached ten decisions in this year."
 statistics-method: {kk: "Қалай есептеледі", ru: "Как это посчитано", en: "How this is counted"}
 statistics-method-cases:
-  kk: "Осы жылы мақұлдаумен немесе бас тартумен аяқталған істер саналады. Кері қайтарылған өтінімдер есепке кірмейді."
-  ru: "Учтены дела, которые в этом году завершились одобрением или отказом. Отозванные заявки не учитываются."
+  kk: "Осы жылы мақұлдаумен немесе бас тартумен аяқталған істер саналады. Кері қайтарылған өтініштер есепке кірмейді."
+  ru: "Учтены дела, которые в этом году завершились одобрением или отказом. Отозванные заявления не учитываются."
   en: "The figures cover cases that ended in a grant or a refusal in that year. Withdrawn applications are left out."
 statistics-method-days:
-  kk: "Күту өтінім қабылданғаннан іс аяқталғанға дейін саналады. Медиана көрсетілген: адамдардың кемінде жартысы одан ұзақ күткен жоқ."
-  ru: "Ожидание считается от приёма заявки до завершения дела. Показана медиана: не меньше половины людей ждали не дольше."
+  kk: "Күту өтініш қабылданғаннан іс аяқталғанға дейін саналады. Медиана көрсетілген: адамдардың кемінде жартысы одан ұзақ күткен жоқ."
+  ru: "Ожидание считается от приёма заявления до завершения дела. Показана медиана: не меньше половины людей ждали не дольше."
   en: "The wait runs from the receipt of the application to the end of the case. It is the median: at least half waited no longer."
 statistics-method-privacy:
   kk: "Шешімі оннан аз қызмет көрсетілмейді, өйткені шағын сандардан адамдарды тануға болады."
@@ -290,12 +290,12 @@ policies-how:
   ru: Правило действует сразу, в том числе в уже начатых делах. Если правило выключить, об этом узнают руководитель и аудитор.
   en: A policy applies at once, also to cases in progress. If you switch one off, the provider's head and the auditor are told.
 policies-about:
-  kk: Әр қызмет берушіде қай қатаң ережелер қосылған.
+  kk: Әр көрсетілетін қызметті берушіде қай қатаң ережелер қосылған.
   ru: Какие строгие правила включены у каждого услугодателя.
   en: Which stricter rules are on at each service provider.
 policies-off-here: {kk: "Өшірулі: {0}", ru: "Выключено: {0}", en: "Off: {0}"}
 policies-read-only: {kk: "Ережелерді оператор қосады және өшіреді.", ru: "Правила включает и выключает оператор.", en: "The operator switches policies on and off."}
-policies-of-ended-acts: {kk: "Актілерінің күші жойылған қызмет берушілер", ru: "Услугодатели, чьи акты утратили силу", en: "Providers whose acts have expired"}
+policies-of-ended-acts: {kk: "Актілерінің күші жойылған көрсетілетін қызметті берушілер", ru: "Услугодатели, чьи акты утратили силу", en: "Providers whose acts have expired"}
 policies-for-new-act: {kk: "Акт жаңа болса, мына бақылау ережелерін қосу", ru: "Если акт новый, включить правила контроля", en: "If the act is new, switch on these policies"}
 policies-that-are-off: {kk: "Өшірілген бақылау ережелері", ru: "Выключенные правила контроля", en: "Policies that are off"}
 policies-were-switched-off: {kk: "Бақылау ережесі өшірілген болатын", ru: "Правило контроля было выключено", en: "A policy was switched off"}
@@ -312,7 +312,7 @@ staff: {kk: "Адамдар", ru: "Люди", en: "People"}
 bodies: {kk: "Комиссиялар", ru: "Комиссии", en: "Commissions"}
 name-or-number: {kk: "Аты-жөні немесе ЖСН", ru: "Имя или ИИН", en: "Name or IIN"}
 citizen-account: {kk: "Азаматтың есептік жазбасы", ru: "Учётная запись гражданина", en: "A citizen's account"}
-citizen-withheld: {kk: "Операторға азаматтың аты-жөні, мекенжайы және өтінімдері көрсетілмейді. Жеке басын куәліктегі ЖСН бойынша тексеріңіз.", ru: "Оператору не показываются имя, адрес и заявки гражданина. Проверяйте личность по ИИН в удостоверении.", en: "An operator is not shown a citizen's name, address or applications. Check who they are by the IIN on their identity card."}
+citizen-withheld: {kk: "Операторға азаматтың аты-жөні, мекенжайы және өтініштері көрсетілмейді. Жеке басын куәліктегі ЖСН бойынша тексеріңіз.", ru: "Оператору не показываются имя, адрес и заявления гражданина. Проверяйте личность по ИИН в удостоверении.", en: "An operator is not shown a citizen's name, address or applications. Check who they are by the IIN on their identity card."}
 address-withheld: {kk: "Мекенжай көрсетілмейді", ru: "Адрес не показывается", en: "The address is not shown"}
 case-withheld: {kk: "Оператор істің нөмірін, күйін және мерзімдерін көреді. Адамдар туралы мәліметтер, сомалар мен құжаттар көрсетілмейді.", ru: "Оператор видит номер, состояние и сроки дела. Сведения о людях, суммы и документы не показываются.", en: "An operator sees a case's number, state and deadlines. People, sums and documents are not shown."}
 server-token: {kk: "Сервер токені (пәрмен жолы)", ru: "Токен сервера (командная строка)", en: "The server's token (command line)"}
@@ -334,8 +334,8 @@ roles: {kk: "Рөлдері", ru: "Роли", en: "Roles"}
 organisation: {kk: "ұйым", ru: "организация", en: "organisation"}
 no-address: {kk: "Мекенжай көрсетілмеген, хат бармайды", ru: "Адрес не указан, письма не приходят", en: "No e-mail address is known, so no e-mails are sent"}
 bodies-how:
-  kk: Алқалы орган шешетін өтінімдер солардың отырысына түседі.
-  ru: На их заседания попадают заявки, которые решаются коллегиально.
+  kk: Алқалы орган шешетін өтініштер солардың отырысына түседі.
+  ru: На их заседания попадают заявления, которые решаются коллегиально.
   en: A body decides applications at its sittings.
 to-be-formed: {kk: "Әлі құрылмаған", ru: "Ещё не создано", en: "Not formed yet"}
 members: {kk: "Дауыс беретін {0} мүше", ru: "{0} член с правом голоса|{0} члена с правом голоса|{0} членов с правом голоса", en: "{0} voting member|{0} voting members"}
@@ -349,10 +349,10 @@ nobody: {kk: "Ешкім жоқ", ru: "Никого нет", en: "Nobody"}
 sat-before: {kk: "Бұрынғы құрамы", ru: "Кто был раньше", en: "Former members"}
 find-trace: {kk: "Істің ізін табу", ru: "Найти след дела", en: "Trace a case"}
 find-trace-how:
-  kk: Өтінімнің нөмірін немесе журналдағы, қате туралы хабардағы із нөмірін жазыңыз.
-  ru: Введите номер заявки или номер следа из журнала либо сообщения об ошибке.
+  kk: Өтініштің нөмірін немесе журналдағы, қате туралы хабардағы із нөмірін жазыңыз.
+  ru: Введите номер заявления или номер следа из журнала либо сообщения об ошибке.
   en: Enter an application number, or a trace id from a log or an error message.
-number-or-trace: {kk: "Өтінім не із нөмірі", ru: "Номер заявки или следа", en: "Application or trace"}
+number-or-trace: {kk: "Өтініш не із нөмірі", ru: "Номер заявления или следа", en: "Application or trace"}
 several-found: {kk: "Бұл із бірнеше жерде бар", ru: "Этот след есть в нескольких местах", en: "This trace leads to several places"}
 nothing-recorded: {kk: "Ештеңе жазылмаған", ru: "Ничего не записано", en: "Nothing was recorded"}
 nothing-recorded-how:
@@ -365,7 +365,7 @@ trace-well: {kk: "Бәрі жетті және өңделді", ru: "Всё до
 trace-wrong: {kk: "Тоқтап тұр: {0}", ru: "Остановилось: {0}", en: "Stuck: {0}"}
 seconds: {kk: "{0} с кейін", ru: "через {0} с", en: "after {0} s"}
 failed-on-it: {kk: "өңдей алмады ({0})", ru: "не смогла обработать ({0})", en: "failed to process it ({0})"}
-waits-for-others: {kk: "басқа фактілерді күтіп тұр", ru: "ждёт других фактов", en: "waits for other events"}
+waits-for-others: {kk: "басқа оқиғаларды күтіп тұр", ru: "ждёт других событий", en: "waits for other events"}
 hasnt-come: {kk: "Әлі жетпеген: {0}", ru: "Ещё не дошло: {0}", en: "Not delivered to: {0}"}
 backups: {kk: "Сақтық көшірмелер", ru: "Резервные копии", en: "Backups"}
 backup-just-now:
@@ -388,10 +388,10 @@ backup-encrypted: {kk: "шифрланған", ru: "зашифрована", en:
 backup-unencrypted: {kk: "шифрланбаған", ru: "не зашифрована", en: "not encrypted"}
 backup-none: {kk: "Бірде-бір көшірме тіркелмеген", ru: "Нет сведений ни об одной копии", en: "No backup is recorded"}
 backup-none-how:
-  kk: Серверде reglament backup командасын орындаңыз. Басқа құралдармен жасалған көшірмелер мұнда көрінбейді.
+  kk: Серверде reglament backup пәрменін орындаңыз. Басқа құралдармен жасалған көшірмелер мұнда көрінбейді.
   ru: Выполните на сервере команду reglament backup. Копии, сделанные другими средствами, здесь не видны.
   en: Run reglament backup on the server. Backups taken with other tools do not show here.
-services-run: {kk: "Қызметтердің жұмысы", ru: "Как работают службы", en: "Service status"}
+services-run: {kk: "Сервистердің жұмысы", ru: "Как работают сервисы", en: "Service status"}
 doesnt-work: {kk: "Жұмыс істемейді", ru: "Не работает", en: "Not working"}
 none-in-force: {kk: "Әзірге жоқ", ru: "Пока нет", en: "None yet"}
 before-work: {kk: "Жұмысты бастау үшін не керек", ru: "Чего не хватает для работы", en: "What to set up before work can begin"}
@@ -399,17 +399,17 @@ people-missing: {kk: "Рөлдерге адам қажет: {0}", ru: "Нужн�
 still-record: {kk: "Жазба қабылданбады", ru: "Запись не принята", en: "A record was rejected"}
 still-source: {kk: "Хабар жоқ", ru: "Нет вестей", en: "A source is silent"}
 still-reader: {kk: "Өңдеу кешігіп жатыр", ru: "Обработка отстаёт", en: "A subscriber is lagging"}
-still-gap: {kk: "Факт жетпеді", ru: "Факт не дошёл", en: "An event is missing"}
-still-log: {kk: "Командалар қабылданбайды", ru: "Команды не принимаются", en: "Commands are refused"}
+still-gap: {kk: "Оқиға жетпеді", ru: "Событие не дошло", en: "An event is missing"}
+still-log: {kk: "Пәрмендер қабылданбайды", ru: "Команды не принимаются", en: "Commands are refused"}
 still-waiting: {kk: "Күтіп тұр", ru: "Ждёт", en: "Waits"}
 still-parked: {kk: "Тоқтап тұр", ru: "Остановилось", en: "Processing failed"}
 cant-enter: {kk: "журналға енгізілмеді ({0})", ru: "не записать в журнал ({0})", en: "it can't be saved to the event store ({0})"}
-silent-source: {kk: "мына қызметтен хабар келмей тұр: {0}", ru: "нет вестей от службы «{0}»", en: "nothing was received from “{0}”"}
+silent-source: {kk: "мына сервистен хабар келмей тұр: {0}", ru: "нет вестей от сервиса «{0}»", en: "nothing was received from “{0}”"}
 behind-reader: {kk: "өз журналынан қалып қойды ({0})", ru: "не успевает за своим журналом ({0})", en: "behind its own event store ({0})"}
-missing-fact: {kk: "келмеген факт: {0}", ru: "не хватает факта {0}", en: "{0} has not arrived"}
+missing-fact: {kk: "келмеген оқиға: {0}", ru: "не хватает события {0}", en: "{0} has not arrived"}
 missing-own:
-  kk: "көшірмеден қалпына келтірілген журналда {0} факт жоқ. Жаңарақ көшірмеден қалпына келтіріңіз"
-  ru: "в журнале, восстановленном из копии, не хватает фактов: {0}. Восстановите его из более новой"
+  kk: "көшірмеден қалпына келтірілген журналда {0} оқиға жоқ. Жаңарақ көшірмеден қалпына келтіріңіз"
+  ru: "в журнале, восстановленном из копии, не хватает событий: {0}. Восстановите его из более новой"
   en: "its event store was restored from an older backup and is missing events: {0}. Restore it from a newer backup"
 audit: {kk: "Тексеру", ru: "Проверка", en: "Audit"}
 audit-how:
@@ -418,7 +418,7 @@ audit-how:
   en: The page of a case or a person shows how the decision was reached and who opened the data.
 find-person: {kk: "Адамды табу", ru: "Найти человека", en: "Find a person"}
 find-person-how: {kk: "ЖСН; лауазымды адамды аты-жөні бойынша да", ru: "ИИН; должностное лицо можно и по имени", en: "By IIN. Officials can also be found by name"}
-applications: {kk: "Өтінімдері", ru: "Заявки", en: "Applications"}
+applications: {kk: "Өтініштері", ru: "Заявления", en: "Applications"}
 looked-into: {kk: "Тексеруге", ru: "Для проверки", en: "For auditing"}
 why-so: {kk: "Неге осылай шешілді", ru: "Почему решено так", en: "How the decision was reached"}
 how-voted: {kk: "Комиссия қалай дауыс берді", ru: "Как голосовала комиссия", en: "How the commission voted"}
@@ -464,7 +464,7 @@ to-set-up: {kk: "Баптау аяқталған жоқ", ru: "Настройк�
 choose-act: {kk: "Регламентті таңдау", ru: "Выбрать регламент", en: "Choose a regulation"}
 figure-missing: {kk: "{0} жылға көрсеткіш енгізілмеген", ru: "Не внесён показатель на {0} год", en: "A figure for {0} is missing"}
 figure-missing-how: {kk: "Онсыз сол жылы есеп жүргізілмейді.", ru: "Без него расчёты за этот год невозможны.", en: "Without it, no amounts can be calculated for that year."}
-call-missing: {kk: "Өтінім қабылдау жарияланбаған", ru: "Приём заявок не объявлен", en: "No call is announced"}
+call-missing: {kk: "Өтініш қабылдау жарияланбаған", ru: "Приём заявлений не объявлен", en: "No call is announced"}
 people-missing-elsewhere: {kk: "Адам қажет басқа орындар: {0}", ru: "Других мест, где нужны люди: {0}", en: "Other offices with unfilled roles: {0}"}
 and-so-many: {kk: "Тағы: {0}", ru: "И ещё: {0}", en: "And {0} more"}
 silent-services: {kk: "Жауап бермейді: {0}", ru: "Не отвечает: {0}", en: "No answer from: {0}"}

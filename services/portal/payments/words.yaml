@@ -34,12 +34,12 @@ came-back:
   ru: "Деньги до вас не дошли: банк их вернул. Их отправят снова."
   en: "The money did not reach you because the bank returned it. It will be sent again."
 held-no-account:
-  kk: "Ақша жіберілген жоқ: шот көрсетілмеген. Бөлімге банк шотын хабарлау немесе қолма-қол төлеуді сұрау қажет. Ақша сақталады."
-  ru: "Деньги не отправлены: счёт не указан. Нужно сообщить в отдел счёт в банке или попросить выплату наличными. Деньги сохраняются."
+  kk: "Ақша жіберілген жоқ: шот көрсетілмеген. Мекемеге банк шотын хабарлау немесе қолма-қол төлеуді сұрау қажет. Ақша сақталады."
+  ru: "Деньги не отправлены: счёт не указан. Нужно сообщить в учреждение счёт в банке или попросить выплату наличными. Деньги сохраняются."
   en: "The money cannot be sent, because there is no account. The department needs a bank account or a request for cash. The money stays due."
 held-returned:
-  kk: "Банк төлемді қайтарды. Ақша қайта жіберілуі үшін бөлімде шотты растау немесе жаңасын беру қажет."
-  ru: "Банк вернул выплату. Чтобы деньги отправили снова, нужно подтвердить в отделе счёт или указать новый."
+  kk: "Банк төлемді қайтарды. Ақша қайта жіберілуі үшін мекемеде шотты растау немесе жаңасын беру қажет."
+  ru: "Банк вернул выплату. Чтобы деньги отправили снова, нужно подтвердить в учреждении счёт или указать новый."
   en: "The bank returned a payment. It is sent again once the account is confirmed with the department or a new one is given."
 way-of-payment: {kk: "Төлем тәсілі", ru: "Способ выплаты", en: "Way of payment"}
 in-cash: {kk: "Қолма-қол ақшамен", ru: "Наличными", en: "In cash"}
@@ -161,8 +161,8 @@ benefit-repayments: {kk: "Алушы қайтарған ақша", ru: "Возв
 line-unreported: {kk: "Қазынашылықтан әлі хабар жоқ", ru: "Казначейство пока не ответило", en: "Not reported yet"}
 
 # Words about a commission's verdict and a provider's budgets.
-verdict-granted: {kk: "{0} өтінімді қолдады", ru: "{0}: заявка поддержана", en: "{0}: in favour"}
-verdict-refused: {kk: "{0} өтінімді қолдамады", ru: "{0}: заявка не поддержана", en: "{0}: against"}
+verdict-granted: {kk: "{0} өтінішті қолдады", ru: "{0}: заявление поддержано", en: "{0}: in favour"}
+verdict-refused: {kk: "{0} өтінішті қолдамады", ru: "{0}: заявление не поддержано", en: "{0}: against"}
 verdict-of-requested: {kk: "сұралғаны – {0}", ru: "из запрошенных {0}", en: "of the {0} requested"}
 verdict-tally: {kk: "Жақтап – {0}, қарсы – {1}, қалыс қалды – {2}", ru: "За – {0}, против – {1}, воздержались – {2}", en: "{0} for, {1} against, {2} abstained"}
 verdict-points: {kk: "Балы: {0}", ru: "Баллы: {0}", en: "{0} points"}

@@ -1,8 +1,8 @@
 # Texts of the catalogue and of a service's public page.
 services-archive: {kk: "Тоқтатылған қызметтер мұрағаты", ru: "Архив отменённых услуг", en: "Archive of ended services"}
 services-archive-lead:
-  kk: Бұл қызметтердің қағидалары күшін жойған, өтінім қабылданбайды.
-  ru: Правила этих услуг утратили силу, и заявки на них не принимают.
+  kk: Бұл қызметтердің қағидалары күшін жойған, өтініш қабылданбайды.
+  ru: Правила этих услуг утратили силу, и заявления на них не принимают.
   en: The rules of these services are no longer in force, and applications are not accepted.
 services-archive-empty: {kk: "Тоқтатылған қызмет жоқ.", ru: "Отменённых услуг нет.", en: "No service has ended."}
 guide-starts: {kk: "Бұл қызмет әлі көрсетілмейді. Басталатын күні: {0}", ru: "Эту услугу начнут оказывать {0}", en: "This service starts on {0}"}
@@ -11,8 +11,8 @@ guide-ended:
   ru: Эту услугу больше не оказывают, потому что её правила утратили силу.
   en: This service has ended, because its rules are no longer in force.
 guide-no-application:
-  kk: Өтінім берудің қажеті жоқ. Алушылардың тізімін ұйымдар ұсынады.
-  ru: Заявка не нужна. Списки получателей подают организации.
+  kk: Өтініш берудің қажеті жоқ. Алушылардың тізімін ұйымдар ұсынады.
+  ru: Заявление не нужно. Списки получателей подают организации.
   en: You do not need to apply. Organisations submit the lists of recipients.
 guide-how-much: {kk: "Қанша", ru: "Сколько", en: "How much"}
 guide-up-to: {kk: "{0} дейін", ru: "до {0}", en: "up to {0}"}
@@ -49,7 +49,7 @@ guide-mci: {kk: "{0} АЕК", ru: "{0} МРП", en: "{0} MCI"}
 guide-payments: {kk: "барлығы {0} төлем", ru: "{0} выплата|{0} выплаты|{0} выплат", en: "{0} payment|{0} payments"}
 guide-valid-for: {kk: "{0} жарамды", ru: "действует {0}", en: "valid for {0}"}
 guide-apply-within:
-  kk: "Оқиғадан кейін {0} ішінде өтінім беріңіз"
+  kk: "Оқиғадан кейін {0} ішінде өтініш беріңіз"
   ru: "На обращение после случившегося даётся {0}"
   en: "Apply within {0} of the event"
 guide-up-to-how:
@@ -65,16 +65,16 @@ guide-mci-unknown:
   ru: Месячный расчётный показатель (МРП) на этот год ещё не внесён, поэтому суммы в тенге не показаны.
   en: This year's monthly calculation index (MCI) has not been entered yet, so the sums are not shown in tenge.
 guide-ask:
-  kk: Қажетті соманы өтінімде өзіңіз көрсетесіз. Регламентте оның шегі белгіленбеген.
-  ru: Нужную сумму вы указываете в заявке. Регламент не устанавливает для неё предела.
+  kk: Қажетті соманы өтініште өзіңіз көрсетесіз. Регламентте оның шегі белгіленбеген.
+  ru: Нужную сумму вы указываете в заявлении. Регламент не устанавливает для неё предела.
   en: You state the sum that you need in the application. The regulation sets no ceiling for it.
 guide-ask-up-to:
-  kk: "Қажетті соманы өтінімде өзіңіз көрсетесіз, ең көбі {0}."
-  ru: "Нужную сумму вы указываете в заявке, но не больше {0}."
+  kk: "Қажетті соманы өтініште өзіңіз көрсетесіз, ең көбі {0}."
+  ru: "Нужную сумму вы указываете в заявлении, но не больше {0}."
   en: "You state the sum that you need in the application, at most {0}."
 guide-may-be-lower: {kk: "Комиссия сұрағаннан аз да бере алады.", ru: "Комиссия может дать меньше, чем вы просите.", en: "The commission may grant less than you ask for."}
 guide-optional-documents:
-  kk: "Бар болса, мыналарды да қосыңыз. Оларсыз да өтінім қабылданады:"
+  kk: "Бар болса, мыналарды да қосыңыз. Оларсыз да өтініш қабылданады:"
   ru: "Приложите также эти документы, если они у вас есть. Подать можно и без них:"
   en: "Add these too if you have them. You can apply without them:"
 guide-originals:
@@ -94,10 +94,10 @@ guide-scores-how: {kk: "Комиссияның әр мүшесі төменде�
 guide-criterion: {kk: "Өлшемшарт", ru: "Критерий", en: "Criterion"}
 guide-most-points: {kk: "Ең жоғары балл", ru: "Высший балл", en: "Most points"}
 guide-pass-mark: {kk: "Өту балы – {0} (ең көбі – {1}).", ru: "Проходной балл – {0} из {1}.", en: "The pass mark is {0} of {1}."}
-guide-winners-money: {kk: "Қаражат жеткенше, ең көп балл жинаған өтінімнен бастап беріледі.", ru: "Средства выделяют начиная с лучшей заявки, пока их хватает.", en: "The money is given out from the best application down, as far as it goes."}
-guide-winners-lot: {kk: "Әр лот бойынша ең көп балл жинаған өтінім жеңеді.", ru: "По каждому лоту побеждает лучшая заявка.", en: "The best application for each lot wins it."}
-guide-winners-among: {kk: "Лотқа кемінде {0} өтінім қатысуға тиіс.", ru: "Число заявок на лот должно быть не меньше {0}.", en: "At least {0} applications must compete for a lot."}
-guide-tie-earlier: {kk: "Балдар тең болса, бұрын берілген өтінім алда тұрады.", ru: "При равных баллах выше стоит заявка, поданная раньше.", en: "With equal points, the earlier application goes first."}
+guide-winners-money: {kk: "Қаражат жеткенше, ең көп балл жинаған өтініштен бастап беріледі.", ru: "Средства выделяют начиная с лучшего заявления, пока их хватает.", en: "The money is given out from the best application down, as far as it goes."}
+guide-winners-lot: {kk: "Әр лот бойынша ең көп балл жинаған өтініш жеңеді.", ru: "По каждому лоту побеждает лучшее заявление.", en: "The best application for each lot wins it."}
+guide-winners-among: {kk: "Лотқа кемінде {0} өтініш қатысуға тиіс.", ru: "Число заявлений на лот должно быть не меньше {0}.", en: "At least {0} applications must compete for a lot."}
+guide-tie-earlier: {kk: "Балдар тең болса, бұрын берілген өтініш алда тұрады.", ru: "При равных баллах выше стоит заявление, поданное раньше.", en: "With equal points, the earlier application goes first."}
 guide-tie-chair: {kk: "Балдар тең болса, төрағаның бағасы шешеді.", ru: "При равных баллах решает оценка председателя.", en: "With equal points, the chair's points decide."}
 guide-stage-decide: {kk: "{0} ісіңізді отырыста қарайды.", ru: "{0} рассмотрит ваше дело на заседании.", en: "The {1} considers your case at a sitting."}
 guide-stage-determine: {kk: "Шешім қабылданады.", ru: "Будет принято решение.", en: "The decision is made."}
@@ -109,14 +109,14 @@ guide-stage-sign-contract: {kk: "Шешім оң болса, шартқа қол
 guide-stage-issue: {kk: "Нәтижесі туралы құжатты аласыз.", ru: "Вы получите документ с результатом.", en: "You receive a document with the result."}
 guide-stage-pay: {kk: "Ақшаны төлеуге жібереміз.", ru: "Мы направим деньги к выплате.", en: "We send the money for payment."}
 guide-all-steps: {kk: "Регламент бойынша барлық кезеңдер мен мерзімдер", ru: "Все этапы и сроки по регламенту", en: "All steps and time limits of the regulation"}
-guide-applied: {kk: "Өтінім беріп қойдыңыз ба?", ru: "Уже подали?", en: "Already applied?"}
+guide-applied: {kk: "Өтініш беріп қойдыңыз ба?", ru: "Уже подали?", en: "Already applied?"}
 guide-applied-how:
   kk: Кабинеттен істің барысын көріп, сұрақ қоя аласыз. Алғаш кіргенде қолхаттағы код керек.
   ru: В кабинете можно узнать решение и задать вопрос. Для первого входа понадобится код из расписки.
   en: In your cabinet you can see the decision and ask a question. The first time, you need the code on your receipt.
 guide-where: {kk: "Қайда бару керек", ru: "Куда прийти", en: "Where to go"}
-guide-other-offices: {kk: "Өтінім қабылдайтын басқа орындар", ru: "Где ещё принимают", en: "Other places that accept applications"}
-guide-in-person: {kk: "Өтінімді өзіңіз келіп тапсырасыз.", ru: "Заявку подают лично.", en: "You apply in person."}
+guide-other-offices: {kk: "Өтініш қабылдайтын басқа орындар", ru: "Где ещё принимают", en: "Other places that accept applications"}
+guide-in-person: {kk: "Өтінішті өзіңіз келіп тапсырасыз.", ru: "Заявление подают лично.", en: "You apply in person."}
 guide-or-in-person: {kk: "Немесе өзіңіз келіңіз", ru: "Или прийти лично", en: "Or come in person"}
 guide-results: {kk: "{0} жылғы нәтижелер", ru: "Как мы работали в {0} году", en: "How we did in {0}"}
 guide-granted: {kk: "Мақұлданды", ru: "Одобрено", en: "Granted"}
@@ -155,7 +155,7 @@ diagram-load-how:
     бойынша, жұмыс уақытымен, тоқтата тұру кезеңдерінсіз алынған. Кідіріс орны – ең көп іс күтіп тұрған іс-қимыл.
   ru: >-
     Каждое дело в работе учтено один раз, на самом срочном шаге. Медиана взята по действиям, завершённым с {0} по {1}, в рабочем
-    времени и без приостановок. Узкое место – действие, которого ждёт больше всего дел.
+    времени и без приостановлений. Узкое место – действие, которого ждёт больше всего дел.
   en: >-
     Each running case counts once, at its most urgent step. A median covers the actions completed from {0} to {1}, in working
     time and without pauses. The bottleneck is the action at which most cases wait.

@@ -4,12 +4,12 @@ assumed: true
 working_days: 10
 grounds:
   fact-wrong:
-    kk: Факт дұрыс көрсетілмеген
-    ru: Факт отражён неверно
+    kk: Мәлімет дұрыс көрсетілмеген
+    ru: Сведения отражены неверно
     en: A fact is wrong
   fact-left-out:
-    kk: Факт ескерілмеген
-    ru: Факт не учтён
+    kk: Мәлімет ескерілмеген
+    ru: Сведения не учтены
     en: A fact was left out
   not-managed:
     kk: Ұйымды бұл орган басқармайды

@@ -27,7 +27,7 @@ organisation: {kk: "Ұйым (БСН)", ru: "Организация (БИН)", e
 what: {kk: "Не жетіспейді", ru: "Чего не хватает", en: "What is missing"}
 whom: {kk: "Кімнен", ru: "От кого", en: "From whom"}
 edition: {kk: "Редакция (SHA-256)", ru: "Редакция (SHA-256)", en: "Edition (SHA-256)"}
-digest: {kk: "Мәліметтер мен парақтың дайджесті (SHA-256)", ru: "Дайджест сведений и листа (SHA-256)", en: "Digest of facts and sheet (SHA-256)"}
+digest: {kk: "Мәліметтер мен парақтың бақылау сомасы (SHA-256)", ru: "Контрольная сумма сведений и листа (SHA-256)", en: "Digest of facts and sheet (SHA-256)"}
 version: {kk: "Нұсқасы", ru: "Версия", en: "Version"}
 drawn: {kk: "Есептелген күні", ru: "Рассчитан", en: "Computed on"}
 approved: {kk: "Бекітілген күні", ru: "Утверждён", en: "Approved on"}

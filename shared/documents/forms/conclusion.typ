@@ -22,7 +22,7 @@
 #if said.criteria.len() > 0 {
   let commented = said.criteria.any(c => c.comment != none)
   let remark(cell) = if commented { (cell,) } else { () }
-  part([Критерийлер бойынша бағалау], [Оценка по критериям])
+  part([Өлшемшарттар бойынша бағалау], [Оценка по критериям])
   table(columns: if commented { (52mm, 20mm, 1fr) } else { (1fr, 20mm) }, align: (left, center, left),
     columns-of(([Критерий], [Критерий]), ([Балл], [Баллы]), ..remark(([Түсіндірме], [Комментарий]))),
     ..said.criteria.map(c => (if c.title != none { pair(c.title) }, [*#c.points* / #c.most], ..remark([#c.comment]))).flatten(),
@@ -40,7 +40,7 @@
 #if is-copy {
   block(above: 1.6em, text(size: 9pt, both(
     [Түпнұсқаға жетекші сарапшы қол қойған. Бұл көшірмеде сарапшылардың аты-жөні көрсетілмейді.],
-    [Подлинник подписан ведущим экспертом. В этой копии имена экспертов не указываются.])))
+    [Оригинал подписан ведущим экспертом. В этой копии имена экспертов не указываются.])))
 } else {
   block(breakable: false, above: 1.4em, {
     part([Сарапшылар], [Эксперты])

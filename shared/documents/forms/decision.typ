@@ -9,7 +9,7 @@
 
   Сіздің #said.received.kk № #said.application #claim.your-kk #named(said.service.kk) мемлекеттік қызметі бойынша қаралды. Сізге қызмет көрсетілсін деп шешілді.
 
-  #ru[#claim.your-ru № #said.application #said.received.ru на государственную услугу #named(said.service.ru) #claim.considered-ru;. Решено оказать Вам услугу.]
+  #ru[#claim.your-ru № #said.application #said.received.ru на государственную услугу #named(said.service.ru) #claim.considered-ru;. Решено оказать вам услугу.]
 ] else [
   #titled([Тізімді бекіту туралы шешім], [Решение об утверждении списка])
 

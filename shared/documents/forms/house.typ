@@ -12,16 +12,12 @@
 
 #let capital(words) = upper(words.clusters().first()) + words.clusters().slice(1).join()
 
-// The act's word for an application, in the forms that documents need. A document uses only this one.
-#let claim = if said.by_citizen {
-  (kk: "өтініш", your-kk: "өтінішіңіз", of-kk: "өтініштің", object-kk: "өтінішті", with-kk: "өтінішпен",
-   ru: "заявление", your-ru: "Ваше заявление", on-your-ru: "По Вашему заявлению", of-ru: "заявления", with-ru: "заявлением",
-   considered-ru: "рассмотрено")
-} else {
-  (kk: "өтінім", your-kk: "өтініміңіз", of-kk: "өтінімнің", object-kk: "өтінімді", with-kk: "өтініммен",
-   ru: "заявка", your-ru: "Ваша заявка", on-your-ru: "По Вашей заявке", of-ru: "заявки", with-ru: "заявкой",
-   considered-ru: "рассмотрена")
-}
+// The word for an application, in the forms that documents need.
+#let claim = (
+  kk: "өтініш", your-kk: "өтінішіңіз", of-kk: "өтініштің", object-kk: "өтінішті", with-kk: "өтінішпен",
+  ru: "заявление", your-ru: "Ваше заявление", on-your-ru: "По вашему заявлению", of-ru: "заявления", with-ru: "заявлением",
+  considered-ru: "рассмотрено",
+)
 #let claim-label = both(capital(claim.kk), capital(claim.ru))
 #let subject-label = both([#capital(claim.kk) мәні], [Предмет #claim.of-ru])
 

@@ -8,7 +8,7 @@
 
 Сіздің #said.received.kk № #said.application #claim.your-kk #named(said.service.kk) мемлекеттік қызметі бойынша қаралды. Сізге қызмет көрсетуден бас тартылды.
 
-#ru[#claim.your-ru № #said.application #said.received.ru на государственную услугу #named(said.service.ru) #claim.considered-ru;. В оказании услуги Вам отказано.]
+#ru[#claim.your-ru № #said.application #said.received.ru на государственную услугу #named(said.service.ru) #claim.considered-ru;. В оказании услуги вам отказано.]
 
 #if said.ground != none [
   #caption([Негізі], [Основание])

@@ -11,13 +11,13 @@ commands:
 
 fields:
   fee:
-    title: {kk: "Өтінім бергенге дейін төленетін қызмет ақысы", ru: "Плата за услугу, вносится до подачи заявки", en: "Fee, to be paid before filing"}
+    title: {kk: "Өтініш бергенге дейін төленетін қызмет ақысы", ru: "Плата за услугу, вносится до подачи заявления", en: "Fee, to be paid before filing"}
     format: money
   fee_state: {title: {kk: "Қызмет ақысының төленуі", ru: "Оплата услуги", en: "Payment of the fee"}}
 
 problems:
   question-does-not-apply:
-    title: {kk: "Бұл сұрақ осы өтінімге қатысты емес", ru: "Этот вопрос не относится к данной заявке", en: "This question does not apply to this application"}
+    title: {kk: "Бұл сұрақ осы өтінішке қатысты емес", ru: "Этот вопрос не относится к данному заявлению", en: "This question does not apply to this application"}
     fix:
       kk: "Осындай өтініш берушіге және осы қызметке сай сұрақты таңдаңыз."
       ru: "Выберите вопрос, который подходит для такого заявителя и этой услуги."

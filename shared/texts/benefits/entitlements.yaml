@@ -14,8 +14,8 @@ commands:
     routine: true
     title: {kk: "Төлем тізімінен тыс төленді деп белгілеу", ru: "Отметить выплату вне платёжного списка", en: "Record a payment outside the pay lists"}
     effect:
-      kk: Бүгінге дейін төленуге тиістінің бәрін бөлім өзі жіберіп қойған болса ғана белгілеңіз. Алушыға хабарланады.
-      ru: Отмечайте, только если отдел уже сам отправил всё, что причиталось по сегодняшний день. Получателю сообщат.
+      kk: Бүгінге дейін төленуге тиістінің бәрін мекеме өзі жіберіп қойған болса ғана белгілеңіз. Алушыға хабарланады.
+      ru: Отмечайте, только если учреждение уже само отправило всё, что причиталось по сегодняшний день. Получателю сообщат.
       en: Use this only if the office has already sent everything due by today in another way. The recipient is notified.
     done: {kk: "Төлем белгіленді", ru: "Выплата отмечена", en: "The payment is recorded"}
     fields:
@@ -192,7 +192,7 @@ problems:
       en: Refuse it on the commission's conclusion.
   given-already:
     title: {kk: Бұл көмек осы жылы берілген, ru: Такая помощь в этом году уже оказана, en: The same benefit was already granted this year}
-    detail: {kk: "Көмек: {what}. Өтінім нөмірі: {number}.", ru: "Помощь: {what}. Номер заявки: {number}.", en: "Benefit: {what}. In application {number}."}
+    detail: {kk: "Көмек: {what}. Өтініш нөмірі: {number}.", ru: "Помощь: {what}. Номер заявления: {number}.", en: "Benefit: {what}. In application {number}."}
     fix:
       kk: Осы негізбен бас тартыңыз; көмекті келесі жылы қайта сұрауға болады.
       ru: Откажите на этом основании; в следующем году помощь можно попросить снова.
@@ -242,7 +242,7 @@ problems:
     fix: {kk: "Қазынашылық төленді деп хабарлаған төлемді таңдаңыз.", ru: "Выберите выплату, которую казначейство считает выплаченной.", en: "Choose a payment that the treasury reports as paid."}
   payment-awaits-check-of-return:
     title: {kk: "Қайтты деп жазылған төлемді қазынашылық төленді деп хабарлады", ru: "Казначейство считает выплаченной сумму, записанную как возврат", en: "The treasury reports a returned payment as paid"}
-    detail: {kk: "Өтінім нөмірі: {number}.", ru: "Номер заявки: {number}.", en: "In application {number}."}
+    detail: {kk: "Өтініш нөмірі: {number}.", ru: "Номер заявления: {number}.", en: "In application {number}."}
     fix: {kk: "Банктен нақтылаңыз, содан кейін алушының бетінде қайтарудың күшін жойыңыз немесе оны растаңыз.", ru: "Уточните в банке, затем на странице получателя отмените или подтвердите возврат.", en: "Ask the bank, and then undo or confirm the return on the recipient's page."}
   repayment-already-recorded:
     title: {kk: "Бұл ақшаның қайтарылғаны бұрын жазылған", ru: "Этот возврат денег уже записан", en: "This repayment is already recorded"}
@@ -312,7 +312,7 @@ problems:
     fix: {kk: "Күнін құжатпен салыстырыңыз.", ru: "Сверьте дату с документом.", en: "Compare the date with the document."}
   months-given-anew:
     title: {kk: "Бұл айлар жаңа өтініш бойынша тағайындалып қойған", ru: "Эти месяцы уже назначены по новому заявлению", en: "These months were granted on a later application"}
-    detail: {kk: "Өтінім нөмірі: {number}.", ru: "Номер заявки: {number}.", en: "In application {number}."}
+    detail: {kk: "Өтініш нөмірі: {number}.", ru: "Номер заявления: {number}.", en: "In application {number}."}
     fix: {kk: "Бір ай екі рет төленбейді: тоқтатуды сол күйі қалдырыңыз немесе алдымен жаңасын тоқтатыңыз.", ru: "Один месяц дважды не платят: оставьте прекращение в силе или сначала прекратите новые выплаты.", en: "No month is paid twice: leave the stop as it is, or stop the later payments first."}
   not-in-kind:
     title: {kk: "Мұны заттай беруге болмайды", ru: "Это нельзя выдать в натуральной форме", en: "This benefit can't be given as goods"}

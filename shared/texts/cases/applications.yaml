@@ -1,12 +1,12 @@
 commands:
   register:
     rare: [representative]
-    title: {kk: "Өтінімді қабылдау", ru: "Принять заявку", en: "Register an application"}
+    title: {kk: "Өтінішті қабылдау", ru: "Принять заявление", en: "Register an application"}
     effect:
-      kk: Өтінімге нөмір беріледі, өтініш беруші қолхат алады. Осы сәттен бастап қызмет көрсету мерзімі есептеледі.
-      ru: Заявка получит номер, заявитель – расписку. С этого момента идёт срок оказания услуги.
+      kk: Өтінішке нөмір беріледі, өтініш беруші қолхат алады. Осы сәттен бастап қызмет көрсету мерзімі есептеледі.
+      ru: Заявление получит номер, заявитель – расписку. С этого момента идёт срок оказания услуги.
       en: The application gets a number and the applicant gets a receipt. The time limit of the service starts now.
-    done: {kk: "Өтінім тіркелді", ru: "Заявка зарегистрирована", en: "The application is registered"}
+    done: {kk: "Өтініш тіркелді", ru: "Заявление зарегистрировано", en: "The application is registered"}
     fields:
       until:
         title: {kk: "Сенімхат қай күнге дейін жарамды", ru: "Последний день доверенности", en: "Last day of the power of attorney"}
@@ -14,10 +14,10 @@ commands:
   admit:
     title: {kk: "Қарауға жіберу", ru: "Допустить к рассмотрению", en: "Admit for consideration"}
     effect:
-      kk: Құжаттар тексерілді деп саналады, өтінім әрі қарай қаралады. Өтініш беруші мұны кабинетінен көреді.
+      kk: Құжаттар тексерілді деп саналады, өтініш әрі қарай қаралады. Өтініш беруші мұны кабинетінен көреді.
       ru: Документы считаются проверенными, рассмотрение продолжится. Заявитель увидит это в кабинете.
       en: The documents count as checked and the application continues. The applicant sees this in the cabinet.
-    done: {kk: "Өтінім қарауға жіберілді", ru: "Заявка допущена к рассмотрению", en: "The application is admitted"}
+    done: {kk: "Өтініш қарауға жіберілді", ru: "Заявление допущено к рассмотрению", en: "The application is admitted"}
   refuse:
     title: {kk: "Қабылдаудан бас тарту", ru: "Отказать", en: "Refuse"}
     effect:
@@ -35,21 +35,21 @@ commands:
   correct-package:
     title: {kk: "Түзетілген құжаттарды тапсыру", ru: "Передать исправленные документы", en: "Hand in the corrected documents"}
     effect:
-      kk: Жаңа файлдар сол құжаттың бұрынғы файлдарын толық ауыстырады. Өтінімді қарау әрі қарай жалғасады, тоқтап тұрған мерзімдер қайта есептеле бастайды.
+      kk: Жаңа файлдар сол құжаттың бұрынғы файлдарын толық ауыстырады. Өтінішті қарау әрі қарай жалғасады, тоқтап тұрған мерзімдер қайта есептеле бастайды.
       ru: Новые файлы заменят все прежние файлы того же документа. Рассмотрение продолжится, сроки снова пойдут.
       en: The new files replace all earlier files of the same document. The application continues, and the time limits run again.
     done: {kk: "Түзетілген құжаттар қабылданды", ru: "Исправленные документы приняты", en: "The corrected documents are received"}
   bring-documents:
     title: {kk: "Құжаттарды тапсыру", ru: "Передать документы", en: "Hand in the documents"}
     effect:
-      kk: Өтінімді қарау әрі қарай жалғасады.
-      ru: Рассмотрение заявки продолжится.
+      kk: Өтінішті қарау әрі қарай жалғасады.
+      ru: Рассмотрение заявления продолжится.
       en: The application continues.
     done: {kk: "Құжаттар қабылданды", ru: "Документы приняты", en: "The documents are received"}
   record-missed:
     title: {kk: "Құжат тапсырылмағанын белгілеу", ru: "Отметить, что документы не поступили", en: "Record that nothing was brought"}
     effect:
-      kk: Өтінім бұл құжаттарсыз әрі қарай қаралады.
+      kk: Өтініш бұл құжаттарсыз әрі қарай қаралады.
       ru: Рассмотрение продолжится без этих документов.
       en: The application continues without these documents.
     done: {kk: "Құжаттардың түспегені белгіленді", ru: "Отмечено, что документы не поступили", en: "It is recorded that nothing was brought"}
@@ -108,20 +108,20 @@ commands:
     done: {kk: "Материалдар сараптамаға жіберілді", ru: "Материалы направлены на экспертизу", en: "The materials are sent for expert review"}
   withdraw:
     routine: true
-    title: {kk: "Өтінімді кері қайтарып алу", ru: "Отозвать заявку", en: "Withdraw the application"}
+    title: {kk: "Өтінішті кері қайтарып алу", ru: "Отозвать заявление", en: "Withdraw the application"}
     effect:
-      kk: Өтінімді қарау тоқтатылады. Кейін жаңа өтінім беруге болады.
-      ru: Рассмотрение прекратится. Позже можно подать новую заявку.
+      kk: Өтінішті қарау тоқтатылады. Кейін жаңа өтініш беруге болады.
+      ru: Рассмотрение прекратится. Позже можно подать новое заявление.
       en: The application is no longer considered. You may file a new one later.
     done: {kk: "Кері қайтарып алу туралы өтініш қабылданды", ru: "Просьба об отзыве принята", en: "The request to withdraw is received"}
   register-again:
     rare: [representative]
     title: {kk: "Дұрыс ЖСН-мен тіркеу", ru: "Зарегистрировать с верным ИИН", en: "Register with the right IIN"}
     effect:
-      kk: Деректер, құжаттар және қабылдау уақыты күші жойылған өтінімнен алынды. Дұрыс ЖСН-ді енгізіп, қалғанын тексеріңіз. Өтініш берушіге жаңа қолхат беріңіз.
-      ru: Данные, документы и время приёма перенесены из аннулированной заявки. Введите верный ИИН и проверьте остальное. Выдайте заявителю новую расписку.
+      kk: Деректер, құжаттар және қабылдау уақыты күші жойылған өтініштен алынды. Дұрыс ЖСН-ді енгізіп, қалғанын тексеріңіз. Өтініш берушіге жаңа қолхат беріңіз.
+      ru: Данные, документы и время приёма перенесены из аннулированного заявления. Введите верный ИИН и проверьте остальное. Выдайте заявителю новую расписку.
       en: The details, the documents and the time of receipt come from the annulled application. Enter the right IIN and check the rest. Give the applicant the new receipt.
-    done: {kk: "Өтінім дұрыс ЖСН-мен тіркелді", ru: "Заявка зарегистрирована с верным ИИН", en: "The application is registered with the right IIN"}
+    done: {kk: "Өтініш дұрыс ЖСН-мен тіркелді", ru: "Заявление зарегистрировано с верным ИИН", en: "The application is registered with the right IIN"}
     fields:
       until:
         title: {kk: "Сенімхат қай күнге дейін жарамды", ru: "Последний день доверенности", en: "Last day of the power of attorney"}
@@ -177,7 +177,7 @@ problems:
   scan-removed:
     title: {kk: "Бұл файл істен алынып тасталды", ru: "Этот файл убран из дела", en: "This file was removed from the case"}
     detail: {kk: "Ол қателесіп тіркелген еді.", ru: "Он был приложен по ошибке.", en: "It had been attached by mistake."}
-    fix: {kk: "Қазіргі құжаттар өтінім бетінде тұр.", ru: "Действующие документы есть на странице заявки.", en: "The application's page lists the current documents."}
+    fix: {kk: "Қазіргі құжаттар өтініш бетінде тұр.", ru: "Действующие документы есть на странице заявления.", en: "The application's page lists the current documents."}
   number-of-other-applicant-kind:
     title:
       kk: "Нөмір өтініш берушінің түріне сәйкес келмейді"
@@ -194,25 +194,25 @@ problems:
   applicant-not-eligible:
     title:
       kk: "Қызмет мұндай өтініш берушіге көрсетілмейді"
-      ru: "Услуга не предназначена для такого услугополучателя"
+      ru: "Услуга не предназначена для такого заявителя"
       en: "The service isn't for this kind of applicant"
     detail:
-      kk: "Көрсетілгені: {kind:filing}. Өтінім бере алатындар: {allowed:filing}."
+      kk: "Көрсетілгені: {kind:filing}. Өтініш бере алатындар: {allowed:filing}."
       ru: "Указано: {kind:filing}. Подать могут: {allowed:filing}."
       en: "Stated: {kind:filing}. Who may apply: {allowed:filing}."
     fix:
       kk: "Өтініш берушінің кім екенін тексеріңіз немесе басқа қызметті таңдаңыз."
-      ru: "Проверьте, кто подаёт заявку, или выберите другую услугу."
+      ru: "Проверьте, кто подаёт заявление, или выберите другую услугу."
       en: "Check who applies, or choose another service."
   channel-not-offered:
-    title: {kk: "Өтінім бұл жолмен қабылданбайды", ru: "Заявка не принимается этим способом", en: "Applications aren't accepted this way"}
+    title: {kk: "Өтініш бұл жолмен қабылданбайды", ru: "Заявление не принимается этим способом", en: "Applications aren't accepted this way"}
     detail:
       kk: "Көрсетілгені: {channel:filing}. Мүмкін жолдары: {offered:filing}."
       ru: "Указано: {channel:filing}. Возможно: {offered:filing}."
       en: "Stated: {channel:filing}. Possible: {offered:filing}."
     fix:
-      kk: "Өтінімді мүмкін жолдардың бірімен тапсырыңыз."
-      ru: "Подайте заявку одним из возможных способов."
+      kk: "Өтінішті мүмкін жолдардың бірімен тапсырыңыз."
+      ru: "Подайте заявление одним из возможных способов."
       en: "File the application in one of the possible ways."
   represents-themselves:
     title: {kk: Бұл – өтініш берушінің өз нөмірі, ru: Это номер самого заявителя, en: This is the applicant's own number}
@@ -239,7 +239,7 @@ problems:
       en: "There is no consent to the processing of personal data"
     fix:
       kk: "Өтініш берушінің келісімін алып, оны белгілеңіз."
-      ru: "Получите согласие услугополучателя и отметьте это."
+      ru: "Получите согласие заявителя и отметьте это."
       en: "Get the applicant's consent and tick it."
   form-not-met:
     title:
@@ -311,25 +311,25 @@ problems:
       en: "Add the power of attorney to the package."
   same-package:
     title: {kk: Дәл осы топтама қаралып жатыр, ru: Такой же пакет уже рассматривается, en: The same package is being handled already}
-    detail: {kk: "Өтінім: {number}.", ru: "Заявка: {number}.", en: "Its application is {number}."}
+    detail: {kk: "Өтініш: {number}.", ru: "Заявление: {number}.", en: "Its application is {number}."}
     fix:
-      kk: Бұрынғы өтінімнің аяқталуын күтіңіз немесе оны кері қайтарып алыңыз.
-      ru: Дождитесь завершения прежней заявки или отзовите её.
+      kk: Бұрынғы өтініштің аяқталуын күтіңіз немесе оны кері қайтарып алыңыз.
+      ru: Дождитесь завершения прежнего заявления или отзовите его.
       en: Wait until the earlier application has ended, or withdraw it.
   nothing-to-correct:
     title: {kk: "Тіркеуде мұндай мәлімет жоқ", ru: "В регистрации нет таких сведений", en: "The registration has no such field"}
     fix:
-      kk: "Не түзетілетінін өтінімнің өзінен таңдаңыз."
-      ru: "Выберите, что исправить, из самой заявки."
+      kk: "Не түзетілетінін өтініштің өзінен таңдаңыз."
+      ru: "Выберите, что исправить, из самого заявления."
       en: "Choose what to correct from the application itself."
   documents-without-scan:
     title: {kk: "Қағаз құжаттардың көшірмесі жоқ", ru: "У бумажных документов нет скана", en: "Paper documents have no scan"}
     detail: {kk: "Құжаттар: {codes}.", ru: "Документы: {codes}.", en: "Documents: {codes}."}
     fix: {kk: "Оларды сканерлеп жүктеңіз, содан кейін материалдарды жіберіңіз.", ru: "Отсканируйте и загрузите их, затем направьте материалы.", en: "Scan and upload them, then send the materials."}
   no-call-open:
-    title: {kk: "Өтінім қабылдау науқаны ашық емес", ru: "Приём заявок сейчас не объявлен", en: "No call for applications is open"}
+    title: {kk: "Өтініш қабылдау қазір жарияланбаған", ru: "Приём заявлений сейчас не объявлен", en: "No call for applications is open"}
     detail: {kk: "Келесісі ашылады: {opens}, жабылады: {closes}.", ru: "Следующий открывается: {opens}, закрывается: {closes}.", en: "The next one opens {opens} and closes {closes}."}
-    fix: {kk: "Келесі науқан кезінде тапсырыңыз.", ru: "Подайте заявку во время следующего приёма.", en: "File during the next call."}
+    fix: {kk: "Өтінішті келесі қабылдау кезінде беріңіз.", ru: "Подайте заявление во время следующего приёма.", en: "File during the next call."}
   asked-too-often:
     title: {kk: Түзетулер енді сұралмайды, ru: Исправлений больше не запрашивают, en: Corrections can't be requested again}
     detail: {kk: "Рұқсат етілген рет саны: {times}.", ru: "Разрешено раз: {times}.", en: "Requests allowed: {times}."}
@@ -357,8 +357,8 @@ problems:
     title: {kk: Түзету мерзімі өтіп кетті, ru: Срок для исправлений истёк, en: The deadline for corrections has passed}
     detail: {kk: "Мерзімнің соңы: {until}.", ru: "Срок истёк: {until}.", en: "It ended at {until}."}
     fix:
-      kk: Тексерудің нәтижесін күтіңіз; бас тартылса, жаңа өтінім тапсыруға болады.
-      ru: Дождитесь результата проверки; при отказе можно подать новую заявку.
+      kk: Тексерудің нәтижесін күтіңіз; бас тартылса, жаңа өтініш тапсыруға болады.
+      ru: Дождитесь результата проверки; при отказе можно подать новое заявление.
       en: Wait for the result of the check; after a refusal a new application can be filed.
   what-missing:
     title: {kk: Тізімнің неге арналғаны көрсетілмеген, ru: "Не указано, для чего список", en: The list doesn't say what it is for}

@@ -1,16 +1,16 @@
 commands:
   begin-application:
-    title: {kk: "Өтінімді толтыруды бастау", ru: "Начать заполнять заявку", en: "Start an application"}
+    title: {kk: "Өтінішті толтыруды бастау", ru: "Начать заполнять заявление", en: "Start an application"}
     effect:
-      kk: Өтінімді бірнеше күн бойы, кез келген құрылғыдан толтыра аласыз. Қол қойғанша оны сізден басқа ешкім көрмейді.
-      ru: Заполнять можно несколько дней и с любого устройства. Пока вы не подпишете, заявку видите только вы.
+      kk: Өтінішті бірнеше күн бойы, кез келген құрылғыдан толтыра аласыз. Қол қойғанша оны сізден басқа ешкім көрмейді.
+      ru: Заполнять можно несколько дней и с любого устройства. Пока вы не подпишете, заявление видите только вы.
       en: You can fill it in over several days, on any device. Nobody else sees it until you sign.
-    done: {kk: "Өтінімді толтыра бастауға болады", ru: "Заявка начата, её можно заполнять", en: "Your application is started"}
+    done: {kk: "Өтінішті толтыра бастауға болады", ru: "Заявление начато, его можно заполнять", en: "Your application is started"}
   give-own-data:
     title: {kk: "Өз мәліметтерімді жазу", ru: "Указать свои данные", en: "Enter the applicant's details"}
     effect:
-      kk: Бұл мәліметтер өтінімге жазылады, қызмет беруші сізбен осылар арқылы байланыса алады. Өтінімнің барысын осы кабинеттен көресіз.
-      ru: Эти данные войдут в заявку, по ним услугодатель сможет с вами связаться. Ход рассмотрения вы увидите в этом кабинете.
+      kk: Бұл мәліметтер өтінішке жазылады, көрсетілетін қызметті беруші сізбен осылар арқылы байланыса алады. Өтініштің барысын осы кабинеттен көресіз.
+      ru: Эти данные войдут в заявление, по ним услугодатель сможет с вами связаться. Ход рассмотрения вы увидите в этом кабинете.
       en: These details go into the application, so that the provider can contact you. You follow its progress in this cabinet.
     done: {kk: "Мәліметтеріңіз сақталды", ru: "Ваши данные сохранены", en: "Your details are saved"}
     fields:
@@ -19,8 +19,8 @@ commands:
   give-project:
     title: {kk: "Жобаны сипаттау", ru: "Описать проект", en: "Describe the project"}
     effect:
-      kk: Өтініміңіз осы мәліметтер бойынша қаралады.
-      ru: По этим сведениям будут рассматривать вашу заявку.
+      kk: Өтінішіңіз осы мәліметтер бойынша қаралады.
+      ru: По этим сведениям будут рассматривать ваше заявление.
       en: Your application will be judged on this description.
     done: {kk: "Жобаның сипаттамасы сақталды", ru: "Описание проекта сохранено", en: "The description of the project is saved"}
   give-documents:
@@ -46,25 +46,25 @@ commands:
   file-application:
     title: {kk: "Қол қойып, тапсыру", ru: "Подписать и подать", en: "Sign and file"}
     effect:
-      kk: Өтінім бірден тіркеліп, нөмір алады. Осы сәттен бастап қызмет көрсету мерзімі есептеледі.
-      ru: Заявка сразу регистрируется и получает номер. С этого момента идёт срок оказания услуги.
+      kk: Өтініш бірден тіркеліп, нөмір алады. Осы сәттен бастап қызмет көрсету мерзімі есептеледі.
+      ru: Заявление сразу регистрируется и получает номер. С этого момента идёт срок оказания услуги.
       en: The application is registered at once and gets a number. The time limit of the service starts now.
-    done: {kk: "Өтінімге қол қойылып, тапсырылды", ru: "Заявка подписана и подана", en: "The application is signed and filed"}
+    done: {kk: "Өтінішке қол қойылып, тапсырылды", ru: "Заявление подписано и подано", en: "The application is signed and filed"}
     fields:
       consent: {title: {kk: "Дербес деректерімді өңдеуге келісемін", ru: "Согласен(-на) на обработку моих персональных данных", en: "I consent to the processing of my personal data"}}
   discard-draft:
     title: {kk: "Толтырғанымды өшіру", ru: "Удалить заполненное", en: "Discard the draft"}
     effect:
-      kk: Осы өтінімге жазғаныңыз бен қосқан құжаттарыңыз қайтарылмайды.
-      ru: Всё, что вы написали и приложили к этой заявке, не вернуть.
+      kk: Осы өтінішке жазғаныңыз бен қосқан құжаттарыңыз қайтарылмайды.
+      ru: Всё, что вы написали и приложили к этому заявлению, не вернуть.
       en: What you entered and attached for this application can't be restored.
     done: {kk: "Толтырғаныңыз өшірілді", ru: "Заполненное удалено", en: "The draft is discarded"}
 
 problems:
   draft-changed:
     title:
-      kk: Осы уақытта өтінім өзгерді, бәлкім басқа құрылғыда
-      ru: Заявка тем временем изменилась, возможно на другом устройстве
+      kk: Осы уақытта өтініш өзгерді, бәлкім басқа құрылғыда
+      ru: Заявление тем временем изменилось, возможно на другом устройстве
       en: The application has changed meanwhile, perhaps on another device
     fix:
       kk: Жазылғанын тексеріп, бәрі дұрыс болса, қайта жіберіңіз.
@@ -72,8 +72,8 @@ problems:
       en: Check what it says, and send it again if that is right.
   draft-incomplete:
     title:
-      kk: Өтінім әлі толық емес
-      ru: Заявка заполнена не до конца
+      kk: Өтініш әлі толық емес
+      ru: Заявление заполнено не до конца
       en: The application isn't complete yet
     fix:
       kk: Бос тұрған бөлімдерді толтырыңыз.
@@ -81,8 +81,8 @@ problems:
       en: Fill in the parts that are still empty.
   draft-handed-in:
     title:
-      kk: Өтінім тапсырылып қойған
-      ru: Заявка уже подана
+      kk: Өтініш тапсырылып қойған
+      ru: Заявление уже подано
       en: The application is already submitted
     fix:
       kk: "Куәландырушы орталықтың жауабын күтіңіз: нөмір осы бетте шығады."

@@ -14,8 +14,8 @@ commands:
     routine: true
     title: {kk: "Тіркеудің күшін жою", ru: "Аннулировать регистрацию", en: "Annul the registration"}
     effect:
-      kk: ЖСН-ді түзетуге болмайды. Бұл іс аяқталып, бөтен адамның кабинетінен, журналдан және есептерден алынады. Содан кейін кеңсе өтінімді дұрыс ЖСН-мен, бұрынғы қабылдау уақытымен қайта тіркейді.
-      ru: ИИН исправить нельзя. Это дело завершится и исчезнет из чужого кабинета, журнала и отчётов. Затем канцелярия зарегистрирует заявку заново, с верным ИИН и прежним временем приёма.
+      kk: ЖСН-ді түзетуге болмайды. Бұл іс аяқталып, бөтен адамның кабинетінен, журналдан және есептерден алынады. Содан кейін кеңсе өтінішті дұрыс ЖСН-мен, бұрынғы қабылдау уақытымен қайта тіркейді.
+      ru: ИИН исправить нельзя. Это дело завершится и исчезнет из чужого кабинета, журнала и отчётов. Затем канцелярия зарегистрирует заявление заново, с верным ИИН и прежним временем приёма.
       en: An IIN cannot be edited. This case ends and leaves the other person's cabinet, the register and the reports. A clerk then registers the application again, with the right IIN and the original time of receipt.
     done: {kk: "Тіркеудің күші жойылды", ru: "Регистрация аннулирована", en: "The registration is annulled"}
     fields:
@@ -23,12 +23,12 @@ commands:
 
 problems:
   signed-form-not-removable:
-    title: {kk: "Қол қойылған өтінімді алып тастауға болмайды", ru: "Подписанную заявку убрать нельзя", en: "The signed application form cannot be removed"}
-    fix: {kk: "Өтініш беруші өтінімді кері қайтарып, жаңасын бере алады.", ru: "Заявитель может отозвать заявку и подать новую.", en: "The applicant can withdraw the application and file a new one."}
+    title: {kk: "Қол қойылған өтінішті алып тастауға болмайды", ru: "Подписанное заявление убрать нельзя", en: "The signed application form cannot be removed"}
+    fix: {kk: "Өтініш беруші өтінішті кері қайтарып, жаңасын бере алады.", ru: "Заявитель может отозвать заявление и подать новое.", en: "The applicant can withdraw the application and file a new one."}
   online-application-not-annullable:
-    title: {kk: "Бұл өтінімді өтініш беруші өз кабинетінен берген", ru: "Эту заявку заявитель подал из своего кабинета", en: "The applicant filed this application in their own cabinet"}
+    title: {kk: "Бұл өтінішті өтініш беруші өз кабинетінен берген", ru: "Заявитель подал это заявление из своего кабинета", en: "The applicant filed this application in their own cabinet"}
     detail: {kk: "ЖСН қолмен терілмеген, сондықтан онда қате болмайды.", ru: "ИИН не вводили вручную, поэтому ошибки в нём нет.", en: "Nobody typed its IIN, so it cannot be wrong."}
-    fix: {kk: "Өтінім керек болмаса, өтініш беруші оны кері қайтара алады.", ru: "Если заявка не нужна, заявитель может её отозвать.", en: "If the application is not wanted, the applicant can withdraw it."}
+    fix: {kk: "Өтініш керек болмаса, өтініш беруші оны кері қайтара алады.", ru: "Если заявление не нужно, заявитель может его отозвать.", en: "If the application is not wanted, the applicant can withdraw it."}
   successor-not-annullable:
     title: {kk: "Бұл істе күші жойылған шешім қайта қабылданады", ru: "В этом деле заново принимается отменённое решение", en: "This case makes a cancelled decision again"}
     detail: {kk: "ЖСН қолмен терілмеген, ол {number} ісінен көшірілген.", ru: "ИИН не вводили вручную: он перенесён из дела {number}.", en: "Nobody typed its IIN: it was copied from case {number}."}

@@ -9,28 +9,28 @@ commands:
     fields:
       outcome: {title: {kk: "Не хабарланады", ru: "О чём сообщаем", en: "What is announced"}}
   mail-result:
-    title: {kk: "Нәтижені эл. поштаға жіберу", ru: "Прислать результат на эл. почту", en: "Send the result by e-mail"}
+    title: {kk: "Нәтижені электрондық поштаға жіберу", ru: "Прислать результат на электронную почту", en: "Send the result by e-mail"}
     effect:
       kk: Өтініш берушінің сұрауы бойынша қол қойылған нәтиже, бас тарту болса да, хабарламалар келетін мекенжайға PDF файл болып жіберіледі. Іс аяқталғанда, ал аяқталған болса, бірден жіберіледі. Көлемі 2 МБ-тан асса, хатқа тіркелмейді. Файлда дербес деректер бар, оны сол поштаға кіре алатын кез келген адам оқи алады.
       ru: По просьбе заявителя подписанный результат, в том числе отказ, придёт файлом PDF на адрес для уведомлений. Письмо уйдёт, когда дело завершится, а если оно завершено – сразу. Результат больше 2 МБ не вкладывается. В файле есть персональные данные, их прочтёт любой, у кого есть доступ к этой почте.
       en: At the applicant's request, the signed result, even a refusal, goes as a PDF to the address that gets the notices. It is sent when the case ends, or at once if it has ended. A result over 2 MB is not attached. The file holds personal data, which anybody with access to that mailbox can read.
-    done: {kk: "Нәтиже эл. поштаға жіберіледі", ru: "Результат придёт на эл. почту", en: "The result will be sent by e-mail"}
+    done: {kk: "Нәтиже электрондық поштаға жіберіледі", ru: "Результат придёт на электронную почту", en: "The result will be sent by e-mail"}
     fields:
       recipient: {title: {kk: "Хат жіберілетін мекенжай", ru: "Адрес для письма", en: "The e-mail goes to"}}
   stop-mailing-result:
-    title: {kk: "Нәтижені эл. поштаға жібермеу", ru: "Не присылать результат на эл. почту", en: "Do not send the result by e-mail"}
+    title: {kk: "Нәтижені электрондық поштаға жібермеу", ru: "Не присылать результат на электронную почту", en: "Do not send the result by e-mail"}
     effect:
       kk: Нәтиже хатқа тіркелмейді. Іс туралы хабарламалар бұрынғыдай келе береді.
       ru: Результат не будет вложен в письмо. Уведомления по делу будут приходить как прежде.
       en: The result will not be attached to an e-mail. Notices about the case will come as before.
-    done: {kk: "Нәтиже эл. поштаға жіберілмейді", ru: "Результат не будет отправлен на эл. почту", en: "The result will not be sent by e-mail"}
+    done: {kk: "Нәтиже электрондық поштаға жіберілмейді", ru: "Результат не будет отправлен на электронную почту", en: "The result will not be sent by e-mail"}
 
 problems:
   no-mail-server:
     title: {kk: Бұл портал электрондық хат жібермейді, ru: Этот портал не отправляет электронные письма, en: This portal sends no e-mail}
     fix: {kk: Нәтижені жеке кабинеттен немесе кеңседен алыңыз., ru: Получите результат в личном кабинете или в канцелярии., en: Get the result in the cabinet or at the office.}
   applicant-has-no-email:
-    title: {kk: Өтініш берушінің эл. поштасы белгісіз, ru: Адрес эл. почты заявителя неизвестен, en: The applicant's e-mail address is not known}
+    title: {kk: Өтініш берушінің электрондық поштасы белгісіз, ru: Адрес электронной почты заявителя неизвестен, en: The applicant's e-mail address is not known}
     fix:
       kk: Мекенжайды есептік жазба бетінде көрсетіңіз. Іс аяқталғанша оны кеңсе де тіркеуге қоса алады.
       ru: Укажите адрес на странице учётной записи. Пока дело не завершено, его может внести и канцелярия.
@@ -40,6 +40,6 @@ problems:
     detail: {kk: Іс нәтижесіз аяқталған немесе шешімнің күші жойылған., ru: Дело завершено без результата или решение отменено., en: "The case ended without a result, or its decision was cancelled."}
     fix: {kk: "Жаңа іс ашылған болса, нәтижені сол істе сұраңыз.", ru: "Если заведено новое дело, запросите результат в нём.", en: "If there is a new case, ask for the result there."}
   result-mailed-too-often:
-    title: {kk: Нәтижені енді эл. поштаға жіберуге болмайды, ru: Результат больше нельзя отправить на эл. почту, en: The result cannot be e-mailed again}
+    title: {kk: Нәтижені енді электрондық поштаға жіберуге болмайды, ru: Результат больше нельзя отправить на электронную почту, en: The result cannot be e-mailed again}
     detail: {kk: "Бір істегі жіберу шегі: {times}.", ru: "Предел отправок по одному делу: {times}.", en: "The limit for one case is {times} e-mails."}
     fix: {kk: Нәтижені жеке кабинеттен немесе кеңседен алыңыз., ru: Получите результат в личном кабинете или в канцелярии., en: Get the result in the cabinet or at the office.}

@@ -1,9 +1,9 @@
 problems:
   unknown-application:
-    title: {kk: Мұндай өтінім табылмады, ru: Такая заявка не найдена, en: There is no such application}
+    title: {kk: Мұндай өтініш табылмады, ru: Такое заявление не найдено, en: There is no such application}
     fix:
-      kk: Өтінімнің нөмірін тексеріңіз.
-      ru: Проверьте номер заявки.
+      kk: Өтініштің нөмірін тексеріңіз.
+      ru: Проверьте номер заявления.
       en: Check the application's number.
   case-ended:
     title: {kk: "Іс аяқталған", ru: "Дело завершено", en: "The case has ended"}
@@ -12,8 +12,8 @@ problems:
       ru: "Завершено: {ended_at}. Исход: {outcome:statuses}."
       en: "It ended on {ended_at}. Outcome: {outcome:statuses}."
     fix:
-      kk: "Бұл іс бойынша енді әрекет жасалмайды; қажет болса, жаңа өтінім тапсырыңыз."
-      ru: "По этому делу больше нет действий; при необходимости подайте новую заявку."
+      kk: "Бұл іс бойынша енді әрекет жасалмайды; қажет болса, жаңа өтініш тапсырыңыз."
+      ru: "По этому делу больше нет действий; при необходимости подайте новое заявление."
       en: "Nothing more can be done in this case; file a new application if one is needed."
   already-done:
     title: {kk: Бұл қадам орындалып қойған, ru: Этот шаг уже выполнен, en: This step is done already}
@@ -89,14 +89,14 @@ problems:
       ru: Дождитесь ответа или окончания этого срока; сроки в это время не текут.
       en: Wait for the answer or for that deadline. All other time limits are paused meanwhile.
   stands-already:
-    title: {kk: Өтінімді қарау тоқтатыла тұрған, ru: Рассмотрение заявки уже приостановлено, en: The case is suspended already}
+    title: {kk: Өтінішті қарау тоқтатыла тұрған, ru: Рассмотрение заявления уже приостановлено, en: The case is suspended already}
     detail: {kk: "Қай уақытқа дейін: {until}.", ru: "До какого времени: {until}.", en: "It is suspended until {until}."}
     fix:
       kk: Алдымен істі жалғастырыңыз немесе осы мерзімді күтіңіз.
       ru: Сначала возобновите дело или дождитесь этого момента.
       en: Resume the case first, or wait until then.
   not-suspended:
-    title: {kk: Өтінімді қарау тоқтатыла тұрған жоқ, ru: Рассмотрение заявки не приостановлено, en: The case isn't suspended}
+    title: {kk: Өтінішті қарау тоқтатыла тұрған жоқ, ru: Рассмотрение заявления не приостановлено, en: The case isn't suspended}
     fix:
       kk: Жалғастыратын ештеңе жоқ; істің барысын қараңыз.
       ru: Возобновлять нечего; посмотрите ход дела.
@@ -126,14 +126,14 @@ problems:
       ru: Истёкший срок не продлевают; выполните процедуру (действие), опоздание будет видно в ходе дела.
       en: A deadline that has passed cannot be extended. Carry out the action; the case will show that it was late.
   assigned-to-another:
-    title: {kk: Өтінім басқа орындаушыға берілген, ru: Заявка поручена другому исполнителю, en: The application is assigned to another executor}
+    title: {kk: Өтініш басқа орындаушыға берілген, ru: Заявление поручено другому исполнителю, en: The application is assigned to another executor}
     fix:
       kk: Орындаушыны ауыстыру үшін басшыға хабарласыңыз.
       ru: Чтобы сменить исполнителя, обратитесь к руководителю.
       en: Ask the head to assign another executor.
   registration-annulled:
-    title: {kk: "Бұл өтінім қате ЖСН-мен тіркелген", ru: "Эта заявка зарегистрирована с неверным ИИН", en: "This application was registered under the wrong IIN"}
-    fix: {kk: "Жұмысты дұрыс ЖСН-мен тіркелген өтінімде жалғастырыңыз.", ru: "Продолжайте работу в заявке с верным ИИН.", en: "Continue in the application that has the right IIN."}
+    title: {kk: "Бұл өтініш қате ЖСН-мен тіркелген", ru: "Это заявление зарегистрировано с неверным ИИН", en: "This application was registered under the wrong IIN"}
+    fix: {kk: "Жұмысты дұрыс ЖСН-мен тіркелген өтініште жалғастырыңыз.", ru: "Продолжайте работу в заявлении с верным ИИН.", en: "Continue in the application that has the right IIN."}
   unknown-ground:
     title: {kk: "Мұндай негіз жоқ", ru: "Такого основания нет", en: "There is no such ground"}
     fix: {kk: "Негізді тізімнен таңдаңыз.", ru: "Выберите основание из списка.", en: "Choose a ground from the list."}

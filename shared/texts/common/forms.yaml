@@ -13,7 +13,7 @@ fields:
   ru: {title: {kk: "Орысша", ru: "На русском", en: "In Russian"}}
   en: {title: {kk: "Ағылшынша", ru: "На английском", en: "In English"}}
   prefix:
-    title: {kk: "Өтінім нөмірлері қалай басталады", ru: "С чего начинаются номера заявок", en: "Prefix of application numbers"}
+    title: {kk: "Өтініш нөмірлері қалай басталады", ru: "С чего начинаются номера заявлений", en: "Prefix of application numbers"}
     hint: {kk: "2–6 бас латын әрпі, мысалы ABA", ru: "От 2 до 6 заглавных латинских букв, например ABA", en: "2 to 6 capital Latin letters, for example ABA"}
     wrong: {kk: "Екіден алтыға дейін бас латын әрпі, мысалы ABA", ru: "От двух до шести заглавных латинских букв, например ABA", en: "Two to six capital Latin letters, such as ABA"}
   adopted: {title: {kk: "Қабылданған күні", ru: "Когда принят", en: "Adopted on"}}
@@ -27,13 +27,13 @@ fields:
   representative: {title: {kk: "Өкіл", ru: "Представитель", en: "Representative"}}
   signs: {title: {kk: "Шартқа қол қоя алады", ru: "Может подписать договор", en: "May sign the contract"}}
   power_of_attorney: {title: {kk: "Сенімхат", ru: "Доверенность", en: "Power of attorney"}}
-  kind: {title: {kk: "Кім өтінім береді", ru: "Кто подаёт", en: "Type of applicant"}}
+  kind: {title: {kk: "Кім өтініш береді", ru: "Кто подаёт", en: "Type of applicant"}}
   number:
     title: {kk: "ЖСН немесе БСН", ru: "ИИН или БИН", en: "IIN or BIN"}
     hint: {kk: "12 цифр", ru: "12 цифр", en: "12 digits"}
     format: digits
   name: {title: {kk: "Аты-жөні немесе атауы", ru: "Имя или название", en: "Name"}}
-  only_kind: {title: {kk: "Кім өтінім береді", ru: "Кто подаёт", en: "Type of applicant"}, format: implied}
+  only_kind: {title: {kk: "Кім өтініш береді", ru: "Кто подаёт", en: "Type of applicant"}, format: implied}
   iin:
     title: {kk: "ЖСН", ru: "ИИН", en: "IIN"}
     hint: {kk: "Жеке куәліктегі 12 цифр", ru: "12 цифр из удостоверения личности", en: "The 12 digits on the identity card"}
@@ -96,7 +96,7 @@ fields:
     title: {kk: "Заттай көмек", ru: "Помощь в натуральной форме", en: "Goods instead of money"}
     hint: {kk: "Ақшаның орнына не берілетінін жазыңыз", ru: "Напишите, что выдадут вместо денег", en: "Describe the goods that are given instead of the money"}
   unit: {title: {kk: "Өтініш беруші қай елді мекенде тұрады", ru: "Где живёт заявитель", en: "Where the applicant lives"}}
-  counter: {title: {kk: "Өтінім қайда қабылданды", ru: "Где принята заявка", en: "Where the application was handed in"}}
+  counter: {title: {kk: "Өтініш қайда қабылданды", ru: "Где принято заявление", en: "Where the application was handed in"}}
   household:
     title: {kk: "Өтініш берушімен бірге кім тұрады", ru: "Кто живёт вместе с заявителем", en: "Who lives with the applicant"}
     hint: {kk: "Өтініш берушіден басқа отбасы мүшелері", ru: "Члены семьи, кроме самого заявителя", en: "Household members, not including the applicant"}
@@ -124,13 +124,13 @@ fields:
   recommended:
     title: {kk: "Ұсыным", ru: "Рекомендация", en: "Recommendation"}
     verdict: [recommended, not-recommended]
-  comments: {title: {kk: "Критерийлер бойынша түсіндірме", ru: "Комментарии по критериям", en: "Comments on the criteria"}}
+  comments: {title: {kk: "Өлшемшарттар бойынша түсіндірме", ru: "Комментарии по критериям", en: "Comments on the criteria"}}
   words: {title: {kk: "Негіздеме", ru: "Обоснование", en: "Why"}}
   body: {title: {kk: "Орган", ru: "Кто рассматривает", en: "Body"}}
   starts_at: {title: {kk: "Отырыс күні мен уақыты", ru: "Дата и время заседания", en: "Date and time of the sitting"}}
   place: {title: {kk: "Орны", ru: "Место", en: "Place"}}
   agenda: {title: {kk: "Күн тәртібі", ru: "Повестка дня", en: "Agenda"}}
-  application: {title: {kk: "Өтінім", ru: "Заявка", en: "Application"}}
+  application: {title: {kk: "Өтініш", ru: "Заявление", en: "Application"}}
   sitting: {title: {kk: "Отырыс", ru: "Заседание", en: "Sitting"}}
   present: {title: {kk: "Кім келді", ru: "Кто пришёл", en: "Members present"}}
   note:

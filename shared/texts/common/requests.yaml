@@ -71,11 +71,11 @@ problems:
       en: Request it alone. A batch reads only this service's data, and no file or other batch.
   key-needed:
     title:
-      kk: Команданың Idempotency-Key кілті жоқ
+      kk: Пәрменнің Idempotency-Key кілті жоқ
       ru: У команды нет ключа Idempotency-Key
       en: The command has no Idempotency-Key
     fix:
-      kk: Әр жаңа командаға Idempotency-Key тақырыбында жаңа UUID беріңіз және қайталағанда соны өзгертпеңіз (бос орынсыз 1-200 латын таңбасы).
+      kk: Әр жаңа пәрменге Idempotency-Key тақырыбында жаңа UUID беріңіз және қайталағанда соны өзгертпеңіз (бос орынсыз 1-200 латын таңбасы).
       ru: Передавайте с каждой новой командой новый UUID в заголовке Idempotency-Key и не меняйте его при повторе (от 1 до 200 латинских знаков без пробелов).
       en: Send a new UUID in the Idempotency-Key header with each new command and the same one when you repeat it (1 to 200 ASCII characters, no spaces).
   key-reused:
@@ -84,7 +84,7 @@ problems:
       ru: Этот Idempotency-Key уже использован с другим содержанием
       en: This Idempotency-Key was used with another body
     fix:
-      kk: Жаңа команда үшін жаңа кілт жасаңыз; ескісін қайталағанда мазмұнын өзгертпеңіз.
+      kk: Жаңа пәрмен үшін жаңа кілт жасаңыз; ескісін қайталағанда мазмұнын өзгертпеңіз.
       ru: Для новой команды создайте новый ключ; повторяя прежнюю, не меняйте её содержания.
       en: Make a new key for a new command; when you repeat the old one, leave its body unchanged.
   not-open-yet:
@@ -153,8 +153,8 @@ problems:
       ru: Такого адреса нет
       en: There is no such address
     fix:
-      kk: Мекенжайды қызметтің OpenAPI сипаттамасымен салыстырыңыз.
-      ru: Сверьте адрес с описанием OpenAPI этой службы.
+      kk: Мекенжайды сервистің OpenAPI сипаттамасымен салыстырыңыз.
+      ru: Сверьте адрес с описанием OpenAPI этого сервиса.
       en: Compare the address with the service's OpenAPI description.
   method-not-allowed:
     title:

@@ -1,6 +1,6 @@
 problems:
   unimportable:
-    title: {kk: "Кесте импортталмайды", ru: "Таблица не может быть импортирована", en: "The table can't be imported"}
+    title: {kk: "Кестені жүктеу мүмкін емес", ru: "Таблицу нельзя загрузить", en: "The table can't be imported"}
     fix: {kk: "Көрсетілген орындарды түзетіп, файлды қайта жіберіңіз.", ru: "Исправьте указанные места и отправьте файл снова.", en: "Correct the places listed and send the file again."}
   no-table:
     title: {kk: "Файл XLSX кітабы да, CSV кестесі де емес", ru: "Файл не является ни книгой XLSX, ни таблицей CSV", en: "The file is neither an XLSX workbook nor a CSV table"}

@@ -7,7 +7,7 @@ commands:
       en: The contract is in force once all parties have signed.
     done: {kk: "Шартқа қол қойдыңыз", ru: "Вы подписали договор", en: "You have signed the contract"}
     fields:
-      number: {title: {kk: "Шарт жасалатын өтінім", ru: "Договор по заявке", en: "Contract on the application"}}
+      number: {title: {kk: "Шарт жасалатын өтініш", ru: "Договор по заявлению", en: "Contract on the application"}}
       parties: {title: {kk: "Тараптар", ru: "Стороны", en: "Parties"}}
       amount: {title: {kk: "Сомасы", ru: "Сумма", en: "Amount"}, format: money}
       protocol: {title: {kk: "Негізі: комиссия хаттамасы", ru: "Основание: протокол комиссии", en: "Basis: the commission's protocol"}}
@@ -108,8 +108,8 @@ problems:
       en: That party must log in with their own account and sign.
   not-on-paper:
     title:
-      kk: Өтінім қағаз түрінде берілмеген
-      ru: Заявка подана не на бумаге
+      kk: Өтініш қағаз түрінде берілмеген
+      ru: Заявление подано не на бумаге
       en: The application wasn't filed on paper
     fix:
       kk: Өтініш беруші жеке кабинетінде өзі қол қояды немесе бас тартады.

@@ -37,8 +37,8 @@ commands:
   send-back:
     title: {kk: "Комиссияға қайтару", ru: "Вернуть в комиссию", en: "Send back to the commission"}
     effect:
-      kk: Өтінім жаңа отырыста қайта қаралады. Хаттама мен басқа өтінімдер бойынша қорытындылар күшінде қалады. Шешім қабылдау мерзімі өзгермейді.
-      ru: Заявку рассмотрят заново на другом заседании. Протокол и заключения по остальным заявкам останутся в силе. Срок принятия решения не изменится.
+      kk: Өтініш жаңа отырыста қайта қаралады. Хаттама мен басқа өтініштер бойынша қорытындылар күшінде қалады. Шешім қабылдау мерзімі өзгермейді.
+      ru: Заявление рассмотрят заново на другом заседании. Протокол и заключения по остальным заявлениям останутся в силе. Срок принятия решения не изменится.
       en: The application is heard again at another sitting. The protocol and the conclusions on other applications stand. The deadline for the decision does not move.
     done: {kk: "Іс комиссияға қайтарылды", ru: "Дело возвращено в комиссию", en: "The case is sent back to the commission"}
     fields:
@@ -78,8 +78,8 @@ problems:
       ru: Подтвердите разницу или верните дело в комиссию.
       en: Confirm the difference, or send the case back to the commission.
   no-conclusion-to-send-back:
-    title: {kk: Бұл өтінімді комиссия қараған жоқ, ru: Эту заявку комиссия не рассматривала, en: No commission has heard this application}
+    title: {kk: Бұл өтінішті комиссия қараған жоқ, ru: Это заявление комиссия не рассматривала, en: No commission has heard this application}
     fix:
-      kk: Өтінім бойынша шешімді өзіңіз қабылдаңыз.
-      ru: Примите решение по заявке сами.
+      kk: Өтініш бойынша шешімді өзіңіз қабылдаңыз.
+      ru: Примите решение по заявлению сами.
       en: Decide on the application yourself.

@@ -2,10 +2,10 @@ commands:
   cancel-refusal:
     title: {kk: "Бас тартудың күшін жою", ru: "Отменить отказ", en: "Cancel the refusal"}
     effect:
-      kk: Бұл іс аяқталған күйінде қалады. Өтінім сол құжаттармен жаңа нөмірмен тіркеліп, қайта қаралады; мерзімдер бүгіннен басталады. Өтініш берушіге хабарланады. Мұны кері қайтаруға болмайды.
-      ru: Это дело останется завершённым. Заявка с теми же документами получит новый номер и будет рассмотрена заново; сроки пойдут с сегодняшнего дня. Заявителю сообщат об этом. Вернуть отказ нельзя.
+      kk: Бұл іс аяқталған күйінде қалады. Өтініш сол құжаттармен жаңа нөмірмен тіркеліп, қайта қаралады; мерзімдер бүгіннен басталады. Өтініш берушіге хабарланады. Мұны кері қайтаруға болмайды.
+      ru: Это дело останется завершённым. Заявление с теми же документами получит новый номер и будет рассмотрено заново; сроки пойдут с сегодняшнего дня. Заявителю сообщат об этом. Вернуть отказ нельзя.
       en: This case stays ended. The application gets a new number with the same documents and is considered again; the time limits start today. The applicant is told. This cannot be undone.
-    done: {kk: "Бас тартудың күші жойылды, өтінім қайта тіркелді", ru: "Отказ отменён, заявка зарегистрирована заново", en: "The refusal is cancelled, and the application is registered again"}
+    done: {kk: "Бас тартудың күші жойылды, өтініш қайта тіркелді", ru: "Отказ отменён, заявление зарегистрировано заново", en: "The refusal is cancelled, and the application is registered again"}
     fields:
       reason: {title: {kk: "Неліктен күші жойылады (өтініш беруші оқиды)", ru: "Почему отказ отменяется (это прочтёт заявитель)", en: "Why the refusal is cancelled (the applicant reads this)"}}
 
@@ -29,14 +29,14 @@ problems:
     fix: {kk: Шағым бойынша шешімді күтіңіз., ru: Дождитесь решения по жалобе., en: Wait for the decision on the complaint.}
   no-decision-to-cancel:
     title: {kk: Күшін жоятын шешім жоқ, ru: "Нет решения, которое можно отменить", en: There is no decision to cancel}
-    detail: {kk: Өтінім кері қайтарып алынған немесе тіркеудің күші жойылған., ru: Заявка отозвана или её регистрация аннулирована., en: The application was withdrawn or annulled.}
-    fix: {kk: Өтініш беруші жаңа өтінім бере алады., ru: Заявитель может подать новую заявку., en: The applicant can apply again.}
+    detail: {kk: Өтініш кері қайтарып алынған немесе тіркеудің күші жойылған., ru: Заявление отозвано или его регистрация аннулирована., en: The application was withdrawn or annulled.}
+    fix: {kk: Өтініш беруші жаңа өтініш бере алады., ru: Заявитель может подать новое заявление., en: The applicant can apply again.}
   revocation-stands:
-    title: {kk: "Берілгеннің күші жойылған, сондықтан өтінімді қайта қарауға болмайды", ru: "Назначенное отменено, поэтому заявку нельзя рассмотреть заново", en: "The grant is cancelled, so the application cannot be decided again"}
+    title: {kk: "Берілгеннің күші жойылған, сондықтан өтінішті қайта қарауға болмайды", ru: "Назначенное отменено, поэтому заявление нельзя рассмотреть заново", en: "The grant is cancelled, so the application cannot be decided again"}
     fix: {kk: "Алдымен күшін жоюға шағымды тіркеңіз. Ол қанағаттандырылған соң осы шешімді енгізіңіз.", ru: "Сначала зарегистрируйте жалобу на отмену. Когда её удовлетворят, внесите это решение.", en: "First register a complaint about the cancellation. Once it is satisfied, record this decision."}
   decision-already-cancelled:
     title: {kk: Бұл шешімнің күші жойылған, ru: Это решение уже отменено, en: This decision is already cancelled}
-    detail: {kk: "Өтінім {number} нөмірімен қайта тіркелді.", ru: "Заявка зарегистрирована заново под номером {number}.", en: "The application was registered again as {number}."}
+    detail: {kk: "Өтініш {number} нөмірімен қайта тіркелді.", ru: "Заявление зарегистрировано заново под номером {number}.", en: "The application was registered again as {number}."}
     fix: {kk: Жаңа істі ашыңыз., ru: Откройте новое дело., en: Open the new case.}
   grant-cancelled-only-on-complaint:
     title: {kk: Бұл шешім бас тарту емес, ru: Это решение — не отказ, en: This decision is not a refusal}
@@ -45,8 +45,8 @@ problems:
   refusal-after-own-complaint:
     title: {kk: Бұл істе бас тартуға болмайды, ru: В этом деле отказать нельзя, en: This case cannot be refused}
     detail:
-      kk: "Өтінім бұрын қанағаттандырылған (№ {number} іс), ал шағым шағымданушының жағдайын нашарлата алмайды."
-      ru: "Заявка уже была удовлетворена (дело № {number}), а жалоба не может ухудшить положение заявителя."
+      kk: "Өтініш бұрын қанағаттандырылған (№ {number} іс), ал шағым шағымданушының жағдайын нашарлата алмайды."
+      ru: "Заявление уже было удовлетворено (дело № {number}), а жалоба не может ухудшить положение заявителя."
       en: "The application was granted before (case {number}), and a complaint cannot leave the applicant worse off."
     fix: {kk: Бұрынғыдан кем емес етіп беріңіз., ru: Предоставьте не меньше прежнего., en: Grant at least as much as before.}
   less-than-before:

@@ -243,17 +243,17 @@ problems:
   unknown-organisation:
     title: {kk: "Бұл ұйым бойынша ештеңе ұсынылмаған", ru: "По этой организации ничего не представлено", en: "Nothing was reported for this organisation"}
     detail: {kk: "БСН: {organisation}.", ru: "БИН: {organisation}.", en: "BIN: {organisation}."}
-    fix: {kk: "БСН-ді тексеріңіз немесе фактілерді ұсыныңыз.", ru: "Проверьте БИН или представьте факты.", en: "Check the BIN, or report its facts."}
+    fix: {kk: "БСН-ді тексеріңіз немесе мәліметтерді ұсыныңыз.", ru: "Проверьте БИН или представьте сведения.", en: "Check the BIN, or report its facts."}
   unknown-row:
     title: {kk: "Парақтың бұл бөлімінде мұндай жол жоқ", ru: "В этой части листа нет такой строки", en: "This part of the sheet has no such row"}
     detail: {kk: "Жолдар: {rows}.", ru: "Строки: {rows}.", en: "Rows: {rows}."}
     fix: {kk: "Осы жолдардың бірін көрсетіңіз.", ru: "Укажите одну из этих строк.", en: "Name one of these rows."}
   cant-be-counted:
-    title: {kk: "Кейбір ұйымдардың фактілері есептелмейді", ru: "Факты некоторых организаций не поддаются подсчёту", en: "The facts reported for some organisations can't be counted"}
+    title: {kk: "Кейбір ұйымдардың мәліметтері есептелмейді", ru: "Сведения некоторых организаций не поддаются подсчёту", en: "The facts reported for some organisations can't be counted"}
     detail: {kk: "БСН: {organisations}.", ru: "БИН: {organisations}.", en: "BIN: {organisations}."}
-    fix: {kk: "Операторға хабарлаңыз: ол кідіртілген фактілерді қарайды.", ru: "Сообщите оператору: он разберёт задержанные факты.", en: "Ask the operator to check the events that failed to process."}
+    fix: {kk: "Операторға хабарлаңыз: ол кідіртілген оқиғаларды қарайды.", ru: "Сообщите оператору: он разберёт задержанные события.", en: "Ask the operator to check the events that failed to process."}
   view-behind:
-    title: {kk: "Жаңа фактілер әлі есептелмеген", ru: "Новые факты ещё не подсчитаны", en: "The newest facts aren't counted yet"}
+    title: {kk: "Жаңа мәліметтер әлі есептелмеген", ru: "Новые сведения ещё не подсчитаны", en: "The newest facts aren't counted yet"}
     detail: {kk: "Ұйымдар саны: {organisations}.", ru: "Организаций: {organisations}.", en: "Organisations: {organisations}."}
     fix: {kk: "Бір сәттен кейін қайталаңыз.", ru: "Повторите через мгновение.", en: "Try again in a moment."}
   other-kind-of-organisation:
@@ -265,25 +265,25 @@ problems:
     detail: {kk: "БСН {organisation}: {fact:facts}.", ru: "БИН {organisation}: {fact:facts}.", en: "BIN {organisation}: {fact:facts}."}
     fix: {kk: "Біреуін қалдырыңыз немесе дереккөзін нақтылаңыз.", ru: "Оставьте одно или уточните источник.", en: "Keep one of them, or give each its own source."}
   misplaced-fact:
-    title: {kk: "Факт бұл кезеңде болуы мүмкін емес", ru: "Такого факта в этом периоде быть не может", en: "The fact does not belong to this period"}
+    title: {kk: "Мәлімет бұл кезеңде болуы мүмкін емес", ru: "Таких сведений в этом периоде быть не может", en: "The fact does not belong to this period"}
     detail: {kk: "БСН {organisation}: {fact:facts}; есепті кезең: {period}.", ru: "БИН {organisation}: {fact:facts}; отчётный период: {period}.", en: "BIN {organisation}: {fact:facts}; the reporting period is {period}."}
-    fix: {kk: "Жылды не күндерді түзетіңіз: тексерулер мен мерзімдер осы кезеңде болады, ешбір күн фактінің өз күнінен кейін болмайды. Кезеңде болмаған ұйым бағаланбайды: оны алып тастаңыз.", ru: "Исправьте год или дни: проверки и сроки лежат в этом периоде, и ни один день не позже даты самого факта. Организация, которой в этом периоде не было, не оценивается: исключите её.", en: "Correct the year or the dates. Audits and deadlines must be within the period, and no date may be later than the fact's own date. Exclude an organisation that did not exist in the period."}
+    fix: {kk: "Жылды не күндерді түзетіңіз: тексерулер мен мерзімдер осы кезеңде болады, ешбір күн мәліметтің өз күнінен кейін болмайды. Кезеңде болмаған ұйым бағаланбайды: оны алып тастаңыз.", ru: "Исправьте год или дни: проверки и сроки лежат в этом периоде, и ни один день не позже даты самих сведений. Организация, которой в этом периоде не было, не оценивается: исключите её.", en: "Correct the year or the dates. Audits and deadlines must be within the period, and no date may be later than the fact's own date. Exclude an organisation that did not exist in the period."}
   scope-not-in-edition:
     title: {kk: "Бұл бағалауда әр ұйым толық есепке алынады", ru: "В этой оценке каждая организация учитывается полностью", en: "In this evaluation every organisation counts in full"}
     detail: {kk: "БСН {organisation}. Бағалау шкаланың бұрынғы редакциясы бойынша ашылған.", ru: "БИН {organisation}. Оценка открыта по прежней редакции шкалы.", en: "BIN {organisation}. The evaluation was opened under the earlier edition of the scale."}
-    fix: {kk: "Жабылған, сатылған немесе мемлекет бақыламайтын ұйымды енгізбеңіз. Енгізіліп қойса, оны бағалаушы орган есептен шығарады.", ru: "Не вносите закрытую, проданную или не контролируемую государством организацию. Если она уже внесена, её исключает оценивающий орган.", en: "Do not report an organisation that was closed or sold, or that the state does not control. If it is already entered, the evaluating authority excludes it."}
+    fix: {kk: "Жабылған, сатылған немесе мемлекет бақыламайтын ұйымды енгізбеңіз. Енгізіліп қойса, оны бағалаушы уәкілетті орган есептен шығарады.", ru: "Не вносите закрытую, проданную или не контролируемую государством организацию. Если она уже внесена, её исключает уполномоченный орган по оценке.", en: "Do not report an organisation that was closed or sold, or that the state does not control. If it is already entered, the evaluating authority excludes it."}
   assumed-by-others:
-    title: {kk: "Фактіні тек бағалаушы орган болжай алады", ru: "Принять факт предположительно может только оценивающий орган", en: "Only the evaluating authority may assume a fact"}
+    title: {kk: "Мәліметті тек бағалаушы уәкілетті орган болжай алады", ru: "Принять сведения предположительно может только уполномоченный орган по оценке", en: "Only the evaluating authority may assume a fact"}
     detail: {kk: "БСН {organisation}: {fact:facts}.", ru: "БИН {organisation}: {fact:facts}.", en: "BIN {organisation}: {fact:facts}."}
     fix: {kk: "Дереккөзін көрсетіңіз.", ru: "Укажите источник.", en: "Name the source."}
   left-out-counts-nowhere:
     title: {kk: "Ұйым есептен шығарылған", ru: "Организация исключена из подсчёта", en: "The organisation is excluded from the count"}
     detail: {kk: "БСН: {organisation}.", ru: "БИН: {organisation}.", en: "BIN: {organisation}."}
-    fix: {kk: "Оны бағалаушы орган себебін көрсетіп қайта қоса алады.", ru: "Оценивающий орган может снова учесть её, указав причину.", en: "The evaluating authority can include it again, with a reason."}
+    fix: {kk: "Оны бағалаушы уәкілетті орган себебін көрсетіп қайта қоса алады.", ru: "Уполномоченный орган по оценке может снова учесть её, указав причину.", en: "The evaluating authority can include it again, with a reason."}
   import-under-way:
-    title: {kk: "Бұл файл қазір импортталып жатыр", ru: "Этот файл сейчас импортируется", en: "This file is being imported just now"}
+    title: {kk: "Бұл файл қазір жүктеліп жатыр", ru: "Этот файл сейчас загружается", en: "This file is being imported just now"}
     detail: {kk: "Бақылау сомасы: {file}.", ru: "Контрольная сумма: {file}.", en: "Checksum: {file}."}
-    fix: {kk: "Аяқталуын күтіңіз: барысы импорттар тізімінде; қайта жіберсеңіз, нәтижесін аласыз.", ru: "Дождитесь окончания: ход виден в списке импортов; отправив файл снова, вы узнаете итог.", en: "Wait until it finishes. The list of imports shows its progress. If you send the file again afterwards, you get the result of this import."}
+    fix: {kk: "Аяқталуын күтіңіз: барысы жүктеулер тізімінде; қайта жіберсеңіз, нәтижесін аласыз.", ru: "Дождитесь окончания: ход виден в списке загрузок; отправив файл снова, вы узнаете итог.", en: "Wait until it finishes. The list of imports shows its progress. If you send the file again afterwards, you get the result of this import."}
   wrong-file:
     title: {kk: "Файлда қате жолдар бар, одан ештеңе алынбады", ru: "В файле есть ошибки, из него ничего не взято", en: "The file has mistakes, so nothing was imported"}
     detail: {kk: "Қателер саны: {problems}.", ru: "Ошибок: {problems}.", en: "Mistakes: {problems}."}
@@ -304,23 +304,23 @@ problems:
     detail: {kk: "Бөлімдері: {parts}.", ru: "Части: {parts}.", en: "Its parts: {parts}."}
     fix: {kk: "Солардың бірін көрсетіңіз.", ru: "Укажите одну из них.", en: "Name one of them."}
   reporting-closed:
-    title: {kk: "Бағалау енді факт қабылдамайды", ru: "Оценка больше не принимает факты", en: "The evaluation does not accept facts now"}
-    detail: {kk: "Кезеңі: {stage:stages}.", ru: "Стадия: {stage:stages}.", en: "Its stage: {stage:stages}."}
-    fix: {kk: "Бағалаушы орган бағалауды себебін көрсетіп қайта аша алады.", ru: "Оценивающий орган может открыть её снова, указав причину.", en: "The evaluating authority can reopen it, with a reason."}
+    title: {kk: "Бағалау енді мәлімет қабылдамайды", ru: "Оценка больше не принимает сведения", en: "The evaluation does not accept facts now"}
+    detail: {kk: "Кезеңі: {stage:stages}.", ru: "Этап: {stage:stages}.", en: "Its stage: {stage:stages}."}
+    fix: {kk: "Бағалаушы уәкілетті орган бағалауды себебін көрсетіп қайта аша алады.", ru: "Уполномоченный орган по оценке может открыть её снова, указав причину.", en: "The evaluating authority can reopen it, with a reason."}
   still-open:
-    title: {kk: "Фактілер әлі қабылданып жатыр", ru: "Факты ещё принимаются", en: "Facts are still being reported"}
-    fix: {kk: "Алдымен қабылдауды жабыңыз.", ru: "Сначала закройте приём.", en: "Close the reporting first."}
+    title: {kk: "Мәліметтер әлі қабылданып жатыр", ru: "Сведения ещё принимаются", en: "Facts are still being reported"}
+    fix: {kk: "Алдымен мәлімет жинауды жабыңыз.", ru: "Сначала закройте сбор сведений.", en: "Close the reporting first."}
   other-import-under-way:
     title: {kk: "Басқа файл толық қабылданған жоқ", ru: "Другой файл принят не до конца", en: "The import of another file is unfinished"}
     detail: {kk: "Бақылау сомасы: {file}.", ru: "Контрольная сумма: {file}.", en: "Checksum: {file}."}
     fix: {kk: "Сол файлды қайта жіберіңіз немесе себебін көрсетіп бас тартыңыз.", ru: "Отправьте этот файл снова или откажитесь от него, указав причину.", en: "Send that file again, or abandon its import with a reason."}
   facts-missing:
     title: {kk: "Деректер жеткіліксіз", ru: "Недостаточно данных", en: "There isn't enough data"}
-    detail: {kk: "Жолдар: {rows}; жетіспейтін фактілер саны: {facts}.", ru: "Строки: {rows}; не хватает фактов: {facts}.", en: "Rows: {rows}; facts that are missing or contradictory: {facts}."}
+    detail: {kk: "Жолдар: {rows}; жетіспейтін мәліметтер саны: {facts}.", ru: "Строки: {rows}; не хватает сведений: {facts}.", en: "Rows: {rows}; facts that are missing or contradictory: {facts}."}
     fix: {kk: "Парақта не және кімнен күтілетіні көрсетілген; қайта ашып толықтырыңыз.", ru: "В листе указано, чего и от кого не хватает; откройте оценку снова и дополните.", en: "The sheet shows what is missing, and from whom. Reopen the evaluation and complete the facts."}
   not-computed:
     title: {kk: "Балдар әлі есептелмеген", ru: "Баллы ещё не рассчитаны", en: "There are no figures yet"}
-    fix: {kk: "Алдымен қабылдауды жауып, есептеңіз.", ru: "Сначала закройте приём и рассчитайте.", en: "Close the reporting and compute them first."}
+    fix: {kk: "Алдымен мәлімет жинауды жауып, балдарды есептеңіз.", ru: "Сначала закройте сбор сведений и рассчитайте баллы.", en: "Close the reporting and compute them first."}
   not-sent:
     title: {kk: "Парақ органға жіберілмеген", ru: "Лист органу не направлен", en: "The body hasn't been sent its sheet"}
     fix: {kk: "Алдымен парақты жіберіңіз.", ru: "Сначала направьте лист.", en: "Send it first."}
@@ -341,7 +341,7 @@ problems:
   objections-over:
     title: {kk: "Қарсылық білдіру мерзімі аяқталды немесе орган келіскен", ru: "Срок возражений истёк или орган согласился", en: "The deadline for objections has passed"}
     detail: {kk: "Мерзім: {due}.", ru: "Срок: {due}.", en: "They were due by {due}."}
-    fix: {kk: "Бағалаушы органға жүгініңіз.", ru: "Обратитесь к оценивающему органу.", en: "Contact the evaluating authority."}
+    fix: {kk: "Бағалаушы уәкілетті органға жүгініңіз.", ru: "Обратитесь к уполномоченному органу по оценке.", en: "Contact the evaluating authority."}
   ground-not-listed:
     title: {kk: "Қарсылықтың мұндай негізі жоқ", ru: "Такого основания для возражения нет", en: "There is no such ground for an objection"}
     detail: {kk: "Негіздер: {grounds}.", ru: "Основания: {grounds}.", en: "Grounds: {grounds}."}
@@ -359,7 +359,7 @@ problems:
   objection-upheld:
     title: {kk: "Қабылданған қарсылық ескерілмеген", ru: "Принятое возражение не учтено", en: "An objection was upheld and the fact is not corrected yet"}
     detail: {kk: "Нөмірлері: {numbers}.", ru: "Номера: {numbers}.", en: "Numbers: {numbers}."}
-    fix: {kk: "Бағалауды қайта ашып, фактіні түзетіңіз.", ru: "Откройте оценку снова и исправьте факт.", en: "Reopen the evaluation and correct the fact."}
+    fix: {kk: "Бағалауды қайта ашып, мәліметті түзетіңіз.", ru: "Откройте оценку снова и исправьте сведения.", en: "Reopen the evaluation and correct the fact."}
   objections-may-come:
     title: {kk: "Орган әлі қарсылық білдіре алады", ru: "Орган ещё может возразить", en: "The body may still object"}
     detail: {kk: "Мерзім: {due}.", ru: "Срок: {due}.", en: "Until {due}."}

@@ -35,7 +35,7 @@ problems:
     fix: {kk: "Дереккөзді оның өз бағанына немесе жалпы бағанға жазыңыз.", ru: "Укажите источник в его столбце или в общем столбце.", en: "Enter it in the fact's own source column, or in the row's common source column."}
   not-in-parts:
     title: {kk: "Тізімнің бөліктері күтілгендей емес", ru: "Части списка не такие, как ожидается", en: "The parts of the list aren't as expected"}
-    fix: {kk: "Бөліктерді қос нүктемен, элементтерді нүктелі үтірмен бөліңіз; үлгі шаблонда бар.", ru: "Разделяйте части двоеточием, элементы точкой с запятой; образец в шаблоне.", en: "Separate parts with colons and items with semicolons; the template shows how."}
+    fix: {kk: "Бөліктерді қос нүктемен, элементтерді нүктелі үтірмен бөліңіз; мысалы үлгіде бар.", ru: "Разделяйте части двоеточием, элементы точкой с запятой; образец в шаблоне.", en: "Separate parts with colons and items with semicolons; the template shows how."}
   outside-period:
     title: {kk: "Күн есепті жылдан тыс", ru: "День не относится к отчётному году", en: "The date is outside the reporting year"}
     fix: {kk: "{period} жылы өткен тексерулерді және мерзімі сол жылы келгенін ғана жазыңыз; болмаса «жоқ».", ru: "Укажите только проверки {period} года и то, срок чего наступил в этом году; если такого не было, «нет».", en: "Name only audits of {period} and what was due in that year; “none” if there was none."}

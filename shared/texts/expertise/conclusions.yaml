@@ -64,7 +64,7 @@ commands:
 
 problems:
   not-under-expertise:
-    title: {kk: "Өтінім сараптамада емес", ru: "Заявка не находится на экспертизе", en: "The application isn't being examined by experts"}
+    title: {kk: "Өтініш сараптамада емес", ru: "Заявление не находится на экспертизе", en: "The application isn't being examined by experts"}
     fix: {kk: "Материалдар жіберілгенше күтіңіз.", ru: "Дождитесь, пока материалы будут направлены.", en: "Wait until the materials have been sent."}
   lead-not-among-them:
     title: {kk: "Жетекші сарапшы тізімде жоқ", ru: "Ведущего эксперта нет среди названных", en: "The leading expert isn't among the assigned experts"}
@@ -95,20 +95,20 @@ problems:
     title: {kk: "Сарапшылар әлі тағайындалмаған", ru: "Эксперты ещё не назначены", en: "The experts aren't assigned yet"}
     fix: {kk: "Алдымен институт басшысы сарапшыларды тағайындайды.", ru: "Сначала руководитель института назначает экспертов.", en: "The institute's head must assign them first."}
   not-its-expert:
-    title: {kk: "Бұл адам осы өтінімнің сарапшысы емес", ru: "Это лицо не является экспертом по этой заявке", en: "This person isn't an expert of this application"}
+    title: {kk: "Бұл адам осы өтініштің сарапшысы емес", ru: "Это лицо не является экспертом по этому заявлению", en: "This person isn't an expert of this application"}
     fix: {kk: "Институт басшысына хабарласыңыз.", ru: "Обратитесь к руководителю института.", en: "Ask the institute's head."}
   experts-withheld:
-    title: {kk: "Сарапшылардың кім екені Сізге көрсетілмейді", ru: "Сведения об экспертах вам недоступны", en: "You may not see who the experts are"}
+    title: {kk: "Сарапшылардың кім екені сізге көрсетілмейді", ru: "Сведения об экспертах вам недоступны", en: "You may not see who the experts are"}
     fix:
       kk: "Қорытындының аты-жөнсіз көшірмесі қолжетімді болғанда, ол істің бетінде шығады."
       ru: "Копия заключения без имён появится на странице дела, когда станет доступна."
       en: "A copy of the conclusion without names appears on the case's page once you may read it."
   unknown-criterion:
-    title: {kk: "Бұл қызметте мұндай критерий жоқ", ru: "В этой услуге нет такого критерия", en: "This service has no such criterion"}
-    fix: {kk: "Пішіндегі критерийлерді ғана көрсетіңіз.", ru: "Укажите только критерии из формы.", en: "Use only the criteria of the form."}
+    title: {kk: "Бұл қызметте мұндай өлшемшарт жоқ", ru: "В этой услуге нет такого критерия", en: "This service has no such criterion"}
+    fix: {kk: "Нысандағы өлшемшарттарды ғана көрсетіңіз.", ru: "Укажите только критерии из формы.", en: "Use only the criteria of the form."}
   not-its-lead:
-    title: {kk: "Қорытындыны жетекші сарапшы береді", ru: "Заключение подаёт ведущий эксперт", en: "Only the leading expert can file the conclusion"}
-    fix: {kk: "Пікіріңізді беріңіз, қорытындыны жетекші жасайды.", ru: "Дайте своё мнение; заключение подаст ведущий эксперт.", en: "Give your opinion; the lead files the conclusion."}
+    title: {kk: "Қорытындыны жетекші сарапшы береді", ru: "Общее заключение подаёт ведущий эксперт", en: "Only the leading expert can file the conclusion"}
+    fix: {kk: "Пікіріңізді беріңіз, қорытындыны жетекші жасайды.", ru: "Дайте своё заключение; общее заключение подаст ведущий эксперт.", en: "Give your opinion; the lead files the conclusion."}
   in-conflict:
     title: {kk: "Мүдделер қақтығысы мәлімделген", ru: "Заявлен конфликт интересов", en: "A conflict of interest was declared"}
     fix: {kk: "Басшы басқа сарапшыны тағайындайды.", ru: "Руководитель назначит другого эксперта.", en: "The head assigns another expert."}
@@ -126,7 +126,7 @@ problems:
     title: {kk: "Бұл сарапшы алмастыра алмайды", ru: "Этот эксперт не может быть заменой", en: "This expert can't be the replacement"}
     fix: {kk: "Қатыспайтын және мүдделер қақтығысын мәлімдемеген сарапшыны көрсетіңіз.", ru: "Назовите того, кто не участвует и не заявлял конфликта интересов.", en: "Choose an expert who is not already assigned and has declared no conflict."}
   opinions-changed:
-    title: {kk: "Сарапшылардың пікірлері өзгерді", ru: "Мнения экспертов изменились", en: "The experts' opinions have changed"}
+    title: {kk: "Сарапшылардың пікірлері өзгерді", ru: "Заключения экспертов изменились", en: "The experts' opinions have changed"}
     fix: {kk: "Пікірлерді қайта оқып, қорытындыны қайта ұсыныңыз.", ru: "Прочтите их ещё раз и снова представьте заключение.", en: "Read them again, and then file the conclusion."}
   expert-draft-changed:
     title: {kk: "Сіз басқа қойындыда басқа мәтін сақтағансыз", ru: "В другой вкладке вы сохранили другой текст", en: "You have saved another text in another tab"}
@@ -138,20 +138,20 @@ problems:
     title: {kk: "Қорытындыда ештеңе өзгерген жоқ", ru: "В заключении ничего не изменилось", en: "Nothing in the conclusion has changed"}
     fix: {kk: "Балдарды, ұсынымды немесе мәтінді түзетіңіз.", ru: "Исправьте баллы, рекомендацию или текст.", en: "Correct the points, the recommendation or the text."}
   opinions-missing:
-    title: {kk: "Барлық сарапшылар пікір берген жоқ", ru: "Не все эксперты дали мнение", en: "Opinions are missing"}
-    detail: {kk: "Күтілетін пікірлер саны: {experts:count}.", ru: "Осталось мнений: {experts:count}.", en: "Opinions still to come: {experts:count}."}
-    fix: {kk: "Қалған пікірлерді күтіңіз.", ru: "Дождитесь остальных мнений.", en: "Wait for the others."}
+    title: {kk: "Барлық сарапшылар пікір берген жоқ", ru: "Не все эксперты дали заключение", en: "Opinions are missing"}
+    detail: {kk: "Күтілетін пікірлер саны: {experts:count}.", ru: "Осталось заключений: {experts:count}.", en: "Opinions still to come: {experts:count}."}
+    fix: {kk: "Қалған пікірлерді күтіңіз.", ru: "Дождитесь остальных заключений.", en: "Wait for the others."}
   points-not-in-scale:
-    title: {kk: "Балдар критерийлерге сай емес", ru: "Баллы не соответствуют критериям", en: "The points don't fit the criteria"}
+    title: {kk: "Балдар өлшемшарттарға сай емес", ru: "Баллы не соответствуют критериям", en: "The points don't fit the criteria"}
     fix:
-      kk: "Әр критерийге оның шегінен аспайтын балл қойыңыз."
+      kk: "Әр өлшемшартқа оның шегінен аспайтын балл қойыңыз."
       ru: "Поставьте баллы по каждому критерию, не больше его предела."
       en: "Give points for every criterion, no more than its limit."
   conclusion-filed:
     title: {kk: "Қорытынды берілген, ол өзгермейді", ru: "Заключение подано и не меняется", en: "The conclusion is already filed"}
     fix:
       kk: "Түзету үшін себебін көрсетіп жаңа нұсқа беріңіз."
-      ru: "Чтобы исправить, подайте новую версию с причиной."
+      ru: "Чтобы исправить, подайте новую редакцию с причиной."
       en: "To correct it, file a later version with a reason."
   nothing-filed:
     title: {kk: "Қорытынды әлі берілмеген", ru: "Заключение ещё не подано", en: "No conclusion is filed yet"}

@@ -2,8 +2,8 @@ commands:
   give-first-code:
     title: {kk: "Үйден беру үшін код беру", ru: "Выдать код для подачи из дома", en: "Give a code to file from home"}
     effect:
-      kk: ЭЦҚ-сы да, бұрын берген өтінімі де жоқ адамға. Осы кодпен ол құпиясөз таңдап, өтінімді өзі толтырады. Код жеті күн жарамды.
-      ru: Тому, у кого нет ЭЦП и кто ещё не подавал заявок. С этим кодом он выберет пароль и сам заполнит заявку. Код действует семь дней.
+      kk: ЭЦҚ-сы да, бұрын берген өтініші де жоқ адамға. Осы кодпен ол құпиясөз таңдап, өтінішті өзі толтырады. Код жеті күн жарамды.
+      ru: Тому, у кого нет ЭЦП и кто ещё не подавал заявлений. С этим кодом он выберет пароль и сам заполнит заявление. Код действует семь дней.
       en: For a person who has no EDS and has never applied. With the code they choose a password and fill in the application themselves. It is valid for seven days.
     done: {kk: "Код дайын", ru: "Код готов", en: "The code is ready"}
     fields:
@@ -20,13 +20,13 @@ commands:
       en: This account is in use elsewhere too. Confirm only if you have checked the person's identity yourself. The code on the receipt can then replace the current password. The holder is told.
     done: {kk: "Кабинет коды расталды", ru: "Код для кабинета подтверждён", en: "The code for the cabinet is confirmed"}
     fields:
-      holder: &holder {title: {kk: "Өтінімдегі аты-жөні", ru: "Имя в заявке", en: "Name in the application"}}
+      holder: &holder {title: {kk: "Өтініштегі аты-жөні", ru: "Имя в заявлении", en: "Name in the application"}}
       clerk: &clerk {title: {kk: "Кім сұрады", ru: "Кто запросил", en: "Requested by"}}
   confirm-account-name:
     title: {kk: "Кабинеттегі жаңа аты-жөнді растау", ru: "Подтвердить новое имя в кабинете", en: "Confirm the account's new name"}
     effect:
-      kk: Өтінімдегі аты-жөн түзетілді. Бұл кабинет басқа жерде де қолданылады, сондықтан ондағы аты-жөн сіз растағаннан кейін ғана өзгереді. Кабинет иесіне хабарланады.
-      ru: Имя в заявке уже исправлено. Этим кабинетом пользуются и в других местах, поэтому имя в нём изменится только после вашего подтверждения. Владельцу кабинета сообщат.
+      kk: Өтініштегі аты-жөн түзетілді. Бұл кабинет басқа жерде де қолданылады, сондықтан ондағы аты-жөн сіз растағаннан кейін ғана өзгереді. Кабинет иесіне хабарланады.
+      ru: Имя в заявлении уже исправлено. Этим кабинетом пользуются и в других местах, поэтому имя в нём изменится только после вашего подтверждения. Владельцу кабинета сообщат.
       en: The name in the application is already corrected. This account is in use elsewhere too, so its name changes only when you confirm. The holder is told.
     done: {kk: "Жаңа аты-жөн расталды", ru: "Новое имя подтверждено", en: "The new name is confirmed"}
     fields:
@@ -137,7 +137,7 @@ problems:
       ru: Войдите в систему заново. Если ваш пароль мог узнать кто-то другой, смените его.
       en: Log in again. If somebody else may know your password, change it.
   old-password-wrong:
-    title: {kk: Қазіргі құпиясөз дұрыс емес, ru: Действующий пароль указан неверно, en: The current password is wrong}
+    title: {kk: Қазіргі құпиясөз дұрыс емес, ru: Нынешний пароль указан неверно, en: The current password is wrong}
     fix:
       kk: Қазір жүйеге кіріп жүрген құпиясөзіңізді енгізіңіз; ұмытсаңыз, операторға хабарласыңыз.
       ru: Введите пароль, с которым вы входите сейчас; если он забыт, обратитесь к оператору.
@@ -151,8 +151,8 @@ problems:
   code-not-accepted:
     title: {kk: Бір реттік код қабылданбады, ru: Одноразовый код не принят, en: The one-time code isn't accepted}
     fix:
-      kk: Өтінімнің нөмірін, ЖСН/БСН мен кодты қолхаттағыдай енгізіңіз.
-      ru: Введите номер заявки, ИИН/БИН и код так, как они указаны в расписке.
+      kk: Өтініштің нөмірін, ЖСН/БСН мен кодты қолхаттағыдай енгізіңіз.
+      ru: Введите номер заявления, ИИН/БИН и код так, как они указаны в расписке.
       en: Enter the application number, the IIN or BIN and the code exactly as printed on the receipt.
   password-code-not-accepted:
     title: {kk: Бір реттік код қабылданбады, ru: Одноразовый код не принят, en: The one-time code isn't accepted}
@@ -209,12 +209,12 @@ problems:
   already-claimed:
     title: {kk: Жеке кабинет ашылып қойған, ru: Личный кабинет уже открыт, en: The personal cabinet is open already}
     fix:
-      kk: Құпиясөзіңізбен кіріңіз. Осы өтінім кабинетте көрінбесе, кодты қазіргі құпиясөзіңізбен бірге енгізіңіз. Құпиясөзді білмесеңіз, кеңседен код сұраңыз.
-      ru: Войдите со своим паролем. Если этой заявки нет в кабинете, введите код вместе с нынешним паролем. Если пароля вы не знаете, попросите код в канцелярии.
+      kk: Құпиясөзіңізбен кіріңіз. Осы өтініш кабинетте көрінбесе, кодты қазіргі құпиясөзіңізбен бірге енгізіңіз. Құпиясөзді білмесеңіз, кеңседен код сұраңыз.
+      ru: Войдите со своим паролем. Если этого заявления нет в кабинете, введите код вместе с нынешним паролем. Если пароля вы не знаете, попросите код в канцелярии.
       en: Log in with your password. If this application is missing from the cabinet, enter the code together with your current password. If you don't know the password, ask for a code at the counter.
   cases-open:
     title: {kk: Бұл адамның аяқталмаған істері бар, ru: У этого лица есть незавершённые дела, en: This person has cases that haven't ended}
-    detail: {kk: "Өтінімдер: {numbers}.", ru: "Заявки: {numbers}.", en: "Applications: {numbers}."}
+    detail: {kk: "Өтініштер: {numbers}.", ru: "Заявления: {numbers}.", en: "Applications: {numbers}."}
     fix:
       kk: Істер аяқталғаннан кейін және сақтау мерзімі өткен соң қайталаңыз.
       ru: Повторите после завершения дел и истечения срока хранения.
@@ -247,8 +247,8 @@ problems:
   no-newcomer:
     title: {kk: Бұл адамның мұнда ісі бар, ru: У этого лица здесь уже есть дело, en: This person has a case here already}
     fix:
-      kk: Өтінімін тауып, кодты сол бетте беріңіз. Таба алмасаңыз, кодты жүйе операторы береді.
-      ru: Найдите его заявку и выдайте код на её странице. Если не находите, код выдаст оператор системы.
+      kk: Өтінішін тауып, кодты сол бетте беріңіз. Таба алмасаңыз, кодты жүйе операторы береді.
+      ru: Найдите его заявление и выдайте код на странице заявления. Если не находите, код выдаст оператор системы.
       en: Find their application and give the code on its page. If you can't find it, the system's operator gives one.
   account-in-use:
     title: {kk: Бұл адамның мұнда кабинеті бар, ru: У этого лица здесь уже есть кабинет, en: This person has a cabinet here already}

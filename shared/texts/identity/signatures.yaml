@@ -19,7 +19,7 @@ problems:
       en: Sign with your own key only. Each person sends their signature separately.
   chain-untrusted:
     title:
-      kk: Куәлікті біз танымайтын орталық берген
+      kk: Сертификатты біз танымайтын орталық берген
       ru: Сертификат выдан центром, который здесь не признан
       en: The certificate was issued by an authority that isn't accepted here
     fix:
@@ -28,7 +28,7 @@ problems:
       en: Sign with a key that the National Certification Centre issued.
   certificate-expired:
     title:
-      kk: Куәліктің мерзімі өткен
+      kk: Сертификаттың мерзімі өткен
       ru: Срок сертификата истёк
       en: The certificate has expired
     detail:
@@ -41,7 +41,7 @@ problems:
       en: Get new keys and sign with them.
   certificate-not-yet-valid:
     title:
-      kk: Куәліктің мерзімі әлі басталған жоқ
+      kk: Сертификаттың мерзімі әлі басталған жоқ
       ru: Срок сертификата ещё не начался
       en: The certificate isn't valid yet
     detail:
@@ -54,7 +54,7 @@ problems:
       en: Sign on that day, or choose a key that is valid now.
   certificate-revoked:
     title:
-      kk: Куәлік қайтарып алынған
+      kk: Сертификат қайтарып алынған
       ru: Сертификат отозван
       en: The certificate was revoked
     fix:
@@ -63,7 +63,7 @@ problems:
       en: Get new keys and sign with them.
   certificate-unknown:
     title:
-      kk: Куәландырушы орталық бұл куәлікті білмейді
+      kk: Куәландырушы орталық бұл сертификатты білмейді
       ru: Удостоверяющий центр не знает этого сертификата
       en: The certification authority doesn't know this certificate
     fix:
@@ -81,7 +81,7 @@ problems:
       en: "Your key may be valid. Try again in ten minutes."
   certificate-not-for-signing:
     title:
-      kk: Бұл куәлік қол қоюға құқық бермейді
+      kk: Бұл сертификат қол қоюға құқық бермейді
       ru: Этот сертификат не даёт права подписи
       en: This certificate doesn't let you sign
     fix:
@@ -90,7 +90,7 @@ problems:
       en: Choose a signing key. For an organisation, its head or an employee with the right to sign must sign.
   other-iin:
     title:
-      kk: Бұл куәлік басқа адамдікі
+      kk: Бұл сертификат басқа адамдікі
       ru: Это сертификат другого человека
       en: The certificate belongs to somebody else
     fix:
@@ -99,7 +99,7 @@ problems:
       en: Sign with the key that was issued for the IIN or BIN with which you log in.
   other-bin:
     title:
-      kk: Бұл куәлік басқа ұйымдікі
+      kk: Бұл сертификат басқа ұйымдікі
       ru: Это сертификат другой организации
       en: The certificate belongs to another organisation
     detail:

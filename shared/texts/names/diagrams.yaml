@@ -26,7 +26,7 @@ contradiction:
 reading: {kk: "«{says}» ({source})", ru: "«{says}» ({source})", en: "“{says}” ({source})"}
 
 lane-system: {kk: Ақпараттық жүйе, ru: Информационная система, en: Information system}
-lane-applicant: {kk: Көрсетілетін қызметті алушы, ru: Услугополучатель, en: Applicant}
+lane-applicant: {kk: Өтініш беруші, ru: Заявитель, en: Applicant}
 lane-portal: {kk: «Электрондық үкімет» веб-порталы, ru: Веб-портал «электронного правительства», en: E-government portal}
 lane-payment-gateway: {kk: Төлем шлюзі (ЭҮТШ), ru: Платёжный шлюз (ПШЭП), en: Payment gateway}
 lane-state-database: {kk: Мемлекеттік дерекқор (МДБ АЖ), ru: Государственная база данных (ИС ГБД), en: State database}
@@ -47,7 +47,7 @@ until-day: {kk: атаулы күнге дейін, ru: до памятной д
 from-receipt: {kk: "өтініш түскеннен бастап {limit}", ru: "{limit} с подачи заявления", en: "{limit} from filing"}
 from-call-close:
   kk: "қабылдау аяқталғаннан бастап {limit}"
-  ru: "{limit} с окончания приёма заявок"
+  ru: "{limit} с окончания приёма заявлений"
   en: "{limit} from the close of the call"
 from-day: {kk: "атаулы күннен бастап {limit}", ru: "{limit} с памятной даты", en: "{limit} from the day of the list"}
 from-action: {kk: "{number}-іс-қимылдан кейін {limit}", ru: "{limit} после действия {number}", en: "{limit} after action {number}"}
@@ -83,8 +83,8 @@ legend-start: {kk: Қызмет көрсетудің басталуы, ru: На�
 legend-end: {kk: Қызмет көрсетудің аяқталуы, ru: Завершение оказания услуги, en: End of the service}
 legend-refusal: {kk: Бас тартумен аяқталуы, ru: Завершение отказом, en: End with a refusal}
 legend-action:
-  kk: Қызметті алушының немесе құрылымдық бөлімшенің іс-қимылы
-  ru: Действие услугополучателя или структурного подразделения
+  kk: Өтініш берушінің немесе құрылымдық бөлімшенің іс-қимылы
+  ru: Действие заявителя или структурного подразделения
   en: Action of the applicant or of a unit
 legend-decision: {kk: Таңдау нұсқасы, ru: Вариант выбора, en: Choice}
 legend-parallel: {kk: Қатар жүретін тармақтар, ru: Параллельные ветви, en: Parallel branches}

@@ -17,7 +17,7 @@ details: {kk: Басқа мәліметтері өзгерді, ru: Измени
 part-act: {kk: акт туралы мәліметтер, ru: сведения об акте, en: the details of the act}
 part-words: {kk: беттердегі атаулар мен түсіндірмелер, ru: названия и пояснения на страницах, en: the names and hints on the pages}
 part-title: {kk: қызметтің атауы, ru: название услуги, en: the title of the service}
-part-provider: {kk: қызмет беруші, ru: услугодатель, en: the provider}
+part-provider: {kk: көрсетілетін қызметті беруші, ru: услугодатель, en: the provider}
 part-channels: {kk: өтініш беру тәсілдері, ru: способы подачи, en: the ways of applying}
 part-applicants: {kk: өтініш берушілер, ru: круг заявителей, en: who may apply}
 part-form: {kk: өтініш нысаны, ru: форма заявления, en: the application form}
@@ -28,8 +28,8 @@ part-means: {kk: табыс шегі, ru: порог дохода, en: the incom
 part-gives: {kk: көмектің түрлері мен мөлшері, ru: виды и размеры помощи, en: the benefits and their amounts}
 part-asks: {kk: сұралатын соманың шегі, ru: предел запрашиваемой суммы, en: the largest sum that may be requested}
 part-fee: {kk: қызмет ақысы, ru: плата за услугу, en: the fee}
-part-calls: {kk: өтінім қабылдау мерзімдері, ru: сроки приёма заявок, en: the calls for applications}
-part-originals: {kk: түпнұсқамен салыстыру, ru: сверка с подлинниками, en: the comparison with originals}
+part-calls: {kk: өтініш қабылдау мерзімдері, ru: сроки приёма заявлений, en: the calls for applications}
+part-originals: {kk: түпнұсқамен салыстыру, ru: сверка с оригиналами, en: the comparison with originals}
 part-checklist: {kk: тексеру сұрақтары, ru: вопросы проверки, en: the questions of the check}
 part-people: {kk: алушылар тізімі, ru: список получателей, en: the list of recipients}
 part-expertise: {kk: сараптама ережелері, ru: правила экспертизы, en: the rules of the expert review}

@@ -1,19 +1,19 @@
 # Display names of the integration events, shown in a case's history.
 EditionPublished: {kk: Регламент жарияланды, ru: Опубликован регламент, en: The regulation was published}
 CalendarPublished: {kk: Күнтізбе жарияланды, ru: Опубликован календарь, en: The calendar was published}
-ApplicationRegistered: {kk: Өтінім тіркелді, ru: Заявка зарегистрирована, en: The application was registered}
+ApplicationRegistered: {kk: Өтініш тіркелді, ru: Заявление зарегистрировано, en: The application was registered}
 RegistrationCorrected: {kk: Тіркеудегі қате түзетілді, ru: Исправлена ошибка в регистрации, en: A mistake in the registration was corrected}
 CorrectionsAsked: {kk: Құжаттарды түзету сұралды, ru: Запрошено исправление документов, en: Corrected documents were requested}
 PackageCorrected: {kk: Түзетілген құжаттар тапсырылды, ru: Переданы исправленные документы, en: Corrected documents were handed in}
 PapersBrought: {kk: Сұралған құжаттар бойынша жауап, ru: Ответ на запрос документов, en: The request for documents was answered}
 ExecutorAssigned: {kk: Орындаушы тағайындалды, ru: Назначен исполнитель, en: The executor was assigned}
 AbsencesRecorded: {kk: Орындаушының болмауы жазылды, ru: Записано отсутствие исполнителя, en: An executor's absence was recorded}
-ApplicationAdmitted: {kk: Өтінім қарауға жіберілді, ru: Заявка допущена, en: The application was admitted}
-ApplicationRefused: {kk: Өтінім қабылданбады, ru: В приёме отказано, en: The application was refused}
+ApplicationAdmitted: {kk: Өтініш қарауға жіберілді, ru: Заявление допущено, en: The application was admitted}
+ApplicationRefused: {kk: Өтініш қабылданбады, ru: В приёме отказано, en: The application was refused}
 MaterialsSent: {kk: Материалдар сараптамаға жіберілді, ru: Материалы направлены на экспертизу, en: The materials were sent for expert review}
 ChecklistAnswered: {kk: Тексеру сұрақтарына жауап берілді, ru: Даны ответы на вопросы проверки, en: The questions of the check were answered}
-ResultByEmailChosen: {kk: Нәтижені эл. поштамен алу туралы таңдау жасалды, ru: Сделан выбор о получении результата по эл. почте, en: The applicant chose whether to get the result by e-mail}
-ResultCopyOrdered: {kk: Нәтиже эл. поштамен жіберуге берілді, ru: Результат передан для отправки по эл. почте, en: The result was queued for e-mail}
+ResultByEmailChosen: {kk: Нәтижені электрондық поштамен алу туралы таңдау жасалды, ru: Сделан выбор о получении результата по электронной почте, en: The applicant chose whether to get the result by e-mail}
+ResultCopyOrdered: {kk: Нәтиже электрондық поштамен жіберуге берілді, ru: Результат передан для отправки по электронной почте, en: The result was queued for e-mail}
 ResultFileCopied: {kk: Нәтиженің файлы хатқа көшірілді, ru: Файл результата скопирован для письма, en: A file of the result was copied for the e-mail}
 MessagePosted: {kk: Хабарлама жазылды, ru: Написано сообщение, en: A message was written}
 DocumentReplaced: {kk: Құжат ауыстырылды, ru: Документ заменён, en: A document was replaced}
@@ -25,13 +25,13 @@ ComplaintExtended: {kk: Шағымды қарау мерзімі ұзартыл�
 ComplaintDecided: {kk: Шағымды қарау аяқталды, ru: Рассмотрение жалобы завершено, en: The complaint has ended}
 QuestionAsked: {kk: Басқа органға сұрау жіберілді, ru: Направлен запрос в другой орган, en: A question was sent to another agency}
 QuestionAnswered: {kk: Басқа органнан жауап алынды, ru: Получен ответ другого органа, en: Another agency answered a question}
-WithdrawalRequested: {kk: Өтінімді кері қайтару сұралды, ru: Запрошен отзыв заявки, en: Withdrawal was requested}
+WithdrawalRequested: {kk: Өтінішті кері қайтару сұралды, ru: Запрошен отзыв заявления, en: Withdrawal was requested}
 RepresentativeNamed: {kk: Өкіл ауыстырылды, ru: Изменён представитель, en: The representative was changed}
 PasswordCodeGiven: {kk: Кабинетке код берілді, ru: Выдан код для кабинета, en: A code for the cabinet was given}
 ContactGiven: {kk: Хаттар мекенжайы көрсетілді, ru: Указан адрес для писем, en: An e-mail address was given}
 AccountChanged: {kk: Кабинет иесіне өзгеріс туралы хабарланды, ru: Владельцу кабинета сообщено об изменении, en: The holder was told of a change to the account}
 OfficialNamed: {kk: Лауазымды адамның аты жазылды, ru: Записано имя должностного лица, en: An official's name was recorded}
-ApplicantErased: {kk: Адамның деректері жойылды, ru: Данные человека стёрты, en: The person's data were erased}
+ApplicantErased: {kk: Адамның деректері жойылды, ru: Данные человека удалены, en: The person's data were erased}
 GrantedSumsKept: {kk: Тағайындалған сомалар есеп үшін сақталды, ru: Назначенные суммы сохранены для отчёта, en: Granted sums were kept for the report}
 ExpertsNamed: {kk: Сарапшылар тағайындалды, ru: Назначены эксперты, en: The experts were assigned}
 ExpertAnswered: {kk: Сарапшы жауап берді, ru: Эксперт дал ответ, en: An expert answered}
@@ -42,15 +42,15 @@ ReportCorrected: {kk: Лауазымды адамның қорытындысы �
 ReportFiled: {kk: Қорытынды берілді, ru: Дано заключение, en: A report was filed}
 SittingScheduled: {kk: Отырыс тағайындалды, ru: Назначено заседание, en: The sitting was scheduled}
 SittingCancelled: {kk: Отырыс болмайды, ru: Заседание отменено, en: The sitting was cancelled}
-ApplicationScheduled: {kk: Өтінім күн тәртібіне енгізілді, ru: Заявка включена в повестку, en: The application was put on the agenda}
-ApplicationUnscheduled: {kk: Өтінім күн тәртібінен алынды, ru: Заявка снята с повестки, en: The application was taken off the agenda}
-SittingHeld: {kk: Өтінім отырыста талқыланды, ru: Заявка обсуждена на заседании, en: The sitting discussed the application}
+ApplicationScheduled: {kk: Өтініш күн тәртібіне енгізілді, ru: Заявление включено в повестку, en: The application was put on the agenda}
+ApplicationUnscheduled: {kk: Өтініш күн тәртібінен алынды, ru: Заявление снято с повестки, en: The application was taken off the agenda}
+SittingHeld: {kk: Өтініш отырыста талқыланды, ru: Заявление обсуждено на заседании, en: The sitting discussed the application}
 ApplicationDecided: {kk: Дауыс беру аяқталды, ru: Голосование завершено, en: The vote was closed}
 VoteReopened: {kk: Қайта дауыс беру тағайындалды, ru: Назначено повторное голосование, en: The vote was reopened}
 ApplicationSentBack: {kk: Қайта қарауға қайтарылды, ru: Возвращено на повторное рассмотрение, en: The application was sent back to be heard again}
 RevocationIntended: {kk: "Берілгеннің күшін жою ниеті хабарланды", ru: "Объявлено о намерении отменить назначенное", en: "A cancellation of the grant was announced"}
 DebtDisputeChanged: {kk: "Басқа істегі шағымға байланысты қарыздың мәртебесі өзгерді", ru: "Статус долга изменился из-за жалобы в другом деле", en: "A complaint in another case changed the status of the debt"}
-RevocationNoticeDelivered: {kk: "Күшін жою туралы хабарламаның табыс етілген күні жазылды", ru: "Записан день вручения извещения об отмене", en: "The delivery of the notice of revocation was recorded"}
+RevocationNoticeDelivered: {kk: "Күшін жою туралы хабарламаның табыс етілген күні жазылды", ru: "Записан день вручения уведомления об отмене", en: "The delivery of the notice of revocation was recorded"}
 RevocationDropped: {kk: "Берілгені күшінде қалдырылды", ru: "Назначенное оставлено в силе", en: "The grant was left in force"}
 GrantRevoked: {kk: "Берілгеннің күші жойылды", ru: "Назначенное отменено", en: "The grant was cancelled"}
 DecisionCancelled: {kk: Шешімнің күші жойылды, ru: Решение отменено, en: The decision was cancelled}
@@ -104,7 +104,7 @@ SheetSent: {kk: Бағалау парағы қарсылық білдіруге 
 SheetRecipientsNamed: {kk: Парақ туралы хат алушылар анықталды, ru: Определены получатели письма о листе, en: The recipients of the e-mail about a sheet were named}
 SheetMailed: {kk: Органға парақ туралы хат жіберілді, ru: Органу отправлено письмо о листе, en: The body was e-mailed about its sheet}
 EvaluationApproved: {kk: Бағалау бекітілді, ru: Оценка утверждена, en: The evaluation was approved}
-ApplicationWithdrawn: {kk: Өтінім кері қайтарылды, ru: Заявка отозвана, en: The application was withdrawn}
+ApplicationWithdrawn: {kk: Өтініш кері қайтарылды, ru: Заявление отозвано, en: The application was withdrawn}
 WithdrawalDeclined: {kk: Кері қайтару кеш сұралды, ru: Отзыв запрошен слишком поздно, en: Withdrawal was requested too late}
 RefusalIntended: {kk: Бас тарту туралы алдын ала шешім жіберілді, ru: Направлено предварительное решение об отказе, en: A refusal was announced}
 AnnouncementDelivered: {kk: Алдын ала шешімнің табыс етілген күні жазылды, ru: Записан день вручения предварительного решения, en: The delivery of the preliminary decision was recorded}
@@ -123,6 +123,6 @@ ListPaid: {kk: Тізім төлеуге берілді, ru: Список пер
 FigureSet: {kk: Есептік көрсеткіш енгізілді, ru: Внесён расчётный показатель, en: A figure was entered}
 CabinetAccessChanged: {kk: Кабинетке қолжетімділік өзгерді, ru: Изменился доступ к кабинету, en: Access to the cabinet changed}
 PolicySet: {kk: Бақылау ережесі қосылды немесе өшірілді, ru: Правило контроля включено или выключено, en: A policy was switched on or off}
-ActPapersPublished: {kk: Актінің өз құжат үлгілері жарияланды, ru: Опубликованы собственные бланки акта, en: An act's own document templates were published}
+ActPapersPublished: {kk: Актінің өз құжат үлгілері жарияланды, ru: Опубликованы собственные шаблоны акта, en: An act's own document templates were published}
 NewWorkDelivered: {kk: Лауазымды тұлғаға жаңа жұмыс туралы хат жіберілді, ru: Должностному лицу отправлено письмо о новых делах, en: An official was e-mailed about new work}
 NewWorkNotDelivered: {kk: Жаңа жұмыс туралы хат жіберілмеді, ru: Письмо о новых делах не удалось отправить, en: The e-mail about new work couldn't be sent}

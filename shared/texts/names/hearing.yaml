@@ -9,5 +9,5 @@ decide-revocation: {kk: "Берілгеннің күшін жою туралы �
 payments-go-on: {kk: "Шешімге дейін төлемдер жалғасады.", ru: "До решения выплаты продолжаются.", en: "Payments go on until the decision."}
 our-answer:
   kk: "Қарсылығыңызға ({day}) жауабымыз: {answer}"
-  ru: "Ответ на Ваше возражение от {day}: {answer}"
+  ru: "Ответ на ваше возражение от {day}: {answer}"
   en: "Our answer to your objection of {day}: {answer}"

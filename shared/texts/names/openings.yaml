@@ -4,20 +4,20 @@ searches: {kk: іздеу нәтижесіндегі аты-жөні, ru: имя
 work: {kk: тапсырмалар тізіміндегі аты-жөні, ru: имя в списке задач, en: the name in a list of tasks}
 register: {kk: өтініштер журналындағы жол, ru: строка в журнале заявлений, en: the line in the register}
 export: {kk: файлға шығарылған журналдағы жол, ru: "строка в журнале, выгруженном в файл", en: the line in an exported register}
-applications: {kk: өтінім, ru: заявка, en: the application}
+applications: {kk: өтініш, ru: заявление, en: the application}
 incomplete-packages: {kk: қабылданбаған құжаттар туралы жазба, ru: запись о непринятых документах, en: the record of an incomplete package}
 documents: {kk: құжаттың сканы, ru: скан документа, en: a scan}
 agencies/people: {kk: аты-жөні мен ЖСН (БСН), ru: имя и ИИН (БИН), en: the name and the IIN (BIN)}
 agencies/lookups: {kk: көмек алатыны туралы мәлімет, ru: "сведения о том, назначена ли помощь", en: whether any help was granted}
-agencies/application: {kk: берілген өтінім, ru: поданная заявка, en: the filed application}
+agencies/application: {kk: берілген өтініш, ru: поданное заявление, en: the filed application}
 agencies/benefits: {kk: аты-жөні және тағайындалған көмек, ru: имя и назначенная помощь, en: the name and what was granted}
 messages: {kk: хат алмасу, ru: переписка, en: the messages}
 notes: {kk: қызметтік жазбалар, ru: служебные заметки, en: the officials' notes}
 complaints: {kk: шағымдар, ru: жалобы, en: the complaints}
 history: {kk: бұрынғы өтініштер мен көмек, ru: прежние обращения и помощь, en: earlier applications and help}
 receipt: {kk: қолхат, ru: расписка, en: the receipt}
-facts: {kk: істің барлық фактісі, ru: все факты дела, en: all events of the case}
-expertises: {kk: сарапшылардың пікірлері, ru: мнения экспертов, en: the experts' opinions}
+facts: {kk: істің барлық оқиғасы, ru: все события дела, en: all events of the case}
+expertises: {kk: сарапшылардың пікірлері, ru: заключения экспертов, en: the experts' opinions}
 conclusions: {kk: сараптама қорытындысы, ru: заключение экспертизы, en: the experts' conclusion}
 sittings: {kk: комиссия отырысы, ru: заседание комиссии, en: the sitting}
 protocol: {kk: хаттама, ru: протокол, en: the protocol}

@@ -1,4 +1,4 @@
-application: {kk: өтінім, ru: заявка, en: application}
+application: {kk: өтініш, ru: заявление, en: application}
 receipt: {kk: қолхат, ru: расписка, en: receipt}
 missing-documents: {kk: жетіспейтін құжаттар тізімі, ru: перечень недостающих документов, en: list of missing documents}
 refusal: {kk: бас тарту туралы дәлелді жауап, ru: мотивированный отказ, en: refusal with its reasons}

@@ -4,12 +4,12 @@ contract-issued: {kk: Грант беру туралы шарт берілді, 
 extract: {kk: Хаттамадан үзінді берілді, ru: Выдана выписка из протокола, en: The protocol extract is issued}
 assistance: {kk: Көмек тағайындалды, ru: Помощь назначена, en: Assistance granted}
 decision: {kk: Қызмет көрсету туралы шешім қабылданды, ru: Услуга оказана, en: The service was granted}
-refused: {kk: Бас тарту туралы дәлелді жауап берілді, ru: Дан мотивированный ответ об отказе, en: Refused with reasons}
-withdrawn: {kk: Өтінім кері қайтарып алынды, ru: Заявка отозвана, en: The application was withdrawn}
+refused: {kk: Бас тартылды, ru: Отказано, en: Refused}
+withdrawn: {kk: Өтініш кері қайтарып алынды, ru: Заявление отозвано, en: The application was withdrawn}
 annulled: {kk: Қате тіркеудің күші жойылды, ru: Ошибочная регистрация аннулирована, en: The mistaken registration was annulled}
 declined:
-  kk: Көрсетілетін қызметті алушы шарттан бас тартты
-  ru: Услугополучатель отказался от договора
+  kk: Өтініш беруші шарттан бас тартты
+  ru: Заявитель отказался от договора
   en: The applicant declined the contract
 closed:
   kk: Шартқа мерзімінде қол қойылмағандықтан іс жабылды

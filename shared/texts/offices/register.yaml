@@ -1,9 +1,9 @@
 problems:
   too-many-found:
-    title: {kk: Мұндай өтінімдер тым көп, ru: Таких заявок слишком много, en: Too many applications match}
+    title: {kk: Мұндай өтініштер тым көп, ru: Таких заявлений слишком много, en: Too many applications match}
     fix:
-      kk: Тағы бір сөз, өтінімнің нөмірін немесе ЖСН жазыңыз.
-      ru: Добавьте ещё одно слово, номер заявки или ИИН.
+      kk: Тағы бір сөз, өтініштің нөмірін немесе ЖСН жазыңыз.
+      ru: Добавьте ещё одно слово, номер заявления или ИИН.
       en: Add another word, or write the application's number or the IIN.
   too-many-to-export:
     title: {kk: Бір файлға сыймайды, ru: Слишком много строк для одного файла, en: Too many rows for one file}

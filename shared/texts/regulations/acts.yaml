@@ -1,12 +1,12 @@
 commands:
   announce-call:
     rare: [instead]
-    title: {kk: "Өтінім қабылдауды жариялау", ru: "Объявить приём заявок", en: "Announce a call for applications"}
+    title: {kk: "Өтініш қабылдауды жариялау", ru: "Объявить приём заявлений", en: "Announce a call for applications"}
     effect:
-      kk: Осы уақытта өтінім қабылданады, оны қызметтің бетінен бәрі көреді. Бұрын берілген өтінімдерге әсері жоқ.
-      ru: В это время будут принимать заявки; приём увидят все на странице услуги. На уже поданные заявки это не влияет.
+      kk: Осы уақытта өтініш қабылданады, оны қызметтің бетінен бәрі көреді. Бұрын берілген өтініштерге әсері жоқ.
+      ru: В это время будут принимать заявления; приём увидят все на странице услуги. На уже поданные заявления это не влияет.
       en: Applications are accepted during this period, which is shown on the service's page. Applications filed earlier are not affected.
-    done: {kk: "Өтінім қабылдау жарияланды", ru: "Приём заявок объявлен", en: "The call for applications is announced"}
+    done: {kk: "Өтініш қабылдау жарияланды", ru: "Приём заявлений объявлен", en: "The call for applications is announced"}
     fields:
       code: {title: {kk: "Конкурстың коды", ru: "Код конкурса", en: "The code of the call"}}
       tenge:
@@ -104,18 +104,18 @@ problems:
     detail: {kk: "{file}, {line}-жол.", ru: "{file}, строка {line}.", en: "{file}, line {line}."}
     fix: {kk: "Өз актіңізге басқа код беріңіз.", ru: "Дайте своему акту другой код.", en: "Give your act another code."}
   prefix-taken:
-    title: {kk: "{prefix} дегеннен басқа көрсетушінің нөмірлері басталады: {provider}", ru: "С {prefix} начинаются номера другого услугодателя: {provider}", en: "The prefix {prefix} is used by another provider: {provider}"}
+    title: {kk: "{prefix} дегеннен басқа көрсетілетін қызметті берушінің нөмірлері басталады: {provider}", ru: "С {prefix} начинаются номера другого услугодателя: {provider}", en: "The prefix {prefix} is used by another provider: {provider}"}
     detail: {kk: "{file}, {line}-жол.", ru: "{file}, строка {line}.", en: "{file}, line {line}."}
-    fix: {kk: "Басқа әріптерді таңдаңыз: әйтпесе екі өтінімнің нөмірі бірдей болар еді.", ru: "Выберите другие буквы: иначе у двух заявок был бы один номер.", en: "Choose other letters. Otherwise two applications could get the same number."}
+    fix: {kk: "Басқа әріптерді таңдаңыз: әйтпесе екі өтініштің нөмірі бірдей болар еді.", ru: "Выберите другие буквы: иначе у двух заявлений был бы один номер.", en: "Choose other letters. Otherwise two applications could get the same number."}
   office-taken:
-    title: {kk: "{office} коды басқа көрсетушінің актісінде бар: {provider}", ru: "Код {office} уже есть в акте другого услугодателя: {provider}", en: "Another provider's act already uses the code {office}: {provider}"}
+    title: {kk: "{office} коды басқа көрсетілетін қызметті берушінің актісінде бар: {provider}", ru: "Код {office} уже есть в акте другого услугодателя: {provider}", en: "Another provider's act already uses the code {office}: {provider}"}
     detail: {kk: "{file}, {line}-жол.", ru: "{file}, строка {line}.", en: "{file}, line {line}."}
     fix:
       kk: "Органға немесе елді мекенге басқа код беріңіз: әйтпесе оның қызметкерлері екеуінің де істерін көрер еді."
       ru: "Дайте органу или населённому пункту другой код: иначе его сотрудники видели бы дела обоих."
       en: "Give the office or the settlement another code. Otherwise its officials would see the cases of both."
   letters-taken:
-    title: {kk: "Бұл әріптерден басқа көрсетушінің нөмірлері басталады: {provider}", ru: "С этих букв начинаются номера другого услугодателя: {provider}", en: "This prefix is used by another provider: {provider}"}
+    title: {kk: "Бұл әріптерден басқа көрсетілетін қызметті берушінің нөмірлері басталады: {provider}", ru: "С этих букв начинаются номера другого услугодателя: {provider}", en: "This prefix is used by another provider: {provider}"}
     fix: {kk: "Басқа әріптерді таңдаңыз.", ru: "Выберите другие буквы.", en: "Choose other letters."}
   unknown-zone:
     title: {kk: "Мұндай уақыт белдеуі жоқ", ru: "Такого часового пояса нет", en: "There is no such time zone"}
@@ -124,10 +124,10 @@ problems:
     title: {kk: "Мұндай атпен акт бар", ru: "Акт с таким именем уже есть", en: "An act with that name already exists"}
     fix: {kk: "Басқа атау таңдаңыз, мысалы жылын қосыңыз.", ru: "Выберите другое имя, например добавьте год.", en: "Choose another name, for example with the year."}
   takes-applications-always:
-    title: {kk: "Бұл қызметке өтінім кез келген күні қабылданады", ru: "Заявки на эту услугу принимают в любой день", en: "Applications for this service are accepted on any day"}
-    fix: {kk: "Науқан жариялаудың қажеті жоқ.", ru: "Объявлять приём заявок не нужно.", en: "No call has to be announced."}
+    title: {kk: "Бұл қызметке өтініш кез келген күні қабылданады", ru: "Заявления на эту услугу принимают в любой день", en: "Applications for this service are accepted on any day"}
+    fix: {kk: "Өтініш қабылдауды жариялаудың қажеті жоқ.", ru: "Объявлять приём заявлений не нужно.", en: "No call has to be announced."}
   unknown-call:
-    title: {kk: "Мұндай қабылдау жарияланбаған", ru: "Такой приём заявок не объявлялся", en: "No such call was announced"}
+    title: {kk: "Мұндай қабылдау жарияланбаған", ru: "Такой приём заявлений не объявлялся", en: "No such call was announced"}
     fix: {kk: "Жарияланғандардың бірін таңдаңыз.", ru: "Выберите один из объявленных.", en: "Choose one of the announced calls."}
   closes-before-it-opens:
     title: {kk: "Қабылдау ашылмай тұрып жабылады", ru: "Приём закрывается раньше, чем открывается", en: "The call closes before it opens"}
@@ -141,9 +141,9 @@ problems:
     detail: {kk: "Ол {opens} ашылып, {closes} жабылады.", ru: "Он открывается {opens} и закрывается {closes}.", en: "It opens {opens} and closes {closes}."}
     fix: {kk: "Басқа күндерді таңдаңыз не сол қабылдаудың мерзімін жылжытыңыз.", ru: "Выберите другие дни или перенесите тот приём.", en: "Choose other days, or move that call."}
   provider-there:
-    title: {kk: "Бұл атау басқа қызмет берушіге тиесілі", ru: "Это имя занято другим услугодателем", en: "That name belongs to another provider"}
+    title: {kk: "Бұл атау басқа көрсетілетін қызметті берушіге тиесілі", ru: "Это имя занято другим услугодателем", en: "That name belongs to another provider"}
     detail:
-      kk: "Атауы тек жылымен ерекшеленетін актілердің қызмет берушісі ортақ: {provider}, нөмірлері {prefix}."
+      kk: "Атауы тек жылымен ерекшеленетін актілердің көрсетілетін қызметті берушісі ортақ: {provider}, нөмірлері {prefix}."
       ru: "У актов, чьи имена различаются только годом, услугодатель один: {provider}, номера {prefix}."
       en: "Acts whose names differ only by the year share one provider: {provider}, with the prefix {prefix}."
     fix:

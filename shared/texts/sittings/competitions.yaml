@@ -9,8 +9,8 @@ commands:
   close-ranking:
     title: {kk: "Конкурс қорытындысын шығару", ru: "Подвести итоги конкурса", en: "Close the ranking"}
     effect:
-      kk: Барлық өтінім балы бойынша сараланып, әрқайсысы бойынша шешім жазылады.
-      ru: Все заявки будут расставлены по баллам, и по каждой будет записано решение.
+      kk: Барлық өтініш балы бойынша сараланып, әрқайсысы бойынша шешім жазылады.
+      ru: Все заявления будут расставлены по баллам, и по каждому будет записано решение.
       en: All applications are ranked by their points, and a decision is recorded on each.
     done: {kk: "Конкурс қорытындысы шығарылды", ru: "Итоги конкурса подведены", en: "The ranking is closed"}
     fields:
@@ -40,12 +40,12 @@ commands:
 problems:
   not-a-competition:
     title: {kk: "Бұл отырыста балл қойылмайды", ru: "На этом заседании баллы не выставляются", en: "This sitting gives no points"}
-    fix: {kk: "Өтінімдер дауыс беру арқылы шешіледі. Отырыс бетін ашыңыз.", ru: "Заявки решаются голосованием. Откройте страницу заседания.", en: "Its applications are decided by vote. Open the sitting's page."}
+    fix: {kk: "Өтініштер дауыс беру арқылы шешіледі. Отырыс бетін ашыңыз.", ru: "Заявления решаются голосованием. Откройте страницу заседания.", en: "Its applications are decided by vote. Open the sitting's page."}
   decided-by-points:
     title: {kk: "Бұл конкурс балл бойынша шешіледі", ru: "Этот конкурс решается по баллам", en: "This competition is decided by points"}
     fix: {kk: "Дауыс берудің орнына балл қойыңыз немесе оны түзетіңіз. Шешім мен оның негізін рейтинг анықтайды.", ru: "Вместо голосования выставьте или исправьте баллы. Решение и его основание следуют из рейтинга.", en: "Give or correct points instead of votes. The decision and its ground follow from the ranking."}
   calls-differ:
-    title: {kk: "Өтінімдер әртүрлі конкурсқа жатады", ru: "Заявки относятся к разным конкурсам", en: "The applications belong to different calls"}
+    title: {kk: "Өтініштер әртүрлі конкурсқа жатады", ru: "Заявления относятся к разным конкурсам", en: "The applications belong to different calls"}
     fix: {kk: "Бір отырыста бір ғана конкурс қаралады. Әрқайсысына жеке отырыс шақырыңыз.", ru: "На одном заседании рассматривается один конкурс. Созовите для каждого отдельное заседание.", en: "One sitting ranks one call. Convene a separate sitting for each."}
   points-do-not-match-criteria:
     title: {kk: "Балдар өлшемшарттарға сәйкес келмейді", ru: "Баллы не соответствуют критериям", en: "The points do not match the criteria"}
@@ -59,29 +59,29 @@ problems:
     title: {kk: "Бұл мүшенің басқа балдары жазылған", ru: "У этого члена комиссии уже записаны другие баллы", en: "This member has other points on record"}
     fix: {kk: "Жазылған балдар қате болса, себебін көрсетіп түзетіңіз.", ru: "Если записанные баллы неверны, исправьте их, указав причину.", en: "If the recorded points are wrong, correct them and give the reason."}
   points-are-kept:
-    title: {kk: "Өтінімнің бұрынғы балдары сақталады", ru: "Заявка сохраняет прежние баллы", en: "The application keeps its earlier points"}
+    title: {kk: "Өтініштің бұрынғы балдары сақталады", ru: "Заявление сохраняет прежние баллы", en: "The application keeps its earlier points"}
     detail: {kk: "Балдар № {number} іс бойынша қойылған.", ru: "Баллы выставлены по делу № {number}.", en: "They were given in case {number}."}
-    fix: {kk: "Оны бағалаудың қажеті жоқ. Тек өтініш берушінің шағымынан кейін ғана қайта бағаланады.", ru: "Оценивать её не нужно. Заново оценивают только после жалобы заявителя.", en: "It needs no points. An application is scored anew only after its applicant's complaint."}
+    fix: {kk: "Оны бағалаудың қажеті жоқ. Тек өтініш берушінің шағымынан кейін ғана қайта бағаланады.", ru: "Оценивать его не нужно. Заново оценивают только после жалобы заявителя.", en: "It needs no points. An application is scored anew only after its applicant's complaint."}
   call-still-open:
-    title: {kk: "Өтінім қабылдау әлі аяқталған жоқ", ru: "Приём заявок ещё не закончился", en: "The call is still open"}
+    title: {kk: "Өтініш қабылдау әлі аяқталған жоқ", ru: "Приём заявлений ещё не закончился", en: "The call is still open"}
     detail: {kk: "Қабылдаудың аяқталуы: {closes}.", ru: "Окончание приёма: {closes}.", en: "It closes on {closes}."}
     fix: {kk: "Қорытындыны қабылдау аяқталғаннан кейін шығарыңыз.", ru: "Подведите итоги после окончания приёма.", en: "Close the ranking after that."}
   applications-missing:
-    title: {kk: "Конкурстың барлық өтінімі күн тәртібінде емес", ru: "Не все заявки конкурса в повестке", en: "Not all applications of the call are on the agenda"}
+    title: {kk: "Конкурстың барлық өтініші күн тәртібінде емес", ru: "Не все заявления конкурса в повестке", en: "Not all applications of the call are on the agenda"}
     detail: {kk: "Қарауға жіберілген, бірақ күн тәртібінде жоқ: {admitted}. Әлі тексерілуде: {coming}.", ru: "Допущены, но не включены в повестку: {admitted}. Ещё проверяются: {coming}.", en: "Admitted, but not on the agenda: {admitted}. Still being checked: {coming}."}
-    fix: {kk: "Тексеру аяқталғанша күтіңіз. Отырысты шақырған қызметкер қарауға жіберілген өтінімдерді күн тәртібіне отырыс кезінде де қоса алады.", ru: "Дождитесь окончания проверки. Сотрудник, созвавший заседание, может включить допущенные заявки в повестку и во время заседания.", en: "Wait until all are checked. The official who convenes the sitting can add the admitted ones even while it is under way."}
+    fix: {kk: "Тексеру аяқталғанша күтіңіз. Отырысты шақырған қызметкер қарауға жіберілген өтініштерді күн тәртібіне отырыс кезінде де қоса алады.", ru: "Дождитесь окончания проверки. Сотрудник, созвавший заседание, может включить допущенные заявления в повестку и во время заседания.", en: "Wait until all are checked. The official who convenes the sitting can add the admitted ones even while it is under way."}
   points-missing:
     title: {kk: "Қатысушылардың бәрі балл қойған жоқ", ru: "Не все присутствующие выставили баллы", en: "Not all of those present have given points"}
-    detail: {kk: "Балдары толық емес өтінімдер: {numbers}.", ru: "Не хватает баллов по заявкам: {numbers}.", en: "Points are missing for: {numbers}."}
+    detail: {kk: "Балдары толық емес өтініштер: {numbers}.", ru: "Не хватает баллов по заявлениям: {numbers}.", en: "Points are missing for: {numbers}."}
     fix: {kk: "Балдарды күтіңіз немесе оларды қағаздан енгізіңіз. Ереже рұқсат етсе, кімнің қалыс қалғанын белгілеңіз.", ru: "Дождитесь баллов или внесите их с бумаги. Если правила позволяют, отметьте, кто воздержался.", en: "Wait for them, or enter them from paper. If the rules allow it, mark who abstains."}
   items-without-quorum:
-    title: {kk: "Кейбір өтінімдер бойынша кворум жоқ", ru: "По некоторым заявкам нет кворума", en: "Some items have no quorum"}
+    title: {kk: "Кейбір өтініштер бойынша кворум жоқ", ru: "По некоторым заявлениям нет кворума", en: "Some items have no quorum"}
     detail: {kk: "Бағалауға қатысатын мүшелер жеткіліксіз: {numbers}.", ru: "В оценке участвует слишком мало членов комиссии: {numbers}.", en: "Too few members take part in scoring: {numbers}."}
     fix: {kk: "Тағы бір мүше келсе, қатысушылар тізімін түзетіңіз. Әйтпесе конкурсты басқа отырысқа ауыстырыңыз.", ru: "Если пришёл ещё кто-то из членов, исправьте список присутствующих. Иначе перенесите конкурс на другое заседание.", en: "If another member has come, correct the roll call. Otherwise move the call to another sitting."}
   call-money-exceeded:
     title: {kk: "Конкурс қаражаты жетпейді", ru: "Не хватает средств конкурса", en: "The call's money is not enough"}
     detail: {kk: "Конкурс қаражаты – {money:money} теңге, ал бөлінетін сома – {needed:money} теңге.", ru: "Средства конкурса – {money:money} тенге, а выделить нужно {needed:money} тенге.", en: "The call has {money:money} tenge, and its grants would take {needed:money} tenge."}
-    fix: {kk: "Қаражат азайтылған немесе банк артық төлеген болса, хатшы қорытындыны қайта шығарады, ал дауыс беру кезінде азырақ сома ұсынады. Не оператор конкурс қаражатын көбейткенше немесе артық төлем қайтарылғанша күтіңіз.", ru: "Если средства сократили или банк выплатил лишнее, секретарь заново подводит итоги, а при голосовании предлагает меньшую сумму. Либо дождитесь, пока оператор увеличит средства конкурса или переплату вернут.", en: "If the money was lowered or a bank paid too much, the secretary closes the ranking again or, in a vote, proposes a lower sum. Or wait until the operator raises the call's money, or the overpayment is repaid."}
+    fix: {kk: "Қаражат азайтылған немесе банк артық төлеген болса, хатшы қорытындыны қайта шығарады, ал дауыс беру кезінде азырақ сома ұсынады. Не оператор конкурс қаражатын көбейткенше немесе артық төлем қайтарылғанша күтіңіз.", ru: "Если средства сократили или банк выплатил лишнее, секретарь заново подводит итоги, а при голосовании предлагает меньшую сумму. Либо дождитесь, пока оператор увеличит средства конкурса или излишне выплаченное вернут.", en: "If the money was lowered or a bank paid too much, the secretary closes the ranking again or, in a vote, proposes a lower sum. Or wait until the operator raises the call's money, or the overpayment is repaid."}
   call-code-already-used:
     title: {kk: "Бұл код басқа конкурсқа берілген", ru: "Этот код уже был у другого конкурса", en: "Another call had this code"}
     detail: {kk: "{call} коды бұрынғы конкурста қолданылған. Екеуінің қаражаты мен рейтингі ортақ болып кетер еді.", ru: "Код {call} был у прежнего конкурса. Их средства и рейтинг оказались бы общими.", en: "An earlier call had the code {call}. The two would share their money and their ranking."}

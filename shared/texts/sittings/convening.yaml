@@ -22,31 +22,31 @@ commands:
     routine: true
     title: {kk: "Отырысты болдырмау", ru: "Отменить заседание", en: "Cancel the sitting"}
     effect:
-      kk: Мүшелерге хабар барады. Күн тәртібіндегі өтінімдер жаңа отырысты күтеді.
-      ru: Члены комиссии узнают об этом. Заявки с повестки будут ждать нового заседания.
+      kk: Мүшелерге хабар барады. Күн тәртібіндегі өтініштер жаңа отырысты күтеді.
+      ru: Члены комиссии узнают об этом. Заявления с повестки будут ждать нового заседания.
       en: The members are notified. The applications on the agenda wait for a new sitting.
     done: {kk: "Отырыс болмайтын болды", ru: "Заседание отменено", en: "The sitting is cancelled"}
   add-item:
-    title: {kk: "Күн тәртібіне өтінім қосу", ru: "Добавить заявку в повестку", en: "Add an application to the agenda"}
+    title: {kk: "Күн тәртібіне өтініш қосу", ru: "Добавить заявление в повестку", en: "Add an application to the agenda"}
     effect:
       kk: Мүшелер оны күн тәртібінен көреді, өтініш беруші отырыс күнін біледі.
-      ru: Члены комиссии увидят её в повестке, заявитель узнает дату заседания.
+      ru: Члены комиссии увидят заявление в повестке, заявитель узнает дату заседания.
       en: The members see it on the agenda, and the applicant is told the date.
-    done: {kk: "Өтінім күн тәртібіне қосылды", ru: "Заявка добавлена в повестку", en: "The application is on the agenda"}
+    done: {kk: "Өтініш күн тәртібіне қосылды", ru: "Заявление добавлено в повестку", en: "The application is on the agenda"}
   move-item:
     routine: true
     title: {kk: "Басқа отырысқа ауыстыру", ru: "Перенести на другое заседание", en: "Move to another sitting"}
     effect:
-      kk: Өтінім сол отырыстың күн тәртібіне өтеді, өтініш беруші жаңа күнін біледі.
-      ru: Заявка перейдёт в повестку того заседания, заявитель узнает новую дату.
+      kk: Өтініш сол отырыстың күн тәртібіне өтеді, өтініш беруші жаңа күнін біледі.
+      ru: Заявление перейдёт в повестку того заседания, заявитель узнает новую дату.
       en: It goes to the agenda of that sitting, and the applicant is told the new date.
     done: {kk: "Мәселе басқа отырысқа ауыстырылды", ru: "Вопрос перенесён на другое заседание", en: "The item is moved to another sitting"}
   take-off-item:
     routine: true
     title: {kk: "Күн тәртібінен алу", ru: "Снять с повестки", en: "Take off the agenda"}
     effect:
-      kk: Өтінім жаңа отырысты күтеді.
-      ru: Заявка будет ждать нового заседания.
+      kk: Өтініш жаңа отырысты күтеді.
+      ru: Заявление будет ждать нового заседания.
       en: The application waits for a new sitting.
     done: {kk: "Мәселе күн тәртібінен алынды", ru: "Вопрос снят с повестки", en: "The item is taken off the agenda"}
 
@@ -66,21 +66,21 @@ problems:
       en: Ask the operator to appoint a chair, or choose another day.
   rules-differ:
     title:
-      kk: Бұл өтінімдер әртүрлі қағидалар бойынша қаралады
-      ru: Эти заявки рассматриваются по разным правилам
+      kk: Бұл өтініштер әртүрлі қағидалар бойынша қаралады
+      ru: Эти заявления рассматриваются по разным правилам
       en: These applications are decided by different rules
     fix:
       kk: Оларды бөлек отырыстарға енгізіңіз.
       ru: Разнесите их по отдельным заседаниям.
       en: Put them on the agendas of separate sittings.
   not-on-agenda:
-    title: {kk: "Өтінім бұл отырыстың күн тәртібінде жоқ", ru: "Заявки нет в повестке этого заседания", en: "The application isn't on this agenda"}
+    title: {kk: "Өтініш бұл отырыстың күн тәртібінде жоқ", ru: "Заявления нет в повестке этого заседания", en: "The application isn't on this agenda"}
     fix:
-      kk: Өтінімнің бетін ашып, оның қай отырысқа ауысқанын қараңыз.
-      ru: Откройте заявку и посмотрите, на каком она теперь заседании.
+      kk: Өтініштің бетін ашып, оның қай отырысқа ауысқанын қараңыз.
+      ru: Откройте заявление и посмотрите, на каком оно теперь заседании.
       en: Open the application to see at which sitting it is now.
   same-sitting:
-    title: {kk: "Өтінім осы отырыстың күн тәртібінде тұр", ru: "Заявка и так стоит на этом заседании", en: "The application is at this sitting already"}
+    title: {kk: "Өтініш осы отырыстың күн тәртібінде тұр", ru: "Заявление и так стоит на этом заседании", en: "The application is at this sitting already"}
     fix: {kk: "Басқа отырысты таңдаңыз.", ru: "Выберите другое заседание.", en: "Choose another sitting."}
   sitting-over:
     title: {kk: "Бұл отырыс болмайды немесе кворумсыз аяқталды", ru: "Заседание не состоится или завершилось без кворума", en: "The sitting was called off or ended without a quorum"}

@@ -79,7 +79,7 @@ commands:
         hint: {kk: "«Бекітемін» деген жерде қол тұрса, белгілеңіз. Одан кейін хаттаманы түзетуге болмайды", ru: "Отметьте, если под грифом «Утверждаю» стоит подпись. После этого протокол нельзя исправить", en: "Tick this if the approval block is signed. The protocol can then no longer be corrected"}
       scan:
         title: {kk: "Қол қойылған хаттаманың сканы не фотосуреті", ru: "Скан или фото подписанного протокола", en: "Scan or photograph of the signed protocol"}
-        hint: {kk: "Шешімдер тізімі мен қосымшаларсыз: оларда өтініш берушілердің жеке деректері бар", ru: "Без списка решений и приложений: в них личные данные заявителей", en: "Without the list of decisions and the annexes, which hold the applicants' personal data"}
+        hint: {kk: "Шешімдер тізімі мен қосымшаларсыз: оларда өтініш берушілердің дербес деректері бар", ru: "Без списка решений и приложений: в них персональные данные заявителей", en: "Without the list of decisions and the annexes, which hold the applicants' personal data"}
   record-paper-approval:
     title: {kk: "Қағаздағы бекітуді енгізу", ru: "Внести утверждение с бумаги", en: "Record the approval on paper"}
     effect:

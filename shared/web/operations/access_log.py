@@ -25,7 +25,7 @@ class PersonalDataAccessResponse(access_log.PersonalDataAccessEntry):
     """An access log entry for the auditor. `account` is the account that read the data."""
 
     name: str | None = Field(description="An official's name or an agency's title", examples=["Ерлан Сағатов"])
-    what: str = Field(description="What was read, in the caller's language", examples=["өтінім"])
+    what: str = Field(description="What was read, in the caller's language", examples=["өтініш"])
 
     @computed_field(description="The reader used the token in the server's home folder, and not a login")  # type: ignore[prop-decorator]
     @property

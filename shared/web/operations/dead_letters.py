@@ -49,7 +49,7 @@ class HeldBackEventResponse(BaseModel):
     subject: str
     number: str | None = Field(description="The number of its application", examples=["KRG/2019/000001"])
     fact: UUID
-    title: str | None = Field(description="Its title, in the caller's language", examples=["Өтінім тіркелді"])
+    title: str | None = Field(description="Its title, in the caller's language", examples=["Өтініш тіркелді"])
     awaits: tuple[str, ...]
     error: str | None
     since: datetime

@@ -71,7 +71,7 @@ class FactShown(BaseModel):
     version: int
     subject: str
     type: str = Field(examples=["ApplicationRegistered"])
-    title: str = Field(description="What happened, in the caller's language", examples=["Өтінім тіркелді"])
+    title: str = Field(description="What happened, in the caller's language", examples=["Өтініш тіркелді"])
     readers: list[str] = Field(
         description="Services that read it", examples=[["expertise", "commission", "notification"]]
     )

@@ -23,7 +23,12 @@ from shared.documents.values import (
     to_bilingual_text,
 )
 from shared.identity.roles import Role
-from shared.procedure.display_names import get_display_names, get_form_field_title, get_participant_title
+from shared.procedure.display_names import (
+    get_display_names,
+    get_form_field_title,
+    get_participant_title,
+    get_signer_title,
+)
 
 
 def build_receipt(case: Case, clerk: str | None, code: OneTimeCodeOnReceipt | None, specimen: bool) -> PdfDocument:
@@ -107,7 +112,7 @@ def build_signed_application_pdf(case: Case, signed_application: SignedApplicati
     document, at = build_unsigned_application_pdf(case, specimen), case.registered.moments["receipt"]
     name, role = (
         build_applicant_template_values(case)["name"],
-        to_bilingual_text(get_participant_title(case.edition, Role.APPLICANT)),
+        to_bilingual_text(get_signer_title(case.edition, Role.APPLICANT)),
     )
     values = {**document.values, "signed": [build_signature_line_values(case, name, role, at)]}
     return replace(document, values=values, signed_text=signed_application.text)

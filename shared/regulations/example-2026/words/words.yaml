@@ -24,8 +24,8 @@ summaries:
     en: "Money for a family on a low income, for a pensioner who lives alone, or after a fire."
 eligibility:
   competition:
-    kk: "Ауданда тіркелген жеке кәсіпкерлер мен компаниялар."
-    ru: "Индивидуальные предприниматели и компании, зарегистрированные в районе."
+    kk: "Ауданда тіркелген жеке кәсіпкерлер мен заңды тұлғалар."
+    ru: "Индивидуальные предприниматели и юридические лица, зарегистрированные в районе."
     en: "Entrepreneurs and companies that are registered in the district."
   hardship:
     kk: "Ауданда тұрақты тұратын, бір адамға шаққандағы табысы ең төмен күнкөріс деңгейінен аспайтын азаматтар."

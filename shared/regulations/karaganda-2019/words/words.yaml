@@ -22,7 +22,7 @@ providers:
 
 documents:
   application-form:
-    title: {kk: "Өтінім", ru: "Заявка", en: "Application"}
+    title: {kk: "Өтініш", ru: "Заявление", en: "Application"}
   identity:
     title:
       kk: "Жеке куәлік немесе тіркеу туралы анықтама"
