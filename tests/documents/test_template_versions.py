@@ -9,6 +9,7 @@ from shared.documents.issuing import pin_original_template_version
 from shared.documents.rendering import render_pdf
 from shared.documents.samples import build_sample_document
 from shared.documents.templates import get_built_in_templates_folder
+from shared.procedure.display_names import get_participant_title, get_signer_title
 from tests.documents.pdf_text import extract_pdf_text
 from tests.documents.sample_edition import EDITION
 
@@ -31,3 +32,9 @@ def test_signed_document_is_rendered_with_the_templates_of_its_time() -> None:
     assert pin_original_template_version(receipt, None) == receipt
     assert "руководитель услугодателя" in extract_pdf_text(render_pdf(replace(signed, template_version=1)))
     assert "услугодателя" not in extract_pdf_text(render_pdf(signed))
+
+
+def test_signature_line_keeps_the_title_under_which_the_applicant_signed() -> None:
+    assert get_participant_title(EDITION, "applicant").ru == "заявитель"
+    assert get_signer_title(EDITION, "applicant").ru == "услугополучатель"
+    assert get_signer_title(EDITION, "head") == get_participant_title(EDITION, "head")

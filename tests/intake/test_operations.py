@@ -112,7 +112,7 @@ class TestOperatorRouteAccess:
         [event] = (await counter.get(f"/facts/{application}", Role.AUDITOR, language="ru")).json()
         assert (event["stream"], event["version"], event["origin"]) == (f"intake:{application}", 1, None)
         assert (event["title"], event["readers"]) == (
-            "Заявка зарегистрирована",
+            "Заявление зарегистрировано",
             ["expertise", "commission", "notification"],
         )
         assert set(event["data"]["applicant"]["name"]) == {"person", "sealed"}

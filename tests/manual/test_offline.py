@@ -53,11 +53,11 @@ async def search(tab: Page, query: str) -> None:
 
 @pytest.mark.server
 class TestSearch:
-    @pytest.mark.parametrize("query", ["ӨТІНІМ қабылдау", "отиним кабылдау"])
+    @pytest.mark.parametrize("query", ["ӨТІНІШ қабылдау", "отиниш кабылдау"])
     async def test_first_result_opens_the_section_with_that_heading(self, tab: Page, query: str) -> None:
         await search(tab, query)
         await tab.locator("#results a").first.click()
-        assert (await tab.locator(":target").inner_text()).strip() == "Өтінім қабылдау"
+        assert (await tab.locator(":target").inner_text()).strip() == "Өтініш қабылдау"
 
     @pytest.mark.parametrize(("query", "inflected"), [("шағымдар", "шағымды"), ("жалобами", "жалобу")])
     async def test_word_is_found_with_another_ending(self, tab: Page, query: str, inflected: str) -> None:

@@ -98,12 +98,12 @@ class TestApprovedCase:
     async def test_messages_are_in_the_readers_language(self, harness: NotificationHarness, story: CaseStory) -> None:
         state = await harness.cabinet_state(story, "kk", NOW)
         assert [(m["template"], m["title"]) for m in state["messages"]] == [
-            ("registered", "Өтінім тіркелді"),
-            ("check-admitted", "Өтінім қарауға жіберілді"),
-            ("sitting-scheduled", "Өтінім отырыстың күн тәртібіне енгізілді"),
+            ("registered", "Өтініш тіркелді"),
+            ("check-admitted", "Өтініш қарауға жіберілді"),
+            ("sitting-scheduled", "Өтініш отырыстың күн тәртібіне енгізілді"),
         ]
         assert state["messages"][2]["text"] == (
-            "Конкурстық комиссия өтініміңізді отырыста қарайды."
+            "Конкурстық комиссия өтінішіңізді отырыста қарайды."
             " Отырыс уақыты – 2019\u202fж. 5 желтоқсан, 11:00, өтетін орны – каб. 12."
         )
 
@@ -211,14 +211,14 @@ class TestContractMessage:
         *_, notice, contract = (await harness.cabinet_state(story, "ru", harness.clock.at))["messages"]
         assert (notice["template"], notice["at"]) == ("approve-protocol-granted", contract["at"])
         assert notice["text"] == (
-            "Принято решение предоставить Вам грант. Решение принял орган: Конкурсная комиссия."
-            " Протокол от 5 декабря 2019\u202fг. № 7. Номер заявки: KRG/2019/000001."
+            "Принято решение предоставить вам грант. Решение принял орган: Конкурсная комиссия."
+            " Протокол от 5 декабря 2019\u202fг. № 7. Номер заявления: KRG/2019/000001."
         )
         # 10 working days from 9 December, 16 and 17 were holidays: Wednesday 25 December
         assert contract["text"] == (
             "Договор можно прочитать и подписать. Срок подписания истекает: 25 декабря 2019\u202fг., 18:30."
             " Где подписать: личный кабинет или канцелярия услугодателя."
-            " Стороны: Акимат Карагандинской области, финансовое агентство, услугополучатель."
+            " Стороны: Акимат Карагандинской области, финансовое агентство, заявитель."
         )
 
 
@@ -231,7 +231,7 @@ class TestNoOverallDeadline:
         await story.add_event("intake", event)
         [message] = (await harness.cabinet_state(story, "ru", NOW))["messages"]
         assert message["text"] == (
-            "Мы приняли Ваши документы 25 ноября 2019\u202fг., 10:00. Номер Вашей заявки – KRG/2019/000001."
+            "Мы приняли ваши документы 25 ноября 2019\u202fг., 10:00. Номер вашего заявления – KRG/2019/000001."
         )
 
 
@@ -260,10 +260,10 @@ class TestRefusal:
         await story.register()
         await story.refuse()
         state = await harness.cabinet_state(story, "ru", NOW)
-        assert state["status"] == {"code": "refused", "title": "Дан мотивированный ответ об отказе"}
+        assert state["status"] == {"code": "refused", "title": "Отказано"}
         assert state["result"]["ground"] == "Представлен неполный пакет документов"
         assert state["messages"][-1]["text"] == (
-            "Вам отказано в оказании государственной услуги. Номер заявки: KRG/2019/000001."
+            "Вам отказано в оказании государственной услуги. Номер заявления: KRG/2019/000001."
             " Основание: Представлен неполный пакет документов. Причины: Бизнес-план пуст."
         )
         assert state["open"] == []

@@ -70,7 +70,7 @@ class TestApplicantEmail:
             message = MessagePosted(happened_at=utc(11, 25, 7, minute), sender=sender, text=story.personal("Диагноз"))
             await story.add_event("intake", message)
         assert await run_mail_round(harness, smtp) == 1
-        assert smtp.accepted[-1]["Subject"] == "Новое сообщение по заявке"
+        assert smtp.accepted[-1]["Subject"] == "Новое сообщение по заявлению"
         assert "Диагноз" not in smtp.accepted[-1].get_content()
 
     async def test_registration_sends_one_email_with_the_application_number(

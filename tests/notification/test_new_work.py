@@ -58,7 +58,7 @@ async def test_new_work_email_lists_the_task_its_deadline_and_links(
     await story.register()
     assert await run_mail_round() == [("executor@example.kz", "Вас ждёт новая работа: 1")]
     assert smtp.accepted[0].get_content().splitlines() == [
-        "Проверка документов. Заявка: KRG/2019/000001. Срок: 27 ноября 2019\u202fг., 18:30.",
+        "Проверка документов. Заявление: KRG/2019/000001. Срок: 27 ноября 2019\u202fг., 18:30.",
         f"https://grants.example.kz/cases/{story.subject}",
         "",
         "Вся ваша работа: https://grants.example.kz/",

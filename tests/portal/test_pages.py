@@ -95,10 +95,19 @@ async def test_command_form_gets_a_new_idempotency_key_after_key_reuse():
     form = {"command": FormSigner(b"secret").sign("a1", COMMAND), "key": "used", "reasons": "Басқа мәтін"}
     response = await portal_browser(api, session=fake_token()).post("/sittings/" + CASE_ID + "/refuse", data=form)
     assert response.status_code == 422
-    assert "Бұл пішін бұрын басқа мазмұнмен жіберілген" in response.text
+    assert "Бұл нысан бұрын басқа мазмұнмен жіберілген" in response.text
     assert "Басқа мәтін" in response.text
     assert "Idempotency-Key" not in response.text
     assert 'name="key" value="used"' not in response.text
+
+
+@pytest.mark.parametrize(("name", "label"), [("give-project", "Сақтап, жалғастыру"), ("refuse", "Тақырып")])
+async def test_button_repeats_the_title_only_if_the_title_says_what_sending_does(name, label):
+    refused = JSONResponse({"title": "x", "code": "x"}, 422, media_type="application/problem+json")
+    api, _ = stub_api(refusal=refused, x={"number": "1", "title": "x"})
+    form = {"command": FormSigner(b"secret").sign("a1", COMMAND | {"name": name, "title": "Тақырып"}), "key": "k"}
+    response = await portal_browser(api, session=fake_token()).post(f"/sittings/{CASE_ID}/{name}", data=form)
+    assert f"<button>{label}</button>" in response.text
 
 
 async def test_password_form_gets_a_new_idempotency_key_after_key_reuse():
@@ -108,7 +117,7 @@ async def test_password_form_gets_a_new_idempotency_key_after_key_reuse():
     response = await portal_browser(stub_api(passwords=refused)[0]).post(
         "/password", data={"key": "used", "number": "1"}
     )
-    assert "Бұл пішін бұрын басқа мазмұнмен жіберілген" in response.text
+    assert "Бұл нысан бұрын басқа мазмұнмен жіберілген" in response.text
     assert 'name="key" value="used"' not in response.text
 
 
@@ -117,7 +126,7 @@ async def test_oversized_form_field_gets_an_error_page():
     api, _ = stub_api(me={})
     response = await portal_browser(api, session=fake_token()).post(f"/cases/{CASE_ID}/refuse", files=form)
     assert response.status_code == 400
-    assert "Пішін оқылмады" in response.text
+    assert "Нысан оқылмады" in response.text
 
 
 @pytest.mark.parametrize(
@@ -419,7 +428,7 @@ async def test_search_with_one_match_redirects_to_the_application():
 
 
 async def test_rejected_search_shows_how_to_fix_it():
-    details = {"title": "Таких заявок слишком много", "fix": "Добавьте ещё одно слово."}
+    details = {"title": "Таких заявлений слишком много", "fix": "Добавьте ещё одно слово."}
     many = JSONResponse(details, 422, media_type="application/problem+json")
     api, _ = stub_api(searches=many, choices=REGISTER_CHOICES)
     visitor = portal_browser(api, session=fake_token(role="executor"))
@@ -479,12 +488,12 @@ async def test_register_says_that_a_period_is_wrong(period):
 async def test_printout_of_too_many_rows_is_refused():
     api, _ = stub_api(register={"items": [REGISTER_ROW], "next": "abc", "total": 5001}, choices=REGISTER_CHOICES)
     response = await portal_browser(api, session=fake_token(role="head")).get("/cases/print?lang=ru")
-    assert (response.status_code, "до 5 000 заявок" in response.text) == (422, True)
+    assert (response.status_code, "до 5 000 заявлений" in response.text) == (422, True)
 
 
 async def test_unsigned_flash_message_is_not_shown():
     visitor = portal_browser(stub_api(procedures=[])[0], session=fake_token())
-    genuine, forged = FormSigner(b"secret").sign("a1", "Отозвать заявку"), "Сіз ұттыңыз"
+    genuine, forged = FormSigner(b"secret").sign("a1", "Отозвать заявление"), "Сіз ұттыңыз"
     pages = [(await visitor.get("/services", params={"done": done})).text for done in (genuine, forged)]
     assert ['role="status"' in page for page in pages] == [True, False]
 

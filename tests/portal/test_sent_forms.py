@@ -22,5 +22,5 @@ async def test_form_about_a_person_is_cleared_if_it_is_typed_over_and_sent_again
     form = {"command": FormSigner(b"secret").sign("a1", offer), **typed}
     response = await portal_browser(api, session=fake_token()).post("/people/open-account", data=form)
     assert response.status_code == 422
-    assert "пішін тазартылды" in response.text
+    assert "нысан тазартылды" in response.text
     assert not [text for text in ("Күләш", " checked", 'value="used"') if text in response.text]

@@ -25,7 +25,15 @@ EXCEPTIONS = {
     ("shared/documents/forms/contract.typ", "", "provider"),
     ("shared/texts/names/signers.yaml", "applicant", "applicant"),
     ("shared/texts/names/signers.yaml", "representative", "applicant"),
-    # Offices that are called «отдел».
+    # Particular offices that are called «отдел».
+    ("shared/texts/names/roles.yaml", "district-department", "office"),
+    ("shared/regulations/sozak-2015/words/words.yaml", "providers.sozak-social", "office"),
+    ("services/portal/demonstration/words.yaml", "story-sitting-how", "office"),
+    ("services/portal/demonstration/words.yaml", "story-office", "office"),
+    ("services/portal/demonstration/words.yaml", "story-office-how", "office"),
+    ("reglament/demo/filling/office.yaml", "details.head_post", "office"),
+    ("reglament/demo/filling/office.yaml", "questions.question", "office"),
+    ("reglament/demo/filling/office.yaml", "questions.answer", "office"),
 }
 """The file, the key of the text in it, and the term that the text need not use."""
 
@@ -82,9 +90,11 @@ def read_texts(path: Path) -> Iterator[Text]:
         return
     if path.suffix == ".yaml":
         yield from find_translations(file, load_bundled_yaml(path))
-    else:
-        languages = [path.parent.name] if path.parent.name in LANGUAGES else LANGUAGES
-        yield from (Text(file, "", language, content) for language in languages)
+    elif path.parent.name in LANGUAGES:
+        yield Text(file, "", path.parent.name, content)
+    else:  # A template mixes the languages, each in its own brackets, quotes or lines.
+        for words in re.split(r'[\[\]"\n]', content):
+            yield Text(file, "", "kk" if re.search("[әғқңөұүһі]", words, re.IGNORECASE) else "ru", words)
 
 
 @cache

@@ -226,7 +226,7 @@ class TestTextParameters:
     def test_codes_are_shown_by_their_translated_names(self) -> None:
         ended = {"outcome": "refused", "ended_at": "2019-12-10T18:30:00+06:00"}
         assert render_problem_text("case-ended", "ru", ended).detail == (
-            "Завершено: 10 декабря 2019\u202fг., 18:30. Исход: Дан мотивированный ответ об отказе."
+            "Завершено: 10 декабря 2019\u202fг., 18:30. Исход: Отказано."
         )
 
     def test_people_without_names_are_shown_as_a_count(self) -> None:

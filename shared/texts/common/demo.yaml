@@ -10,8 +10,8 @@ problems:
       en: Wait until it ends, or stop it.
   filling-under-way:
     title:
-      kk: Қазір бөлім істермен толтырылып жатыр
-      ru: Сейчас отдел наполняется делами
+      kk: Қазір мекеме істермен толтырылып жатыр
+      ru: Сейчас учреждение наполняется делами
       en: The office is being filled with cases
     fix:
       kk: Толтыру аяқталғанша күтіңіз. Оған дейін сағатты жылжытуға да, басқа істі көрсетуге де болмайды.
@@ -19,8 +19,8 @@ problems:
       en: Wait until it ends. Until then, the clock cannot be moved and no other case can be shown.
   office-already-filled:
     title:
-      kk: Бөлімді толтыру істердің басқа санымен басталған
-      ru: Отдел уже наполняли другим числом дел
+      kk: Мекемені толтыру істердің басқа санымен басталған
+      ru: Учреждение уже наполняли другим числом дел
       en: The office has a filling with another number of cases
     detail:
       kk: "Ондағы істер саны: {cases}."

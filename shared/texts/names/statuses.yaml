@@ -4,7 +4,7 @@ contract-issued: {kk: Грант беру туралы шарт берілді, 
 extract: {kk: Хаттамадан үзінді берілді, ru: Выдана выписка из протокола, en: The protocol extract is issued}
 assistance: {kk: Көмек тағайындалды, ru: Помощь назначена, en: Assistance granted}
 decision: {kk: Қызмет көрсету туралы шешім қабылданды, ru: Услуга оказана, en: The service was granted}
-refused: {kk: Бас тартылды, ru: Отказано, en: Refused}
+refused: {kk: Бас тартылды, ru: Отказано, en: Refused with reasons}
 withdrawn: {kk: Өтініш кері қайтарып алынды, ru: Заявление отозвано, en: The application was withdrawn}
 annulled: {kk: Қате тіркеудің күші жойылды, ru: Ошибочная регистрация аннулирована, en: The mistaken registration was annulled}
 declined:

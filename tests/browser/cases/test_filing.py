@@ -26,15 +26,15 @@ DRAFT_ANSWERS = {"tel": "+77015550123", "email": "aliya@example.kz", "decimal": 
 async def log_in(page: Page, number: str) -> None:
     """Log in by certificate, starting from the service's page and returning to it."""
     await page.goto(f"/services/{PROCEDURE}")
-    await page.get_by_text("Өтінім беру").click()
+    await page.get_by_text("Өтініш беру").click()
     await page.fill("[name=number]", number)
     await page.click("[data-eds]")
-    await page.get_by_role("button", name="Өтінім беру").wait_for()
+    await page.get_by_role("button", name="Өтініш беру").wait_for()
 
 
 async def fill_draft(page: PlainPage, visitors: Visitors) -> None:
     """Start a draft from the service's page and fill in all its required sections."""
-    await page.submit(button="Өтінім беру")
+    await page.submit(button="Өтініш беру")
     for part in DRAFT_SECTIONS:
         await page.follow(f"[data-command={part}]")
         await PageWalker(visitors, PHONE, filler=FormFiller(DRAFT_ANSWERS)).submit_plain(page)
@@ -77,11 +77,11 @@ async def test_application_is_signed_after_a_wrong_key_and_a_concurrent_change_a
         await other.follow("[data-command=give-project]")
         await other.submit({"project.title": "Дүкен"})
         await page.click("[data-eds]")
-        await page.get_by_text("өтінім өзгерді").wait_for()
+        await page.get_by_text("өтініш өзгерді").wait_for()
 
         await page.press("[name=consent]", "Enter")
         await page.get_by_role("heading", name="Дүкен").wait_for()
-        await page.get_by_text("Өтінім тіркелді").first.wait_for(state="attached")
+        await page.get_by_text("Өтініш тіркелді").first.wait_for(state="attached")
         assert "KRG/2019/" in await page.locator(".over").inner_text()
         application = page.url.partition("?")[0].rsplit("/", 1)[1]
         pdf = await (await page.request.get(f"/cases/{application}/papers/0")).body()
@@ -95,7 +95,7 @@ async def documents_form(installation: Installation, visitors: Visitors) -> str:
     """The address of the form for the documents of a new draft, which belongs to `applicant`."""
     visitors.numbers["applicant"] = (await create_waiting_case(installation)).applicant.number
     page = await visitors.open_plain("applicant", f"/services/{PROCEDURE}", "kk")
-    await page.submit(button="Өтінім беру")
+    await page.submit(button="Өтініш беру")
     return page.find("[data-command=give-documents]").attrib["href"]
 
 
@@ -186,7 +186,7 @@ async def test_application_is_filed_once_although_every_first_response_is_lost(
         await log_in(page, number)
         await page.route("**/*", drop_first_response)
         walker = PageWalker(visitors, PHONE, PointerInput(), FormFiller(DRAFT_ANSWERS))
-        await page.get_by_role("button", name="Өтінім беру").click()
+        await page.get_by_role("button", name="Өтініш беру").click()
         for part in DRAFT_SECTIONS:
             await page.click(f"[data-command={part}]")
             await walker.submit(page, page.locator("main form").last)

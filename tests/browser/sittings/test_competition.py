@@ -26,16 +26,16 @@ async def score_as_member(visitors: Visitors, layout: LayoutChecker, competition
     page = await visitors.open_plain("member-1", f"/sittings/{competition.sitting}", "kk")
     assert page.select(".ballot") + page.select("[data-command=vote]") == []
     await layout.assert_fits(page)
-    await page.follow(text="Өтінімдерді бағалау")
+    await page.follow(text="Өтініштерді бағалау")
     for application, (title, _, total) in zip(competition.applications[:4], PROJECTS, strict=False):
         assert page.read("h1") == title
-        await page.submit(split_points(application, 2 if title == "Наубайхана" else total), "Сақтап, келесіге өту")
+        await page.submit(split_points(application, 2 if title == "Наубайхана" else total), "Сақтап, жалғастыру")
     assert page.read(".scored-so-far") == "Бағаланғаны: 4 / 5"
     await layout.assert_fits(page)
     await page.follow("[data-command=recuse]")
     await page.submit({"reason": "Өтініш берушінің туысымын."})
-    await page.follow(text="Өтінімдерді бағалау")
-    assert "Барлық өтінімді бағаладыңыз" in page.read(".lead")
+    await page.follow(text="Өтініштерді бағалау")
+    assert "Барлық өтінішті бағаладыңыз" in page.read(".lead")
     await page.follow(text="Наубайхана")
     await page.submit(split_points(competition.applications[0], 17), "Балдарды сақтау")
     assert "барлығы 17" in page.read("p.done")
@@ -78,7 +78,7 @@ async def close_ranking(page: PlainPage, layout: LayoutChecker, competition: Sam
     await layout.assert_fits(page)
     await page.submit(button="Қорытынды шығару")
     assert len(page.select("#hearings li")) == 3
-    assert "Қолдау тапқан өтінімдер (2)" in page.read("#hearings")
+    assert "Қолдау тапқан өтініштер (2)" in page.read("#hearings")
 
 
 async def object_as_applicant(

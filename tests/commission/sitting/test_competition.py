@@ -53,7 +53,7 @@ async def test_ranking_stops_at_the_first_sum_that_does_not_fit_and_a_declined_g
         ("9.67", 5, "below-threshold"),
     ]
     assert (await competition.get_decision(e)).reasons.text == (
-        "Заявка набрала 9,67 балла и заняла 5-е место. Это ниже проходного балла (10)."
+        "Заявление набрало 9,67 балла и заняло 5-е место. Это ниже проходного балла (10)."
     )
     assert (await competition.get_ranking(sitting, BOLAT))["left"] == "702500.00"
     call = await competition.get_call()
