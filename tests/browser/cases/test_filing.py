@@ -26,7 +26,7 @@ DRAFT_ANSWERS = {"tel": "+77015550123", "email": "aliya@example.kz", "decimal": 
 async def log_in(page: Page, number: str) -> None:
     """Log in by certificate, starting from the service's page and returning to it."""
     await page.goto(f"/services/{PROCEDURE}")
-    await page.get_by_text("Өтініш беру").click()
+    await page.get_by_role("link", name="Өтініш беру").click()
     await page.fill("[name=number]", number)
     await page.click("[data-eds]")
     await page.get_by_role("button", name="Өтініш беру").wait_for()
