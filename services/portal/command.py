@@ -42,6 +42,7 @@ from services.portal.forms import (
 from services.portal.resource_commands import fetch_resource_commands
 from services.portal.stale_commands import describe_changed_fields, find_changed_fields
 from services.portal.stale_forms import HTTP_STATUS_OF_STALE_FORM, ChangedInput
+from services.portal.submit_labels import choose_submit_label
 from services.portal.table_errors import group_spreadsheet_errors
 from services.portal.visit import PortalRequestContext
 from shared.texts.commands import load_command_texts
@@ -201,6 +202,7 @@ async def render_command_form(
         else FORM_TEMPLATE_BY_COMMAND.get(offer["name"], "command.html"),
         status,
         command=offer,
+        submit_label=choose_submit_label(visit, offer),
         back=back,
         problem=problem,
         summary=summary,
