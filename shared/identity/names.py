@@ -6,7 +6,7 @@ This detects an identification number that was entered with the wrong name.
 import re
 
 from shared.identity.digests import compute_keyed_digest
-from shared.texts.spelling import is_within_edit_distance, normalize_to_russian_letters, strip_diacritics
+from shared.texts.spelling import is_patronymic_ending, is_within_edit_distance, normalize_to_russian_letters, strip_diacritics
 
 _CYRILLIC_BY_LATIN_LETTER_GROUP = {
     "shch": "ш",
@@ -53,6 +53,33 @@ def can_be_same_person(first: str, second: str) -> bool:
     if any(len(word) > 1 and word in longer for word in shorter):
         return True
     return all(any(_is_initial_or_typo_of(word, other) for other in longer) for word in shorter)
+
+
+def split_written_name(name: str) -> list[str]:
+    """Return a name's words and initials. A patronymic is one word, even if it is written apart, as in «Серік қызы»."""
+    words: list[str] = []
+    for word in re.findall(r"[^\s.,–-]+", name):
+        if words and is_patronymic_ending(word):
+            words[-1] += word
+        else:
+            words.append(word)
+    return words
+
+
+def measure_name_fullness(name: str) -> tuple[int, int]:
+    """Return a sort key by which a name with more words written out is greater than one with initials or fewer words."""
+    words = split_written_name(name)
+    return sum(len(word) > 1 for word in words), len(words)
+
+
+def is_same_name_or_shortened(first: str, second: str) -> bool:
+    """Return whether two names differ only in case, in initials for words, or in a patronymic that one leaves out."""
+    first_words, second_words = (split_written_name(name.casefold()) for name in (first, second))
+    if min(len(first_words), len(second_words)) < 2:
+        return first_words == second_words
+    return all(
+        one in (other, other[0]) or one[0] == other for one, other in zip(first_words, second_words, strict=False)
+    )
 
 
 def hash_name_words_for_same_person_check(secret: bytes, mark: str, name: str) -> tuple[str, ...]:

@@ -52,13 +52,18 @@ def text(cell: CellValue) -> str:
     return " ".join(str(cell).split())
 
 
+def drop_zero_decimals(number_text: str) -> str:
+    """Return a whole number without the `.0` or `,00` that some programs add to it. Any other text is unchanged."""
+    return re.sub(r"(?<=[0-9])[.,]00?$", "", number_text)
+
+
 def read_iin_or_bin_digits(cell: CellValue, dropped_zeros_pattern: re.Pattern[str]) -> str:
     """Return the digits of an IIN or BIN, without validating them.
 
     Leading zeros that a spreadsheet program dropped are restored in numeric cells, and in text that matches
     `dropped_zeros_pattern`.
     """
-    digits = re.sub(r"\s", "", text(cell)).lstrip("'")
+    digits = re.sub(r"(?<=[0-9]{9})[.,]0+$", "", re.sub(r"\s", "", text(cell)).lstrip("'"))
     if re.fullmatch(r"[0-9]+([.,][0-9]+)?E\+?[0-9]+", digits, re.IGNORECASE):
         raise refusals.NumberLostDigitsInSpreadsheet
     is_number = isinstance(cell, int | float) and not isinstance(cell, bool) and len(digits) >= 9
@@ -105,7 +110,7 @@ def count(cell: CellValue) -> int:
     `2,00` is accepted, because some programs show every number with two decimals.
     """
     if isinstance(cell, str):
-        cell = re.sub(r"[.,]00?$", "", cell.strip())
+        cell = drop_zero_decimals(cell.strip())
     value = parse_decimal(cell, 0, refusals.CellIsNotWholeNumber)
     if value < 0:
         raise refusals.CellIsNotWholeNumber

@@ -10,20 +10,22 @@ from typing import Generic, NamedTuple, TypeVar
 from openpyxl.utils import get_column_letter
 from pydantic import BaseModel
 
-from shared.tables import delimited, refusals, workbook
+from shared.tables import delimited, lost_rows, refusals, workbook
 from shared.tables.columns import TableDefinition
 from shared.tables.fill_down import DittoAndMergedCellFiller
 from shared.tables.headings import (
     MAX_ROWS_TO_SEARCH_FOR_HEADER,
     SheetHeadings,
     find_columns_with_spilled_values,
+    format_cell_address,
     is_template_help_row,
     match_headings_to_columns,
 )
+from shared.tables.remarks import IgnoredColumn, SkippedRows
 from shared.tables.rows import CellError, TableRowReader
-from shared.tables.sheets import MAX_REPORTED_TABLE_ERRORS, MAX_ROWS, TableSheet, is_zip_file
+from shared.tables.sheets import MAX_REPORTED_TABLE_ERRORS, MAX_ROWS, TableRow, TableSheet, is_zip_file
 from shared.texts.languages import Language
-from shared.texts.texts import load_display_names, load_problem_texts, render_field_error_text, render_problem_text
+from shared.texts.texts import load_problem_texts, render_field_error_text, render_problem_text
 
 PROGRESS_INTERVAL_ROWS = 500
 RowModelT = TypeVar("RowModelT", bound=BaseModel)
@@ -55,21 +57,6 @@ class TableErrorWithLocation(NamedTuple):
         return {"sheet": self.sheet, "cell": self.cell, "what": what, "how": how, "code": self.code}
 
 
-class IgnoredColumn(NamedTuple):
-    """A column that has values but is not part of the table's format, so was not read."""
-
-    sheet: str | None
-    letter: str
-    heading: str | None
-
-    def localize(self, language: Language) -> str:
-        """Return the remark that tells the sender about this column."""
-        texts = load_display_names("table-remarks")
-        text = texts["column-ignored" if self.heading else "column-without-heading-ignored"]
-        remark = text.render(language, self._asdict())
-        return texts["on-sheet"].render(language, {"sheet": self.sheet, "remark": remark}) if self.sheet else remark
-
-
 class TableValidationResult(NamedTuple):
     """The result of validating a table: its number of rows and its errors. Use the rows only if `problems` is empty.
 
@@ -80,6 +67,7 @@ class TableValidationResult(NamedTuple):
     problems: tuple[TableErrorWithLocation, ...]
     counts: Mapping[str, int] = {}
     ignored_columns: tuple[IgnoredColumn, ...] = ()
+    skipped_rows: tuple[SkippedRows, ...] = ()
 
 
 class TableHasInvalidRows(Exception):
@@ -103,7 +91,8 @@ def validate_table_file(
 ) -> TableValidationResult:
     """Validate an XLSX or CSV file and return its errors. Invalid content never raises an exception.
 
-    `parse_row` returns a model for each row or records errors on its cells. If it does neither, the row is skipped.
+    `parse_row` returns a model for each row or records errors on its cells. If it does neither, the result names the row
+    as skipped.
 
     The valid rows are written to `output_path` for `read_validated_rows`. That file is deleted if there is any error.
     It is compressed, because temporary files may be stored in memory.
@@ -119,7 +108,7 @@ def validate_table_file(
             checker.problems.append(TableErrorWithLocation(checker.sheet, None, refused.code(), refused.params))
     if checker.problems:
         output_path.unlink()
-    return TableValidationResult(checker.rows, tuple(checker.problems), {}, tuple(checker.ignored_columns))
+    return TableValidationResult(checker.rows, tuple(checker.problems), {}, tuple(checker.ignored_columns), tuple(checker.skipped_rows))
 
 
 def read_validated_rows(path: Path, model: type[RowModelT]) -> Iterator[RowModelT]:
@@ -145,6 +134,7 @@ class _TableChecker(Generic[RowModelT]):
         self.table, self.parse_row, self.progress = table, parse_row, progress
         self.problems: list[TableErrorWithLocation] = []
         self.ignored_columns: list[IgnoredColumn] = []
+        self.skipped_rows: list[SkippedRows] = []
         self.sheet: str | None = None
         self.rows = self.rows_seen = self.rows_expected = 0
 
@@ -152,6 +142,9 @@ class _TableChecker(Generic[RowModelT]):
         """Yield the models of the valid rows of all sheets. Every sheet that is not empty must have a header row."""
         has_headings = False
         for sheet in sheets:
+            if sheet.is_hidden:
+                self.skipped_rows.append(SkippedRows(sheet.name))
+                continue
             self.sheet, self.rows_expected = sheet.name, self.rows_seen + sheet.length
             sheet_headings = self._find_header_row(sheet)
             has_headings = has_headings or sheet_headings is not None
@@ -166,22 +159,35 @@ class _TableChecker(Generic[RowModelT]):
 
         Record an error if the worksheet has content but no header row. The template's help sheet is exempt.
         """
-        has_content = False
+        rows_above: list[TableRow] = []
         for row in sheet.rows:
             self._count_row_and_report_progress()
             if row.is_blank or is_template_help_row(row, self.table):
                 continue
+            for position, unclosed in lost_rows.find_unclosed_quotations(row):
+                self._record_table_error(sheet.name, format_cell_address(position, row), unclosed)
             if row.number <= MAX_ROWS_TO_SEARCH_FOR_HEADER and (columns := match_headings_to_columns(row, self.table)):
                 sheet_headings = SheetHeadings(self.table, row, columns)
                 for cell, refused in sheet_headings.iter_errors():
                     self._record_table_error(sheet.name, cell, refused)
+                self._refuse_data_above_first_row(sheet, sheet_headings, rows_above)
                 return sheet_headings
-            has_content = True
+            rows_above.append(row)
             if row.number >= MAX_ROWS_TO_SEARCH_FOR_HEADER:
                 break
-        if has_content:
+        if rows_above:
             self._record_table_error(sheet.name, None, self.table.no_headings())
         return None
+
+    def _refuse_data_above_first_row(
+        self, sheet: TableSheet, headings: SheetHeadings, rows_above: list[TableRow]
+    ) -> None:
+        """Record an error for each row of data that stands above the headings, or inside a title or a heading."""
+        for row in (*rows_above, headings.row):
+            if lost_rows.is_data_row(row, headings):
+                self._record_table_error(sheet.name, format_cell_address(0, row), refusals.RowAboveHeadings())
+            for position, refused in lost_rows.find_rows_inside_cells(row, headings, sheet.separator):
+                self._record_table_error(sheet.name, format_cell_address(position, row), refused)
 
     def _parse_rows(self, sheet: TableSheet, sheet_headings: SheetHeadings) -> Iterator[RowModelT]:
         filler, spill_positions = (
@@ -190,26 +196,43 @@ class _TableChecker(Generic[RowModelT]):
         )
         for merged in filler.unfillable_merged_ranges:
             self._record_table_error(sheet.name, merged, refusals.MergedCells())
-        extra_positions = set[int]()
+        extra_positions, skipped_numbers = set[int](), list[int]()
         for line in map(filler.fill_row, sheet.rows):
             self._count_row_and_report_progress()
             if line.is_blank:
                 continue
             row = TableRowReader(sheet.name, line, sheet_headings)
             extra_positions.update(row.extra_cells)
-            for position in sorted(spill_positions & row.extra_cells.keys()):
-                row.add_error_at(position, refusals.CellWithoutHeading())
-            parsed = self.parse_row(row)
-            self.rows += parsed is not None or bool(row.errors)
+            parsed = self._parse_row(row, spill_positions, sheet.separator)
+            if parsed is None and not row.errors:
+                skipped_numbers.append(line.number)
+            else:
+                self.rows += 1
             self._record_cell_errors(sheet.name, row.errors, sheet_headings)
             if parsed is not None and not self.problems:
                 yield parsed
+        if skipped_numbers:
+            self.skipped_rows.append(SkippedRows.from_numbers(sheet.name, skipped_numbers))
         self.ignored_columns += (
             IgnoredColumn(
                 sheet.name, get_column_letter(position + 1), sheet_headings.get_heading_of_unknown_column(position)
             )
             for position in sorted(extra_positions)
         )
+
+    def _parse_row(self, row: TableRowReader, spill_positions: set[int], separator: str) -> RowModelT | None:
+        """Parse a row, unless one of its cells has swallowed others. The remaining cells are then out of place."""
+        swallowing_cells = [
+            *lost_rows.find_unclosed_quotations(row.row),
+            *lost_rows.find_rows_inside_cells(row.row, row.headings, separator),
+        ]
+        for position, refused in swallowing_cells:
+            row.add_error_at(position, refused)
+        if swallowing_cells:
+            return None
+        for position in sorted(spill_positions & row.extra_cells.keys()):
+            row.add_error_at(position, refusals.CellWithoutHeading())
+        return self.parse_row(row)
 
     def _record_table_error(self, sheet: str | None, cell: str | None, refused: refusals.TableImportError) -> None:
         """Record one error. Raise TooManyTableErrors when the limit is reached."""

@@ -10,8 +10,9 @@ from shared.kernel.runtime.limited_subprocess import (
     SubprocessMessageSender,
     run_in_subprocess,
 )
-from shared.tables.check import IgnoredColumn, TableErrorWithLocation, TableValidationResult
+from shared.tables.check import TableErrorWithLocation, TableValidationResult
 from shared.tables.refusals import TableTooLargeToValidate
+from shared.tables.remarks import IgnoredColumn, SkippedRows
 
 AsyncProgressCallback = Callable[[int, int], Awaitable[None]]
 """An async callback that periodically receives the number of rows checked and the estimated total."""
@@ -43,9 +44,10 @@ async def validate_table_in_subprocess(
                 await on_progress(done, total)
             case ["wrong", *problem]:
                 problems.append(TableErrorWithLocation(*problem))
-            case ["checked", rows, counts, ignored]:
+            case ["checked", rows, counts, ignored, skipped]:
                 columns = tuple(IgnoredColumn(*column) for column in ignored)
-                checked.append(TableValidationResult(rows, tuple(problems), counts, columns))
+                runs = tuple(SkippedRows(*run) for run in skipped)
+                checked.append(TableValidationResult(rows, tuple(problems), counts, columns, runs))
 
     try:
         await run_in_subprocess(partial(_run_table_validation, check), handle_subprocess_message, limits)
@@ -60,4 +62,4 @@ def _run_table_validation(check: partial[TableValidationResult], send: Subproces
     result = check(progress=partial(send, "seen"))
     for problem in result.problems:
         send("wrong", *problem)
-    send("checked", result.rows, result.counts, result.ignored_columns)
+    send("checked", result.rows, result.counts, result.ignored_columns, result.skipped_rows)

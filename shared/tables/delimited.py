@@ -39,6 +39,7 @@ Kazakh letter, six times.
 _CHUNK_OVERLAP_BYTES = 200
 _WELL_QUOTED_CELL_PATTERN = r'(?:"(?:[^"]++|"")*+"[ \t]*|(?!")[^{0}\r\n]*)(?:{0}|\r?\n?\Z)'
 """Matches one CSV cell and its terminator. The cell is either fully quoted or does not start with a quote."""
+_QUOTATION_PATTERN = re.compile(r'"(?:[^"]++|"")*+"')
 
 
 def read_sheets(file: Path, table: TableDefinition) -> Iterator[TableSheet]:
@@ -136,19 +137,28 @@ class _BoundedLineReader:
 
 def _parse_misquoted_row(row_text: str, separator: str) -> list[CellValue | UnreadableCell]:
     """Parse a row with ambiguous quotes and mark the offending cell as unreadable. Raise TableFileDamaged if that fails."""
-    try:
-        cells = [
-            _parse_csv_cell(cell) for cell in next(csv.reader(StringIO(row_text, newline=""), delimiter=separator))
-        ]
-    except csv.Error as error:
-        raise TableFileDamaged from error
     cell_pattern = re.compile(_WELL_QUOTED_CELL_PATTERN.format(re.escape(separator)))
     index = offset = 0
     while offset < len(row_text) and (match := cell_pattern.match(row_text, offset)):
         index, offset = index + 1, match.end()
-    if offset < len(row_text):
-        cells[index : index + 1] = [UnreadableCell(InvalidCsvQuoting)]
+    if offset == len(row_text):
+        return _parse_row_leniently(row_text, separator)
+    quotation = _QUOTATION_PATTERN.match(row_text, offset)
+    if not quotation or any(mark in quotation[0] for mark in (separator, "\n", "\r")):
+        cells_before = _parse_row_leniently(row_text[:offset], separator)[:index]
+        return [*cells_before, UnreadableCell(InvalidCsvQuoting, hides_other_cells=True)]
+    cells = _parse_row_leniently(row_text, separator)
+    is_left_open = any(isinstance(cell, str) and cell.endswith(("\n", "\r")) for cell in cells[index:])
+    cells[index : index + 1] = [UnreadableCell(InvalidCsvQuoting, hides_other_cells=is_left_open)]
     return cells
+
+
+def _parse_row_leniently(row_text: str, separator: str) -> list[CellValue | UnreadableCell]:
+    try:
+        cells = next(csv.reader(StringIO(row_text, newline=""), delimiter=separator), [])
+    except csv.Error as error:
+        raise TableFileDamaged from error
+    return [_parse_csv_cell(cell) for cell in cells]
 
 
 def _parse_csv_cell(cell: str) -> CellValue | UnreadableCell:

@@ -125,6 +125,14 @@ class InvalidCsvQuoting(TableImportError, code="unclear-quotes"):
     """A quoted CSV cell has an inner quote that is not doubled, or has no closing quote."""
 
 
+class RowInsideCell(TableImportError):
+    """A cell of several lines holds what looks like another row, as happens after a stray quotation mark in a CSV file."""
+
+
+class RowAboveHeadings(TableImportError):
+    """A row of data stands above the header row, as happens when a table is sorted together with its headings."""
+
+
 class FormulaInCell(TableImportError):
     """The cell contains a formula. Only values are imported, because a formula's result depends on the program."""
 

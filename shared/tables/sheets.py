@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from shared.tables.cells import CellValue
+from shared.tables.cells import CellValue, drop_zero_decimals
 from shared.tables.refusals import TableImportError
 
 MAX_ROWS = 200_000
@@ -15,9 +15,13 @@ MAX_SHEET_NAME_LENGTH = 31
 
 
 class UnreadableCell(NamedTuple):
-    """A cell that holds no plain value, for example a formula. `refused` is the error to report."""
+    """A cell that holds no plain value, for example a formula. `refused` is the error to report.
+
+    A cell that `hides_other_cells` is refused even in a column that is not read.
+    """
 
     refused: type[TableImportError]
+    hides_other_cells: bool = False
 
 
 class TableRow(NamedTuple):
@@ -42,14 +46,14 @@ class TableRow(NamedTuple):
     def contains_only_column_numbers(self) -> bool:
         """Whether the row reads 1, 2, 3 and so on, as official forms have below their headings."""
         filled = (cell for cell in self.cells if not is_blank(cell))
-        return all(str(cell).strip() == str(number) for number, cell in enumerate(filled, 1))
+        return all(drop_zero_decimals(str(cell).strip()) == str(number) for number, cell in enumerate(filled, 1))
 
 
 class TableSheet(NamedTuple):
     """A sheet of a table. A CSV file has one sheet without a name.
 
     `length` is the estimated number of rows. `merged` holds the first `MAX_REPORTED_TABLE_ERRORS` merged ranges, such
-    as `B7:B9`. `separator` is the one that a CSV file uses.
+    as `B7:B9`. `separator` is the one that a CSV file uses. The rows of a hidden sheet are not read.
     """
 
     name: str | None
@@ -57,6 +61,7 @@ class TableSheet(NamedTuple):
     length: int
     merged: tuple[str, ...] = ()
     separator: str = ""
+    is_hidden: bool = False
 
 
 def build_row(number: int, cells: Sequence[CellValue | UnreadableCell]) -> TableRow:

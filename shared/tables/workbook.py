@@ -31,7 +31,7 @@ _ParsedCell = dict[str, Any]
 
 
 def read_sheets(file: Path) -> Iterator[TableSheet]:
-    """Yield each visible sheet. Raise UnsupportedTableFileFormat, UnsafeWorkbook or TableFileDamaged."""
+    """Yield each sheet. Raise UnsupportedTableFileFormat, UnsafeWorkbook or TableFileDamaged."""
     with report_errors_as_damaged_file():
         archive = WorkbookArchive(file)
     with archive:
@@ -43,6 +43,8 @@ def read_sheets(file: Path) -> Iterator[TableSheet]:
             yield TableSheet(
                 name[:MAX_SHEET_NAME_LENGTH], reader.iter_rows(part, layout.hidden), layout.rows, layout.merged
             )
+        for name in reader.hidden_sheet_names:
+            yield TableSheet(name[:MAX_SHEET_NAME_LENGTH], iter(()), 0, is_hidden=True)
 
 
 class _WorkbookReader:
@@ -62,6 +64,7 @@ class _WorkbookReader:
             for sheet in parser.sheets
             if sheet.state == "visible" and sheet.id not in parts.other_relationships
         ]
+        self.hidden_sheet_names: list[str] = [sheet.name for sheet in parser.sheets if sheet.state != "visible"]
         if parts.shared_strings:
             with archive.open(parts.shared_strings) as stream:
                 self._strings = [

@@ -39,6 +39,11 @@ def split_into_search_words(text: str) -> list[str]:
     return _WORD_PATTERN.findall(_REPEATED_LETTER_PATTERN.sub(r"\1", folded))
 
 
+def is_patronymic_ending(word: str) -> bool:
+    """Return whether a word is «ұлы» (son of), «қызы» (daughter of) or the like, in any usual spelling."""
+    return "".join(split_into_search_words(word)) in _PATRONYMIC_ENDINGS
+
+
 def is_within_edit_distance(first: str, second: str, typos: int) -> bool:
     """Return whether at most this many added, dropped, replaced or swapped letters turn one text into the other."""
     if abs(len(first) - len(second)) > typos:
@@ -51,3 +56,6 @@ def is_within_edit_distance(first: str, second: str, typos: int) -> bool:
     if first[:2] == second[1::-1]:
         rests.append((first[2:], second[2:]))
     return typos > 0 and any(is_within_edit_distance(*rest, typos - 1) for rest in rests)
+
+
+_PATRONYMIC_ENDINGS = frozenset(split_into_search_words("ұлы қызы уулу оглы угли гызы uly uli kyzy qyzy kizi ogly"))

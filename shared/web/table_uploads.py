@@ -11,6 +11,7 @@ from pydantic import Field
 from shared.refusal import Refused
 from shared.tables.check import TableErrorWithLocation, TableHasInvalidRows, TableValidationResult
 from shared.tables.people import NameDiffersFromKnown
+from shared.tables.remarks import IgnoredColumn, SkippedRows
 from shared.texts.languages import Language, choose_locale
 from shared.texts.pasted import normalize_pasted_text
 from shared.web.command_execution import CommandAcceptedResponse
@@ -55,8 +56,9 @@ def parse_confirmed_iins(text: str) -> set[str]:
     return {digits.zfill(12) for digits in re.findall("[0-9]+", normalize_pasted_text(text))}
 
 
-def build_remarks_on_ignored_columns(checked: TableValidationResult, language: Language) -> list[str]:
-    return [column.localize(language) for column in checked.ignored_columns[:MAX_REPORTED_SPREADSHEET_PROBLEMS]]
+def build_remarks_on_unread_parts(checked: TableValidationResult, language: Language) -> list[str]:
+    parts: list[SkippedRows | IgnoredColumn] = [*checked.skipped_rows, *checked.ignored_columns]
+    return [part.localize(language) for part in parts[:MAX_REPORTED_SPREADSHEET_PROBLEMS]]
 
 
 def build_spreadsheet_field_schema(template_url: str, progress_url: str | None = None) -> dict[str, Any]:

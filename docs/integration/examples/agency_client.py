@@ -13,6 +13,7 @@ Set REGLAMENT_URL, CLIENT_ID and CLIENT_SECRET. Run on its own, this file prints
 
 import argparse
 import csv
+import io
 import json
 import mimetypes
 import os
@@ -163,22 +164,62 @@ def read_table(path: Path, **patterns: str) -> dict[int, dict[str, str]]:
     Skipping a row that cannot be read would pass for "no such record", and could refuse somebody who has paid.
     """
     try:
-        lines = path.read_text(encoding="utf-8-sig").splitlines(keepends=True) or [""]
+        text = path.read_text(encoding="utf-8-sig")
     except UnicodeDecodeError:
         stop(f"{path}: save the file as CSV in UTF-8")
-    reader = csv.reader(lines, delimiter=max(",;\t", key=lines[0].count))
-    header, rows = [name.strip().lower() for name in next(reader)], {}
+    separator = max(",;\t", key=text.partition("\n")[0].count)
+    records, rows = split_records(path, text, separator), {}
+    header = [name.strip().lower() for name in records.get(1, [])]
+    for line, cells in records.items():
+        if any(holds_another_row(cells, place, header, separator, patterns) for place in range(len(cells))):
+            stop(f"{path}:{line}: a cell of several lines holds another row; remove the stray quotation mark")
     if missing := [name for name, pattern in patterns.items() if name not in header and not re.fullmatch(pattern, "")]:
         stop(f"{path}: the first line must name the columns; it lacks {', '.join(missing)}")
-    for cells in filter(any, ([cell.strip() for cell in line] for line in reader)):
-        if any(cells[len(header) :]):
-            stop(f"{path}:{reader.line_num}: there are more cells than columns; put a cell with a comma in quotes")
-        given = dict(zip(header, cells, strict=False))
-        rows[reader.line_num] = row = {name: given.get(name, "") for name in patterns}
+    if repeated := [name for name in patterns if header.count(name) > 1]:
+        stop(f"{path}:1: several columns are named {repeated[0]}")
+    for line, cells in records.items():
+        if line == 1 or not "".join(cells).strip():
+            continue
+        if "".join(cells[len(header) :]).strip():
+            stop(f"{path}:{line}: there are more cells than columns; put a cell with a comma in quotes")
+        given, rows[line] = dict(zip(header, cells, strict=False)), {}
         for name, pattern in patterns.items():
-            if not re.fullmatch(pattern, row[name], re.ASCII):
-                stop(f"{path}:{reader.line_num}: {name} must match {pattern}")
+            if (value := read_cell(given.get(name, ""), pattern)) is None:
+                stop(f"{path}:{line}: {name} must match {pattern}")
+            rows[line][name] = value
     return rows
+
+
+def split_records(path: Path, text: str, separator: str) -> dict[int, list[str]]:
+    """Return each record's cells by its first line. Without `strict`, an open quotation would swallow the later rows."""
+    reader, records, line = csv.reader(io.StringIO(text), delimiter=separator, strict=True), {}, 1
+    try:
+        for cells in reader:
+            records[line], line = cells, reader.line_num + 1
+    except csv.Error:
+        stop(f"{path}:{line}: a quotation is not closed, or a quotation mark inside it is not doubled")
+    return records
+
+
+def read_cell(cell: str, pattern: str) -> str | None:
+    """Return the cell on one line if it matches, or else None. A number may have spaces, or a needless `.0`."""
+    number = re.sub(r"[.,]00?$", "", "".join(cell.split()))
+    return next((form for form in (" ".join(cell.split()), number) if re.fullmatch(pattern, form, re.ASCII)), None)
+
+
+def holds_another_row(cells: list[str], place: int, header: list[str], separator: str, patterns: dict[str, str]) -> bool:
+    """Tell rows between two stray quotation marks from a note of several lines, by their values or their separators."""
+    lines = cells[place].split("\n")
+    if len(lines) == 1:
+        return False
+    strict = {name: pattern for name, pattern in patterns.items() if not re.fullmatch(pattern, "any text")}
+    rest_of_first_row = [""] * (place + 1) + lines[0].split(separator)[1:]
+    for row in (rest_of_first_row, *(line.split(separator) for line in lines[1:])):
+        values = [(cell, strict[name]) for name, cell in zip(header, row, strict=False) if name in strict and cell]
+        if len(row) > 1 and values and all(read_cell(*value) for value in values):
+            return True
+    first, *middle, last = (line.count(separator) - line.count(f"{separator} ") for line in lines)
+    return (first, last) == (len(cells) - 1 - place, place) or max(*middle, last, 0) >= max(len(cells) - 1, 2)
 
 
 def run_connector(handle_event: EventHandler, options: argparse.Namespace | str) -> None:

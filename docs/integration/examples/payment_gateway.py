@@ -11,15 +11,16 @@ from functools import partial
 from pathlib import Path
 
 import httpx
-from agency_client import API_PREFIX, AgencyClient, Json, parse_arguments, read_table, run_connector
+from agency_client import API_PREFIX, AgencyClient, Json, parse_arguments, read_table, run_connector, stop
 
 PAYMENT_COLUMNS = {"reference": ".+", "number": r"\d{12}", "amount": r"\d+([.,]\d\d?)?"}
+MAX_REFERENCE_LENGTH = 200
 QUESTION_CLOSED_STATUSES = (403, 404, 409)
 """The question was answered before, or its case has ended since it was asked."""
 
 
 def check_payment(payments: Path, case: str, number: str, fee: str | None) -> Json:
-    """Find a payment of at least the fee by this IIN or BIN, and reserve it, so that it pays for only one case.
+    """Find payments by this IIN or BIN that cover the fee, and reserve them, so that each pays for only one case.
 
     `no` refuses the application. Whenever the payments cannot be checked, the answer is therefore `unknown`.
     """
@@ -27,12 +28,29 @@ def check_payment(payments: Path, case: str, number: str, fee: str | None) -> Js
         return {"answer": "unknown"}
     used_file = payments.with_suffix(".used.json")
     case_by_reference = json.loads(used_file.read_text()) if used_file.exists() else {}
-    for payment in read_table(payments, **PAYMENT_COLUMNS).values():
-        is_enough = payment["number"] == number and Decimal(payment["amount"].replace(",", ".")) >= Decimal(fee)
-        if is_enough and case_by_reference.setdefault(payment["reference"], case) == case:
-            used_file.write_text(json.dumps(case_by_reference))
-            return {"answer": "yes", "reference": payment["reference"]}
+    amounts = read_amounts(payments, number)
+    own = [reference for reference in amounts if case_by_reference.get(reference) == case]
+    free = [reference for reference in amounts if reference not in case_by_reference]
+    sufficient = [reference for reference in free if amounts[reference] >= Decimal(fee)]
+    chosen = []
+    for reference in own + (sufficient or free):
+        chosen.append(reference)
+        if sum(amounts[part] for part in chosen) >= Decimal(fee):
+            used_file.write_text(json.dumps(case_by_reference | dict.fromkeys(chosen, case)))
+            return {"answer": "yes", "reference": ", ".join(chosen)[:MAX_REFERENCE_LENGTH]}
     return {"answer": "no"}
+
+
+def read_amounts(payments: Path, number: str) -> dict[str, Decimal]:
+    """Return one payer's amounts by reference. A repeated row counts once, and a contradicting one stops the connector."""
+    rows = read_table(payments, **PAYMENT_COLUMNS)
+    references = {row["reference"] for row in rows.values() if row["number"] == number}
+    known: dict[str, tuple[str, Decimal]] = {}
+    for line, row in rows.items():
+        payment = row["number"], Decimal(row["amount"].replace(",", "."))
+        if row["reference"] in references and known.setdefault(row["reference"], payment) != payment:
+            stop(f"{payments}:{line}: an earlier row has this reference with another number or amount")
+    return {reference: amount for reference, (_, amount) in known.items()}
 
 
 def handle_event(payments: Path, client: AgencyClient, event: Json) -> None:

@@ -22,16 +22,18 @@ QUESTION_CLOSED_STATUSES = (403, 404, 409)
 
 
 def look_up(records: Path, number: str, question: str) -> Json:
-    """Return the answer about the person or business with this IIN or BIN."""
+    """Return the latest answer about the person or business with this IIN or BIN: by `as_of`, and then by line.
+
+    If a record without a day contradicts that answer, nobody knows which is later, and the answer is `unknown`.
+    """
     rows = read_table(records, **RECORD_COLUMNS) if records.exists() else {}
-    for line, record in rows.items():
-        if (record["number"], record["question"]) == (number, question):
-            return {
-                "answer": record["answer"],
-                "as_of": record["as_of"] or None,
-                "reference": f"{records.stem}-{line}",
-            }
-    return {"answer": "unknown"}
+    found = {line: row for line, row in rows.items() if (row["number"], row["question"]) == (number, question)}
+    if not found:
+        return {"answer": "unknown"}
+    line, latest = max(found.items(), key=lambda item: (item[1]["as_of"], item[0]))
+    if latest["as_of"] and any(not row["as_of"] and row["answer"] != latest["answer"] for row in found.values()):
+        return {"answer": "unknown"}
+    return {"answer": latest["answer"], "as_of": latest["as_of"] or None, "reference": f"{records.stem}-{line}"}
 
 
 def handle_event(records: Path, client: AgencyClient, event: Json) -> None:

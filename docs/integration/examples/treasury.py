@@ -19,8 +19,8 @@ STATEMENT_COLUMNS = {
     "line": r"\d+",
     "outcome": "paid|returned",
     "on": r"\d{4}-\d\d-\d\d",
-    "reference": "(?s).{0,200}",
-    "reason": "(?s).{0,200}",
+    "reference": ".{0,200}",
+    "reason": ".{0,200}",
 }
 MAX_REPORTED_LINES = 1000
 
@@ -57,25 +57,39 @@ def escape_formula(text: str) -> str:
 def forget_erased_person(client: AgencyClient, application: str) -> None:
     """Write the files of this case again, which leaves the erased person out."""
     for path in sorted(ORDERS_FOLDER.glob("*.csv")):
-        if order := next((row["order"] for row in read_rows(path) if row["application"] == application), None):
+        rows = read_table(path, order=".+", application=".*").values()
+        if order := next((row["order"] for row in rows if row["application"] == application), None):
             write_bank_file(client, order)
 
 
 def report_statement(client: AgencyClient, statement: Path) -> None:
     """Report a file with the columns order, line, outcome, on, reference and reason. Repeating it changes nothing."""
-    lines_by_order = defaultdict(list)
-    for row in read_table(statement, **STATEMENT_COLUMNS).values():
-        order = row.pop("order")
-        lines_by_order[order].append({**row, "line": int(row["line"])})
-    for order, lines in lines_by_order.items():
-        for start in range(0, len(lines), MAX_REPORTED_LINES):
-            client.post(f"{order}/outcomes", {"lines": lines[start : start + MAX_REPORTED_LINES]})
-        print(f"{order}: lines reported: {len(lines)}")
+    for order, reports in plan_reports(statement).items():
+        for lines in reports:
+            for start in range(0, len(lines), MAX_REPORTED_LINES):
+                client.post(f"{order}/outcomes", {"lines": lines[start : start + MAX_REPORTED_LINES]})
+        print(f"{order}: lines reported: {len(reports[0])}")
 
 
-def read_rows(path: Path) -> list[dict[str, str]]:
-    with path.open(encoding="utf-8-sig", newline="") as file:
-        return list(csv.DictReader(file))
+def plan_reports(statement: Path) -> dict[str, list[list[Json]]]:
+    """Return each order's reports in the order of sending. One report may give only one outcome for a line.
+
+    A line's outcomes follow their days. Within a day, a payment comes before its return.
+    """
+    rows = read_table(statement, **STATEMENT_COLUMNS)
+    reports_by_order: dict[str, list[list[Json]]] = defaultdict(list)
+    outcomes_by_line: dict[tuple[str, int], list[str]] = defaultdict(list)
+    for number, row in sorted(rows.items(), key=lambda item: (item[1]["on"], item[1]["outcome"] == "returned")):
+        order, line = row.pop("order"), int(row["line"])
+        reports, earlier = reports_by_order[order], outcomes_by_line[order, line]
+        if earlier[-1:] == [row["outcome"]]:
+            print(f"{statement}:{number}: skipped, because another row already reports line {line} as {row['outcome']}")
+            continue
+        if len(reports) == len(earlier):
+            reports.append([])
+        reports[len(earlier)].append({**row, "line": line})
+        earlier.append(row["outcome"])
+    return reports_by_order
 
 
 if __name__ == "__main__":

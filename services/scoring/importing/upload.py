@@ -34,7 +34,7 @@ from shared.texts.languages import Language
 from shared.web.commands import ActorContext
 from shared.web.table_uploads import (
     SpreadsheetImportRemarks,
-    build_remarks_on_ignored_columns,
+    build_remarks_on_unread_parts,
     save_upload_and_compute_sha256,
 )
 
@@ -126,7 +126,7 @@ class ReportedDataFileUpload:
 
         async def complete_import(work: UnitOfWork) -> str:
             summary = await handlers.complete_import(work, self.acting, self.evaluation, taken)
-            remarks = build_remarks_on_ignored_columns(checked, self.language)
+            remarks = build_remarks_on_unread_parts(checked, self.language)
             return FileImportResponse(**json.loads(summary), remarks=remarks).model_dump_json()
 
         outcome = await self.node.execute_command(complete_import, self.actor, self.key)

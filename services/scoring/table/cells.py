@@ -104,7 +104,7 @@ def parse_keyword(cell: CellValue, codes: tuple[str, ...]) -> str:
 
     Raises UnknownKeywordInCell.
     """
-    normalised = normalize_heading(text(cell))
+    normalised = normalize_heading(cells.drop_zero_decimals(text(cell)))
     for code in codes:
         if normalised in get_accepted_spellings(code):
             return code

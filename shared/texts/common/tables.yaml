@@ -67,7 +67,13 @@ problems:
     fix: {kk: "Оны толтырыңыз.", ru: "Заполните её.", en: "Fill it in."}
   unclear-quotes:
     title: {kk: "Тырнақшаның қай жерде жабылатыны түсініксіз", ru: "Непонятно, где закрываются кавычки", en: "It isn't clear where the quotation marks close"}
-    fix: {kk: "Тырнақшаға алынған мәтіннің ішіндегі тырнақшаларды қосарлаңыз немесе кестені XLSX түрінде сақтаңыз.", ru: "Удвойте кавычки внутри текста, взятого в кавычки, или сохраните таблицу как XLSX.", en: "Double the quotation marks within a text that stands in quotation marks, or save the table as XLSX."}
+    fix: {kk: "Тырнақшаны жабыңыз не алып тастаңыз. Тырнақшаға алынған мәтіннің ішіндегі тырнақшаларды қосарлаңыз немесе кестені XLSX түрінде сақтаңыз.", ru: "Закройте или уберите кавычку. Удвойте кавычки внутри текста, взятого в кавычки, или сохраните таблицу как XLSX.", en: "Close or remove the quotation mark. Double the quotation marks within a text that stands in quotation marks, or save the table as XLSX."}
+  row-inside-cell:
+    title: {kk: "Ұяшыққа кестенің басқа жолы түсіп кеткен сияқты", ru: "Похоже, в ячейку попала другая строка таблицы", en: "The cell seems to hold another row of the table"}
+    fix: {kk: "Ұяшықтың басындағы артық тырнақшаны алып тастаңыз немесе ол жолды бөлек жазыңыз. Бұл ескертпе болса, оны бір жолға жазыңыз.", ru: "Уберите лишнюю кавычку в начале ячейки или запишите ту строку отдельно. Если это примечание, запишите его в одну строку.", en: "Remove the stray quotation mark at the start of the cell, or write that row separately. If this is a note, write it on one line."}
+  row-above-headings:
+    title: {kk: "Деректер жолы баған тақырыптарынан жоғары тұр", ru: "Строка с данными стоит выше заголовков столбцов", en: "A row of data stands above the column headings"}
+    fix: {kk: "Оны тақырыптардың астына көшіріңіз немесе жойыңыз.", ru: "Перенесите её под заголовки или удалите.", en: "Move it below the headings, or delete it."}
   formula-in-cell:
     title: {kk: "Ұяшықта формула бар", ru: "В ячейке формула", en: "The cell holds a formula"}
     fix: {kk: "Көшіріп, «мәндер ғана» деп қайта қойыңыз.", ru: "Скопируйте и вставьте как значение.", en: "Copy it and paste it as a value."}

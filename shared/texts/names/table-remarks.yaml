@@ -7,6 +7,18 @@ column-without-heading-ignored:
   kk: "Тақырыбы жоқ {letter} бағаны оқылмады, оның мәндері сақталмады."
   ru: "Столбец {letter} без заголовка не прочитан, его значения не сохранены."
   en: "Column {letter} has no heading. It was not read, and its values were not kept."
+row-skipped:
+  kk: "{numbers}-жол өткізіліп жіберілді: онда жаңа жазба жоқ, тек қайталау, нөмірлеу не ескертпе бар."
+  ru: "Строка {numbers} пропущена: в ней нет новой записи, только повтор, нумерация или примечание."
+  en: "Row {numbers} was skipped. It holds no new record, only a repetition, numbering or a note."
+rows-skipped:
+  kk: "Өткізіліп жіберілген жолдар (барлығы {total}): {numbers}. Оларда жаңа жазба жоқ, тек қайталау, нөмірлеу не ескертпе бар."
+  ru: "Пропущены строки (всего {total}): {numbers}. В них нет новых записей, только повторы, нумерация или примечания."
+  en: "These rows were skipped ({total} in all): {numbers}. They hold no new record, only repetitions, numbering or notes."
+hidden-sheet-skipped:
+  kk: "Ол жасырылған, сондықтан оқылмады."
+  ru: "Он скрыт, поэтому не прочитан."
+  en: "It is hidden, so it was not read."
 on-sheet:
   kk: "«{sheet}» парағы. {remark}"
   ru: "Лист «{sheet}». {remark}"

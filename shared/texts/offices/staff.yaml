@@ -76,6 +76,9 @@ problems:
   role-unused-at-office:
     title: {kk: "Бұл мекемеде «{role:roles}» рөліне жұмыс жоқ", ru: "В этом учреждении у роли «{role:roles}» нет работы", en: "The role “{role:roles}” has no work at this office"}
     fix: {kk: "Мұнда керек рөлдер: {roles:roles}.", ru: "Здесь нужны роли: {roles:roles}.", en: "The roles needed here: {roles:roles}."}
+  post-needs-its-settlement:
+    title: {kk: "Бұл лауазым қай елді мекенге қатысты екені түсініксіз", ru: "Непонятно, к какому населённому пункту относится эта должность", en: "It isn't clear to which settlement this post belongs"}
+    fix: {kk: "«Мекеме» бағанына елді мекеннің атауын жазыңыз немесе рөлді үлгідегі тізімнен таңдаңыз.", ru: "Укажите название населённого пункта в столбце «Учреждение» или выберите роль из списка в шаблоне.", en: "Write the settlement's name in the column “Office”, or choose a role from the list in the template."}
   iin-repeated-with-other-name:
     title: {kk: "Осы ЖСН {other} ұяшығында басқа аты-жөнімен тұр", ru: "Этот же ИИН стоит в ячейке {other} с другим именем", en: "The same IIN is in {other} with another name"}
     fix: {kk: "ЖСН-ді түзетіңіз. Бір адам болса, аты-жөнін бірдей жазыңыз.", ru: "Исправьте ИИН. Если человек один, запишите имя одинаково.", en: "Correct the IIN. If it is one person, write the name in the same way."}

@@ -36,7 +36,7 @@ from shared.tables.people import reject_names_differing_from_stored
 from shared.texts.languages import Language
 from shared.web.command_execution import execute_command, get_service_node
 from shared.web.command_request import CommandRequest, log_data_access
-from shared.web.table_uploads import build_remarks_on_ignored_columns, save_upload_and_compute_sha256
+from shared.web.table_uploads import build_remarks_on_unread_parts, save_upload_and_compute_sha256
 
 TABLE_ROWS_PER_COMMAND = 100
 
@@ -77,7 +77,7 @@ class BenefitStopTableUpload:
         return RegistryImportResponse(
             id=self.provider,
             after=after,
-            remarks=build_remarks_on_ignored_columns(checked, language),
+            remarks=build_remarks_on_unread_parts(checked, language),
             rows=checked.rows,
             stopped=len(stopped),
             people=await self._load_names_of_stopped_recipients(stopped[:MAX_STOPPED_PEOPLE_IN_RESPONSE]),

@@ -38,21 +38,24 @@ def validate_recipient_spreadsheet(
     checked = tables.validate_table_file(file, load_people_table_definition(), parser.parse_row, output_path, progress)
     if checked.problems:
         return checked
-    counts_by_spelling = Counter(person.unit for person in read_validated_people(output_path))
+    counts_by_spelling = Counter(person.unit for person in _read_merged_people(output_path, parser))
     spellings = choose_settlement_spellings(counts_by_spelling)
     units = Counter(spellings[spelling] for spelling in counts_by_spelling.elements())
     if not 1 < len(units) <= MAX_SETTLEMENTS_PER_DISTRICT:
         units.clear()
     if not (units or parser.repeated):
         return checked
-    marked = (
-        entry.model_copy(update={"unit": spellings[entry.unit], "repeated": entry.number in parser.repeated})
-        for entry in read_validated_people(output_path)
-    )
+    marked = (entry.model_copy(update={"unit": spellings[entry.unit]}) for entry in _read_merged_people(output_path, parser))
     lines = sorted(((entry.unit if units else "", entry.model_dump_json()) for entry in marked), key=itemgetter(0))
     with gzip.open(output_path, "wt", 1, encoding="utf-8") as output:
         output.writelines(f"{line}\n" for _, line in lines)
     return checked._replace(counts=dict(sorted(units.items())))
+
+
+def _read_merged_people(checked_path: Path, parser: PersonRowParser) -> Iterator[ImportedPersonRow]:
+    """Yield each person's first row, completed by their later rows."""
+    for person in read_validated_people(checked_path):
+        yield person.model_copy(update=parser.repeated[person.number]) if person.number in parser.repeated else person
 
 
 def find_duplicate_people_positions(checked_path: Path) -> tuple[int, ...]:

@@ -2,11 +2,12 @@
 
 import re
 from decimal import Decimal
-from typing import Any
+from typing import Any, NamedTuple
 
 from pydantic import Field, TypeAdapter
 
 from services.intake.cases.recipient_list import refusals
+from shared.identity.names import is_same_name_or_shortened, measure_name_fullness
 from shared.identity.number import Iin, is_bin
 from shared.procedure.basics import RegulationModel
 from shared.procedure.figures import round_to_tiyn
@@ -28,7 +29,7 @@ class ImportedPersonRow(RegulationModel):
     - `address`: the person's address. It may be empty.
     - `account`: the person's bank account (IBAN). It may be empty.
     - `unit`: the person's rural district, or else their town or village. It is empty if no separate column gives it.
-    - `repeated`: true if later rows named the same person and were dropped.
+    - `repeated`: true if later rows named the same person and were merged into this one.
     """
 
     number: Iin
@@ -56,8 +57,17 @@ _MCI_CELL_PATTERN = re.compile(r"([0-9]{1,3}(?:[.,][0-9]{1,2})?)\s*(?:мрп|а�
 """Matches a cell with a multiple of the monthly calculation index. Numbers from 1,000 up are taken as tenge instead."""
 
 
+class _FirstRow(NamedTuple):
+    """What later rows about the same person are compared with."""
+
+    cell: str
+    name: str
+    account: str
+    has_address: bool
+
+
 class PersonRowParser:
-    """Parses the rows of one file into people. Each person must appear once.
+    """Parses the rows of one file into people. `repeated` holds, by IIN, the fields that later rows add to a person.
 
     `act_sum` is the sum that the act gives to each person, or None if it is not known. `act_mci` is the same sum as a
     multiple of the monthly calculation index (MCI), or None if the act does not fix it that way.
@@ -67,8 +77,8 @@ class PersonRowParser:
         self.act_sum, self.act_mci = act_sum, act_mci
         self.columns = [column for column in load_people_table_definition().columns if column.reads]
         self._sum_column = next(column for column in self.columns if column.code == "sum")
-        self.first_seen: dict[str, tuple[str, int]] = {}
-        self.repeated = set[str]()
+        self.first_seen: dict[str, _FirstRow] = {}
+        self.repeated: dict[str, dict[str, object]] = {}
 
     def parse_row(self, row: TableRowReader) -> ImportedPersonRow | None:
         """Return the row's person, or None if the row describes no person, repeats an earlier row or has errors."""
@@ -144,19 +154,26 @@ class PersonRowParser:
     def _is_first_row_with_iin(self, person: dict[str, Any], row: TableRowReader) -> bool:
         """Return whether this is the first row with this IIN.
 
-        A repeat with a different name or account is an error, because it is unclear who should be paid, or to which
-        account.
+        A repeat may give a fuller name or a missing address. Another name or account is an error, because it is unclear
+        who should be paid, or to which account.
         """
-        cell_address, payee = (
-            row.get_cell_address_with_sheet("iin"),
-            hash((person["name"].casefold(), person["account"])),
-        )
-        earlier, first_payee = self.first_seen.setdefault(person["number"], (cell_address, payee))
-        if payee != first_payee:
-            row.add_error("iin", refusals.DuplicateIinWithDifferentDetails(earlier=earlier))
-        elif earlier != cell_address:
-            self.repeated.add(person["number"])
-        return earlier == cell_address
+        number = person["number"]
+        here = _FirstRow(row.get_cell_address_with_sheet("iin"), person["name"], person["account"], bool(person["address"]))
+        first = self.first_seen.setdefault(number, here)
+        if first is here:
+            return True
+        if first.account != here.account or not is_same_name_or_shortened(first.name, here.name):
+            row.add_error("iin", refusals.DuplicateIinWithDifferentDetails(earlier=first.cell))
+        elif row.build_model(_PERSON_ADAPTER, person, self.columns):
+            added = self.repeated.setdefault(number, {"repeated": True})
+            if measure_name_fullness(here.name) > measure_name_fullness(first.name):
+                added |= {"name": here.name, "location": person["location"]}
+                first = first._replace(name=here.name)
+            if here.has_address and not first.has_address:
+                added |= {"address": person["address"], "unit": person["unit"]}
+                first = first._replace(has_address=True)
+            self.first_seen[number] = first
+        return False
 
     def _join_column_values(self, field: str, separator: str, values: dict[str, Any]) -> str:
         """Join the values of all columns that belong to one field, in column order."""

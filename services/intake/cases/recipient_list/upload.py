@@ -38,7 +38,7 @@ from shared.web.command_execution import get_service_node
 from shared.web.command_request import CommandRequest
 from shared.web.table_uploads import (
     TableAcceptedResponse,
-    build_remarks_on_ignored_columns,
+    build_remarks_on_unread_parts,
     save_upload_and_compute_sha256,
 )
 
@@ -103,7 +103,7 @@ class RecipientListUpload(RecipientListImport):
                 await self._run_handler(handlers.import_recipient_batch, self.secret, self.application, number, part)
         accepted = await self.by.execute(handlers.create_recipient_list, self.application, *list_args)
         return TableAcceptedResponse(
-            **accepted.model_dump(), remarks=build_remarks_on_ignored_columns(checked, language)
+            **accepted.model_dump(), remarks=build_remarks_on_unread_parts(checked, language)
         )
 
     async def _require_names_match_known_iins(self, rows_path: Path) -> None:

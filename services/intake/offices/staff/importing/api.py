@@ -38,7 +38,7 @@ from shared.web.openapi import describe_file_response
 from shared.web.table_uploads import (
     IinsConfirmedDespiteNameMismatch,
     build_cell_errors_response,
-    build_remarks_on_ignored_columns,
+    build_remarks_on_unread_parts,
     parse_confirmed_iins,
     save_upload_and_compute_sha256,
 )
@@ -81,7 +81,7 @@ async def import_staff_table(
     return StaffImportResponse(
         id="staff",
         after=accepted.after,
-        remarks=build_remarks_on_ignored_columns(checked, language),
+        remarks=build_remarks_on_unread_parts(checked, language),
         created=counts["created"],
         updated=counts["updated"],
         unchanged=counts["unchanged"],

@@ -29,3 +29,22 @@ roles:
   member: [мүше, комиссия мүшесі, член комиссии, кеңес мүшесі, член совета, member of the commission]
   chair: [комиссия төрағасы, председатель комиссии, chair of the commission]
   operator: [оператор]
+
+# Posts whose title also says at which of a settlement's offices the person works.
+posts:
+  - role: head
+    offices: [akim, akimat]
+    titles: [аким, әкім, әкімі, akim]
+    office_titles: [акимат, аппарат акима, ГУ аппарат акима, әкімдік, әкімдігі, әкімінің аппараты, әкімі аппараты, akimat]
+  - role: executor
+    offices: [site-commission]
+    titles: [участковая комиссия, член участковой комиссии, председатель участковой комиссии, секретарь участковой комиссии,
+             учаскелік комиссия, учаскелік комиссиясы, учаскелік комиссия мүшесі, учаскелік комиссияның мүшесі,
+             учаскелік комиссия төрағасы, учаскелік комиссияның төрағасы, учаскелік комиссия хатшысы,
+             site commission, member of the site commission]
+    office_titles: []
+
+# Words that people add to a settlement's name, or leave out.
+kinds_of_settlement: [село, села, аул, аула, посёлок, посёлка, пос, сельский, сельского, аульный, аульного, округ, округа,
+                      с/о, а/о, п, ауыл, ауылы, ауылының, ауылдық, округі, округінің, кент, кенті, кентінің,
+                      village, settlement, rural district, of, the]

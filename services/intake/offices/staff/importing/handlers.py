@@ -20,7 +20,7 @@ from services.intake.offices.staff.importing.table import StaffRow
 from services.intake.offices.staff.lookup import must_hide_name_and_email_of_account
 from shared.case.policies import SelfGrantForbidden
 from shared.contracts.personal import Personal
-from shared.identity.names import can_be_same_person
+from shared.identity.names import can_be_same_person, measure_name_fullness
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.tables.check import TableErrorWithLocation, TableHasInvalidRows, TableValidationResult
 from shared.tables.people import NameDiffersFromKnown
@@ -92,18 +92,22 @@ async def _find_conflicts_with_account(
     A citizen's name is not compared here. A refused import is not logged, so the operator could otherwise use it to
     guess a name that they may not read.
     """
-    first, problems = rows[0], []
-    if (account := await accounts.find_account_by_iin_or_bin(work, acting.secret, first.iin)) is None:
+    fullest, problems = _find_row_with_fullest_name(rows), []
+    if (account := await accounts.find_account_by_iin_or_bin(work, acting.secret, fullest.iin)) is None:
         return []
     for row in rows:
         try:
             await require_no_self_grant(work, acting.caller, account, row.grants)
         except SelfGrantForbidden as refused:
             problems.append((row.role_at, refused.code()))
-    is_doubtful = first.iin not in table.confirmed_iins and _does_account_have_different_name(account, first.name)
+    is_doubtful = fullest.iin not in table.confirmed_iins and _does_account_have_different_name(account, fullest.name)
     if is_doubtful and not await must_hide_name_and_email_of_account(work, acting.caller, account):
-        problems.append((first.name_at, NameDiffersFromKnown.code()))
+        problems.append((fullest.name_at, NameDiffersFromKnown.code()))
     return [TableErrorWithLocation(at.sheet, at.cell, code, {}, at.heading) for at, code in problems]
+
+
+def _find_row_with_fullest_name(rows: Sequence[StaffRow]) -> StaffRow:
+    return max(rows, key=lambda row: measure_name_fullness(row.name))
 
 
 def _does_account_have_different_name(account: Account, name: str) -> bool:
@@ -118,11 +122,12 @@ def _grant_roles_and_issue_one_time_code(
     Change nothing if the account has a wholly different name that the operator has not confirmed. The IIN may be
     mistyped, and the roles would then go to an unrelated citizen.
     """
-    if not is_confirmed and _does_account_have_different_name(account, rows[0].name):
+    name = _find_row_with_fullest_name(rows).name
+    if not is_confirmed and _does_account_have_different_name(account, name):
         return PersonImportResult("unchanged", None, name_differs=True)
     is_new, held = bool(account.pending_events), account.grants
     if account.name is None:
-        account.set_name(Personal(person=account.account, text=rows[0].name), account.language)
+        account.set_name(Personal(person=account.account, text=name), account.language)
     for grant in (grant for row in rows for grant in row.grants):
         account.grant_role(grant)
     code, has_valid_code = None, account.password_code is not None and work.now <= account.password_code.until

@@ -50,6 +50,10 @@ class RoleUnusedAtOffice(TableImportError):
     param_names = ("role", "roles")
 
 
+class PostNeedsItsSettlement(TableImportError):
+    """The row names a post such as akim, but no settlement that has this post, or two different settlements."""
+
+
 class IinRepeatedWithOtherName(TableImportError):
     """An earlier row has the same IIN with a different name. `other` is the address of that row's IIN cell."""
 

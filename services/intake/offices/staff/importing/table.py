@@ -5,16 +5,14 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from functools import cache
 from pathlib import Path
+from typing import Any
 
 from services.intake.offices.staff.importing import refusals
-from services.intake.offices.staff.importing.directory import (
-    IMPORTABLE_ROLES,
-    OfficeDirectory,
-    list_office_choices,
-    normalize_role_or_office_title,
-)
+from services.intake.offices.staff.importing.directory import OfficeDirectory, list_office_choices
+from services.intake.offices.staff.importing.role_cell import IMPORTABLE_ROLES, parse_roles_cell
+from services.intake.offices.staff.importing.vocabulary import load_staff_vocabulary
 from services.intake.offices.staff.posts import list_required_staff_positions
-from shared.identity.names import can_be_same_person
+from shared.identity.names import can_be_same_person, split_written_name
 from shared.identity.roles import ACCOUNT_ROLES, AccountRoleGrant, Role
 from shared.procedure.act import RegulationEdition
 from shared.procedure.basics import RegulationModel, TrilingualName
@@ -51,53 +49,20 @@ class StaffRow(RegulationModel):
     role_at: people.NameLocation
 
 
-class _StaffColumnsConfig(RegulationModel):
-    columns: tuple[ColumnDefinition, ...]
-    also: dict[str, tuple[str, ...]]
-    roles: dict[Role, tuple[str, ...]]
-
-
-@cache
-def _load_staff_columns_config() -> _StaffColumnsConfig:
-    return _StaffColumnsConfig.model_validate(load_bundled_yaml(Path(__file__).with_name("columns.yaml")))
-
-
 @cache
 def _load_staff_spreadsheet_definition() -> TableDefinition:
-    table, own = people.load_people_table_definition(), _load_staff_columns_config()
+    table, own = people.load_people_table_definition(), load_staff_vocabulary()
     shared = [c.model_copy(update={"also": c.also + own.also.get(c.code, ())}) for c in table.columns]
     person = [column for column in shared if column.code in ("iin", *people.NAME_COLUMN_CODES)]
     numbering = [column for column in shared if column.code == "position"]
     columns = (*person, *own.columns, *numbering)
-    return replace(table, columns=columns, readers={**table.readers, "roles": _parse_roles_cell})
-
-
-@cache
-def _load_roles_by_name() -> dict[str, Role]:
-    titles, others = load_display_names("roles"), _load_staff_columns_config().roles
-    return {
-        normalize_role_or_office_title(name): role
-        for role in ACCOUNT_ROLES
-        for name in (role, *titles[role].model_dump().values(), *others.get(role, ()))
-    }
-
-
-def _parse_roles_cell(cell: CellValue) -> list[Role]:
-    names = [name for part in re.split("[,;]", people.words(cell)) if (name := normalize_role_or_office_title(part))]
-    if not names:
-        raise EmptyCell
-    if not _load_roles_by_name().keys() >= set(names):
-        raise refusals.UnknownStaffRole
-    roles = [_load_roles_by_name()[name] for name in names]
-    if forbidden := [role for role in roles if role not in IMPORTABLE_ROLES]:
-        raise refusals.RoleNotImportable(role=forbidden[0])
-    return roles
+    return replace(table, columns=columns, readers={**table.readers, "roles": parse_roles_cell})
 
 
 @dataclass
 class _StaffRowParser:
     offices: OfficeDirectory
-    first_name_and_cell_by_iin: dict[str, tuple[str, str]] = field(default_factory=dict)
+    cell_by_name_by_iin: dict[str, dict[str, str]] = field(default_factory=dict)
     rows: int = 0
 
     def parse_row(self, row: TableRowReader) -> StaffRow | None:
@@ -109,10 +74,11 @@ class _StaffRowParser:
         values = row.read_values([column for column in _load_staff_spreadsheet_definition().columns if column.reads])
         name, grants = self._read_name(row, values), self._find_role_grants_in_row(row, values)
         if name and "iin" in values:
-            here = (name, row.get_cell_address_with_sheet("iin"))
-            first_name, first_cell = self.first_name_and_cell_by_iin.setdefault(values["iin"], here)
-            if not _can_names_belong_to_same_person(name, first_name):
-                row.add_error("iin", refusals.IinRepeatedWithOtherName(other=first_cell))
+            cell_by_name = self.cell_by_name_by_iin.setdefault(values["iin"], {})
+            if others := [at for known, at in cell_by_name.items() if not _can_names_belong_to_same_person(name, known)]:
+                row.add_error("iin", refusals.IinRepeatedWithOtherName(other=others[0]))
+            else:
+                cell_by_name.setdefault(name, row.get_cell_address_with_sheet("iin"))
         if row.errors:
             return None
         role_cell = row.get_cell_address("role")
@@ -137,16 +103,16 @@ class _StaffRowParser:
             row.add_error(codes[0], refused)
         return name
 
-    def _find_role_grants_in_row(self, row: TableRowReader, values: dict[str, str]) -> tuple[AccountRoleGrant, ...]:
+    def _find_role_grants_in_row(self, row: TableRowReader, values: dict[str, Any]) -> tuple[AccountRoleGrant, ...]:
         if "office" in row.cells and "office" not in values:  # the cell has its own error
             return ()
         office, grants = values.get("office", ""), []
-        if office and "role" not in values and normalize_role_or_office_title(office) not in self.offices.codes_by_name:
+        if office and "role" not in values and not self.offices.find_offices(office):
             row.add_error("office", refusals.UnknownStaffOffice())
         has_column = any(column.code == "office" for column in row.headings.columns.values())
         for role in values.get("role", ()):
             try:
-                grants.append(self.offices.find_role_grant_at_named_office(Role(role), office))
+                grants.append(self.offices.find_role_grant_at_named_office(role, office))
             except Refused as refused:
                 row.add_error("office" if has_column else "role", refused)
         return tuple(grants)
@@ -157,7 +123,7 @@ def _can_names_belong_to_same_person(first: str, second: str) -> bool:
 
     A shared surname is not enough, because relatives often work in the same village.
     """
-    fewer, more = sorted((first.replace(".", " ").split(), second.replace(".", " ").split()), key=len)
+    fewer, more = sorted(map(split_written_name, (first, second)), key=len)
     return all(any(can_be_same_person(word, other) for other in more) for word in fewer)
 
 
