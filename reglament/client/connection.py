@@ -15,6 +15,7 @@ from reglament.client.client import Answered, Client
 from reglament.storage.home import InstallationHome
 from reglament.storage.home_folder import find_data_folder, write_owner_only_file
 from shared.proxy import may_use_http_proxy
+from shared.texts.pasted_numbers import keep_only_case_numbers
 from shared.tls import allow_self_made_certificate_authority
 
 LOGIN = "login.json"
@@ -145,10 +146,12 @@ def _save_session(url: str, session: dict[str, str]) -> None:
 
 
 async def application(client: Client, number: str) -> str:
-    """Return the id of the application with this number. Raises UnknownNumber if there is none."""
-    page: dict[str, Any] = await client.get("/api/intake/v1/applications", number=number)
+    """Return the id of the application whose number is in the text. Raises UnknownNumber unless there is exactly one."""
+    page: dict[str, Any] = await client.get("/api/intake/v1/applications", number=keep_only_case_numbers(number) or "-")
     if not page["items"]:
         raise UnknownNumber(f"there is no application {number} at this installation")
+    if len(page["items"]) > 1:
+        raise UnknownNumber(f"several applications match; name one of {', '.join(a['number'] for a in page['items'])}")
     return str(page["items"][0]["id"])
 
 

@@ -3,17 +3,14 @@
 from datetime import date
 from uuid import UUID
 
+from shared.case.loading import load_regulation_edition_contents
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.postgres.pool import DbPool
 from shared.procedure.format import PublicServiceProvider
-from shared.texts.pasted import normalize_pasted_text
+from shared.texts.pasted_numbers import find_written_numbers
 
-_CYRILLIC_TO_LATIN = str.maketrans("АВЕКМНОРСТУХІ", "ABEKMHOPCTYXI", "\0")
-"""Maps Cyrillic capitals to the identical-looking Latin ones used in numbers, and drops NUL, which PostgreSQL
-rejects.
-"""
 APPLICATION_BY_NUMBER_SQL = (
-    "select subject from events where type = 'ApplicationRegistered' and data::jsonb ->> 'number' = $1"
+    "select subject from events where type = 'ApplicationRegistered' and data::jsonb ->> 'number' = any($1::text[])"
 )
 NEXT_APPLICATION_NUMBER_SQL = (
     "insert into numbers(provider, year, last) values($1, $2, 1)"
@@ -35,11 +32,17 @@ async def issue_next_application_number(pool: DbPool, provider: PublicServicePro
     return f"{provider.number_prefix}/{day.year}/{last:06d}"
 
 
-def normalize_application_number(typed: str) -> str:
-    """Convert a typed application number to its form on the receipt: upper case, Latin letters and no spaces."""
-    return normalize_pasted_text(typed).replace(" ", "").upper().translate(_CYRILLIC_TO_LATIN)
+async def extract_application_numbers(work: UnitOfWork, text: str) -> list[str]:
+    """Return the application numbers in a text, as receipts print them. One without a prefix gets every provider's."""
+    if not (written := find_written_numbers(text)):
+        return []
+    prefixes = {
+        edition.procedure.provider.number_prefix for edition in await load_regulation_edition_contents(work.store)
+    }
+    return sorted({number for one in written for number in one.list_meanings(prefixes)})
 
 
-async def find_application_by_number(work: UnitOfWork, number: str) -> UUID | None:
-    subject = await work.store.pool.fetchval(APPLICATION_BY_NUMBER_SQL, normalize_application_number(number))
-    return UUID(subject) if subject else None
+async def find_application_by_number(work: UnitOfWork, text: str) -> UUID | None:
+    """Return the application whose number is in the text, or None if there is none or more than one."""
+    rows = await work.store.pool.fetch(APPLICATION_BY_NUMBER_SQL, await extract_application_numbers(work, text))
+    return UUID(rows[0]["subject"]) if len(rows) == 1 else None

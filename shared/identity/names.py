@@ -6,7 +6,12 @@ This detects an identification number that was entered with the wrong name.
 import re
 
 from shared.identity.digests import compute_keyed_digest
-from shared.texts.spelling import is_patronymic_ending, is_within_edit_distance, normalize_to_russian_letters, strip_diacritics
+from shared.texts.spelling import (
+    is_patronymic_ending,
+    is_within_edit_distance,
+    normalize_to_russian_letters,
+    strip_diacritics,
+)
 
 _CYRILLIC_BY_LATIN_LETTER_GROUP = {
     "shch": "ш",

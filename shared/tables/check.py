@@ -108,7 +108,9 @@ def validate_table_file(
             checker.problems.append(TableErrorWithLocation(checker.sheet, None, refused.code(), refused.params))
     if checker.problems:
         output_path.unlink()
-    return TableValidationResult(checker.rows, tuple(checker.problems), {}, tuple(checker.ignored_columns), tuple(checker.skipped_rows))
+    return TableValidationResult(
+        checker.rows, tuple(checker.problems), {}, tuple(checker.ignored_columns), tuple(checker.skipped_rows)
+    )
 
 
 def read_validated_rows(path: Path, model: type[RowModelT]) -> Iterator[RowModelT]:

@@ -25,6 +25,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store import access_log
 from shared.refusal import NotFound, Refused
 from shared.texts.languages import Language
+from shared.texts.pasted_numbers import extract_document_code
 from shared.texts.texts import get_display_name_for_code
 from shared.web.access import allow_anyone
 from shared.web.command_execution import get_service_node
@@ -151,9 +152,8 @@ async def _find_document_by_code(
 
     The case is None unless the document belongs to exactly one.
     """
-    issued = await work.find_aggregate(
-        IssuedDocument, IssuedDocument.create_id(hash_document_lookup_code(request.app.state.secret, code))
-    )
+    digest = hash_document_lookup_code(request.app.state.secret, extract_document_code(code))
+    issued = await work.find_aggregate(IssuedDocument, IssuedDocument.create_id(digest))
     if issued is None:
         raise NotFound
     location, _, rendering_number = issued.place.partition("#")

@@ -202,6 +202,7 @@ intake:
   GET /register: officials* overseers
   GET /register/choices: officials* overseers
   GET /register/complaints: officials* overseers
+  POST /register/complaints/searches: officials* auditor
   GET /register/counts: officials* overseers
   GET /register/examinations: institute-head* expert*
   GET /register/examinations/counts: institute-head* expert*

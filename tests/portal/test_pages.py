@@ -2,6 +2,7 @@
 
 import base64
 import json
+import re
 
 import httpx
 import pytest
@@ -401,8 +402,8 @@ async def test_application_search_text_never_appears_in_a_url():
     api, requests = stub_api(searches=two, choices=REGISTER_CHOICES)
     visitor = portal_browser(api, session=fake_token(role="executor"))
     response = await visitor.post("/cases", data={"sought": " Серікқызы "})
-    assert (response.status_code, response.headers["location"]) == (303, "/cases?search=1")
-    text = (await visitor.get("/cases?search=1")).text
+    assert re.fullmatch(r"/cases\?search=[\w-]+", response.headers["location"], re.ASCII)
+    text = (await visitor.get(response.headers["location"])).text
     assert 'value="Серікқызы"' in text
     assert text.count("Алия Серікқызы</a>") == 2
     assert {(method, path) for method, path, _ in requests if "searches" in path} == {
@@ -415,7 +416,7 @@ async def test_search_with_one_match_redirects_to_the_application():
     visitor = portal_browser(api, session=fake_token(role="executor"))
     response = await visitor.post("/cases", data={"sought": "KRG/2019/000001"})
     assert (await visitor.get(response.headers["location"])).headers["location"] == f"/cases/{CASE_ID}"
-    assert (await visitor.get("/cases?search=1&outcome=running")).status_code == 200
+    assert (await visitor.get(response.headers["location"] + "&outcome=running")).status_code == 200
 
 
 async def test_rejected_search_shows_how_to_fix_it():
@@ -423,8 +424,45 @@ async def test_rejected_search_shows_how_to_fix_it():
     many = JSONResponse(details, 422, media_type="application/problem+json")
     api, _ = stub_api(searches=many, choices=REGISTER_CHOICES)
     visitor = portal_browser(api, session=fake_token(role="executor"))
-    await visitor.post("/cases", data={"sought": "грант"})
-    assert "Добавьте ещё одно слово." in (await visitor.get("/cases?search=1")).text
+    response = await visitor.post("/cases", data={"sought": "грант"})
+    assert "Добавьте ещё одно слово." in (await visitor.get(response.headers["location"])).text
+
+
+async def test_each_tab_keeps_its_own_search_when_paging_filtering_and_printing():
+    two = {"items": [REGISTER_ROW, REGISTER_ROW], "next": None, "total": 2}
+    visitor = portal_browser(stub_api(searches=two, choices=REGISTER_CHOICES)[0], session=fake_token(role="executor"))
+    first, second = [
+        (await visitor.post("/cases", data={"sought": name})).headers["location"] for name in ("Ахан", "Бекен")
+    ]
+    assert len(first) == len(second)
+    token, page = first.partition("=")[2], (await visitor.get(f"{first}&cursor=x")).text
+    for kept in (f'href="/cases/print?search={token}"', f'name="search" value="{token}"', f'href="?search={token}"'):
+        assert kept in page
+    assert "Ахан" in (await visitor.get(f"/cases/print?search={token}")).text
+    assert "Бекен" in (await visitor.get(second)).text
+
+
+async def test_search_cannot_be_read_in_another_session_of_the_same_account():
+    api, token = stub_api(choices=REGISTER_CHOICES)[0], fake_token(role="executor")
+    address = (await portal_browser(api, session=token).post("/cases", data={"sought": "Ахан"})).headers["location"]
+    later = portal_browser(api, session=token)
+    await later.post("/cases", data={"sought": "Бекен"})
+    response = await later.get(address, headers={"Accept-Language": "en"})
+    assert (response.status_code, "This search has ended" in response.text) == (410, True)
+
+
+async def test_number_is_kept_from_a_long_pasted_text_in_the_search_of_complaints():
+    api, _ = stub_api(searches={"items": [], "next": None, "total": 0}, choices=REGISTER_CHOICES)
+    visitor = portal_browser(api, session=fake_token(role="executor"))
+    letter = "Прошу ответить. " * 30 + "Жалоба KRG/2019/000001-C2."
+    response = await visitor.post("/cases/complaints", data={"sought": letter}, follow_redirects=True)
+    assert 'value="KRG/2019/000001"' in response.text
+
+
+async def test_operator_chooses_among_the_cases_that_a_number_can_mean():
+    api, _ = stub_api(applications={"items": [REGISTER_ROW, REGISTER_ROW | {"number": "SZK/2019/000001"}]})
+    response = await portal_browser(api, session=fake_token(role="operator")).post("/cases", data={"number": "2019/1"})
+    assert "SZK/2019/000001</a>" in response.text
 
 
 async def test_logout_clears_the_search_cookie():

@@ -207,7 +207,9 @@ def read_cell(cell: str, pattern: str) -> str | None:
     return next((form for form in (" ".join(cell.split()), number) if re.fullmatch(pattern, form, re.ASCII)), None)
 
 
-def holds_another_row(cells: list[str], place: int, header: list[str], separator: str, patterns: dict[str, str]) -> bool:
+def holds_another_row(
+    cells: list[str], place: int, header: list[str], separator: str, patterns: dict[str, str]
+) -> bool:
     """Tell rows between two stray quotation marks from a note of several lines, by their values or their separators."""
     lines = cells[place].split("\n")
     if len(lines) == 1:

@@ -74,12 +74,12 @@ def report_statement(client: AgencyClient, statement: Path) -> None:
 def plan_reports(statement: Path) -> dict[str, list[list[Json]]]:
     """Return each order's reports in the order of sending. One report may give only one outcome for a line.
 
-    A line's outcomes follow their days. Within a day, a payment comes before its return.
+    A line's outcomes follow their days.
     """
     rows = read_table(statement, **STATEMENT_COLUMNS)
     reports_by_order: dict[str, list[list[Json]]] = defaultdict(list)
     outcomes_by_line: dict[tuple[str, int], list[str]] = defaultdict(list)
-    for number, row in sorted(rows.items(), key=lambda item: (item[1]["on"], item[1]["outcome"] == "returned")):
+    for number, row in sorted(rows.items(), key=lambda item: rank_outcome(item[1])):
         order, line = row.pop("order"), int(row["line"])
         reports, earlier = reports_by_order[order], outcomes_by_line[order, line]
         if earlier[-1:] == [row["outcome"]]:
@@ -90,6 +90,11 @@ def plan_reports(statement: Path) -> dict[str, list[list[Json]]]:
         reports[len(earlier)].append({**row, "line": line})
         earlier.append(row["outcome"])
     return reports_by_order
+
+
+def rank_outcome(row: dict[str, str]) -> tuple[str, bool]:
+    """Within a day, a return follows its payment. A contract can be paid after a return, so its rows keep their order."""
+    return row["on"], row["outcome"] == "returned" and "/orders/contracts/" not in row["order"]
 
 
 if __name__ == "__main__":

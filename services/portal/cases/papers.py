@@ -1,6 +1,5 @@
 """Public pages that verify a document, either by the code printed on it or by uploading its file."""
 
-import re
 from collections.abc import Awaitable, Callable
 from typing import TypeVar
 
@@ -9,6 +8,7 @@ from starlette.responses import Response
 
 from services.portal.api_client import ApiError
 from services.portal.visit import PortalRequestContext
+from shared.texts.pasted_numbers import extract_document_code
 
 ResultT = TypeVar("ResultT")
 DOCUMENT_ISSUING_SERVICES = ("commission", "intake", "notification", "expertise")
@@ -21,7 +21,7 @@ async def verify_document_page(visit: PortalRequestContext) -> Response:
         return visit.render_page("cases/check.html")
     form = await visit.request.form()
     if "code" in form:
-        code = re.split("[/#]", str(form["code"]).strip())[-1]  # The visitor may paste the whole printed link.
+        code = extract_document_code(str(form["code"]))
         return await (_download_document if "download" in form else _show_document)(
             visit, code[:MAX_VERIFICATION_CODE_LENGTH]
         )

@@ -8,12 +8,15 @@ from starlette.responses import Response
 from services.portal.api_client import INTAKE_API_PATH
 from services.portal.api_types import ExaminationPage
 from services.portal.offices.register.filters import is_period_valid, read_first_position
-from services.portal.offices.register.pages import (
-    ROWS_PER_PAGE,
+from services.portal.offices.register.pages import ROWS_PER_PAGE
+from services.portal.offices.register.search import (
+    RefusedSearch,
+    RegisterFilters,
+    build_search,
+    empty_page_if_refused,
     handle_search,
     read_search_text,
 )
-from services.portal.offices.register.search import RefusedSearch, RegisterFilters, build_search, empty_page_if_refused
 from services.portal.visit import PortalRequestContext
 
 COUNTED_FILTER_NAMES = ("from", "to", "by", "expert")

@@ -24,6 +24,11 @@ register-ended-from: {kk: "{0} күнінен бастап аяқталған", 
 register-ended-to: {kk: "{0} күніне дейін аяқталған", ru: "Завершены по {0}", en: "Ended until {0}"}
 register-remove-filter: {kk: "сүзгіні алып тастау", ru: "убрать фильтр", en: "remove this filter"}
 register-sought: {kk: "Іздеу: «{0}»", ru: "Поиск: «{0}»", en: "Search for “{0}”"}
+search-ended: {kk: "Бұл іздеу аяқталды", ru: "Этот поиск больше не действует", en: "This search has ended"}
+search-ended-how:
+  kk: "Іздеу тек оны бастаған сеанста сақталады. Журналды ашып, қайта іздеңіз."
+  ru: "Поиск сохраняется только в том сеансе, в котором его начали. Откройте журнал и повторите поиск."
+  en: "A search lasts only for the session in which it began. Open the register and search again."
 register-all: {kk: "Барлығы", ru: "Все", en: "All"}
 register-running: {kk: "Жұмыста", ru: "В работе", en: "In progress"}
 register-overdue: {kk: "Мерзімі өтті", ru: "Просрочено", en: "Overdue"}

@@ -43,6 +43,10 @@ def kind(cell: CellValue) -> str:
     return parse_keyword(cell, ORGANISATION_KINDS)
 
 
+def region(cell: CellValue) -> str:
+    return cells.drop_zero_decimals(text(cell))
+
+
 def yes_or_no(cell: CellValue) -> bool:
     return cell if isinstance(cell, bool) else parse_keyword(cell, ("yes", "no")) == "yes"
 
@@ -126,7 +130,7 @@ def _add_cache_to_cell_reader(read: Callable[[CellValue], Any]) -> Callable[[Cel
 CELL_READERS: dict[str, Callable[[CellValue], Any]] = {
     read.__name__: _add_cache_to_cell_reader(read)
     for read in (
-        text, number, kind, yes_or_no, day, tenge, tenge_or_none, tenge_due, count, source,
+        text, number, kind, region, yes_or_no, day, tenge, tenge_or_none, tenge_due, count, source,
         payments, audits, submissions, indicators,
     )
 }  # fmt: skip

@@ -29,7 +29,7 @@ organisation:
   - {code: kind, reads: kind, required: true,
      heading: {kk: Ұйымның түрі, ru: Вид организации, en: Kind of organisation},
      hint: {kk: "Тізімнен таңдаңыз", ru: "Выберите из списка", en: "Choose from the list"}}
-  - {code: region, reads: text, required: true,
+  - {code: region, reads: region, required: true,
      heading: {kk: Өңір, ru: Регион, en: Region},
      hint: {kk: "Өңірдің коды", ru: "Код региона", en: "The region's code"}}
 

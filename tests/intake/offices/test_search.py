@@ -160,6 +160,12 @@ class TestSearch:
             f"ЖСН: {IIN}": [SMITHY, BAKERY],
             "№ KRG-2019-3": [SCHOOL],
             "№2": [SMITHY],
+            "Шағым KRG/2019/000002-C1, 28.11.2019": [SMITHY],
+            "от 2019/000001 и KRG 2019 3": [SCHOOL, BAKERY],
+            "SZK 2019 000001": [],
+            f"ИИН {IIN} от 28.11.2019": [SMITHY, BAKERY],
+            "Алия Серик кызы": [SCHOOL],
+            "Асқар қызы": [],
             "%_\\?!": [],
             "'a' | 'b':*": [],
         }
@@ -235,6 +241,14 @@ def test_name_is_indexed_with_and_without_the_vowel_that_a_soft_sign_replaces(wr
     ("written", "typed"), [("Жұмабаев", "Джумабаев"), ("Джумабаев", "Жумабаев"), ("Гүлнар", "Гульнара")]
 )
 def test_name_is_found_by_its_other_usual_form(written, typed):
+    assert set(extract_search_words([typed])) <= set(extract_words_for_search_index([written]))
+
+
+@pytest.mark.parametrize(
+    ("written", "typed"),
+    [("Серік қызы", "Сериккызы"), ("Болат-ұлы", "Болатулы"), ("Али оглы", "Алиоглы"), ("Джума уулу", "Жумауулу")],
+)
+def test_patronymic_that_is_written_apart_is_indexed_as_one_word_too(written, typed):
     assert set(extract_search_words([typed])) <= set(extract_words_for_search_index([written]))
 
 

@@ -78,6 +78,41 @@ class TestReading:
             ("auditor", None),
         ]
 
+    @pytest.mark.parametrize(
+        ("cells", "expected"),
+        [
+            ("руководитель;Шу", [("head", "akim/shu")]),
+            ("канцелярия;пос. Кыземшек", [("chancellery", "akim/kyzemshek")]),
+            ("басшы;Аппарат акима Тастинского сельского округа", [("head", "akim/tasty")]),
+            ("Аким;Сызган с/о", [("head", "akim/syzgan")]),
+            ("ауыл әкімі;Жартытөбе", [("head", "akim/zhartytobe")]),
+            ("аким Шуского сельского округа;", [("head", "akim/shu")]),
+            ("участковая комиссия;Таукент", [("executor", "site-commission/taukent")]),
+            ("участковая комиссия, Созак;", [("executor", "site-commission/sozak")]),
+            ("исполнитель;Участковая комиссия с. Кумкент", [("executor", "site-commission/kumkent")]),
+            (
+                '"исполнитель\nсекретарь\nкомиссии";sozak-social',
+                [("executor", "sozak-social"), ("secretary", "sozak-social")],
+            ),
+            ("аким и канцелярия;Шу", [("head", "akim/shu"), ("chancellery", "akim/shu")]),
+            ("аким;sozak-social", [("D2", "post-needs-its-settlement")]),
+            ("аким Таукент;Шу", [("D2", "post-needs-its-settlement")]),
+            ("әкім орынбасары;Шу", [("D2", "post-needs-its-settlement")]),
+            ("заместитель акима;Шу", [("C2", "unknown-staff-role")]),
+            ("руководитель;сельский округ", [("D2", "unknown-staff-office")]),
+        ],
+    )
+    def test_posts_and_settlements_are_read_as_offices_write_them(
+        self, offices: OfficeDirectory, tmp_path: Path, cells: str, expected: list[tuple[str, str]]
+    ) -> None:
+        assert read_table(build_table(cells), offices, tmp_path) == expected
+
+    def test_initials_do_not_join_two_different_names(self, offices: OfficeDirectory, tmp_path: Path) -> None:
+        rows = (f"{IIN};Ахметова {name};head;Шу\n" for name in ("С.", "Сәуле Болат қызы", "Сәуле Болатқызы", "Сара"))
+        assert read_table((HEADINGS + "".join(rows)).encode(), offices, tmp_path) == [
+            ("A5", "iin-repeated-with-other-name")
+        ]
+
     def test_all_wrong_cells_are_listed_together(self, offices: OfficeDirectory, tmp_path: Path) -> None:
         rows = (
             "оператор системы;",
@@ -134,6 +169,12 @@ class TestReading:
 
 
 class TestImporting:
+    async def test_account_gets_the_fullest_name_of_its_rows(self, counter: IntakeClient) -> None:
+        rows = (f"{IINS[0]}.0;{name};head;{PROVIDER}\n" for name in ("Ким Я.С.", "Ким Ян", "Ким Я."))
+        response = await send_table(counter, (HEADINGS + "".join(rows) + "1;2;3;4").encode())
+        assert [one["name"] for one in response.json()["accounts"]] == ["Ким Ян"]
+        assert response.json()["remarks"][0].startswith("5-жол өткізіліп")
+
     async def test_import_is_logged_and_repeating_it_changes_nothing(self, counter: IntakeClient) -> None:
         auditor = await counter.create_official(IINS[0], AccountRoleGrant(role=Role.AUDITOR))
         table = build_table(f"head;{PROVIDER}", f"executor, secretary;{PROVIDER}")

@@ -94,6 +94,8 @@ async def test_disputed_case_is_listed_while_open_and_counts_as_one_application(
 
     [complaint] = (await head.get(f"{REGISTER}/complaints", **own, **MAY, state="satisfied"))["items"]
     first_number = complaint["application_number"]
+    for sought, found in ((f"Жалоба № {complaint['number']},", [complaint]), ("мұндай сөз жоқ", [])):
+        assert (await head.command(f"{REGISTER}/complaints/searches", {"sought": sought, **own}))["items"] == found
     [row] = (await head.command(f"{REGISTER}/searches", {"sought": first_number}))["items"]
     assert pick(row, "anew_of", "received_at") == [first_number, "2026-03-02T10:00:00+05:00"]
     assert [(missed["action"], missed["due"][:10]) for missed in row["missed"]] == [("decision", "2026-03-13")]

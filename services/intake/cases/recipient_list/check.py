@@ -45,7 +45,9 @@ def validate_recipient_spreadsheet(
         units.clear()
     if not (units or parser.repeated):
         return checked
-    marked = (entry.model_copy(update={"unit": spellings[entry.unit]}) for entry in _read_merged_people(output_path, parser))
+    marked = (
+        entry.model_copy(update={"unit": spellings[entry.unit]}) for entry in _read_merged_people(output_path, parser)
+    )
     lines = sorted(((entry.unit if units else "", entry.model_dump_json()) for entry in marked), key=itemgetter(0))
     with gzip.open(output_path, "wt", 1, encoding="utf-8") as output:
         output.writelines(f"{line}\n" for _, line in lines)

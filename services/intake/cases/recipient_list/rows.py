@@ -158,7 +158,9 @@ class PersonRowParser:
         who should be paid, or to which account.
         """
         number = person["number"]
-        here = _FirstRow(row.get_cell_address_with_sheet("iin"), person["name"], person["account"], bool(person["address"]))
+        here = _FirstRow(
+            row.get_cell_address_with_sheet("iin"), person["name"], person["account"], bool(person["address"])
+        )
         first = self.first_seen.setdefault(number, here)
         if first is here:
             return True

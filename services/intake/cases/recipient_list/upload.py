@@ -102,9 +102,7 @@ class RecipientListUpload(RecipientListImport):
             for number, part in enumerate(iter_row_batches(read_validated_people(rows_path), RECIPIENTS_PER_BATCH), 1):
                 await self._run_handler(handlers.import_recipient_batch, self.secret, self.application, number, part)
         accepted = await self.by.execute(handlers.create_recipient_list, self.application, *list_args)
-        return TableAcceptedResponse(
-            **accepted.model_dump(), remarks=build_remarks_on_unread_parts(checked, language)
-        )
+        return TableAcceptedResponse(**accepted.model_dump(), remarks=build_remarks_on_unread_parts(checked, language))
 
     async def _require_names_match_known_iins(self, rows_path: Path) -> None:
         """Raise TableHasInvalidRows if a row's IIN is on record under another name, unless the official has confirmed that IIN.

@@ -1,10 +1,11 @@
-"""Query parameters for filtering and paging the list of complaints."""
+"""Request models for filtering, searching and paging the list of complaints."""
 
 from typing import Literal
 
-from pydantic import Field
+from pydantic import ConfigDict, Field
 
 from services.intake.offices.register.filters import PeriodAndServiceFilters
+from services.intake.offices.search.commands import SearchText
 from shared.pagination import Cursor, PageSize
 
 ComplaintRegisterState = Literal["open", "satisfied", "dismissed", "unconsidered"]
@@ -17,3 +18,11 @@ class ComplaintRegisterParameters(PeriodAndServiceFilters):
     late: bool | None = Field(None, description="Whether it was passed on or answered too late, or is overdue")
     cursor: Cursor = None
     limit: PageSize = 50
+
+
+class SearchComplaints(ComplaintRegisterParameters):
+    """A search for the complaints in the matching cases. It is sent in the request body, because it may name a person."""
+
+    model_config = ConfigDict(extra="forbid")
+
+    sought: SearchText

@@ -18,8 +18,13 @@ from services.intake.offices.register.filters import (
     format_case_missed_time_limit_sql,
     format_readable_cases_sql,
 )
-from services.intake.offices.register.projections import JOIN_CASE_NUMBER_NAME_AND_TITLE_SQL, PageOfRegisterRows
+from services.intake.offices.register.projections import (
+    JOIN_CASE_NUMBER_NAME_AND_TITLE_SQL,
+    PageOfRegisterRows,
+    add_search_condition,
+)
 from services.intake.offices.search.context import RegisterProjectionContext, load_register_projection_context
+from services.intake.offices.search.projections import SearchCondition
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.case import Case
 from shared.case.disputes.complaints import COMPLAINT_EVENT_TYPES, CaseComplaint, list_complaints
@@ -125,9 +130,14 @@ COMPLAINTS_PROJECTION = Projection(
 )
 
 
-async def fetch_complaints(work: UnitOfWork, caller: Caller, asked: ComplaintRegisterParameters) -> PageOfRegisterRows:
+async def fetch_complaints(
+    work: UnitOfWork, caller: Caller, asked: ComplaintRegisterParameters, search: SearchCondition | None
+) -> PageOfRegisterRows:
     """Fetch one page of complaints, newest first, and count all that match. Raises InvalidPaginationCursor."""
-    predicate, after = await _build_complaint_filter_predicate(work, caller, asked), "true"
+    part = CasePart.SUMMARY if search else CasePart.PROGRESS
+    predicate, after = await _build_complaint_filter_predicate(work, caller, asked, part), "true"
+    if search:
+        add_search_condition(predicate, search)
     if asked.state:
         predicate.conditions.append(f"state = {predicate.bind(asked.state)}")
     if asked.late is not None:
@@ -149,7 +159,7 @@ async def count_complaints_by_edition_and_state(
     work: UnitOfWork, caller: Caller, filters: PeriodAndServiceFilters
 ) -> list[EventRow]:
     """Count the matching complaints of each edition by their state."""
-    predicate = await _build_complaint_filter_predicate(work, caller, filters)
+    predicate = await _build_complaint_filter_predicate(work, caller, filters, CasePart.PROGRESS)
     statement = COUNT_COMPLAINTS_SQL.format(
         late=format_case_missed_time_limit_sql(predicate.bind(work.now)), matches=predicate.sql
     )
@@ -157,9 +167,9 @@ async def count_complaints_by_edition_and_state(
 
 
 async def _build_complaint_filter_predicate(
-    work: UnitOfWork, caller: Caller, filters: PeriodAndServiceFilters
+    work: UnitOfWork, caller: Caller, filters: PeriodAndServiceFilters, part: CasePart
 ) -> RegisterSqlCondition:
-    predicate = RegisterSqlCondition()
-    predicate.scope_sql = await format_readable_cases_sql(work, caller, CasePart.PROGRESS, predicate)
+    predicate = RegisterSqlCondition(table="views.complaints")
+    predicate.scope_sql = await format_readable_cases_sql(work, caller, part, predicate)
     apply_period_and_service_filters(predicate, filters)
     return predicate

@@ -99,7 +99,7 @@ REGISTER_PROJECTION = Projection(
     load_register_projection_context,
     build_case_register_rows,
     person_column="person",
-    fold_version=3,
+    fold_version=4,
     inputs_version=get_all_calendar_data_versions,
     totals=REGISTER_TOTALS,
 )

@@ -52,9 +52,8 @@ async def list_applications(
         await _list_offices_readable_by_caller(work, caller, CasePart.PROGRESS), work.now
     )
     if asked.number:
-        rows = await projections.search_application_rows(
-            work.store, build_application_number_condition(asked.number), query, asked.limit + 1
-        )
+        by_number = await build_application_number_condition(work, asked.number)
+        rows = await projections.search_application_rows(work.store, by_number, query, asked.limit + 1)
     else:
         rows = await projections.list_application_rows(work.store, query, asked.limit + 1)
     return await build_page_response(work, caller, rows, asked.limit, query.order, language)

@@ -22,10 +22,10 @@ SearchText = Annotated[
     str,
     Field(
         min_length=1,
-        max_length=200,
+        max_length=4000,
         pattern=STORABLE_TEXT_PATTERN,
-        description="An application's number, the IIN or BIN of its applicant or of somebody on its list, or words of the"
-        " applicant's name or of the title",
+        description="Any text with an application's or complaint's number, the IIN or BIN of the applicant or of somebody on"
+        " the list, or words of the applicant's name or of the title",
         examples=["Серікқызы наубайхана"],
     ),
 ]

@@ -4,22 +4,23 @@ from fastapi import Request
 
 from services.intake.identity.account import accounts
 from services.intake.identity.account.login import get_installation_secret
-from services.intake.numbers import normalize_application_number
-from services.intake.offices.search.normalization import build_tsquery, extract_application_number, extract_iin_or_bin
+from services.intake.numbers import extract_application_numbers
+from services.intake.offices.search.normalization import build_tsquery, extract_iin_or_bin
 from services.intake.offices.search.projections import WORDS_MATCH_SQL, SearchCondition
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 ID_IN_LIST_SQL = "subject = any({}::text[])"
+NUMBER_IN_LIST_SQL = "number = any({}::text[])"
 
 
-def build_application_number_condition(text: str) -> SearchCondition:
-    return SearchCondition("number = {}", normalize_application_number(extract_application_number(text) or text))
+async def build_application_number_condition(work: UnitOfWork, text: str) -> SearchCondition:
+    return SearchCondition(NUMBER_IN_LIST_SQL, await extract_application_numbers(work, text))
 
 
 async def build_search_condition(request: Request, work: UnitOfWork, text: str) -> SearchCondition:
     """Return the condition for a search text. Each word must be the beginning of a word of the name or the title."""
-    if extract_application_number(text):
-        return build_application_number_condition(text)
+    if (by_number := await build_application_number_condition(work, text)).value:
+        return by_number
     if person := extract_iin_or_bin(text):
         account = await accounts.find_account_by_iin_or_bin(work, get_installation_secret(request), person)
         applications = (

@@ -70,5 +70,5 @@ OFFICIALS_PROJECTION = Projection(
     load_decryption_keys,
     build_official_name_rows,
     person_column="person",
-    fold_version=2,
+    fold_version=3,
 )

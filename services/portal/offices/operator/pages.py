@@ -22,7 +22,7 @@ ROUTES: tuple[PageRoute, ...] = (
     ("/cases/{application:uuid}/history", case_history_page, ()),
     ("/cases/{application:uuid}/openings", case_access_log_page, ()),
     ("/people/{account:uuid}/openings", person_access_log_page, ()),
-    ("/traces", trace_search_page, ()),
+    ("/traces", trace_search_page, GET_AND_POST),
     ("/traces/{subject}", trace_page, ()),
     ("/acts", legal_acts_page, GET_AND_POST),
     ("/acts/{act}.zip", download_legal_act_archive, ()),

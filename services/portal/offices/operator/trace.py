@@ -15,6 +15,7 @@ from services.portal.api_types import HeldBackEventResponse, WebOperationsFactSh
 from services.portal.offices.operator.causes import EventJson, extract_trace_id, group_events_by_cause
 from services.portal.outages import none_if_service_down
 from services.portal.visit import PortalRequestContext
+from shared.texts.pasted_numbers import keep_only_case_numbers
 
 TRACE_ID_PATTERN = re.compile(
     r"(?:[0-9a-f]{2}-)?([0-9a-f]{32})(?:-[0-9a-f]{16}-[0-9a-f]{2})?|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
@@ -48,22 +49,27 @@ class ServiceTrace(NamedTuple):
 
 async def trace_search_page(visit: PortalRequestContext) -> Response:
     """Find the events to trace, by case number or by an id copied from a log line, an error or a tracing span."""
-    search_text = visit.request.query_params.get("of", "").strip()
-    subjects, id_match = [], TRACE_ID_PATTERN.fullmatch(search_text.lower())
+    asked = await visit.read_form() if visit.request.method == "POST" else visit.request.query_params
+    search_text = asked.get("of", "").strip()
+    subjects, id_match = dict[str, str](), TRACE_ID_PATTERN.fullmatch(search_text.lower())
     if id_match:
         api_calls = (
             visit.api.read("/api/{service}/v1/facts", service=service, of=search_text.lower())
             for service in ALL_SERVICES
         )
         answers = await asyncio.gather(*map(none_if_service_down, api_calls))
-        subjects = list(dict.fromkeys(event["subject"] for events in answers for event in events or ()))
+        subjects = {
+            event["subject"]: event["subject"] for events in answers for event in events or () if event["subject"]
+        }
         if not subjects and None in answers:
             raise ApiError(503, {})
     elif search_text:
-        cases = await visit.api.read("/api/intake/v1/applications", number=search_text)
-        subjects = [case["id"] for case in cases["items"]]
+        cases = await visit.api.read("/api/intake/v1/applications", number=keep_only_case_numbers(search_text) or "-")
+        subjects = {case["id"]: case["number"] for case in cases["items"]}
     if len(subjects) == 1:
-        return visit.redirect(f"/traces/{subjects[0]}", **({"trace": id_match[1]} if id_match and id_match[1] else {}))
+        return visit.redirect(
+            f"/traces/{next(iter(subjects))}", **({"trace": id_match[1]} if id_match and id_match[1] else {})
+        )
     viewer = visit.trace_viewer_url(id_match[1]) if id_match and id_match[1] else None
     return visit.render_page(
         "offices/operator/traces.html",

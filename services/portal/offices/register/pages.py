@@ -18,18 +18,21 @@ from services.portal.offices.register.filters import (
     read_filters,
     read_first_position,
 )
-from services.portal.offices.register.search import RefusedSearch, RegisterFilters, build_search, empty_page_if_refused
+from services.portal.offices.register.search import (
+    RefusedSearch,
+    RegisterFilters,
+    build_search,
+    empty_page_if_refused,
+    handle_search,
+    read_search_text,
+)
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
+from shared.texts.pasted_numbers import keep_only_case_numbers
 
 ROWS_PER_PAGE = 30
 ROWS_PER_PRINT_REQUEST = 200
 MAX_PRINTED_ROWS = 5_000
 """The most rows that the register's print view shows, about 250 sheets. A browser takes minutes to lay out more."""
-SEARCH_TEXT_COOKIE = "sought"
-"""Name of the encrypted cookie that holds the search text.
-
-The text may name a person, so it is never put in a URL.
-"""
 
 
 async def register_page(visit: PortalRequestContext) -> Response:
@@ -37,9 +40,10 @@ async def register_page(visit: PortalRequestContext) -> Response:
     if visit.works_at_institute and not (visit.handles_cases or visit.can_audit):
         return visit.redirect("/examinations")
     if visit.request.method == "POST":
-        return await handle_search(visit)
+        number = (await visit.read_form()).get("number")
+        return await (handle_search(visit) if number is None else _open_application_by_number(visit, number))
     if "number" in query:
-        return await _open_application_by_number(visit, query["number"].strip())
+        return await _open_application_by_number(visit, query["number"])
     asked, search_text = read_filters(query), read_search_text(visit)
     has_valid_period = is_period_valid(asked)
     filters = asked if has_valid_period else {name: asked[name] for name in asked.keys() - {"from", "to"}}
@@ -99,10 +103,6 @@ async def download_register(visit: PortalRequestContext) -> Response:
     )
 
 
-def read_search_text(visit: PortalRequestContext) -> str:
-    return visit.read_encrypted_cookie(SEARCH_TEXT_COOKIE) if "search" in visit.request.query_params else ""
-
-
 async def _fetch_page(
     visit: PortalRequestContext, search_text: str, filters: RegisterFilters
 ) -> RegisterPage | RefusedSearch:
@@ -122,26 +122,20 @@ async def _fetch_counts_per_tab(
     return await visit.api.read("/api/intake/v1/register/counts", after=visit.after, **shared_filters)
 
 
-async def handle_search(visit: PortalRequestContext) -> Response:
-    """Redirect to the list of results, which leads on to the application if exactly one matches."""
-    search_text = (await visit.read_form()).get("sought", "").strip()[:200]
-    if not search_text:
-        return visit.redirect(visit.request.url.path)
-    visit.set_encrypted_cookie(SEARCH_TEXT_COOKIE, search_text)
-    return visit.redirect(visit.request.url.path, search="1")
-
-
-async def _open_application_by_number(visit: PortalRequestContext, number: str) -> Response:
-    """Redirect to the application with this number, as printed on a receipt."""
-    matches = (await visit.api.read("/api/intake/v1/applications", number=number or "-"))["items"]
+async def _open_application_by_number(visit: PortalRequestContext, text: str) -> Response:
+    """Redirect to the application whose number is in the text."""
+    number = keep_only_case_numbers(text) or "-"
+    matches = (await visit.api.read("/api/intake/v1/applications", number=number))["items"]
     if not matches:
         return visit.render_page("problem.html", 404, problem=visit.build_portal_error("no-such-case"))
+    if len(matches) > 1:
+        return visit.render_page("offices/register/several.html", matches=matches)
     return visit.redirect(f"/cases/{matches[0]['id']}")
 
 
 ROUTES: tuple[PageRoute, ...] = (
     ("/cases", register_page, GET_AND_POST),
-    ("/cases/complaints", complaints_page, ()),
+    ("/cases/complaints", complaints_page, GET_AND_POST),
     ("/cases/print", printed_register_page, ()),
     ("/cases/register.xlsx", download_register, ()),
 )

@@ -8,7 +8,11 @@ from datetime import datetime
 from services.intake.identity.account.grants import ROLES_REQUIRING_PROVIDER
 from services.intake.offices.staff.importing import refusals
 from services.intake.offices.staff.importing.role_cell import ROLES_WITHOUT_OFFICE, NamedRole
-from services.intake.offices.staff.importing.vocabulary import extract_distinctive_words, load_staff_vocabulary, normalize_role_or_office_title
+from services.intake.offices.staff.importing.vocabulary import (
+    extract_distinctive_words,
+    load_staff_vocabulary,
+    normalize_role_or_office_title,
+)
 from services.intake.offices.staff.posts import list_required_staff_positions
 from shared.case.people.providers import build_provider_and_office_titles
 from shared.identity.roles import AccountRoleGrant, Role

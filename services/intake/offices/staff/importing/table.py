@@ -1,6 +1,5 @@
 """Read and validate a table of staff, and build its blank template."""
 
-import re
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from functools import cache
@@ -13,19 +12,17 @@ from services.intake.offices.staff.importing.role_cell import IMPORTABLE_ROLES, 
 from services.intake.offices.staff.importing.vocabulary import load_staff_vocabulary
 from services.intake.offices.staff.posts import list_required_staff_positions
 from shared.identity.names import can_be_same_person, split_written_name
-from shared.identity.roles import ACCOUNT_ROLES, AccountRoleGrant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from shared.procedure.act import RegulationEdition
 from shared.procedure.basics import RegulationModel, TrilingualName
 from shared.refusal import Refused
 from shared.tables import check, people
-from shared.tables.cells import CellValue
-from shared.tables.columns import ColumnDefinition, TableDefinition
+from shared.tables.columns import TableDefinition
 from shared.tables.refusals import CellTooLong, EmptyCell, TooManyRows
 from shared.tables.rows import TableRowReader
 from shared.tables.template import build_xlsx_template
-from shared.texts.bundled_yaml import load_bundled_yaml
 from shared.texts.languages import Language
-from shared.texts.texts import get_display_name_for_code, load_display_names
+from shared.texts.texts import get_display_name_for_code
 from shared.web.printed_text import require_printable_text
 
 MAX_STAFF_ROWS = 1000
@@ -75,7 +72,9 @@ class _StaffRowParser:
         name, grants = self._read_name(row, values), self._find_role_grants_in_row(row, values)
         if name and "iin" in values:
             cell_by_name = self.cell_by_name_by_iin.setdefault(values["iin"], {})
-            if others := [at for known, at in cell_by_name.items() if not _can_names_belong_to_same_person(name, known)]:
+            if others := [
+                at for known, at in cell_by_name.items() if not _can_names_belong_to_same_person(name, known)
+            ]:
                 row.add_error("iin", refusals.IinRepeatedWithOtherName(other=others[0]))
             else:
                 cell_by_name.setdefault(name, row.get_cell_address_with_sheet("iin"))
