@@ -177,6 +177,9 @@ class _TableChecker(Generic[RowModelT]):
             rows_above.append(row)
             if row.number >= MAX_ROWS_TO_SEARCH_FOR_HEADER:
                 break
+        for row in rows_above:
+            for position in lost_rows.find_headings_inside_cells(row, self.table, sheet.separator):
+                self._record_table_error(sheet.name, format_cell_address(position, row), refusals.RowInsideCell())
         if rows_above:
             self._record_table_error(sheet.name, None, self.table.no_headings())
         return None

@@ -30,6 +30,7 @@ _LEGACY_XLS_MAGIC_BYTES = b"\xd0\xcf\x11\xe0"
 _PDF_MAGIC_BYTES = b"%PDF"
 MAX_LINE_LENGTH = MAX_COLUMNS * MAX_CELL_LENGTH
 _CHUNK_SIZE = 1 << 20
+_SAMPLE_LENGTH = 4096
 _UTF8_CYRILLIC_PATTERN = re.compile(rb"(?:[\xd0-\xd3][\x80-\xbf](?:[\x00-\x7f]|\xc2[\xab\xbb]){0,9}){6}")
 """Matches six Cyrillic letters encoded as UTF-8, to detect UTF-8 text inside a file with another encoding.
 
@@ -48,7 +49,11 @@ def read_sheets(file: Path, table: TableDefinition) -> Iterator[TableSheet]:
     Raise UnsupportedTableFileFormat, UnknownEncoding, MixedTextEncodings or TableFileDamaged.
     """
     encoding = _detect_encoding(file)
-    separator = max(CSV_SEPARATORS, key=lambda candidate: _count_recognised_headings(file, encoding, candidate, table))
+    with file.open(encoding=encoding) as stream:
+        start = stream.read(_SAMPLE_LENGTH)  # It decides if a stray quotation mark hides the headings.
+    separator = max(
+        CSV_SEPARATORS, key=lambda one: (_count_recognised_headings(file, encoding, one, table), start.count(one))
+    )
     yield TableSheet(None, _iter_rows(file, encoding, separator), _count_lines(file), separator=separator)
 
 
@@ -145,7 +150,8 @@ def _parse_misquoted_row(row_text: str, separator: str) -> list[CellValue | Unre
         return _parse_row_leniently(row_text, separator)
     quotation = _QUOTATION_PATTERN.match(row_text, offset)
     if not quotation or any(mark in quotation[0] for mark in (separator, "\n", "\r")):
-        cells_before = _parse_row_leniently(row_text[:offset], separator)[:index]
+        up_to_line_end = row_text[:offset] + row_text[offset:].splitlines()[0]
+        cells_before = _parse_row_leniently(up_to_line_end, separator)[:index]
         return [*cells_before, UnreadableCell(InvalidCsvQuoting, hides_other_cells=True)]
     cells = _parse_row_leniently(row_text, separator)
     is_left_open = any(isinstance(cell, str) and cell.endswith(("\n", "\r")) for cell in cells[index:])

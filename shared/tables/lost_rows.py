@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from shared.refusal import Refused
 from shared.tables import refusals
 from shared.tables.cells import CellValue, drop_zero_decimals, text
+from shared.tables.columns import TableDefinition
 from shared.tables.delimited import CSV_SEPARATORS
 from shared.tables.headings import SheetHeadings
 from shared.tables.sheets import TableRow, UnreadableCell, is_blank
@@ -36,9 +37,18 @@ def find_rows_inside_cells(
             continue
         lines = _LINE_BREAK_PATTERN.split(cell)
         if any(_has_key_in_its_column(lines, position, headings, one) for one in separator or CSV_SEPARATORS) or (
-            separator and _has_shape_of_rows(lines, position, len(row.cells), separator)
+            separator and _has_shape_of_rows(lines, position, row, headings, separator)
         ):
             yield position, refusals.RowInsideCell()
+
+
+def find_headings_inside_cells(row: TableRow, table: TableDefinition, separator: str) -> Iterator[int]:
+    """Yield the position of each cell of several lines that has swallowed the heading of a CSV file's key column."""
+    for position, cell in enumerate(row.cells if separator else ()):
+        lines = _LINE_BREAK_PATTERN.split(cell) if isinstance(cell, str) else []
+        parts = (part for line in lines for part in line.split(separator))
+        if len(lines) > 1 and table.columns[0] in map(table.find_column, parts):
+            yield position
 
 
 def is_data_row(row: TableRow, headings: SheetHeadings) -> bool:
@@ -56,11 +66,14 @@ def _has_key_in_its_column(lines: list[str], position: int, headings: SheetHeadi
     return any(len(cells) > max(key_position, 1) and _is_key(cells[key_position], headings) for cells in rows)
 
 
-def _has_shape_of_rows(lines: list[str], position: int, width: int, separator: str) -> bool:
+def _has_shape_of_rows(lines: list[str], position: int, row: TableRow, headings: SheetHeadings, separator: str) -> bool:
     """Return whether the lines have as many separators as rows would. One before a space is taken for punctuation."""
     first, *middle, last = (line.count(separator) - line.count(f"{separator} ") for line in lines)
-    ends_fit = (first, last) == (width - 1 - position, position)
-    return width >= MIN_COLUMNS_TO_RECOGNISE_ROW_BY_SHAPE and (ends_fit or max(*middle, last, 0) >= width - 1)
+    first_width, last_width = position + 1 + first, last + len(row.cells) - position
+    width = max(len(headings.row.cells), MIN_COLUMNS_TO_RECOGNISE_ROW_BY_SHAPE)
+    if row is headings.row and first + last:  # The swallowed row may have widened the header row itself.
+        width = min(width, max(first_width, MIN_COLUMNS_TO_RECOGNISE_ROW_BY_SHAPE))
+    return first_width == last_width >= width or max(*middle, last, 0) + 1 >= width
 
 
 def _is_key(cell: CellValue | UnreadableCell, headings: SheetHeadings) -> bool:

@@ -58,6 +58,7 @@ SAMPLE_PAGES = (
     SamplePage("statistics", "", "/statistics"),
     SamplePage("register", "executor", "/cases"),
     SamplePage("register-of-complaints", "executor", "/cases/complaints"),
+    SamplePage("ended-search", "executor", "/cases?search=earlier", 410),
     SamplePage("register-printout", "executor", "/cases/print"),
     SamplePage("case", "executor", "/cases/{late}"),
     SamplePage("case-diagram", "executor", "/cases/{late}/diagram"),

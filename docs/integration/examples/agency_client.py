@@ -221,7 +221,9 @@ def holds_another_row(
         if len(row) > 1 and values and all(read_cell(*value) for value in values):
             return True
     first, *middle, last = (line.count(separator) - line.count(f"{separator} ") for line in lines)
-    return (first, last) == (len(cells) - 1 - place, place) or max(*middle, last, 0) >= max(len(cells) - 1, 2)
+    is_header = [cell.strip().lower() for cell in cells] == header  # A swallowed row may have widened it.
+    width = max(place + 1 + first if is_header and first + last else len(header), 3)
+    return place + 1 + first == last + len(cells) - place >= width or max(*middle, last, 0) + 1 >= width
 
 
 def run_connector(handle_event: EventHandler, options: argparse.Namespace | str) -> None:

@@ -11,10 +11,10 @@ from services.intake.cases.application.commands import Phone
 from services.intake.cases.draft.commands import SetDraftFormAnswers
 from services.intake.cases.draft.content import DraftContent, list_documents_to_upload
 from services.intake.identity.account.commands import Email, IinOrBin
-from services.intake.numbers import normalize_application_number
 from shared.identity.digests import normalize_one_time_code
 from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR, load_procedure_file
 from shared.tables.iban import parse_iban
+from shared.texts.pasted_numbers import keep_only_case_numbers
 from shared.web.commands import InputDate, PlausibleDate
 
 INVISIBLE_MARKS = "\u202a\u202c\u200b\u200e\u2066\u2069\ufeff\u00ad\u2060\u061c\ufe0f"
@@ -39,7 +39,7 @@ def read_event_date(text: str) -> str:
         (read_event_date, "15.11.2015", "15.11.2015"),
         (parse_iban, "KZ86\u2011125K\u00a0ZT50 0410 0100", "KZ86125KZT5004100100"),
         (normalize_one_time_code, "7k3qd\u2014m0xrt\u00a09ab", "7K3QDM0XRT9AB"),
-        (normalize_application_number, "KRG/2019/ 000042", "KRG/2019/000042"),
+        (keep_only_case_numbers, "KRG/2019/ 000042", "KRG/2019/000042"),
     ],
 )
 def test_marks_are_dropped_around_and_inside(read: Callable[[str], Any], typed: str, expected: object) -> None:

@@ -10,9 +10,9 @@ import pytest
 from reglament.demo.people import make_valid_iin_or_bin
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.application.submission import check_iin_or_bin_fits_applicant_kind
-from services.intake.numbers import normalize_application_number
 from shared.identity.roles import Role
 from shared.procedure.editions import load_all_editions
+from shared.texts.pasted_numbers import keep_only_case_numbers
 from tests.intake.intake_client import (
     BIN,
     IDEAS_PROCEDURE,
@@ -61,7 +61,7 @@ INVALID_PACKAGES: dict[str, tuple[dict[str, Any], str]] = {
 @pytest.mark.parametrize("typed", ["krg/2019/000001", " KRG/2019/ 000001 ", "\u041aRG/2019/000001"])
 def test_typed_application_number_is_normalised(typed: str) -> None:
     """The last example starts with a Cyrillic letter."""
-    assert normalize_application_number(typed) == "KRG/2019/000001"
+    assert keep_only_case_numbers(typed) == "KRG/2019/000001"
 
 
 JOINT_BUSINESS_BIN = make_valid_iin_or_bin("10016400000")

@@ -51,31 +51,28 @@ async def trace_search_page(visit: PortalRequestContext) -> Response:
     """Find the events to trace, by case number or by an id copied from a log line, an error or a tracing span."""
     asked = await visit.read_form() if visit.request.method == "POST" else visit.request.query_params
     search_text = asked.get("of", "").strip()
-    subjects, id_match = dict[str, str](), TRACE_ID_PATTERN.fullmatch(search_text.lower())
+    subjects, cases, id_match = [], None, TRACE_ID_PATTERN.fullmatch(search_text.lower())
     if id_match:
         api_calls = (
             visit.api.read("/api/{service}/v1/facts", service=service, of=search_text.lower())
             for service in ALL_SERVICES
         )
         answers = await asyncio.gather(*map(none_if_service_down, api_calls))
-        subjects = {
-            event["subject"]: event["subject"] for events in answers for event in events or () if event["subject"]
-        }
+        subjects = list(dict.fromkeys(event["subject"] for events in answers for event in events or ()))
         if not subjects and None in answers:
             raise ApiError(503, {})
     elif search_text:
         cases = await visit.api.read("/api/intake/v1/applications", number=keep_only_case_numbers(search_text) or "-")
-        subjects = {case["id"]: case["number"] for case in cases["items"]}
+        subjects = [case["id"] for case in cases["items"]]
     if len(subjects) == 1:
-        return visit.redirect(
-            f"/traces/{next(iter(subjects))}", **({"trace": id_match[1]} if id_match and id_match[1] else {})
-        )
+        return visit.redirect(f"/traces/{subjects[0]}", **({"trace": id_match[1]} if id_match and id_match[1] else {}))
     viewer = visit.trace_viewer_url(id_match[1]) if id_match and id_match[1] else None
     return visit.render_page(
         "offices/operator/traces.html",
         200 if subjects or not search_text else 404,
         of=search_text,
         found=subjects,
+        cases=cases,
         viewer=viewer,
     )
 
