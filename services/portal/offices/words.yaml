@@ -24,6 +24,7 @@ register-ended-from: {kk: "{0} күнінен бастап аяқталған", 
 register-ended-to: {kk: "{0} күніне дейін аяқталған", ru: "Завершены по {0}", en: "Ended until {0}"}
 register-remove-filter: {kk: "сүзгіні алып тастау", ru: "убрать фильтр", en: "remove this filter"}
 register-sought: {kk: "Іздеу: «{0}»", ru: "Поиск: «{0}»", en: "Search for “{0}”"}
+several-cases-match: {kk: "Бірнеше өтініш сәйкес келеді", ru: "Подходит несколько заявлений", en: "Several applications match"}
 search-ended: {kk: "Бұл іздеу аяқталды", ru: "Этот поиск больше не действует", en: "This search has ended"}
 search-ended-how:
   kk: "Іздеу тек оны бастаған сеанста сақталады. Журналды ашып, қайта іздеңіз."
