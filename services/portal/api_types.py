@@ -670,6 +670,35 @@ class VerdictResponse(TypedDict):
 
 
 @final
+class BenefitReportLine(TypedDict):
+    committed: str
+    paid_out: str
+    paid: str
+    repaid: str
+    provider: str
+    procedure: str
+    title: str
+    procedure_title: str
+
+
+@final
+class BenefitSums(TypedDict):
+    committed: str
+    paid_out: str
+    paid: str
+    repaid: str
+
+
+@final
+class BenefitReport(TypedDict):
+    first_day: str | None
+    last_day: str | None
+    lines: list[BenefitReportLine]
+    total: BenefitSums
+    is_behind: bool
+
+
+@final
 class TrilingualName(TypedDict):
     kk: str
     ru: str
@@ -3242,6 +3271,7 @@ class RegisterRow(TypedDict):
     id: str
     number: str
     applicant: str | None
+    address: str | None
     about: str | None
     procedure: str
     unit: str | None
@@ -3277,6 +3307,7 @@ class RegisterChoices(TypedDict):
     unit: dict[str, str]
     step: dict[str, str]
     executor: dict[str, str]
+    holder: dict[str, str]
 
 
 @final
@@ -3304,6 +3335,11 @@ class ComplaintRegisterPage(TypedDict):
     items: list[ComplaintRegisterRow]
     next: str | None
     total: int
+
+
+@final
+class OverdueComplaints(TypedDict):
+    count: int
 
 
 @final
@@ -3447,6 +3483,7 @@ class RegisterReportResponse(TypedDict):
     by_unit: list[RegisterReportLine]
     by_executor: list[RegisterReportLine]
     by_step: list[RegisterReportLine]
+    by_holder: list[RegisterReportLine]
     by_week: list[RegisterReportLine]
     by_month: list[RegisterReportLine]
     complaints: ComplaintReport | None
@@ -3636,6 +3673,8 @@ class WorkQueueTaskResponse(TypedDict):
     number: str
     about: str | None
     applicant: str | None
+    address: str | None
+    is_home_visit: bool
     unit: str | None
     procedure: PublicServiceTitleResponse
     action: str
@@ -3680,10 +3719,18 @@ class OpenTaskCountsResponse(TypedDict):
 
 
 @final
+class OwnTaskCounts(TypedDict):
+    all: int
+    late: int
+    today: int
+
+
+@final
 class MyOpenTasksPage(TypedDict):
     items: list[WorkQueueTaskResponse]
     next: str | None
     counts: OpenTaskCountsResponse
+    own: OwnTaskCounts
 
 
 @final
@@ -4258,6 +4305,33 @@ class AgencySecretsResponse(TypedDict):
 
 
 @final
+class KnownHouseholdMember(TypedDict):
+    number: str
+    name: str
+
+
+@final
+class KnownApplicantDetails(TypedDict):
+    application: str
+    application_number: str
+    received_at: str
+    kind: Literal["citizen", "entrepreneur", "legal-entity"]
+    name: str
+    phone: str
+    email: str | None
+    language: str
+    unit: str | None
+    address: str | None
+    household: list[KnownHouseholdMember]
+
+
+@final
+class KnownApplicantResponse(TypedDict):
+    details: KnownApplicantDetails | None
+    history: PersonHistoryResponse
+
+
+@final
 class TableAcceptedResponse(TypedDict):
     id: str
     after: str
@@ -4339,6 +4413,8 @@ class TypedRoutes:
         async def read(self, route: Literal["/api/cabinet/v1/received"], /, *, after: QueryValue = None) -> list[ReceivedBenefitResponse]: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/applications/{application}/verdict"], /, *, application: PathValue) -> VerdictResponse: ...
+        @overload
+        async def read(self, route: Literal["/api/commission/v1/benefit-report"], /, *, to: QueryValue = None, provider: QueryValue = None, **reserved_words: QueryValue) -> BenefitReport: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/bodies"], /) -> list[DecidingBodyResponse]: ...
         @overload
@@ -4522,19 +4598,21 @@ class TypedRoutes:
         @overload
         async def read(self, route: Literal["/api/intake/v1/procedures/{act}/{procedure}/values"], /, *, act: PathValue, procedure: PathValue) -> ProcedureValuesResponse: ...
         @overload
-        async def read(self, route: Literal["/api/intake/v1/register"], /, *, to: QueryValue = None, by: QueryValue = None, provider: QueryValue = None, procedure: QueryValue = None, unit: QueryValue = None, step: QueryValue = None, executor: QueryValue = None, outcome: QueryValue = None, late: QueryValue = None, unanswered: QueryValue = None, channel: QueryValue = None, hearing: QueryValue = None, anew: QueryValue = None, revoked: QueryValue = None, sort: QueryValue = None, cursor: QueryValue = None, limit: QueryValue = None, after: QueryValue = None, **reserved_words: QueryValue) -> RegisterPage: ...
+        async def read(self, route: Literal["/api/intake/v1/register"], /, *, to: QueryValue = None, by: QueryValue = None, provider: QueryValue = None, procedure: QueryValue = None, unit: QueryValue = None, step: QueryValue = None, executor: QueryValue = None, holder: QueryValue = None, outcome: QueryValue = None, late: QueryValue = None, unanswered: QueryValue = None, channel: QueryValue = None, hearing: QueryValue = None, anew: QueryValue = None, revoked: QueryValue = None, sort: QueryValue = None, cursor: QueryValue = None, limit: QueryValue = None, addresses: QueryValue = None, after: QueryValue = None, **reserved_words: QueryValue) -> RegisterPage: ...
         @overload
-        async def read(self, route: Literal["/api/intake/v1/register/choices"], /, *, after: QueryValue = None) -> RegisterChoices: ...
+        async def read(self, route: Literal["/api/intake/v1/register/choices"], /, *, holder: QueryValue = None, after: QueryValue = None) -> RegisterChoices: ...
         @overload
-        async def read(self, route: Literal["/api/intake/v1/register/complaints"], /, *, to: QueryValue = None, by: QueryValue = None, provider: QueryValue = None, procedure: QueryValue = None, unit: QueryValue = None, state: QueryValue = None, late: QueryValue = None, cursor: QueryValue = None, limit: QueryValue = None, after: QueryValue = None, **reserved_words: QueryValue) -> ComplaintRegisterPage: ...
+        async def read(self, route: Literal["/api/intake/v1/register/complaints"], /, *, to: QueryValue = None, by: QueryValue = None, provider: QueryValue = None, procedure: QueryValue = None, unit: QueryValue = None, state: QueryValue = None, late: QueryValue = None, overdue: QueryValue = None, cursor: QueryValue = None, limit: QueryValue = None, after: QueryValue = None, **reserved_words: QueryValue) -> ComplaintRegisterPage: ...
         @overload
-        async def read(self, route: Literal["/api/intake/v1/register/counts"], /, *, to: QueryValue = None, by: QueryValue = None, provider: QueryValue = None, procedure: QueryValue = None, unit: QueryValue = None, step: QueryValue = None, executor: QueryValue = None, outcome: QueryValue = None, late: QueryValue = None, unanswered: QueryValue = None, channel: QueryValue = None, hearing: QueryValue = None, anew: QueryValue = None, revoked: QueryValue = None, after: QueryValue = None, **reserved_words: QueryValue) -> RegisterCounts: ...
+        async def read(self, route: Literal["/api/intake/v1/register/complaints/overdue"], /, *, to: QueryValue = None, by: QueryValue = None, provider: QueryValue = None, procedure: QueryValue = None, unit: QueryValue = None, after: QueryValue = None, **reserved_words: QueryValue) -> OverdueComplaints: ...
+        @overload
+        async def read(self, route: Literal["/api/intake/v1/register/counts"], /, *, to: QueryValue = None, by: QueryValue = None, provider: QueryValue = None, procedure: QueryValue = None, unit: QueryValue = None, step: QueryValue = None, executor: QueryValue = None, holder: QueryValue = None, outcome: QueryValue = None, late: QueryValue = None, unanswered: QueryValue = None, channel: QueryValue = None, hearing: QueryValue = None, anew: QueryValue = None, revoked: QueryValue = None, after: QueryValue = None, **reserved_words: QueryValue) -> RegisterCounts: ...
         @overload
         async def read(self, route: Literal["/api/intake/v1/register/examinations"], /, *, to: QueryValue = None, by: QueryValue = None, provider: QueryValue = None, procedure: QueryValue = None, unit: QueryValue = None, state: QueryValue = None, expert: QueryValue = None, late: QueryValue = None, sort: QueryValue = None, cursor: QueryValue = None, limit: QueryValue = None, after: QueryValue = None, **reserved_words: QueryValue) -> ExaminationPage: ...
         @overload
         async def read(self, route: Literal["/api/intake/v1/register/examinations/counts"], /, *, to: QueryValue = None, by: QueryValue = None, provider: QueryValue = None, procedure: QueryValue = None, unit: QueryValue = None, state: QueryValue = None, expert: QueryValue = None, late: QueryValue = None, after: QueryValue = None, **reserved_words: QueryValue) -> ExaminationCounts: ...
         @overload
-        async def read(self, route: Literal["/api/intake/v1/register/report"], /, *, to: QueryValue = None, by: QueryValue = None, provider: QueryValue = None, procedure: QueryValue = None, unit: QueryValue = None, step: QueryValue = None, executor: QueryValue = None, outcome: QueryValue = None, late: QueryValue = None, unanswered: QueryValue = None, channel: QueryValue = None, hearing: QueryValue = None, anew: QueryValue = None, revoked: QueryValue = None, after: QueryValue = None, **reserved_words: QueryValue) -> RegisterReportResponse: ...
+        async def read(self, route: Literal["/api/intake/v1/register/report"], /, *, to: QueryValue = None, by: QueryValue = None, provider: QueryValue = None, procedure: QueryValue = None, unit: QueryValue = None, step: QueryValue = None, executor: QueryValue = None, holder: QueryValue = None, outcome: QueryValue = None, late: QueryValue = None, unanswered: QueryValue = None, channel: QueryValue = None, hearing: QueryValue = None, anew: QueryValue = None, revoked: QueryValue = None, after: QueryValue = None, **reserved_words: QueryValue) -> RegisterReportResponse: ...
         @overload
         async def read(self, route: Literal["/api/intake/v1/register/report/actions/{act}/{procedure}"], /, *, act: PathValue, procedure: PathValue, provider: QueryValue = None, sample: QueryValue = None, after: QueryValue = None) -> ActionReportResponse: ...
         @overload
@@ -4640,6 +4718,8 @@ class TypedRoutes:
         async def post(self, route: Literal["/api/intake/v1/acts/checks"], /, **request: Unpack[RequestParts]) -> LegalActValidationResponse: ...
         @overload
         async def post(self, route: Literal["/api/intake/v1/agencies"], /, **request: Unpack[RequestParts]) -> AgencySecretsResponse: ...
+        @overload
+        async def post(self, route: Literal["/api/intake/v1/applicants/searches"], /, **request: Unpack[RequestParts]) -> KnownApplicantResponse: ...
         @overload
         async def post(self, route: Literal["/api/intake/v1/applications"], /, **request: Unpack[RequestParts]) -> CommandAcceptedResponse: ...
         @overload

@@ -17,6 +17,7 @@ from services.portal.api_client import ApiError, none_if_forbidden_or_not_found
 from services.portal.api_types import AvailableCommandResponse, CommandResult, Problem
 from services.portal.attachments import copy_files_from_other_case, upload_chosen_files
 from services.portal.cases.incomplete.prefill import prefill_missing_documents_form
+from services.portal.cases.known_applicant import KNOWN_APPLICANT_BUTTON_NAMES, offer_known_applicant
 from services.portal.cases.state import fetch_case_commands, fetch_case_state
 from services.portal.document_ids import find_document
 from services.portal.expertise.forms import (
@@ -179,6 +180,8 @@ async def render_command_form(
     if submitted:
         restore_submitted_values(form["fields"], submitted)
         form["key"] = submitted.get("key", [form["key"]])[0]
+    if offer["name"] == "register":
+        await offer_known_applicant(visit, form["fields"], submitted)
     form["fields"] = drop_unneeded_override_checkboxes(form["fields"], problem or {})
     summary = attach_errors_to_fields(form["fields"], problem) if problem else []
     return visit.render_page(
@@ -253,7 +256,7 @@ async def _submit_command(visit: PortalRequestContext, back: str, submitted: dic
         return await _render_turn_away_form(visit, offer, submitted, back)
     try:
         await upload_chosen_files(visit, fields, submitted)
-        if "upload-only" in submitted:
+        if submitted.keys() & {"upload-only", *KNOWN_APPLICANT_BUTTON_NAMES}:
             return await render_command_form(visit, offer, submitted, back)
         if not dry_run:
             await copy_files_from_other_case(visit, fields, submitted)

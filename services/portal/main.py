@@ -15,7 +15,7 @@ from starlette.routing import Route
 from services.portal import codes, live
 from services.portal.agencies import pages as agencies
 from services.portal.api_client import ApiError
-from services.portal.cases import case_file, draft
+from services.portal.cases import case_file, draft, home_visits, known_applicant
 from services.portal.cases.case import case_page
 from services.portal.cases.documents import download_attachment, download_case_document, download_receipt, receipt_page
 from services.portal.cases.incomplete import pages as incomplete
@@ -117,6 +117,8 @@ ROUTES: tuple[PageRoute, ...] = (
     ("/cases/{application:uuid}/papers/{paper}", download_case_document, ()),
     ("/cases/{application:uuid}/documents/{digest}", download_attachment, ()),
     *case_file.ROUTES,
+    *home_visits.ROUTES,
+    *known_applicant.ROUTES,
     *expertise.ROUTES,
     *sitting.ROUTES,
     *competition.ROUTES,

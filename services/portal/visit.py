@@ -163,6 +163,10 @@ class PortalRequestContext:
         """
         return "head" in self.roles or "auditor" in self.roles or self._holds_role_above_settlement("executor")
 
+    @property
+    def works_in_settlement(self) -> bool:
+        return any("/" in (grant.get("provider") or "") for grant in self.token_claims.grants)
+
     def _holds_role_above_settlement(self, role: str) -> bool:
         """Return whether the user has this role above settlement level. A settlement's office has a code like `akim/taukent`."""
         offices = (g["provider"] for g in self.token_claims.grants if g["role"] == role and "provider" in g)

@@ -198,7 +198,7 @@ objection-received:
     ru: Оно направлено сотруднику, который принимает решение. О решении мы Вам сообщим.
     en: It was sent to the official who decides. We will tell you the decision.
 hearing-waived:
-  title: {kk: Сіз қарсылығыңыз жоқ екенін хабарладыңыз, ru: "Вы сообщили, что не возражаете", en: You said that you have no objections}
+  title: {kk: Сіз қосарыңыз жоқ екенін хабарладыңыз, ru: "Вы сообщили, что вам нечего добавить", en: You said that you have nothing to add}
   text:
     kk: Шешім қарсылық білдіру мерзімі бітпей-ақ қабылдануы мүмкін. Оған шағым беру құқығыңыз сақталады.
     ru: Решение могут принять, не дожидаясь конца срока для возражения. Право обжаловать его у Вас остаётся.

@@ -169,6 +169,7 @@ intake:
   PUT /providers/{provider}/policies/{name}: operator
 
   GET /applications/{application}/history: provider-officials secretary auditor
+  POST /applicants/searches: officials*
   GET /offices: public
   GET /offices/{office}/details: public
   PUT /offices/{office}/details: head operator
@@ -202,6 +203,7 @@ intake:
   GET /register: officials* overseers
   GET /register/choices: officials* overseers
   GET /register/complaints: officials* overseers
+  GET /register/complaints/overdue: officials* overseers
   GET /register/counts: officials* overseers
   GET /register/examinations: institute-head* expert*
   GET /register/examinations/counts: institute-head* expert*
@@ -409,6 +411,7 @@ commission:
   GET /payments/{provider}/contracts: payment-readers
   GET /payments/{provider}/review: head auditor
   GET /checks/unsettled: overseers
+  GET /benefit-report: officials* auditor
   GET /payments/{provider}/statement: head auditor
   GET /payments/{provider}/statement/entries: head auditor
   GET /payments/{provider}/statement.xlsx: head auditor

@@ -115,7 +115,8 @@ class PlainPage:
     async def press(self, pressed: Element, answers: Mapping[str, Any], status: int = 200) -> None:
         form = next(form for form in self.root.iter("form") if pressed in form.iter())
         fields = [*select_elements(form, "[name]"), *self.select(f"[name][form={form.get('id')}]")]
-        values = _fill_fields([f for f in fields if f is pressed or not _is_button(f)], answers)
+        is_validated = "formnovalidate" not in pressed.attrib
+        values = _fill_fields([f for f in fields if f is pressed or not _is_button(f)], answers, is_validated)
         url = self.response.url.join(form.get("action", ""))
         if form.get("method") != "post":
             response = await self.http.get(url, params=values)
@@ -135,7 +136,7 @@ def _is_button(field: Element) -> bool:
     return field.tag == "button" or field.get("type") in ("submit", "button")
 
 
-def _fill_fields(fields: list[Element], answers: Mapping[str, Any]) -> dict[str, list[Any]]:
+def _fill_fields(fields: list[Element], answers: Mapping[str, Any], is_validated: bool) -> dict[str, list[Any]]:
     """Return what a browser would send. Fail on an answer that the form does not offer, or on an empty required field."""
     values: dict[str, list[Any]] = {}
     choices: dict[str, list[str]] = {}
@@ -150,7 +151,7 @@ def _fill_fields(fields: list[Element], answers: Mapping[str, Any]) -> dict[str,
         values[name] = answer if isinstance(answer, list) else [answer]
         assert name not in choices or set(values[name]) <= set(choices[name]), f"{name} offers {choices[name]}"
     empty = [f.attrib["name"] for f in fields if "required" in f.attrib and not any(values[f.attrib["name"]])]
-    assert not empty, f"required: {empty}"
+    assert not (empty and is_validated), f"required: {empty}"
     return values
 
 

@@ -55,6 +55,7 @@ SAMPLE_PAGES = (
     SamplePage("work", "executor", "/"),
     SamplePage("work-of-head", "head", "/work"),
     SamplePage("overview", "head", "/overview?from=2015-01-01&to=2019-12-31"),
+    SamplePage("home-visits", "executor", "/visits"),
     SamplePage("statistics", "", "/statistics"),
     SamplePage("register", "executor", "/cases"),
     SamplePage("register-of-complaints", "executor", "/cases/complaints"),

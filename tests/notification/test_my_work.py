@@ -79,7 +79,8 @@ async def test_tasks_of_several_roles_form_one_list(harness, get_work, two_open_
     await advance_watermarks(harness.store)
     await escalate_overdue_actions(harness.node)
     await harness.wait_until_idle()
-    assert due_days(await get_work(ERLAN, Role.HEAD)) == ["27"]
+    of_head = await get_work(ERLAN, Role.HEAD)
+    assert (due_days(of_head), of_head["counts"]["all"], of_head["own"]["all"]) == (["27"], 1, 0)
     assert due_days(await get_work(ERLAN, Role.EXECUTOR, Role.HEAD, Role.CHANCELLERY)) == ["27", "28"]
 
 

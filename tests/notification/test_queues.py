@@ -12,7 +12,7 @@ from services.notification.main import create_notification_app
 from services.notification.notice.handlers import notify_applicant
 from services.notification.queues.schemas import build_deadline_response
 from services.notification.queues.sweep import escalate_overdue_actions
-from services.notification.queues.tasks import get_role_responsible_for_task
+from shared.case.people.holders import get_role_responsible_for_task
 from shared.contracts.intake import Absence, AbsencesRecorded, ContactGiven, ExecutorAssigned
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR

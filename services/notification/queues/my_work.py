@@ -1,5 +1,6 @@
 """Loads one page of an official's open tasks across all their roles, with the total counts."""
 
+from dataclasses import replace
 from datetime import datetime
 from typing import Literal
 
@@ -20,6 +21,7 @@ from services.notification.queues.projections import (
 from services.notification.queues.schemas import (
     MyOpenTasksPage,
     OpenTaskCountsResponse,
+    OwnTaskCounts,
     build_next_page_cursor,
     build_task_responses,
 )
@@ -63,7 +65,9 @@ async def load_open_tasks_page(
         work.store.pool.acquire() as connection,
         connection.transaction(isolation="repeatable_read", readonly=True),
     ):
-        counts = await count_tasks(connection, scope, now, day_ends)
+        own = counts = await count_tasks(connection, scope, now, day_ends)
+        if scope.escalation_providers and counts.total:
+            own = await count_tasks(connection, replace(scope, escalation_providers=()), now, day_ends)
         colleagues_count = (await count_tasks(connection, deputy_scope, now, day_ends)).total if colleagues else 0
         rows = await fetch_open_tasks(connection, requested_scope, after or first, until, now, limit + 1, deadline)
     return MyOpenTasksPage(
@@ -72,4 +76,5 @@ async def load_open_tasks_page(
         counts=OpenTaskCountsResponse(
             all=counts.total, overdue=counts.overdue, late=counts.late, today=counts.today, colleagues=colleagues_count
         ),
+        own=OwnTaskCounts(all=own.total, late=own.late, today=own.today),
     )

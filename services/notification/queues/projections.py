@@ -55,6 +55,7 @@ create table {table}(
   parties text[] not null, -- the accounts and IINs of the parties, and the application for those on its list
   person uuid,
   applicant text, -- apart from `shown`, because reading it is logged
+  address text, -- the same, for a home visit
   shown json not null,
   digest bigint not null, -- of what a queue shows of the task
   primary key (subject, step, part)
@@ -211,7 +212,7 @@ WORK_QUEUE_PROJECTION = Projection(
     load_projection_context,
     build_task_read_model_rows,
     person_column="person",
-    fold_version=15,
+    fold_version=16,
     inputs_version=get_calendar_and_display_names_version,
 )
 

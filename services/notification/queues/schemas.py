@@ -52,6 +52,8 @@ class WorkQueueTaskResponse(BaseModel):
     number: str = Field(examples=["KRG/2019/000001"])
     about: str | None = Field(description="The title of the project", examples=["Наубайхана"])
     applicant: str | None = Field(description="The applicant's name; only with `names=true`, which is logged")
+    address: str | None = Field(None, description="Where a home visit goes, if it is known; only with `names=true`")
+    is_home_visit: bool = False
     unit: str | None = Field(description="The name of the applicant's settlement")
     procedure: PublicServiceTitleResponse
     action: str
@@ -100,11 +102,20 @@ class OpenTaskCountsResponse(BaseModel):
     colleagues: int = Field(description="Tasks of absent executors whose deputy is the caller")
 
 
+class OwnTaskCounts(BaseModel):
+    """The numbers of `counts` without other people's tasks that were escalated to the caller."""
+
+    all: int
+    late: int
+    today: int
+
+
 @published_as("MyWork")
 class MyOpenTasksPage(Page[WorkQueueTaskResponse]):
     """A page of the caller's open tasks in all their roles, most urgent first."""
 
     counts: OpenTaskCountsResponse
+    own: OwnTaskCounts
 
 
 async def build_task_responses(
@@ -121,6 +132,7 @@ async def build_task_responses(
                     task.get("refusal_schedule"), policies, row["provider"], work.now
                 ),
                 "applicant": row["applicant"] if with_names else None,
+                "address": row["address"] if with_names else None,
                 "overdue": bool(row["due"] and row["due"] < work.now),
                 "escalated": row["escalated"],
                 "reminded": row["reminded"],

@@ -45,8 +45,8 @@ from shared.case.deadlines.outcome_deadlines import serialize_deadline_reasons, 
 from shared.case.deadlines.overdue import get_earliest_deadline, get_time_when_step_becomes_overdue
 from shared.case.disputes.revocation import find_open_revocation_hearing
 from shared.case.events import CaseEvent
-from shared.case.examination import EXAMINATION_STEP_KIND, summarize_examination
-from shared.case.people.assignees import get_assigned_executor
+from shared.case.people.address import get_applicant_address, is_home_visit
+from shared.case.people.holders import find_task_holder, list_task_participants
 from shared.case.people.parties import (
     get_applicant_and_representative_accounts,
     get_iins_of_parties_without_linked_account,
@@ -61,12 +61,9 @@ from shared.identity.roles import Role
 from shared.kernel.projections.projection import ReadModelRows
 from shared.kernel.store.event_store import EventRow
 from shared.procedure.display_names import get_display_names, get_participant_title, get_step_title
-from shared.procedure.format import ProcedureStep
 from shared.procedure.kinds import (
-    APPLICANT_PARTY_CODE,
     CODES_OF_DEADLINES_WITHOUT_STEP,
     DECIDE_REVOCATION_TASK_CODE,
-    SIGNER_ROLE_BY_CONTRACT_PARTY,
     STEP_KINDS,
 )
 from shared.texts.texts import load_display_names
@@ -76,7 +73,7 @@ FAR_FUTURE_DEADLINE = datetime(9999, 1, 1, tzinfo=UTC)
 UNASSIGNED_ACCOUNT_ID = UUID(int=0)
 TASK_ASSIGNMENT_EVENT_TYPES = (ExecutorAssigned, ExpertsNamed)
 """The events that assign a task to a specific person."""
-DIGESTED_COLUMNS = ("shown", "applicant", "holder", "due", "escalated", "reminded")
+DIGESTED_COLUMNS = ("shown", "applicant", "address", "holder", "due", "escalated", "reminded")
 DIGEST_BYTES = 6
 
 
@@ -110,12 +107,8 @@ def _build_task_row(
     other_limits: Sequence[TimeLimit],
     refusal_schedule: dict[str, Any] | None,
 ) -> dict[str, object]:
-    provider, office = case.registered.provider, case.get_step_office(opened.step)
-    role = get_role_responsible_for_task(opened.step, part, case.registered.channel)
+    role, office, holder = find_task_holder(case, opened, part)
     limit = case.calculate_deadline(opened)
-    holder = parse_participant_account_id(part) or (
-        get_assigned_executor(case) if role == Role.EXECUTOR and office == provider else None
-    )
     first = get_earliest_deadline(case, opened, part or None) or FAR_FUTURE_DEADLINE
     assignments = _filter_case_events_by_type(case, *TASK_ASSIGNMENT_EVENT_TYPES) if holder else []
     replies = list_hearing_replies(case) if refusal_schedule and not part else []
@@ -125,6 +118,7 @@ def _build_task_row(
     }
     return {
         **_build_task_columns_from_case(case),
+        "address": get_applicant_address(case) if is_home_visit(case.edition, opened.step) else None,
         "step": opened.step.code,
         "part": part,
         "role": role,
@@ -194,6 +188,7 @@ def _build_task_json(case: Case, opened: OpenStep, part: str, role: Role) -> dic
         "step_title": get_step_title(case.procedure, opened.step.code).text_by_language,
         "office": case.get_step_office(opened.step),
         "kind": opened.step.kind,
+        "is_home_visit": is_home_visit(case.edition, opened.step),
         "part": part or None,
         "role": role,
         "role_name": get_participant_title(
@@ -339,38 +334,3 @@ def build_procedure_json(case: Case) -> dict[str, Any]:
     """Return the code, the official title and the short name of the case's procedure."""
     short = get_display_names(case.edition).short.text_by_language
     return {"code": case.registered.procedure, "title": case.procedure.title.text_by_language, "short": short}
-
-
-def list_task_participants(case: Case, opened: OpenStep) -> tuple[str, ...]:
-    """Return the people, such as a protocol's signers, who each get their own task for one open step.
-
-    These are the experts or other participants who have not responded yet. An empty string means a task for the whole
-    step, which in an examination is to name or replace an expert.
-    """
-    if opened.step.kind == EXAMINATION_STEP_KIND and (summary := summarize_examination(case)) and summary.experts:
-        return (*map(str, summary.awaited), *([""] if summary.recused else []))
-    return opened.missing_parts or ("",)
-
-
-def get_role_responsible_for_task(step: ProcedureStep, part: str, channel: str) -> Role:
-    """Return the role in whose work queue this task appears.
-
-    Signing a contract is a task for the signing party's role. If the applicant acts on paper, the task goes to the
-    chancellery (records office). An expert examination goes to the institute's head until experts are appointed.
-    """
-    if APPLICANT_PARTY_CODE in (part, step.role) and channel == "paper":
-        return Role.CHANCELLERY
-    if step.kind == EXAMINATION_STEP_KIND and not part:
-        return Role.INSTITUTE_HEAD
-    return SIGNER_ROLE_BY_CONTRACT_PARTY.get(part, step.role)
-
-
-def parse_participant_account_id(part: str) -> UUID | None:
-    """Parse a step's participant as an account id, such as that of a commission member who must sign.
-
-    Return None if the value is not an account id.
-    """
-    try:
-        return UUID(part)
-    except ValueError:
-        return None

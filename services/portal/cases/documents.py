@@ -47,7 +47,8 @@ async def _list_contract_scans(visit: PortalRequestContext, application: PathVal
 async def download_case_document(visit: PortalRequestContext) -> Response:
     params = visit.request.path_params
     document = find_document(await fetch_case_documents(visit, params["application"]), params["paper"])
-    return await visit.proxy_file_download(document["href"])
+    query = {"cash_apart": "true"} if document["kind"] == "pay-list" else None
+    return await visit.proxy_file_download(document["href"], params=query)
 
 
 async def download_attachment(visit: PortalRequestContext) -> Response:

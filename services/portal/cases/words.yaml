@@ -185,3 +185,29 @@ case-my-application: {kk: "Өтініш және құжаттар", ru: "Зая�
 way-done: {kk: "Орындалған қадамдар: {0}", ru: "Пройдено шагов: {0}", en: "Steps done: {0}"}
 way-ahead: {kk: "Алдағы қадамдар: {0}", ru: "Шагов впереди: {0}", en: "Steps ahead: {0}"}
 case-next-step: {kk: "Келесі қадам", ru: "Следующий шаг", en: "Next step"}
+
+known-find: {kk: "Бұрынғы істерін тексеру", ru: "Проверить прежние дела", en: "Check for earlier cases"}
+known-use: {kk: "Осы деректерді қою", ru: "Подставить эти данные", en: "Fill in these details"}
+known-from: {kk: "{1} күнгі {0} ісінен", ru: "Из дела {0} от {1}", en: "From case {0} of {1}"}
+known-used:
+  kk: "Бос өрістер {0} ісінен толтырылды. Ештеңе өзгермегенін өтініш берушіден сұраңыз."
+  ru: "Пустые поля заполнены из дела {0}. Спросите у заявителя, не изменилось ли что-нибудь."
+  en: "The empty fields are filled in from case {0}. Ask the applicant whether anything has changed."
+known-running: {kk: "Бұл адамның қаралып жатқан ісі бар", ru: "У этого человека уже есть дело в работе", en: "This person already has a case in progress"}
+known-nobody: {kk: "Сізге қолжетімді істерде бұл нөмір жоқ.", ru: "В доступных вам делах этого номера нет.", en: "No case that you may open has this number."}
+known-wrong-number: {kk: "Нөмірді тексеріңіз: ол толық емес немесе қате терілген.", ru: "Проверьте номер: он неполный или набран с ошибкой.", en: "Check the number: it is incomplete or mistyped."}
+known-failed: {kk: "Бұрынғы істерін тексеру мүмкін болмады. Қайталап көріңіз.", ru: "Не удалось проверить прежние дела. Попробуйте ещё раз.", en: "The earlier cases could not be checked. Try again."}
+
+visits-title: {kk: "Маршрут парағы", ru: "Маршрутный лист", en: "Route sheet"}
+visits-print: {kk: "Маршрут парағы және акт бланкілері", ru: "Маршрутный лист и бланки актов", en: "Route sheet and blank acts"}
+visits-how: {kk: "Әр акт бөлек парақта басылады. Тексеруден кейін нәтижесін іске енгізіңіз.", ru: "Каждый акт печатается на отдельном листе. После обследования внесите результат в дело.", en: "Each act prints on its own sheet. After the visit, enter the result in the case."}
+visits-none: {kk: "Қазір тексеретін ешкім жоқ.", ru: "Сейчас обследовать некого.", en: "Nobody awaits a visit now."}
+visits-mark: {kk: "Бару туралы белгі", ru: "Отметка о посещении", en: "Note of the visit"}
+visits-act: {kk: "Тексеру актісі", ru: "Акт обследования", en: "Act of the home visit"}
+visits-day: {kk: "Тексеру күні", ru: "Дата обследования", en: "Day of the visit"}
+visits-findings: {kk: "Анықталғаны", ru: "Установлено", en: "Findings"}
+visits-conclusion: {kk: "Қорытынды", ru: "Заключение", en: "Conclusion"}
+visits-positive: {kk: "Оң", ru: "Положительное", en: "Positive"}
+visits-negative: {kk: "Теріс", ru: "Отрицательное", en: "Negative"}
+visits-members: {kk: "Комиссия мүшелері: аты-жөні, лауазымы, қолы", ru: "Члены комиссии: имя, должность, подпись", en: "Members of the commission: name, post, signature"}
+visits-acknowledged: {kk: "Актімен таныстым: өтініш берушінің қолы", ru: "С актом ознакомлен(а): подпись заявителя", en: "I have read the act: the applicant's signature"}

@@ -37,6 +37,7 @@ GUIDE_SECTIONS_BY_PATH: dict[str, dict[str, str]] = {
     "/cases/*/annul-registration": {ANY_ROLE: "clerk#correct"},
     "/cases/*/remove-scan": {ANY_ROLE: "clerk#correct"},
     "/cases/*/file-report": {ANY_ROLE: "executor#report"},
+    "/visits": {ANY_ROLE: "executor#report"},
     "/cases/*/compute-income": {ANY_ROLE: "executor#report"},
     "/cases/*/record-sent-back": {ANY_ROLE: "executor#payment-problems"},
     "/cases/*/record-contract-*": {ANY_ROLE: "executor#grant"},

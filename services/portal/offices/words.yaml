@@ -235,7 +235,26 @@ overview-where-overdue: {kk: "Мерзімі өткен істер қайда", 
 overview-provider: {kk: "Мекеме", ru: "Учреждение", en: "Office"}
 overview-unit: {kk: "Елді мекен", ru: "Населённый пункт", en: "Settlement"}
 overview-procedure: {kk: "Қызмет", ru: "Услуга", en: "Service"}
-overview-executor: {kk: "Орындаушы", ru: "Исполнитель", en: "Executor"}
+overview-holder: {kk: "Кімнің кезегі", ru: "За кем шаг", en: "Whose turn it is"}
+register-held-by: {kk: "Қазір кімде: {0}", ru: "У кого сейчас: {0}", en: "Now with: {0}"}
+overview-overdue-complaints: {kk: "шағымның мерзімі өтті", ru: "жалоба просрочена|жалобы просрочены|жалоб просрочено", en: "complaint is overdue|complaints are overdue"}
+complaints-overdue: {kk: "Мерзімі өткен", ru: "Просрочены", en: "Overdue"}
+overview-own-late: {kk: "{0} тапсырманың мерзімі өтті", ru: "из них просрочено: {0}", en: "{0} is overdue|{0} are overdue"}
+overview-escalated:
+  kk: "бұдан басқа, өзге қызметкерлердің {0} тапсырмасының мерзімі өтті"
+  ru: "кроме того, просрочено у других сотрудников: {0}"
+  en: "another official's task is also overdue|{0} tasks of other officials are also overdue"
+overview-escalated-many: {kk: "бұдан басқа, өзге қызметкерлердің мерзімі өткен тапсырмалары бар", ru: "кроме того, есть просроченные задачи у других сотрудников", en: "tasks of other officials are also overdue"}
+overview-by-benefit: {kk: "Көмек түрлері бойынша", ru: "По видам помощи", en: "By benefit"}
+overview-benefit: {kk: "Көмек түрі", ru: "Вид помощи", en: "Benefit"}
+overview-benefit-committed: {kk: "Тағайындалды", ru: "Назначено", en: "Committed"}
+overview-benefit-paid_out: {kk: "Төленді", ru: "Выплачено", en: "Paid out"}
+overview-benefit-paid: {kk: "Төленгені расталды", ru: "Выплата подтверждена", en: "Confirmed as paid"}
+overview-benefit-repaid: {kk: "Алушылар қайтарды", ru: "Вернули получатели", en: "Repaid"}
+overview-benefits-how:
+  kk: Сомалар теңгемен, толық айлар үшін, операция күні бойынша алынған. «Төленді» – банкке жіберілген немесе өзге жолмен берілген, банк қайтарғаны шегерілген сома.
+  ru: Суммы взяты в тенге за целые месяцы, по дню операции. «Выплачено» – отправлено в банк или выдано иначе, за вычетом того, что банк вернул.
+  en: The sums are in tenge and cover whole months, by the day of each entry. “Paid out” was sent to a bank or paid otherwise, less what the bank returned.
 overview-step: {kk: "Саты", ru: "Этап", en: "Step"}
 
 overview-left-of: {kk: "қалды, барлығы {0}", ru: "осталось из {0}", en: "left of {0}"}

@@ -72,7 +72,9 @@ async def _fetch_contracts(
 
 async def download_payment_list(visit: PortalRequestContext) -> Response:
     params = visit.request.path_params
-    return await visit.proxy_file_download(f"{PAYMENTS_PATH}/{params['provider']}/pay-lists/{params['number']}")
+    return await visit.proxy_file_download(
+        f"{PAYMENTS_PATH}/{params['provider']}/pay-lists/{params['number']}", params={"cash_apart": "true"}
+    )
 
 
 async def benefit_entitlement_page(visit: PortalRequestContext) -> Response:

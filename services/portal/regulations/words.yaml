@@ -278,10 +278,29 @@ value-more: {kk: "Шарттары", ru: "Условия", en: "Conditions"}
 value-more-document: {kk: "Атауы", ru: "Название", en: "Title"}
 value-more-income: {kk: "Есептеу кезеңі мен тармағы", ru: "Расчётный период и пункт", en: "Period and paragraph"}
 value-drop: {kk: "Біздің актіде бұл жоқ", ru: "В нашем акте этого нет", en: "Our act does not have this"}
-value-public-text:
-  kk: Тырнақшадағы мәтінді тұрғындар қызметтің бетінен көреді. Атауын өзгертсеңіз, оның орнына сіздің атауыңыз шығады.
-  ru: Текст в кавычках жители видят на странице услуги. Если изменить название, вместо него появится ваше.
-  en: Residents see the quoted text on the service's page. If you change the title, they see yours instead.
+value-benefit-public_title: {kk: "Қызмет бетіндегі атауы", ru: "Название на странице услуги", en: "Title on the service's page"}
+value-benefit-public_title-how:
+  kk: Актідегідей жазыңыз. Тұрғындар оны көмек түрлерінің тізімінен көреді, онда ешкімнің аты аталмайды.
+  ru: Напишите, как в акте. Жители видят его в перечне видов помощи, где нет ничьих имён.
+  en: Write it as your act does. Residents see it in the list of benefits, which names nobody.
+value-benefit-title: {kk: "Істер мен құжаттардағы атауы", ru: "Название в делах и документах", en: "Title in cases and documents"}
+value-benefit-title-how:
+  kk: Оны кеңсе мен учаскелік комиссия адамның атының қасынан көреді, ол хабарламада басылады. Диагнозды жазбаңыз. Бос қалдырсаңыз, актінің тармағы бойынша «§9.3 санаты» сияқты бейтарап атау қойылады.
+  ru: Его видят рядом с именем человека канцелярия и участковая комиссия, оно печатается в уведомлении. Не указывайте диагноз. Если оставить пустым, будет нейтральное название по пункту акта, например «Категория §9.3».
+  en: Clerks and the site commission see it beside a person's name, and the notice prints it. Name no diagnosis. Leave it empty for a neutral title after the act's paragraph, such as “Category of §9.3”.
+value-one-title:
+  kk: Бұл атау істерде көрінеді және хабарламада басылады. Ол диагнозды ашса, оны жасырыңыз. Ашпаса, оны қызмет бетіндегі атау ретінде де жазыңыз.
+  ru: Это название видно в делах и печатается в уведомлении. Если оно раскрывает диагноз, скройте его. Если нет, впишите его и как название на странице услуги.
+  en: Cases show this title, and the notice prints it. If it discloses a diagnosis, hide it. If not, enter it as the title on the service's page too.
+value-hide-title: {kk: "Істер мен құжаттарда жасыру", ru: "Скрыть в делах и документах", en: "Hide it in cases and documents"}
+value-both-titles:
+  kk: "Істер мен құжаттарда: «{0}». Қызмет бетінде: «{1}»."
+  ru: "В делах и документах: «{0}». На странице услуги: «{1}»."
+  en: "In cases and documents: “{0}”. On the service's page: “{1}”."
+value-title-stays:
+  kk: Бұрын тіркелген істерде және олардың құжаттарында бұрынғы атау қалады.
+  ru: В уже зарегистрированных делах и их документах останется прежнее название.
+  en: Cases that are already registered, and their documents, keep the former title.
 value-title-kk: {kk: "Қазақша атауы", ru: "Название на казахском", en: "Title in Kazakh"}
 value-title-ru: {kk: "Орысша атауы", ru: "Название на русском", en: "Title in Russian"}
 value-title-en: {kk: "Ағылшынша атауы", ru: "Название на английском", en: "Title in English"}

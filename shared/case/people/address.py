@@ -3,6 +3,7 @@
 from shared.case.case import Case
 from shared.contracts.payment_details import ApplicantDetailsGiven
 from shared.procedure.act import RegulationEdition
+from shared.procedure.format import ProcedureStep
 
 
 def get_applicant_address(case: Case) -> str | None:
@@ -11,10 +12,11 @@ def get_applicant_address(case: Case) -> str | None:
     return next((b.address.text for b in bodies if isinstance(b, ApplicantDetailsGiven) and b.address), None)
 
 
-def does_procedure_include_home_visit(edition: RegulationEdition) -> bool:
-    """Return whether the procedure includes a home visit.
+def is_home_visit(edition: RegulationEdition, step: ProcedureStep) -> bool:
+    """Any step in which the office of the applicant's own town or village writes a report counts as a home visit."""
+    office = step.fixed_office_code if step.kind == "report" else None
+    return bool(office and edition.act.offices[office].per_unit)
 
-    Any step in which the office of the applicant's own town or village writes a report counts as a home visit.
-    """
-    offices = (step.fixed_office_code for _, step in edition.procedure.steps.values() if step.kind == "report")
-    return any(office and edition.act.offices[office].per_unit for office in offices)
+
+def does_procedure_include_home_visit(edition: RegulationEdition) -> bool:
+    return any(is_home_visit(edition, step) for _, step in edition.procedure.steps.values())

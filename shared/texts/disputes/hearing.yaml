@@ -53,7 +53,7 @@ commands:
       kk: Мекеме қарсылығыңызды күтпейді және бүгін-ақ Сіздің пайдаңызға емес шешім қабылдай алады. Мұны қайтарып алуға болмайды. Күмәніңіз болса, түймені баспаңыз. Түпкілікті шешімге шағым беру құқығыңыз сақталады.
       ru: Учреждение не станет ждать Ваших возражений и сможет принять решение не в Вашу пользу уже сегодня. Отменить это нельзя. Если сомневаетесь, не нажимайте кнопку. Право обжаловать окончательное решение у Вас остаётся.
       en: The office will not wait for your objections, and may decide against you today. This cannot be undone. If in doubt, do not press the button. You keep the right to complain of the final decision.
-    done: {kk: "Қарсылығыңыз жоқ екені жазылды", ru: "Записано, что Вы не возражаете", en: "It is recorded that you have no objections"}
+    done: {kk: "Шешімді мерзімді күтпей қабылдауға болатыны жазылды", ru: "Записано, что решение можно принять, не дожидаясь срока", en: "It is recorded that the decision need not wait"}
   record-objection:
     title: {kk: "Қарсылықты тіркеу", ru: "Зарегистрировать возражение", en: "Record an objection"}
     effect:

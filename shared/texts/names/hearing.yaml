@@ -11,3 +11,4 @@ our-answer:
   kk: "Қарсылығыңызға ({day}) жауабымыз: {answer}"
   ru: "Ответ на Ваше возражение от {day}: {answer}"
   en: "Our answer to your objection of {day}: {answer}"
+nothing-to-add: {kk: "Қосарым жоқ", ru: "Мне нечего добавить", en: "I have nothing to add"}

@@ -13,6 +13,7 @@ warning: {kk: Ескерту, ru: Предупреждение, en: Warning}
 stopped: {kk: "ТӨЛЕМЕҢІЗ: төлем тоқтатылған", ru: "НЕ ПЛАТИТЬ: выплата прекращена", en: "DO NOT PAY: the payment is stopped"}
 sent-back: {kk: "ТӨЛЕМЕҢІЗ: қайтарылғаны жазылған", ru: "НЕ ПЛАТИТЬ: записан возврат", en: "DO NOT PAY: its return is recorded"}
 unknown-bank: {kk: Банк белгісіз, ru: Банк неизвестен, en: Unknown bank}
+signature: {kk: "Алған күні, қолы", ru: "Дата получения, подпись", en: "Date received, signature"}
 totals-note:
   kk: Төлем саны мен жалпы сома «Қорытынды және кодтар» парағында.
   ru: Число платежей и общая сумма указаны на листе «Итоги и коды».
@@ -24,6 +25,7 @@ count: {kk: Төлем саны, ru: Платежей, en: Payments}
 no-account: {kk: Шоты көрсетілмеген, ru: Счёт не указан, en: No account given}
 erased: {kk: Дербес деректері жойылған, ru: Персональные данные удалены, en: Personal data erased}
 total: {kk: Барлығы, ru: Итого, en: Total}
+on-first-sheet: {kk: "Оның ішінде бірінші парақта, қолма-қол ақшасыз", ru: "Из них на первом листе, без наличных", en: "Of these, on the first sheet, without cash"}
 not-to-pay: {kk: "Оның ішінде «ТӨЛЕМЕҢІЗ» белгісі барлары", ru: "Из них с отметкой «НЕ ПЛАТИТЬ»", en: "Of these, marked “DO NOT PAY”"}
 knp-title: {kk: Төлем мақсатының коды (ТМК), ru: Код назначения платежа (КНП), en: Code of the payment's purpose (KNP)}
 kbe-title: {kk: "Жеке тұлғаның бенефициар коды (БеК)", ru: "Код бенефициара (КБе) для физических лиц", en: "Beneficiary's code (KBe) of private persons"}

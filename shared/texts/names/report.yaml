@@ -23,6 +23,8 @@ by-procedure: {kk: "Қызметтер бойынша", ru: "По услугам
 by-unit: {kk: "Елді мекендер бойынша", ru: "По населённым пунктам", en: "By settlement"}
 by-executor: {kk: "Орындаушылар бойынша", ru: "По исполнителям", en: "By executor"}
 by-step: {kk: "Жұмыстағы істер, сатылар бойынша", ru: "Дела в работе по этапам", en: "Cases in progress, by step"}
+by-holder: {kk: "Жұмыстағы істер қазір кімде", ru: "У кого сейчас дела в работе", en: "Cases in progress, by who holds them"}
+any-executor: {kk: "Орындаушы (тағайындалмаған)", ru: "Исполнитель (не назначен)", en: "Executor (not assigned)"}
 by-month: {kk: "Айлар бойынша", ru: "По месяцам", en: "By month"}
 by-week: {kk: "Апталар бойынша", ru: "По неделям", en: "By week"}
 no-unit: {kk: "Елді мекен көрсетілмеген", ru: "Населённый пункт не указан", en: "No settlement"}

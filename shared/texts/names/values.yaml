@@ -65,3 +65,5 @@ part-eligibility: {kk: "қызметті кім ала алады", ru: "ком�
 part-filing: {kk: "өтінішті кім және қалай береді", ru: "кто и как подаёт заявление", en: "who applies and how"}
 part-steps: {kk: "қадамдардың реті", ru: "порядок шагов", en: "the order of the steps"}
 part-other: {kk: "өзге мәліметтер", ru: "прочие сведения", en: "other details"}
+category-of: {kk: "{paragraph} санаты", ru: "Категория {paragraph}", en: "Category of {paragraph}"}
+category-number: {kk: "№ {number} санат", ru: "Категория № {number}", en: "Category no. {number}"}

@@ -37,6 +37,7 @@ class CandidateCommand:
       refusal is temporary.
     - `present_values`: what the fields hold now, in the shape of the request body. The form starts with these values.
     - `field_texts`: for a field's name, the name of the label to use instead of its usual one.
+    - `title`: replaces the command's usual title, in the caller's language.
     - `shares_dry_run`: the dry run has the same result for all candidates of this name, so only the first is tried.
     - `caution`: a reason for pages not to offer the command, although its route accepts it for existing clients.
     """
@@ -60,6 +61,7 @@ class CandidateCommand:
     field_texts: Mapping[str, str] = field(default_factory=dict)
     example_refusals: tuple[type[Refused], ...] = ()
     omitted_fields: tuple[str, ...] = ()
+    title: str | None = None
 
 
 def preset_fields_to_stop_applicant_backdating(caller: Caller) -> dict[str, None]:

@@ -123,7 +123,7 @@ def build_available_command_response(
     texts = get_command_text(offer.name, language)
     return AvailableCommandResponse(
         name=offer.name,
-        title=texts.title,
+        title=offer.title or texts.title,
         effect=texts.effect,
         method=next(iter(route.methods)),
         href=route.path_format.format(**offer.path_params),

@@ -12,7 +12,7 @@ from reglament.demo.driver import ExampleCaseDriver
 from reglament.examples.format import ScriptedCaseAction, parse_local_time
 from reglament.examples.loading import load_example_case
 from tests.browser.page_checks import LayoutChecker
-from tests.browser.plain_page import PlainPage, read_text
+from tests.browser.plain_page import PlainPage, read_text, select_elements
 from tests.browser.sample_pages import create_paid_list_case
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.journeys.installation import Installation
@@ -120,6 +120,24 @@ async def test_head_learns_what_was_done_and_who_is_late(visitors: Visitors) -> 
     assert total == ("Total", 8, 4, 2, 1, 1, 3, 1, 8, 0, 0, 0, 81_262, 19_820, 0, 0)  # all on paper, none heard or anew
     await page.follow(".figures a")
     assert sum(row[10] or 0 for row in read_rows(await page.download("a[href*=.xlsx]"))[1:]) == 81_262
+
+
+async def test_cases_stand_under_those_who_hold_their_steps(visitors: Visitors) -> None:
+    page = await visitors.open_plain("head", "/")
+    rows = {read_text(row) for row in select_elements(page.find("table.load"), "tbody tr")}
+    assert rows == {"Provider's chancellery 2 1", "Head of the provider 1 0", "Site commission · Karakur 1 0"}
+    await page.follow("table.load a[href*=site-commission]")
+    assert "Now with: Site commission" in page.read(".applied")
+
+
+async def test_report_has_the_sums_by_benefit(visitors: Visitors) -> None:
+    page = await visitors.open_plain("executor", QUARTER)
+    assert [read_text(row) for row in page.select(".benefits tbody tr")] == [
+        "Hardship 51 532 ₸ 0 0 0",
+        "Low-income family 29 730 ₸ 0 0 0",
+    ]
+    sheet = load_workbook(BytesIO(await page.download(text="for Excel"))).worksheets[-1]
+    assert list(sheet.values)[-1][:3] == ("Total", 81_262, 0)
 
 
 @pytest.mark.parametrize(

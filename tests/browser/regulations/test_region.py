@@ -48,6 +48,7 @@ async def test_district_introduces_its_own_amount_and_its_staff(
     await official.submit({"number": IINS[0], "code": code, "password": DEMO_PASSWORD})
     assert "Сәуле Ахметова" in official.read("header")
     await official.goto("/services/aqsuat-2026/hardship")
+    assert "Диабет" in official.read()
     assert "86 500" in official.read()  # 20 × 4,325
     assert "64 875" not in official.read()  # 15 × 4,325
     assert released.items() < (await list_editions(installation)).items()
@@ -76,6 +77,11 @@ async def change_amount(page: PlainPage, layout: LayoutChecker, district: Instal
     assert page.read(f"{LOW_INCOME} .why")
     await page.submit({amount: "2", "hardship/total/term.count": "8", "compared": "yes"})
     assert "не сходится со сроками шагов" in page.read("[id='hardship/total'] .finding")
+    await page.submit(button="Добавить свой вид помощи")
+    added = page.find("[value=new]").attrib["name"].removesuffix("row")
+    await page.submit({amount: "20", f"{added}public_title.ru": "Диабет", f"{added}amount": "5"})
+    assert "В делах и документах: «Категория № 1». На странице услуги: «Диабет»" in page.read("#changes")
+    await page.submit({amount: "2"}, "Проверить")
     await page.submit({amount: "20"})  # changed after the check, so it is checked again
     assert re.search("20 МРП.*86 500", page.read("#changes"))
     assert "aqsuat-2026/hardship" not in await list_editions(district)

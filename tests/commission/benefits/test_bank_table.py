@@ -13,12 +13,13 @@ IIN, BIN = "900101300017", "990140000384"
 HALYK, UNKNOWN = "KZ006010000000000001", "KZ000120000000000001"
 
 
-async def render_table(*batches: list[BankSpreadsheetRow]) -> Workbook:
+async def render_table(*batches: list[BankSpreadsheetRow], cash_apart: bool = False) -> Workbook:
     async def yield_batches() -> AsyncIterator[list[BankSpreadsheetRow]]:
         for batch in batches:
             yield batch
 
-    return load_workbook(BytesIO(b"".join([chunk async for chunk in stream_bank_spreadsheet(yield_batches(), "en")])))
+    chunks = stream_bank_spreadsheet(yield_batches(), "en", cash_apart=cash_apart)
+    return load_workbook(BytesIO(b"".join([chunk async for chunk in chunks])))
 
 
 def make_line(account: str, amount: str = "100.10", number: str = IIN, cash: bool = False) -> BankSpreadsheetRow:
@@ -27,7 +28,9 @@ def make_line(account: str, amount: str = "100.10", number: str = IIN, cash: boo
 
 async def test_first_sheet_holds_only_payments_and_the_second_adds_them_up() -> None:
     first = [make_line(HALYK), make_line(HALYK, "0.20", BIN), make_line(UNKNOWN)]
-    payments, summary = await render_table(first, [], [make_line("", cash=True), make_line(""), make_line("", "", "")])
+    payments, summary, _ = await render_table(
+        first, [], [make_line("", cash=True), make_line(""), make_line("", "", "")]
+    )
     assert list(payments.values)[1:] == [
         (1, IIN, "Әлия", HALYK, 100.1, None, "HSBKKZKX", "19", None),
         (2, BIN, "Әлия", HALYK, 0.2, None, "HSBKKZKX", None, None),
@@ -42,6 +45,22 @@ async def test_first_sheet_holds_only_payments_and_the_second_adds_them_up() -> 
     assert [row[1:] for row in rows[1:7]] == [(2, 100.3), (1, 100.1), (1, 100.1), (1, 100.1), (1, 0), (6, 400.6)]
     assert [(code, "Assumed" in remark) for _, code, remark in rows[8:10]] == [("119", True), ("19", True)]
     assert "accountant" in rows[-1][0]
+
+
+@pytest.mark.parametrize(("cash_apart", "first_sheet"), [(False, [1, 2, 3]), (True, [2])])
+async def test_cash_has_its_own_sheet(cash_apart: bool, first_sheet: list[int]) -> None:
+    in_cash = make_line("", cash=True)._replace(address="=Абай, 1")
+    batches = [in_cash, make_line(HALYK)], [in_cash._replace(warning="stopped")]
+    payments, summary, cash = await render_table(*batches, cash_apart=cash_apart)
+    assert [cell.value for cell in payments["A"][1:]] == first_sheet
+    assert [row[:5] for row in cash.values][1:] == [
+        (1, IIN, "Әлия", "=Абай, 1", 100.1),
+        (3, IIN, "Әлия", "=Абай, 1", 100.1),
+        (None, None, "Total", None, 200.2),
+        (None, None, "Of these, marked “DO NOT PAY”", None, 100.1),
+    ]
+    assert (cash["D2"].data_type, cash["G3"].value[:10]) == ("s", "DO NOT PAY")
+    assert (("Of these, on the first sheet, without cash", 1, 100.1) in summary.values) == cash_apart
 
 
 async def test_totals_state_the_rows_that_must_not_be_paid() -> None:

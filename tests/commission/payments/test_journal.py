@@ -384,6 +384,15 @@ class TestStatement:
         path = f"{district.payments_path}/statement/entries?benefit=once"
         assert await district.office.get_refused(HEAD, path) == "invalid-input"
 
+    async def test_benefit_report_has_the_statements_sums(self, district: District) -> None:
+        await create_debt(district, sum="150")
+        await catch_up(district.office)
+        path = f"/benefit-report?provider={district.code}"
+        [line] = (await district.office.get_ok(HEAD, path)).json()["lines"]
+        assert [line[name] for name in ("committed", "paid_out", "repaid")] == ["300.00", "300.00", "150.00"]
+        earlier = (await district.office.get_ok(HEAD, f"{path}&to=2015-02-03")).json()
+        assert (earlier["lines"], earlier["last_day"]) == ([], "2015-02-28")
+
     async def test_reading_names_is_logged(self, district: District) -> None:
         grant = await district.create_grant(0, "once", count="1")
         await list_entries(district, "due")

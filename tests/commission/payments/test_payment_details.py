@@ -9,6 +9,7 @@ from services.commission.benefits.confirmation.domain import ConfirmationRequest
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.recipient_list import pay_list
 from services.commission.payments.payment.confirming import parse_queued_command
+from shared.contracts.payment_details import ApplicantDetailsGiven
 from shared.contracts.personal import Personal
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.commission.district import IINS, District, wait_for_last_batch
@@ -40,6 +41,19 @@ async def test_unbanked_people_of_every_batch_stay_due_and_go_on_a_later_pay_lis
     assert await office.post_refused(EXECUTOR, f"{district.payments_path}/pay-lists") == "nobody-can-be-paid"
     await office.put(EXECUTOR, f"/entitlements/{held[0]['id']}/cash")
     assert await district.issue_pay_list() == [(IINS.index(held[0]["iin"]), "10605.00")]
+
+
+async def test_pay_list_has_the_applicants_address(district: District) -> None:
+    grant, office = await district.create_grant(0), district.office
+    given = ApplicantDetailsGiven(
+        happened_at=RECEIVED_AT, address=Personal(person=grant, text="Шу, Абай 7"), corrected_by=uuid4()
+    )
+    await office.deliver_event("intake", str(grant), given, grant)
+    await office.put(EXECUTOR, f"/entitlements/{grant}/cash")
+    await district.issue_pay_list()
+    path = f"{district.payments_path}/pay-lists/1"
+    assert [row[5] for row in await district.read_table_rows(path)] == ["Шу, Абай 7"]
+    assert await district.read_table_rows(f"{path}?cash_apart=true") == []
 
 
 async def test_bank_table_keeps_the_order_of_a_list_that_takes_several_queries(

@@ -45,6 +45,7 @@ def build_random_row(rng: random.Random) -> dict[str, Any]:
         due = rng.choice([YESTERDAY, TOMORROW])
         columns |= {
             "step": rng.choice(["send", "determine", None]),
+            "holders": rng.choice([[str(UUID(int=1))], [f"head@{SOZAK}", "executor@site-commission/shu"], None]),
             "due": due,
             "late_after": rng.choice([due, YESTERDAY]),
         }
@@ -58,6 +59,7 @@ def list_filters_of_lines(report: Any, period: dict[str, str]) -> list[tuple[dic
     for name in ("provider", "procedure", "unit", "executor"):
         lines += [(period | {name: line["key"]}, line) for line in report[f"by_{name}"]]
     lines += [(period | {"step": line["key"], "outcome": "running"}, line) for line in report["by_step"]]
+    lines += [(period | {"holder": line["key"]}, line) for line in report["by_holder"]]
     for name, days in (("week", 6), ("month", 30)):
         for line in report[f"by_{name}"]:
             last = str(date.fromisoformat(line["key"]) + timedelta(days=days))

@@ -156,6 +156,26 @@ async def test_takeover_publishes_the_regions_values_without_the_originals_contr
 
 
 class TestAmending:
+    async def test_diagnosis_stays_on_the_public_page(self, counter: IntakeClient) -> None:
+        own, diabetes = "abai-2019/hardship", {"kk": "Диабет", "ru": "Диабет", "en": "Diabetes"}
+        cited = {"public_title": diabetes, "mci": "5", "paragraph": "9.13"}
+        added = {"a": cited, "b": cited, "c": cited | {"paragraph": None}, "d": {"title": diabetes, "mci": "5"}}
+        await post(counter, f"{HARDSHIP}/takeover", REGION_DETAILS | {"values": {"gives": added}})
+        assert (await get_as_operator(counter, f"/procedures/{own}/values"))["lines"]["gives/d"]["title"] == "Diabetes"
+
+        changes = {"d": {"title": None}, "a": {"mci": "6"}, "hiv": {"mci": "6"}}
+        assert (await post(counter, f"{own}/amendments", {"values": {"gives": changes}})).status_code == 200
+        shown = await get_as_operator(counter, f"/procedures/{own}/values")
+        assert [
+            (shown["lines"][f"gives/{code}"]["title"], shown["lines"][f"gives/{code}"]["hint"]) for code in added
+        ] == [
+            (title, "Diabetes") for title in ("Category of §9.13", "Category no. 1", "Category no. 2", "Category no. 3")
+        ]
+        assert "Diabetes" not in await read_file(counter, "abai-2019", "hardship.yaml")
+        assert shown["values"]["gives"]["hiv"]["public_title"]
+        assert (await post(counter, f"{own}/amendments", {"values": shown["values"]})).status_code == 200
+        assert (await get_as_operator(counter, f"/procedures/{own}/values"))["lines"] == shown["lines"]
+
     async def test_new_ceiling_binds_new_cases_while_a_running_case_keeps_its_edition(
         self, counter: IntakeClient
     ) -> None:

@@ -52,6 +52,16 @@ async def test_earlier_help_and_the_account_are_shown_to_the_provider_only(insta
     ]
     assert (history["helped_this_year"], history["sum_this_year"]) == (True, "118920.00")
     assert (await installation.send(site, f"{INTAKE}/applications/{second}/history", method="GET")).status_code == 403
+    search, who = f"{INTAKE}/applicants/searches", {"who": first.applicant.number}
+    known = await head.command(search, who)
+    assert (len(known["history"]["items"]), known["history"]["sum_this_year"]) == (2, "118920.00")
+    known = await site.command(search, who)
+    assert ([item["id"] for item in known["history"]["items"]], known["details"]["address"]) == ([second], "Шу, 14")
+    known = await make_site_commission(installation, "tasty").command(search, who)
+    assert (known["details"], known["history"]["items"]) == (None, [])
+    logged = "select distinct subject from openings where route like '%/applicants/searches'"
+    rows = await installation.system.nodes["intake"].store.pool.fetch(logged)
+    assert {row["subject"] for row in rows} >= {first.application, second}
     state = f"/api/notification/v1/applications/{second}"
     assert ((await head.get(state))["payment"]["account_ending"], (await site.get(state))["payment"]) == ("4627", None)
     await first.stage.move_demo_clock(first.parse_local_time("2016-01-05 10:00"))

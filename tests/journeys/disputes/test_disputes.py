@@ -66,6 +66,8 @@ async def test_representative_objects_and_complains_until_the_power_ends(install
     await representative.file(f"/api/commission/v1/applications/{heard.driver.application}/hearing/paper")
     await representative.command(f"{heard.intake}/hearing/objections", {"text": OBJECTION})
     await installation.wait_until_consistent(heard.driver.application)
+    titles = {c["name"]: c["title"] for c in await representative.get(f"{heard.intake}/commands")}
+    assert titles["waive-hearing"] in ("Қосарым жоқ", "I have nothing to add")
     case = await refuse_after_objection(heard)
 
     await case.move_clock("2026-05-04 10:00")

@@ -70,8 +70,11 @@ async def assert_open_hearing_and_overdue_complaint_are_listed(
     [refused] = (await head.get(REGISTER, **own, outcome="refused"))["items"]
     assert (refused["has_open_complaint"], heard["has_open_complaint"]) == (True, False)
     assert (await head.get(f"{REGISTER}/complaints", **own, late="true"))["total"] == 0
+    assert await head.get(f"{REGISTER}/complaints/overdue", **own) == {"count": 0}
     await installation.stage.move_demo_clock(local_time("2026-05-12 09:00"))
     [complaint] = (await head.get(f"{REGISTER}/complaints", **own, late="true", state="open"))["items"]
+    assert await head.get(f"{REGISTER}/complaints/overdue", **own) == {"count": 1}
+    assert (await head.get(f"{REGISTER}/complaints", **own, overdue="true"))["items"] == [complaint]
     assert pick(complaint, "due", "overdue") == ["2026-05-08T18:30:00+05:00", True]
 
 

@@ -13,7 +13,7 @@ from tests.portal.stubs import portal_browser, stub_api
 
 TODAY = date(2016, 1, 13)
 COUNTS = dict.fromkeys(("all", "running", "granted", "refused", "withdrawn", "late", "overdue"), 0)
-BREAKDOWNS = ("provider", "procedure", "unit", "executor", "step", "week", "month")
+BREAKDOWNS = ("provider", "procedure", "unit", "executor", "step", "holder", "week", "month")
 EMPTY_REPORT = {"totals": COUNTS | {"sum": "0.00", "proposed": "0.00"}, **{f"by_{name}": [] for name in BREAKDOWNS}}
 
 
@@ -26,8 +26,13 @@ def make_token(roles: str, office: str) -> str:
     return f"x.{base64.urlsafe_b64encode(json.dumps(claims).encode()).decode().rstrip('=')}.x"
 
 
+def make_queue(total: int, own: int, late: int = 0, today: int = 0) -> dict:
+    return {"counts": {"all": total}, "own": {"all": own, "late": late, "today": today}}
+
+
 def open_portal(role: str = "head", office: str = "abai", **responses):
     report = JSONResponse(EMPTY_REPORT, headers={"Reglament-Now": "2016-01-31T20:00:00+00:00"})
+    responses = {"overdue": {"count": 0}} | responses
     browser = portal_browser(stub_api(report=report, counts=COUNTS, **responses)[0], session=make_token(role, office))
     browser.headers["Accept-Language"] = "en"
     return browser
@@ -115,7 +120,9 @@ async def test_budget_shows_what_the_supported_cases_would_leave():
     report = JSONResponse(
         EMPTY_REPORT | {"by_provider": [line]}, headers={"Reglament-Now": "2016-01-13T05:00:00+00:00"}
     )
-    api, _ = stub_api(report=report, counts=COUNTS, payments=[payer], abai=payer | {"budgets": budgets})
+    api, _ = stub_api(
+        report=report, counts=COUNTS, overdue={"count": 0}, payments=[payer], abai=payer | {"budgets": budgets}
+    )
     page = (await portal_browser(api, session=make_token("head", "abai")).get("/?lang=en")).text
     assert 'Short by</dt>\n<dd class="late">150\u00a0₸' in page
     assert "Waiting for confirmation: 2" in page
@@ -124,5 +131,25 @@ async def test_budget_shows_what_the_supported_cases_would_leave():
 async def test_tasks_due_today_include_those_at_sittings():
     deadlines = ("2016-01-29T18:30:00+06:00", "2016-02-01T18:30:00+06:00", "2016-02-02T18:30:00+06:00", None)
     waiting = {"items": [{"sitting": "s", "due": due} for due in deadlines]}
-    browser = open_portal("head chair", work={"counts": {"all": 9, "today": 2}}, waiting=waiting)
+    browser = open_portal("head chair", work=make_queue(9, own=9, today=2), waiting=waiting)
     assert "3 are due today" in (await browser.get("/")).text
+
+
+async def test_own_queue_leaves_out_other_peoples_tasks():
+    page = (await open_portal(work=make_queue(15, own=7)).get("/")).text
+    assert "<b>7</b> <span>tasks in your queue<small>8 tasks of other officials are also overdue" in page
+
+
+@pytest.mark.parametrize(
+    ("responses", "expected"),
+    [
+        ({"work": make_queue(1, own=1)}, "No case is overdue"),
+        ({"overdue": {"count": 1}}, 'href="/cases/complaints?overdue=true" class="late"><b>1</b> <span>complaint is'),
+        ({"work": make_queue(1, own=1, late=1)}, "1 is overdue"),
+        ({"work": make_queue(1, own=0)}, "task is also overdue"),
+    ],
+)
+async def test_overview_is_calm_only_if_nothing_is_overdue(responses, expected):
+    page = (await open_portal(**responses).get("/")).text
+    assert expected in page
+    assert ("No case is overdue" in page) == (expected == "No case is overdue")

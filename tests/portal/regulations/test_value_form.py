@@ -2,6 +2,8 @@
 
 import json
 
+import pytest
+
 from services.intake.regulations.act.values.changes import apply_requested_values_to_procedure
 from services.intake.regulations.act.values.commands import ProcedureValues
 from services.intake.regulations.act.values.current import dump_editable_settings
@@ -51,4 +53,20 @@ def test_new_row_counts_once_it_is_started_and_one_title_serves_all_languages() 
         {f"gives/{code}/{name}": text for code, row in rows.items() for name, text in row.items()}
     )["gives"]
     assert (gives.keys(), gives["old"]) == ({"coal", "old"}, None)
-    assert (gives["coal"]["mci"], gives["coal"]["title"]) == ("7", dict.fromkeys(LANGUAGES, "Уголь"))
+    assert (gives["coal"]["mci"], gives["coal"]["public_title"]) == ("7", dict.fromkeys(LANGUAGES, "Уголь"))
+
+
+@pytest.mark.parametrize(
+    ("row", "expected"),
+    [
+        ({"row": "new", "public_title.ru": "Диабет"}, (None, "Диабет")),
+        ({"row": "new", "title.ru": "Диабет"}, (None, "Диабет")),
+        ({"row": "new", "public_title.ru": "Диабет", "title.ru": "Группа Б"}, ("Группа Б", "Диабет")),
+        ({"row": "old", "title.ru": "Уголь"}, ("Уголь", None)),
+        ({"row": "old", "title.ru": "Диабет", "hide": "on"}, (None, "Диабет")),
+    ],
+)
+def test_cases_get_a_new_benefits_title_only_if_both_are_given(row: dict[str, str], expected: tuple) -> None:
+    inputs = {f"gives/own-1/{name}": text for name, text in ({"title.kk": "", "public_title.kk": ""} | row).items()}
+    given = convert_form_inputs_to_regional_values(inputs)["gives"]["own-1"]
+    assert tuple(given[name] and given[name]["ru"] for name in ("title", "public_title")) == expected

@@ -10,6 +10,7 @@ from services.commission.benefits.entitlement.values import PaymentDetailsChange
 from shared.case.case import Case
 from shared.case.money.payment_details import PaymentHoldReason, get_payment_details
 from shared.case.money.payment_status import is_granted_in_kind
+from shared.case.people.address import get_applicant_address
 from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails, PaymentDetailsChanged
 from shared.contracts.personal import Personal
 
@@ -53,9 +54,12 @@ def get_payee(case: Case, entitlement: Entitlement) -> Payee:
             details,
             get_personal_text_or_empty(listed_person.address),
         )
-    name = get_applicant_name(case)
     return Payee(
-        case.person, get_personal_text_or_empty(applicant.number), name, details or get_payment_details(case), ""
+        case.person,
+        get_personal_text_or_empty(applicant.number),
+        get_applicant_name(case),
+        details or get_payment_details(case),
+        get_applicant_address(case) or "",
     )
 
 

@@ -7,7 +7,7 @@ from fastapi import APIRouter, Query, Request, Response
 
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.entitlement.api import OfficialOrAuditorCaller
-from services.commission.benefits.recipient_list.bank_table import build_bank_spreadsheet_response
+from services.commission.benefits.recipient_list.bank_table import CashApart, build_bank_spreadsheet_response
 from services.commission.benefits.recipient_list.pay_list import load_payments_of_recipient_list
 from services.commission.benefits.recipient_list.progress import (
     GrantingProgressResponse,
@@ -35,14 +35,21 @@ router = APIRouter(prefix=COMMISSION_API_PREFIX + "/lists/{application}", tags=[
     responses=describe_file_response(XLSX_MEDIA_TYPE),
 )
 async def download_pay_list(
-    application: UUID, request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
+    application: UUID,
+    request: Request,
+    caller: OfficialOrAuditorCaller,
+    language: RequestLanguage,
+    cash_apart: CashApart = False,
 ) -> Response:
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
     require_may_read_case_part(caller, CasePart.BANK_ACCOUNTS, CaseAccessScope.from_case(case))
     await log_data_access(request, caller, [application])
     return build_bank_spreadsheet_response(
-        await load_payments_of_recipient_list(work, case), language, f"pay-list-{application}.xlsx"
+        await load_payments_of_recipient_list(work, case),
+        language,
+        f"pay-list-{application}.xlsx",
+        cash_apart=cash_apart,
     )
 
 

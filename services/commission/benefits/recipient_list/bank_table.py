@@ -1,19 +1,22 @@
 """Builds the XLSX spreadsheet of payees and sums that a provider sends to its bank.
 
 The first sheet holds only payments, because programs that import it treat every row as a payment. The totals and the
-payment codes are on the second sheet.
+payment codes are on the second sheet. A third lists the payments in cash, if there are any, with room for signatures.
 """
 
 import asyncio
 from collections import Counter, defaultdict
-from collections.abc import AsyncIterable, AsyncIterator, Iterable, Iterator
+from collections.abc import AsyncIterable, AsyncIterator, Iterable, Iterator, Mapping
 from contextlib import closing
 from decimal import Decimal
-from typing import Literal, NamedTuple
+from functools import cached_property
+from typing import Annotated, Literal, NamedTuple
 
+from fastapi import Query
 from openpyxl.comments import Comment
 from openpyxl.worksheet.header_footer import HeaderFooter, HeaderFooterItem
 from openpyxl.worksheet.properties import PageSetupProperties
+from openpyxl.worksheet.worksheet import Worksheet
 from starlette.responses import StreamingResponse
 
 from services.commission.benefits.entitlement.domain import Entitlement
@@ -40,9 +43,19 @@ COLUMN_WIDTHS = {
     "kbe": 7,
     "warning": 44,
 }
+CASH_COLUMN_WIDTHS = {
+    **{column: COLUMN_WIDTHS[column] for column in ("position", "number", "name", "address", "sum")},
+    "signature": 28,
+    "warning": COLUMN_WIDTHS["warning"],
+}
+CASH_ROW_HEIGHT_POINTS = 26
 TOTALS_SHEET_COLUMN_WIDTHS = (70, 16, 22)
 PAYEE_GROUPS_WITHOUT_KNOWN_BANK = ("unknown-bank", "cash", "no-account", "erased")
 ReasonNotToPay = Literal["stopped", "sent-back"]
+SheetRow = tuple[StreamedCellValue, ...]
+CashApart = Annotated[
+    bool, Query(description="Leave the payments in cash out of the first sheet. The third sheet lists them in any case")
+]
 
 
 class BankSpreadsheetRow(NamedTuple):
@@ -70,51 +83,89 @@ def get_paid_in_cash_label(language: Language) -> str:
 
 
 def build_bank_spreadsheet_response(
-    batches: AsyncIterable[Iterable[BankSpreadsheetRow]], language: Language, file_name: str
+    batches: AsyncIterable[Iterable[BankSpreadsheetRow]], language: Language, file_name: str, *, cash_apart: bool
 ) -> StreamingResponse:
     """Return a response that streams the spreadsheet for the bank while it is built, so that proxies do not time out."""
     headers = {"Content-Disposition": f"attachment; filename={file_name}"}
-    return StreamingResponse(stream_bank_spreadsheet(batches, language), media_type=XLSX_MEDIA_TYPE, headers=headers)
+    content = stream_bank_spreadsheet(batches, language, cash_apart=cash_apart)
+    return StreamingResponse(content, media_type=XLSX_MEDIA_TYPE, headers=headers)
 
 
 async def stream_bank_spreadsheet(
-    batches: AsyncIterable[Iterable[BankSpreadsheetRow]], language: Language
+    batches: AsyncIterable[Iterable[BankSpreadsheetRow]], language: Language, *, cash_apart: bool = False
 ) -> AsyncIterator[bytes]:
     """Yield the bytes of the XLSX spreadsheet for the bank. The event loop can serve other requests between batches."""
-    table = _BankWorkbookBuilder(language)
+    table = _BankWorkbookBuilder(language, cash_apart)
     with closing(StreamingXlsxWriter(table.book)) as stream:
         async for lines in batches:
-            yield stream.append_rows(map(table.add_payment, lines))
+            rows, cash_rows = table.add_payments(lines)
+            if cash_rows:
+                stream.hold_rows(table.cash_sheet, cash_rows)
+            yield stream.append_rows(rows)
             await asyncio.sleep(0)
         table.write_totals_per_bank_sheet()
-        yield stream.finish()
+        if cash_totals := table.list_cash_total_rows():
+            stream.hold_rows(table.cash_sheet, cash_totals)
+        for chunk in stream.iter_last_bytes():
+            yield chunk
+            await asyncio.sleep(0)
 
 
 class _BankWorkbookBuilder:
     """Builds the workbook for the bank: one row per payment on the first sheet, and totals per bank on the second."""
 
-    def __init__(self, language: Language) -> None:
+    def __init__(self, language: Language, cash_apart: bool) -> None:
         self._language, self._directory, self._last_position = language, load_bank_directory(), 0
+        self._cash_apart, self._warned_cash_sum = cash_apart, Decimal(0)
         self._counts = Counter[str]()
         self._sums = defaultdict[str, Decimal](Decimal)
         self._warned_sums: list[Decimal] = []
         self._banks_by_bic: dict[str, Bank] = {}
         self.book = new_workbook()
-        payments = self.book.create_sheet(self._translate_label("title"))
-        set_column_widths(payments, *COLUMN_WIDTHS.values())
-        write_row(payments, 1, [self._translate_label(column) for column in COLUMN_WIDTHS], bold=True)
-        payments.freeze_panes = "A2"
+        payments = self._create_payment_sheet("title", COLUMN_WIDTHS)
         where_totals_are = self._translate_label("totals-note")
         payments.cell(1, list(COLUMN_WIDTHS).index("sum") + 1).comment = Comment(where_totals_are, "", width=260)
         footer = HeaderFooterItem()
         footer.left.text = where_totals_are
         payments.HeaderFooter = HeaderFooter(oddFooter=footer)
-        payments.sheet_properties.pageSetUpPr = PageSetupProperties(fitToPage=True)
-        payments.page_setup.orientation, payments.page_setup.fitToHeight = "landscape", 0
         self._summary = self.book.create_sheet(self._translate_label("summary"))
         set_column_widths(self._summary, *TOTALS_SHEET_COLUMN_WIDTHS)
 
-    def add_payment(self, line: BankSpreadsheetRow) -> tuple[StreamedCellValue, ...]:
+    def _create_payment_sheet(self, title: str, widths: Mapping[str, int]) -> Worksheet:
+        sheet: Worksheet = self.book.create_sheet(self._translate_label(title))
+        set_column_widths(sheet, *widths.values())
+        write_row(sheet, 1, [self._translate_label(column) for column in widths], bold=True)
+        sheet.freeze_panes = "A2"
+        sheet.sheet_properties.pageSetUpPr = PageSetupProperties(fitToPage=True)
+        sheet.page_setup.orientation, sheet.page_setup.fitToHeight = "landscape", 0
+        return sheet
+
+    @cached_property
+    def cash_sheet(self) -> Worksheet:
+        sheet = self._create_payment_sheet("cash", CASH_COLUMN_WIDTHS)
+        sheet.sheet_format.defaultRowHeight, sheet.sheet_format.customHeight = CASH_ROW_HEIGHT_POINTS, True
+        sheet.print_title_rows, sheet.print_options.gridLines = "1:1", True
+        return sheet
+
+    def add_payments(self, lines: Iterable[BankSpreadsheetRow]) -> tuple[list[SheetRow], list[SheetRow]]:
+        """Return the rows of the first sheet and of the sheet for cash. A payment has the same number on both."""
+        rows: list[SheetRow] = []
+        cash_rows: list[SheetRow] = []
+        for line in lines:
+            row, is_cash = self._add_payment(line), line.cash and bool(line.number)
+            if is_cash:
+                position, number, name, _, amount, address, *_, warning = row
+                cash_rows.append((position, number, name, address, amount, "", warning))
+                self._warned_cash_sum += Decimal(line.sum or 0) if warning else 0
+            if not (is_cash and self._cash_apart):
+                rows.append(row)
+        return rows, cash_rows
+
+    def list_cash_total_rows(self) -> list[SheetRow]:
+        totals = {"total": self._sums["cash"], "not-to-pay": self._warned_cash_sum}
+        return [("", "", self._translate_label(label), "", total, "", "") for label, total in totals.items() if total]
+
+    def _add_payment(self, line: BankSpreadsheetRow) -> SheetRow:
         """Add a payment to the totals per bank, and return the cells of its row in the spreadsheet."""
         account, bic, kbe = line.account, "", ""
         if not line.number:
@@ -161,6 +212,9 @@ class _BankWorkbookBuilder:
             if self._counts[group]:
                 yield self._translate_label(group), self._counts[group], self._sums[group]
         yield self._translate_label("total"), self._last_position, sum(self._sums.values(), Decimal(0))
+        if self._cash_apart and self._counts["cash"]:
+            count, total = self._last_position - self._counts["cash"], sum(self._sums.values(), -self._sums["cash"])
+            yield self._translate_label("on-first-sheet"), count, total
         if self._warned_sums:
             yield self._translate_label("not-to-pay"), len(self._warned_sums), sum(self._warned_sums, Decimal(0))
 

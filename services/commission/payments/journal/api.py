@@ -130,13 +130,20 @@ async def _open_statement(
     work = await begin_unit_of_work_for_reading(request, caller)
     if not (payer := (await load_payers(work)).get(provider) or (await load_granting_providers(work)).get(provider)):
         raise NotFound
-    if not (is_current := await get_journal(get_service_node(request)).wait_until_current(MAX_WAIT_SECONDS)):
-        if not await JOURNAL_TABLES.exist(work.store):
-            raise DatabaseUnavailable
-        response.headers[STALE_READ_HEADER] = "true"
+    is_behind = await wait_for_journal(request, response, MAX_WAIT_SECONDS)
     this_year = work.now.astimezone(payer.zone).year
-    is_behind = not is_current or await work.store.pool.fetchval(HAS_DEAD_LETTERS_SQL)
     return StatementScope(work.store, provider, payer.title, year or this_year, this_year, is_behind)
+
+
+async def wait_for_journal(request: Request, response: Response, timeout_seconds: float) -> bool:
+    """Return whether the journal is still behind the events. Raises DatabaseUnavailable if it has no tables yet."""
+    node = get_service_node(request)
+    if await get_journal(node).wait_until_current(timeout_seconds):
+        return bool(await node.store.pool.fetchval(HAS_DEAD_LETTERS_SQL))
+    if not await JOURNAL_TABLES.exist(node.store):
+        raise DatabaseUnavailable
+    response.headers[STALE_READ_HEADER] = "true"
+    return True
 
 
 async def _describe_and_log(

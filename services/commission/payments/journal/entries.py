@@ -100,4 +100,5 @@ FIGURES: Mapping[FigureName, Figure] = {
     "owed": Figure({"claimed": 1, "repaid": -1}),
     "repaid": Figure({"repaid": 1}),
 }
+PAID_OUT = Figure({"sent": 1, "returned": -1})
 RESERVED = Figure({"committed": 1, "repaid": -1})

@@ -62,6 +62,8 @@ SUBJECTS_OF_PAYEES_SQL = f"""select subject from views.journal where payee in ({
 TOTALS_OF_SUBJECT_SQL = f"""select {TOTAL_KEY_OF_ENTRY_SQL}, sum(sum) from views.journal where subject = $1
   group by {TOTAL_KEY_COLUMNS} having sum(sum) <> 0 order by max(position), kind"""
 TOTALS_SQL = f"select {TOTAL_KEY_COLUMNS}, sum from views.journal_totals where provider = $1 and year = $2 and sum <> 0"
+TOTALS_OF_MONTHS_SQL = f"""select provider, {TOTAL_KEY_COLUMNS}, sum from views.journal_totals
+  where ($1::text[] is null or provider = any($1)) and month between $2 and $3 and procedure <> '' and sum <> 0"""
 ENTRIES_SQL = f"""select entry.* from unnest($3::text[]) kinds(name), lateral (
   select {ENTRY_COLUMNS} from views.journal where provider = $1 and year = $2 and kind = kinds.name %s
     and (day, position, id) > ($4, $5, $6) and day < $7 and ($8::bool is null or is_budgeted = $8)
@@ -119,6 +121,14 @@ async def load_totals_of_subject(database: DbPoolOrConnection, subject: str) -> 
 
 async def load_totals(database: DbPoolOrConnection, provider: str, year: int) -> list[Total]:
     return [Total(*row) for row in await database.fetch(TOTALS_SQL, provider, year)]
+
+
+async def load_totals_of_months(
+    database: DbPoolOrConnection, providers: Collection[str] | None, first_month: date, last_month: date
+) -> list[tuple[str, Total]]:
+    """Return the totals of cases in any budget year, each with its provider. `providers` is None for all."""
+    rows = await database.fetch(TOTALS_OF_MONTHS_SQL, providers, first_month, last_month)
+    return [(provider, Total(*values)) for provider, *values in rows]
 
 
 async def load_entries(

@@ -69,6 +69,34 @@ class YearlyStatement(BaseModel):
     is_behind: bool = Field(description="The figures lack recent events, or a case that could not be posted")
 
 
+class BenefitSums(BaseModel):
+    """The sums of the entries of some months."""
+
+    committed: str = Field(description="Granted, without what was stopped before it was sent")
+    paid_out: str = Field(description="Ordered from a bank or paid otherwise, less what a bank sent back")
+    paid: str = Field(description="Confirmed by a treasury, or recorded as paid under a contract")
+    repaid: str
+
+
+class BenefitReportLine(BenefitSums):
+    """The sums of one benefit, or of a procedure's contracts. `title` is the one that cases show."""
+
+    provider: str
+    procedure: str
+    title: str
+    procedure_title: str
+
+
+class BenefitReport(BaseModel):
+    """What was granted and paid from `first_day` to `last_day`, which enclose whole months. Nobody is named."""
+
+    first_day: date | None
+    last_day: date | None
+    lines: list[BenefitReportLine]
+    total: BenefitSums
+    is_behind: bool = Field(description="The figures lack recent events, or a case that could not be posted")
+
+
 class JournalEntry(BaseModel):
     """One movement of money from one account to another. A negative `sum` reverses an earlier entry.
 

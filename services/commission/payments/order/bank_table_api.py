@@ -10,6 +10,7 @@ from services.commission.benefits.entitlement.payee import get_personal_text_or_
 from services.commission.benefits.entitlement.payer import load_payer
 from services.commission.benefits.recipient_list.bank_table import (
     BankSpreadsheetRow,
+    CashApart,
     build_bank_spreadsheet_response,
     find_reason_not_to_pay,
 )
@@ -37,7 +38,12 @@ router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["payments"])
     responses=describe_file_response(XLSX_MEDIA_TYPE),
 )
 async def download_pay_list(
-    provider: str, number: int, request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
+    provider: str,
+    number: int,
+    request: Request,
+    caller: OfficialOrAuditorCaller,
+    language: RequestLanguage,
+    cash_apart: CashApart = False,
 ) -> Response:
     require_may_read_case_part(caller, CasePart.BANK_ACCOUNTS, CaseAccessScope(provider))
     work = await begin_unit_of_work_for_reading(request, caller)
@@ -48,7 +54,7 @@ async def download_pay_list(
     source = PayListOrderLineSource(work, pay_list)
     benefits = await source.load_benefits(await source.load_lines(range(1, len(pay_list.lines) + 1)))
     return build_bank_spreadsheet_response(
-        _iter_rows_for_bank_spreadsheet(pay_list, benefits), language, f"pay-list-{number}.xlsx"
+        _iter_rows_for_bank_spreadsheet(pay_list, benefits), language, f"pay-list-{number}.xlsx", cash_apart=cash_apart
     )
 
 

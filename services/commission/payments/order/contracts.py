@@ -17,6 +17,7 @@ from services.commission.payments.outcome.domain import PaymentOutcomes
 from services.commission.payments.outcome.refusals import ReturnedPaymentWasRepaid
 from shared.case.case import Case
 from shared.case.loading import load_case
+from shared.case.people.address import get_applicant_address
 from shared.contracts.payment_orders import build_contract_order_path
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
@@ -50,6 +51,8 @@ async def load_payment_order_for_contract(
     if (state := money.balance.orders.get(number)) is None:
         raise NotFound
     payee = payee._replace(details=money.get_account_of_order(state.order))
+    if payee.cash:
+        payee = payee._replace(address=get_applicant_address(case) or "")
     source = ContractOrderLineSource(PaymentOrderLine(1, case, application, payee, f"{state.order.sum:.2f}"))
     is_closed = state.outcome == "returned" or isinstance(state.statement, MoneyEntry) or money.is_withheld(state)
     closed_lines = frozenset({1} if is_closed else ())

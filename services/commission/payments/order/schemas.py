@@ -22,7 +22,7 @@ class OrderLineResponse(BaseModel):
     iban: str | None = Field(description="Null if no account is known", examples=["KZ86125KZT5004100100"])
     sum: str | None = Field(description="In tenge", examples=["51532.00"])
     cash: bool = Field(False, description="Present if the payee is to be paid in cash")
-    address: str | None = Field(None, description="Present if a list of recipients gives an address but no account")
+    address: str | None = Field(None, description="Present if the payee has an address but no account")
     outcome: PaymentOutcome | None = Field(None, description="Present once an outcome was reported: the latest one")
     sent_back: bool = Field(False, description="Do not pay it: a return is recorded, or a contract's order is closed")
     stopped: bool = Field(False, description="Present if the payee must not get it, in whole or in part: do not pay it")

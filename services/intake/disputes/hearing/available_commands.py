@@ -34,7 +34,8 @@ def list_hearing_reply_commands(
         yield CandidateCommand("object", handlers.object_to_refusal, path_params, {"at": None}, schema=scans)
         if can_waive:
             presets: dict[str, Any] = {**announcement, "at": None, "scans": []}
-            yield CandidateCommand("waive-hearing", handlers.waive_hearing, path_params, presets)
+            title = get_display_name_for_code("hearing", "nothing-to-add", language) if hearing.objections else None
+            yield CandidateCommand("waive-hearing", handlers.waive_hearing, path_params, presets, title=title)
     else:
         scans = _build_scan_upload_field_schema(case, language, is_required=True)
         yield CandidateCommand("record-objection", handlers.object_to_refusal, path_params, schema=scans)

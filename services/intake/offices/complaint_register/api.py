@@ -1,4 +1,4 @@
-"""The REST route of the register of complaints."""
+"""The REST routes of the register of complaints."""
 
 from typing import Annotated
 
@@ -6,9 +6,17 @@ from fastapi import APIRouter, Depends, Query, Request
 
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.offices.complaint_register.commands import ComplaintRegisterParameters
-from services.intake.offices.complaint_register.projections import COMPLAINTS_PROJECTION, fetch_complaints
-from services.intake.offices.complaint_register.schemas import ComplaintRegisterPage, build_complaint_register_row
-from services.intake.offices.register.filters import CallerAllowedToReadRegister
+from services.intake.offices.complaint_register.projections import (
+    COMPLAINTS_PROJECTION,
+    count_overdue_complaints,
+    fetch_complaints,
+)
+from services.intake.offices.complaint_register.schemas import (
+    ComplaintRegisterPage,
+    OverdueComplaints,
+    build_complaint_register_row,
+)
+from services.intake.offices.register.filters import CallerAllowedToReadRegister, PeriodAndServiceFilters
 from shared.case.loading import load_regulation_editions
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
 from shared.web.language import RequestLanguage
@@ -38,3 +46,11 @@ async def list_register_of_complaints(
     ]
     await log_data_access(request, caller, {item.application for item in items if item.applicant})
     return ComplaintRegisterPage(items=items, next=found.next, total=found.total)
+
+
+@router.get("/complaints/overdue", summary="Count the open complaints that are past a deadline")
+async def get_overdue_complaints(
+    request: Request, caller: CallerAllowedToReadRegister, filters: Annotated[PeriodAndServiceFilters, Query()]
+) -> OverdueComplaints:
+    work = await begin_unit_of_work_for_reading(request, caller)
+    return OverdueComplaints(count=await count_overdue_complaints(work, caller, filters))

@@ -15,5 +15,6 @@ class ComplaintRegisterParameters(PeriodAndServiceFilters):
 
     state: ComplaintRegisterState | None = Field(None, description="`unconsidered` includes complaints taken back")
     late: bool | None = Field(None, description="Whether it was passed on or answered too late, or is overdue")
+    overdue: bool | None = Field(None, description="Whether it is open, and its next deadline has passed")
     cursor: Cursor = None
     limit: PageSize = 50

@@ -15,6 +15,7 @@ from services.intake.offices.register.filters import (
     PeriodAndServiceFilters,
     RegisterSqlCondition,
     apply_period_and_service_filters,
+    format_case_is_overdue_sql,
     format_case_missed_time_limit_sql,
     format_readable_cases_sql,
 )
@@ -51,6 +52,7 @@ CREATE_TABLE_SQL = """create table {table}(
   offices text[] not null -- the office that received the application, which also takes complaints about it
 );
 create index on {table}(subject);
+create index on {table}(provider, due) where due is not null;
 create index on {table}(provider, received_at, id)"""
 SELECT_PAGE_SQL = f"""select total, page.* from (select count(*) as total from views.complaints where {{matches}}) counted
 left join (
@@ -134,6 +136,9 @@ async def fetch_complaints(work: UnitOfWork, caller: Caller, asked: ComplaintReg
         predicate.conditions.append(
             f"({format_case_missed_time_limit_sql(predicate.bind(work.now))}) is {'' if asked.late else 'not'} true"
         )
+    if asked.overdue is not None:
+        is_overdue = format_case_is_overdue_sql(predicate.bind(work.now))
+        predicate.conditions.append(is_overdue if asked.overdue else f"({is_overdue}) is not true")
     if asked.cursor:
         instant, complaint = decode_cursor(asked.cursor, tuple[AwareDatetime, UUID])
         after = f"(received_at, id) < ({predicate.bind(instant.isoformat())}::text::timestamptz, {predicate.bind(complaint)})"
@@ -154,6 +159,13 @@ async def count_complaints_by_edition_and_state(
         late=format_case_missed_time_limit_sql(predicate.bind(work.now)), matches=predicate.sql
     )
     return await work.store.pool.fetch(statement, *predicate.params)
+
+
+async def count_overdue_complaints(work: UnitOfWork, caller: Caller, filters: PeriodAndServiceFilters) -> int:
+    predicate = await _build_complaint_filter_predicate(work, caller, filters)
+    predicate.conditions.append(format_case_is_overdue_sql(predicate.bind(work.now)))
+    statement = f"select count(*) from views.complaints where {predicate.sql}"
+    return int(await work.store.pool.fetchval(statement, *predicate.params))
 
 
 async def _build_complaint_filter_predicate(

@@ -43,6 +43,10 @@ class ComplaintRegisterPage(Page[ComplaintRegisterRow]):
     total: int = Field(description="The exact number of matching complaints on all pages")
 
 
+class OverdueComplaints(BaseModel):
+    count: int = Field(description="The complaints that match `overdue=true`")
+
+
 def build_complaint_register_row(
     row: EventRow, edition: RegulationEdition, reader: Caller, now: datetime, language: Language
 ) -> ComplaintRegisterRow:

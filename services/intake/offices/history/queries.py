@@ -1,10 +1,12 @@
 """Collects a person's other cases at a provider: their own applications, and the lists of recipients that name them."""
 
+from collections.abc import Iterable
 from decimal import Decimal
 from typing import Any
 from uuid import UUID
 
 from services.intake.identity.account.accounts import load_account_by_current_or_former_id
+from services.intake.identity.account.domain import Account
 from services.intake.offices.history.schemas import EarlierCaseResponse, PersonHistoryResponse
 from services.intake.offices.register.rows import get_case_status_for_register
 from shared.case.annulment import is_annulment_pending_or_done
@@ -25,6 +27,8 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
 
+EMPTY_HISTORY = PersonHistoryResponse(items=[], helped_this_year=False, sum_this_year="0.00")
+
 
 async def load_applicant_case_history(work: UnitOfWork, case: Case, language: Language) -> PersonHistoryResponse:
     """Return the applicant's other cases at this case's provider.
@@ -33,33 +37,43 @@ async def load_applicant_case_history(work: UnitOfWork, case: Case, language: La
     IIN, because it would be a stranger's history. The cases are found through the applicant's account, so the history
     is complete even while the register's read model is being rebuilt.
     """
-    items = (
-        []
-        if case.is_erased or is_annulment_pending_or_done(case)
-        else await _list_other_cases_of_applicant(work, case, language)
-    )
+    if case.is_erased or is_annulment_pending_or_done(case):
+        return EMPTY_HISTORY
+    account = await load_account_by_current_or_former_id(work, case.person)
+    cases = await load_cases_of_person(work, account, except_for=case.application)
+    at_provider = [other for other in cases if other.registered.provider == case.registered.provider]
+    return await build_history(work, account, at_provider, language)
+
+
+async def load_cases_of_person(work: UnitOfWork, account: Account, except_for: UUID | None = None) -> list[Case]:
+    """Return the person's own applications and the lists that name them, without the annulled ones."""
+    ids = [key for key in (*account.applications, *account.list_part_by_application) if key != except_for]
+    await work.prefetch_events(map(str, ids))
+    cases = [await load_case(work, key) for key in dict.fromkeys(ids)]
+    return [case for case in cases if not is_annulment_pending_or_done(case)]
+
+
+def is_own_application(case: Case, person: UUID) -> bool:
+    return case.person == person and not case.procedure.people
+
+
+async def build_history(
+    work: UnitOfWork, account: Account, cases: Iterable[Case], language: Language
+) -> PersonHistoryResponse:
+    items = []
+    for case in cases:
+        year = case.calendar.to_local_date(work.now).year
+        if part := account.list_part_by_application.get(case.application):
+            if grant := await _find_benefit_granted_to_listed_person(work, case, part, account.account):
+                items.append(_build_history_entry_for_listed_recipient(case, grant, year, language))
+        elif is_own_application(case, account.account):
+            items.append(_build_history_entry_for_application(case, year, language))
     this_year = [item for item in items if item.this_year]
     return PersonHistoryResponse(
         items=sorted(items, key=lambda item: (item.received_at, item.number), reverse=True),
         helped_this_year=bool(this_year),
         sum_this_year=f"{sum(Decimal(item.sum or 0) for item in this_year):.2f}",
     )
-
-
-async def _list_other_cases_of_applicant(work: UnitOfWork, case: Case, language: Language) -> list[EarlierCaseResponse]:
-    account = await load_account_by_current_or_former_id(work, case.person)
-    ids = [key for key in (*account.applications, *account.list_part_by_application) if key != case.application]
-    await work.prefetch_events(map(str, ids))
-    year, items = case.calendar.to_local_date(work.now).year, []
-    for other in [await load_case(work, key) for key in dict.fromkeys(ids)]:
-        if other.registered.provider != case.registered.provider or is_annulment_pending_or_done(other):
-            continue
-        if part := account.list_part_by_application.get(other.application):
-            if grant := await _find_benefit_granted_to_listed_person(work, other, part, case.person):
-                items.append(_build_history_entry_for_listed_recipient(other, grant, year, language))
-        elif other.person == case.person and not other.procedure.people:
-            items.append(_build_history_entry_for_application(other, year, language))
-    return items
 
 
 async def _find_benefit_granted_to_listed_person(

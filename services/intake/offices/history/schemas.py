@@ -1,5 +1,6 @@
 """Response schemas for a person's earlier applications and the benefits granted to them."""
 
+from typing import Literal
 from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
@@ -39,3 +40,31 @@ class PersonHistoryResponse(BaseModel):
     items: list[EarlierCaseResponse] = Field(description="Newest first")
     helped_this_year: bool
     sum_this_year: str = Field(description="Tenge granted in the current year", examples=["29730.00"])
+
+
+class KnownHouseholdMember(BaseModel):
+    number: str
+    name: str
+
+
+class KnownApplicantDetails(BaseModel):
+    """What a person gave in their latest application, with its corrections. The bank account is never included."""
+
+    application: UUID
+    application_number: str
+    received_at: AwareDatetime
+    kind: Literal["citizen", "entrepreneur", "legal-entity"]
+    name: str
+    phone: str
+    email: str | None
+    language: str
+    unit: str | None = Field(description="The code of the settlement")
+    address: str | None
+    household: list[KnownHouseholdMember]
+
+
+class KnownApplicantResponse(BaseModel):
+    """What the cases that the caller may read say about a person. It is empty for an unknown or erased person."""
+
+    details: KnownApplicantDetails | None
+    history: PersonHistoryResponse

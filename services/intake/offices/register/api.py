@@ -1,5 +1,6 @@
 """REST routes to list, search, count and export the register, which is the table of all cases of an office."""
 
+from collections.abc import Sequence
 from typing import Annotated
 
 from fastapi import APIRouter, Depends, Query, Request, Response
@@ -24,22 +25,27 @@ from services.intake.offices.register.schemas import (
     RegisterChoices,
     RegisterCounts,
     RegisterPage,
+    RegisterRow,
     build_counts_response,
     build_register_row_responses,
 )
 from services.intake.offices.register.totals.projections import format_totals_sql
 from services.intake.offices.search.conditions import build_search_condition
+from shared.case.excerpts import load_case_excerpts
+from shared.case.people.address import get_applicant_address
 from shared.case.people.read_access import (
     CasePart,
     list_offices_where_caller_reads_all_cases,
     list_roles_reading_all_office_cases,
 )
+from shared.contracts.payment_details import ApplicantDetailsGiven
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.texts.languages import Language
 from shared.web.access import allow_roles
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
+from shared.web.commands import FilterText
 from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.language import RequestLanguage
 from shared.web.openapi import describe_file_response
@@ -93,9 +99,13 @@ async def count_register(
 
 @router.get("/choices", summary="List the values of the register's filters, with their titles")
 async def list_register_choices(
-    request: Request, caller: CallerAllowedToReadRegister, language: RequestLanguage
+    request: Request,
+    caller: CallerAllowedToReadRegister,
+    language: RequestLanguage,
+    holder: Annotated[FilterText | None, Query(description="A value of the filter `holder`, to get its title")] = None,
 ) -> RegisterChoices:
-    return await build_register_filter_choices(await begin_unit_of_work_for_reading(request, caller), caller, language)
+    work = await begin_unit_of_work_for_reading(request, caller)
+    return await build_register_filter_choices(work, caller, language, holder)
 
 
 @router.get(
@@ -130,8 +140,16 @@ async def _build_register_page(
     sort, totals_sql = _choose_permitted_sort_order(caller, asked), format_totals_sql(predicate, asked)
     found = await projections.fetch_register_page(work.store, predicate, sort, asked.cursor, asked.limit, totals_sql)
     items = await build_register_row_responses(work, caller, found.rows, language)
+    if asked.addresses:
+        await _add_addresses(work, [item for item in items if item.applicant])
     await log_data_access(request, caller, [item.id for item in items if item.applicant])
     return RegisterPage(items=items, next=found.next, total=found.total)
+
+
+async def _add_addresses(work: UnitOfWork, rows: Sequence[RegisterRow]) -> None:
+    cases = await load_case_excerpts(work, (row.id for row in rows), (ApplicantDetailsGiven,))
+    for row in rows:
+        row.address = get_applicant_address(cases[row.id])
 
 
 def _choose_permitted_sort_order(caller: Caller, asked: SortedRegisterFilters) -> RegisterSort:

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from services.intake.offices.register.holders import find_holder_title
 from services.intake.offices.register.projections import list_executors
 from services.intake.offices.register.rows import build_name_sort_key
 from services.intake.offices.register.schemas import RegisterChoices
@@ -16,7 +17,9 @@ from shared.procedure.display_names import get_display_names, get_step_title
 from shared.texts.languages import Language
 
 
-async def build_register_filter_choices(work: UnitOfWork, caller: Caller, language: Language) -> RegisterChoices:
+async def build_register_filter_choices(
+    work: UnitOfWork, caller: Caller, language: Language, holder: str | None
+) -> RegisterChoices:
     editions = await _load_readable_editions(work, caller)
     names = {edition.code: get_display_names(edition) for edition in editions}
     providers = {e.procedure.provider.code: getattr(names[e.code].provider, language) for e in editions}
@@ -27,6 +30,12 @@ async def build_register_filter_choices(work: UnitOfWork, caller: Caller, langua
     units = {code: getattr(title, language) for e in editions for code, title in e.act.units.items()}
     # Regions give their services the same names.
     name_parts = ("short", "provider") if len(providers) > 1 else ("short",)
+    executor_names = {str(official.account): official.name for official in executors}
+    holders = {}
+    if holder:
+        titles = (find_holder_title(e, holder, language, with_provider=len(providers) > 1) for e in reversed(editions))
+        title = executor_names.get(holder) or next(filter(None, titles), None)
+        holders = {holder: title} if title else {}
     return RegisterChoices(
         provider=providers,
         procedure={
@@ -35,7 +44,8 @@ async def build_register_filter_choices(work: UnitOfWork, caller: Caller, langua
         },
         unit=dict(sorted(units.items(), key=lambda unit: build_name_sort_key(unit[1]))),
         step=_list_steps_where_cases_wait(editions, language),
-        executor={str(official.account): official.name for official in executors},
+        executor=executor_names,
+        holder=holders,
     )
 
 

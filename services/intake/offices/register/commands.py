@@ -20,6 +20,7 @@ class SortedRegisterFilters(RegisterFilters):
 class RegisterPageParameters(SortedRegisterFilters):
     cursor: Cursor = None
     limit: PageSize = 50
+    addresses: bool = Field(False, description="Add the address of each applicant who is named")
 
 
 class SearchRegister(RegisterPageParameters):

@@ -73,6 +73,11 @@ class RegisterFilters(PeriodAndServiceFilters):
     executor: UUID | Literal["none"] | None = Field(
         None, description="The account of the assigned executor, or else of the last one who acted; or `none`"
     )
+    holder: FilterText | None = Field(
+        None,
+        description="Who holds the most urgent open step: an assigned executor's account, `ROLE@OFFICE`, or `none`",
+        examples=["head@sozak-social"],
+    )
     outcome: RegisterOutcome | None = Field(None, description="`withdrawn` includes declined and closed contracts")
     late: Literal["now", "ever"] | None = Field(
         None, description="`now`: a missed time limit is still incomplete. `ever`: any time limit was missed"
@@ -171,6 +176,10 @@ def apply_filters(predicate: RegisterSqlCondition, filters: RegisterFilters, now
     else:
         _apply_equality_filters(predicate, filters, ("step",))
     _apply_equality_filters(predicate, filters, ("executor", "outcome", "unanswered", "channel"))
+    if filters.holder == FILTER_VALUE_FOR_EMPTY_FIELD:
+        conditions.append("outcome = 'running' and holders is null")
+    elif filters.holder:
+        conditions.append(f"outcome = 'running' and {predicate.bind(filters.holder)} = any(holders)")
     if filters.late:
         conditions.append(
             (format_case_is_overdue_sql if filters.late == "now" else format_case_missed_time_limit_sql)(

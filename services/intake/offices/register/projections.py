@@ -56,6 +56,7 @@ CREATE_TABLE_SQL = f"""create table {{table}}(
   procedure text not null,
   unit text,
   step text, -- the most urgent open step
+  holders text[], -- who holds that step
   sum numeric, -- tenge granted, once the case has ended
   proposed numeric, -- tenge that a body has supported and the head has yet to decide on
   offices text[] not null, -- the offices beside the provider that the case has reached
@@ -99,7 +100,7 @@ REGISTER_PROJECTION = Projection(
     load_register_projection_context,
     build_case_register_rows,
     person_column="person",
-    fold_version=3,
+    fold_version=4,
     inputs_version=get_all_calendar_data_versions,
     totals=REGISTER_TOTALS,
 )

@@ -9,6 +9,7 @@ from datetime import date, datetime
 from typing import Any
 
 from services.intake.offices.register.filters import RegisterOutcome
+from services.intake.offices.register.holders import list_holder_keys
 from services.intake.offices.search.context import RegisterProjectionContext
 from services.intake.offices.search.projections import list_open_steps_by_deadline, list_search_words
 from shared.calendar.calendar import Calendar
@@ -58,6 +59,7 @@ def build_case_register_rows(subject: str, rows: list[EventRow], context: Regist
             "executor": find_assigned_or_last_executor(case, rows),
             "channel": registered.channel,
             "step": steps[0][1] if steps else None,
+            "holders": list_holder_keys(case, steps[0][1]) if steps else None,
             "proposed": None if case.progress.ended else _calculate_sum_proposed_by_commission(case, context),
             "unanswered": is_applicant_message_unanswered(case),
             "name_key": build_name_sort_key(

@@ -48,6 +48,7 @@ class RegisterRow(BaseModel):
     id: UUID
     number: str = Field(examples=["KRG/2019/000001"])
     applicant: str | None
+    address: str | None = Field(None, description="Where the applicant lives; only with `addresses=true`")
     about: str | None = Field(description="The subject of the application", examples=["Наубайхана"])
     procedure: str
     unit: str | None = Field(description="The code of the settlement")
@@ -103,6 +104,7 @@ class RegisterChoices(BaseModel):
     unit: dict[str, str]
     step: dict[str, str]
     executor: dict[str, str] = Field(description="The executors of the cases that the caller may list")
+    holder: dict[str, str] = Field(description="Only the holder that the request names. The report lists them all")
 
 
 def build_counts_response(counts: Mapping[str, int]) -> RegisterCounts:

@@ -10,6 +10,7 @@ from uuid import UUID
 from babel.dates import format_date, format_interval
 
 from services.intake.offices.register.filters import FILTER_VALUE_FOR_EMPTY_FIELD
+from services.intake.offices.register.holders import find_holder_title
 from services.intake.offices.report.projections import GroupedReportRows
 from services.intake.offices.report.schemas import (
     ComplaintReport,
@@ -80,10 +81,26 @@ async def build_case_statistics_report(
         by_unit=_list_report_lines_largest_first(rows, lambda row: row["unit"], titles["unit"]),
         by_executor=_list_report_lines_largest_first(rows, lambda row: row["executor"], names),
         by_step=_list_report_lines_largest_first(running, lambda row: row["step"], titles["step"]),
+        by_holder=_list_holder_lines(running, editions, names, language),
         by_week=_group_rows_into_report_lines(dated, lambda row: row["week"], week_titles),
         by_month=_group_rows_into_report_lines([*dated, *kept], lambda row: row["month"], month_titles),
         complaints=None if groups.complaints is None else _build_complaint_statistics(groups.complaints, titles),
     )
+
+
+def _list_holder_lines(
+    rows: Sequence[EventRow], editions: Mapping[str, RegulationEdition], names: Mapping[str, str], language: Language
+) -> list[RegisterReportLine]:
+    """`names` holds the executors' names by account."""
+    held = [{**row, "holder": key} for row in rows for key in row["holders"] or [None]]
+    edition_by_key = {row["holder"]: editions[row["edition"]] for row in held if row["holder"]}
+    has_several_providers = len({edition.procedure.provider.code for edition in edition_by_key.values()}) > 1
+    titles = {
+        key: names.get(key) or find_holder_title(edition, key, language, with_provider=has_several_providers) or key
+        for key, edition in edition_by_key.items()
+    }
+    titles[FILTER_VALUE_FOR_EMPTY_FIELD] = get_display_name_for_code("report", "no-step", language)
+    return _list_report_lines_largest_first(held, lambda row: row["holder"], titles)
 
 
 def _build_complaint_statistics(rows: Sequence[EventRow], titles: Mapping[str, Mapping[str, str]]) -> ComplaintReport:

@@ -27,7 +27,7 @@ from shared.kernel.postgres.connections import ALLOW_SEQSCAN_SQL
 from shared.kernel.store.event_store import EventRow, EventStore
 
 # The inner query reads the rows once and keeps only a few running totals per group. The outer one sees few rows.
-REPORT_SQL_TEMPLATE = """select edition, step, executor, unit, outcome = 'running' as is_running,
+REPORT_SQL_TEMPLATE = """select edition, step, holders, executor, unit, outcome = 'running' as is_running,
   day - extract(isodow from day)::int + 1 as week, day - extract(day from day)::int + 1 as month,
   sum(cases)::int as all,
   coalesce(sum(cases) filter (where outcome = 'running'), 0)::int as running,
@@ -40,14 +40,14 @@ REPORT_SQL_TEMPLATE = """select edition, step, executor, unit, outcome = 'runnin
   sum(revoked)::int as revoked, sum(revoked_sum) as revoked_sum,
   sum(sum) as sum, sum(proposed) as proposed, bool_and(readable) as are_sums_readable
 from (
-  select edition, step, executor, unit, day, outcome, late, overdue,
+  select edition, step, holders, executor, unit, day, outcome, late, overdue,
     sum(portal_cases) as portal, sum(heard_cases) as heard, sum(anew_cases) as anew, sum(revoked_cases) as revoked,
     sum(revoked_sum) as revoked_sum, sum(cases) as cases, sum(granted_sum) as sum, sum(proposed_sum) as proposed,
     {readable} as readable
   from (select *, {late} as late, {overdue} as overdue from ({counted}) counted) matching
-  group by outcome, late, overdue, grouping sets ((edition, step, executor, unit), (day))
+  group by outcome, late, overdue, grouping sets ((edition, step, holders, executor, unit), (day))
 ) grouped
-group by edition, step, executor, unit, is_running, week, month"""
+group by edition, step, holders, executor, unit, is_running, week, month"""
 REPORTED_CASES_SQL = f"select *, {{by}}_on as day, {CASES_AS_TOTALS_SQL} from views.register where {{predicate}}"
 REPORTED_TOTALS_SQL = "select *, case when edition is null then {by}_on end as day {totals}"
 """The monthly totals fill the report's groups by edition, and the daily ones its weeks and months."""

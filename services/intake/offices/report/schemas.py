@@ -67,7 +67,8 @@ class ComplaintReport(BaseModel):
 class RegisterReportResponse(BaseModel):
     """Totals and breakdowns of the cases that match the filters. A breakdown omits groups that have no cases.
 
-    `by_step` holds only running cases. `by_week` and `by_month` go by the date that `by` selects, earliest first.
+    `by_step` and `by_holder` hold only running cases. `by_week` and `by_month` go by the date that `by` selects, earliest
+    first.
     """
 
     totals: RegisterTotals
@@ -81,6 +82,7 @@ class RegisterReportResponse(BaseModel):
     by_unit: list[RegisterReportLine]
     by_executor: list[RegisterReportLine]
     by_step: list[RegisterReportLine]
+    by_holder: list[RegisterReportLine] = Field(description="A step that waits for several roles counts for each")
     by_week: list[RegisterReportLine]
     by_month: list[RegisterReportLine]
     complaints: ComplaintReport | None = Field(

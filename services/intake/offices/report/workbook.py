@@ -22,7 +22,7 @@ from shared.texts.languages import Language
 from shared.texts.texts import format_value_in_language, get_display_name_for_code, load_display_names
 
 FILTERABLE_REPORT_GROUPINGS = ("provider", "procedure", "unit", "executor", "step")
-REPORT_GROUPINGS = (*FILTERABLE_REPORT_GROUPINGS, "month", "week")
+REPORT_GROUPINGS = (*FILTERABLE_REPORT_GROUPINGS, "month", "week", "holder")
 CASE_COLUMNS = (
     *(name for name in CASE_COUNT_FIELD_NAMES if name != "revoked"),
     *("sum", "proposed", "revoked", "revoked_sum"),
@@ -128,6 +128,7 @@ def _describe_filters(report: RegisterReportResponse, filters: RegisterFilters, 
         if getattr(filters, name)
         for line in getattr(report, f"by_{name}")
     ]
+    chosen += [line.title for line in report.by_holder if line.key == filters.holder]
     states = [
         filters.outcome,
         {"now": "overdue", "ever": "late", None: None}[filters.late],

@@ -17,20 +17,23 @@ from services.portal.api_client import INTAKE_API_PATH
 from services.portal.api_types import RegisterReportResponse
 from services.portal.formatting import DEFAULT_TIME_ZONE, PageFormatter
 from services.portal.offices.operator.policies import fetch_recently_switched_off_policies
+from services.portal.offices.overview.benefits import BENEFIT_FIGURES, add_benefit_sheet, fetch_benefit_sums
 from services.portal.offices.overview.chart import CASE_OUTCOMES_IN_CHART, build_chart
 from services.portal.offices.overview.periods import Period, list_preset_periods, parse_period
 from services.portal.outages import none_if_refused_or_down, none_if_service_down
 from services.portal.regulations.diagrams.load import fetch_public_service_workload
 from services.portal.role_reads import CONFIRMING_ROLES, SITTING_PARTICIPANT_ROLES, fetch_if_role_allows
-from services.portal.visit import PageRoute, PortalRequestContext
+from services.portal.visit import FILE_RESPONSE_HEADERS, PageRoute, PortalRequestContext
 
 REPORT_FILTER_NAMES = ("from", "to", "by", "provider")
 
 
 class OwnWork(TypedDict):
-    """`tasks` is None if the work queue is not available."""
+    """`tasks` is None if the work queue is not available. `escalated` counts other people's overdue tasks."""
 
     tasks: int | None
+    late: int
+    escalated: int
     today: int
     confirmations: int
 
@@ -38,34 +41,34 @@ class OwnWork(TypedDict):
 async def overview_page(visit: PortalRequestContext) -> Response:
     query = visit.request.query_params
     scope = {"provider": query["provider"]} if query.get("provider") else {}
-    running, unanswered, payers, own_work, grant_budgets, switched_off = await asyncio.gather(
+    running, unanswered, complaints, payers, own_work, switched_off = await asyncio.gather(
         visit.api.read("/api/intake/v1/register/report", **scope, outcome="running"),
         visit.api.read("/api/intake/v1/register/counts", **scope, unanswered="true"),
+        visit.api.read("/api/intake/v1/register/complaints/overdue", **scope),
         none_if_refused_or_down(visit.api.read("/api/commission/v1/payments")),
         _count_users_own_tasks(visit),
-        _fetch_grant_budgets(visit, scope),
         fetch_recently_switched_off_policies(visit),
     )
     if own_work and ("head" in visit.roles or "executor" in visit.roles):
         own_work["confirmations"] += sum(payer["unconfirmed"] for payer in payers or ())
     today = datetime.fromisoformat(visit.api.now or "").astimezone(DEFAULT_TIME_ZONE).date()
-    try:
-        period, is_period_invalid = parse_period(query, today), False
-    except ValueError:
-        period, is_period_invalid = Period.around(today, 1), True
+    period, is_period_invalid = _choose_period(query, today)
     by = "ended" if query.get("by") == "ended" else "received"
     budget_holders = [p["provider"] for p in payers or () if p["provider"] == scope.get("provider", p["provider"])]
-    received, ended, budgets = await asyncio.gather(
+    received, ended, benefits, grant_budgets, budgets = await asyncio.gather(
         visit.api.read("/api/intake/v1/register/report", **scope, **period.filters),
         visit.api.read("/api/intake/v1/register/report", **scope, **period.filters, by="ended"),
+        fetch_benefit_sums(visit, scope | period.filters),
+        _fetch_grant_budgets(visit, scope),
         asyncio.gather(*(_fetch_budget(visit, provider, today, running) for provider in budget_holders)),
     )
     report = ended if by == "ended" else received
-    urgent = {"running": running, "unanswered": unanswered["all"], "own_work": own_work}
     return visit.render_page(
         "offices/overview/overview.html",
         422 if is_period_invalid else 200,
-        **urgent,
+        **{"running": running, "unanswered": unanswered["all"], "overdue_complaints": complaints["count"]},
+        **{"benefits": benefits, "benefit_period": period.widen_to_months(), "benefit_figures": BENEFIT_FIGURES},
+        own_work=own_work,
         **{"period": period, "presets": list_preset_periods(today), "is_period_invalid": is_period_invalid},
         **{"by": by, "report": report, "ended": ended["totals"], "scope": scope, "outcomes": CASE_OUTCOMES_IN_CHART},
         chart=build_chart(report, period, today, visit.language) if report["by_week"] else None,
@@ -74,6 +77,14 @@ async def overview_page(visit: PortalRequestContext) -> Response:
         load=await fetch_public_service_workload(visit, scope, (running, received, ended)),
         link_rows=partial(_build_filtered_case_list_url, scope),
     )
+
+
+def _choose_period(query: Mapping[str, str], today: date) -> tuple[Period, bool]:
+    """Return the period, and whether the requested one was invalid."""
+    try:
+        return parse_period(query, today), False
+    except ValueError:
+        return Period.around(today, 1), True
 
 
 def _build_filtered_case_list_url(*filters: Mapping[str, str], **more_filters: str) -> str:
@@ -98,8 +109,10 @@ async def _count_users_own_tasks(visit: PortalRequestContext) -> OwnWork | None:
     formatter = PageFormatter(visit.language, visit.api.now, {})
     urgencies = [formatter.get_deadline_urgency(task["due"]) for task in at_sittings]
     return {
-        "tasks": queue["counts"]["all"] + len(at_sittings) if queue else None,
-        "today": queue["counts"]["today"] + urgencies.count("soon") if queue else 0,
+        "tasks": queue["own"]["all"] + len(at_sittings) if queue else None,
+        "late": queue["own"]["late"] + urgencies.count("late") if queue else 0,
+        "escalated": queue["counts"]["all"] - queue["own"]["all"] if queue else 0,
+        "today": queue["own"]["today"] + urgencies.count("soon") if queue else 0,
         "confirmations": len(requests or ()),
     }
 
@@ -146,7 +159,15 @@ async def _fetch_grant_budgets(visit: PortalRequestContext, scope: Mapping[str, 
 async def download_report(visit: PortalRequestContext) -> Response:
     query = visit.request.query_params
     filters = {name: query[name] for name in REPORT_FILTER_NAMES if query.get(name)}
-    return await visit.proxy_file_download(f"{INTAKE_API_PATH}/register/report/export", params=filters)
+    report, benefits = await asyncio.gather(
+        visit.api.send_request("GET", f"{INTAKE_API_PATH}/register/report/export", params=filters),
+        fetch_benefit_sums(visit, {name: value for name, value in filters.items() if name != "by"}),
+    )
+    content = report.content
+    if benefits and benefits["lines"]:
+        content = await asyncio.to_thread(add_benefit_sheet, content, benefits, visit.build_formatter())
+    headers = FILE_RESPONSE_HEADERS | {"Content-Disposition": report.headers["content-disposition"]}
+    return Response(content, headers=headers, media_type=report.headers["content-type"])
 
 
 async def statistics_page(visit: PortalRequestContext) -> Response:

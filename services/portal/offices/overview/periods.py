@@ -35,6 +35,9 @@ class Period(NamedTuple):
         """The query parameters that filter the register of applications to this period."""
         return {"from": self.first.isoformat(), "to": self.last.isoformat()}
 
+    def widen_to_months(self) -> "Period":
+        return Period(self.first.replace(day=1), Period.around(self.last, 1).last)
+
     def format_title(self, language: Language) -> str:
         """Name the period as a month, quarter or year if it is one, and otherwise by its days."""
         locale = BABEL_LOCALES[language]

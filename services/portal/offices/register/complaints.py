@@ -11,6 +11,7 @@ FILTER_NAMES_SHARED_WITH_CASE_LIST = ("from", "to", "by", "provider", "procedure
 FILTER_BY_TAB = {
     "all": {},
     **{state: {"state": state} for state in ("open", "satisfied", "dismissed", "unconsidered")},
+    "overdue": {"overdue": "true"},
     "late": {"late": "true"},
 }
 """The filter that each tab of the complaints page applies, by tab name."""
@@ -22,7 +23,7 @@ async def complaints_page(visit: PortalRequestContext) -> Response:
     shared = {name: query[name] for name in FILTER_NAMES_SHARED_WITH_CASE_LIST if query.get(name)}
     if not is_period_valid(shared):
         return visit.render_page("problem.html", 422, problem=visit.build_portal_error("register-wrong-period"))
-    chosen = {name: query[name] for name in ("state", "late") if query.get(name)}
+    chosen = {name: query[name] for name in ("state", "late", "overdue") if query.get(name)}
     found, choices = await asyncio.gather(
         visit.api.read(
             "/api/intake/v1/register/complaints", **shared, **chosen, cursor=query.get("cursor"), limit=ROWS_PER_PAGE

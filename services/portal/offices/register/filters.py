@@ -12,7 +12,18 @@ from services.portal.formatting import PageFormatter
 
 DROP_DOWN_FILTER_NAMES: Final = ("provider", "procedure", "unit", "step", "executor")
 TAB_FILTER_NAMES = ("outcome", "late", "unanswered", "hearing")
-FILTER_NAMES = ("from", "to", "by", *DROP_DOWN_FILTER_NAMES, *TAB_FILTER_NAMES, "channel", "anew", "revoked", "sort")
+FILTER_NAMES = (
+    "from",
+    "to",
+    "by",
+    *DROP_DOWN_FILTER_NAMES,
+    "holder",
+    *TAB_FILTER_NAMES,
+    "channel",
+    "anew",
+    "revoked",
+    "sort",
+)
 FILTER_BY_TAB: Mapping[str, Mapping[str, str]] = {
     "all": {},
     "running": {"outcome": "running"},
@@ -81,6 +92,9 @@ def describe_filters(
         elif name in filters:
             titles = (choices[name].get(code, code) for code in filters[name].split(","))
             applied.append(AppliedFilter("; ".join(titles), (name,)))
+    if holder := filters.get("holder"):
+        title = say.translate("register-no-step") if holder == "none" else choices["holder"].get(holder, holder)
+        applied.append(AppliedFilter(say.translate("register-held-by", title), ("holder",)))
     for tab, tab_filter in FILTER_BY_TAB.items():
         if with_tabs and tab_filter and tab_filter.items() <= filters.items():
             applied.append(AppliedFilter(say.translate(f"register-{tab}"), tuple(tab_filter)))

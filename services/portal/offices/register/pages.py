@@ -46,7 +46,7 @@ async def register_page(visit: PortalRequestContext) -> Response:
     found, counts, choices = await asyncio.gather(
         _fetch_page(visit, search_text, {**filters, "cursor": query.get("cursor"), "limit": ROWS_PER_PAGE}),
         _fetch_counts_per_tab(visit, search_text, filters),
-        visit.api.read("/api/intake/v1/register/choices"),
+        visit.api.read("/api/intake/v1/register/choices", holder=filters.get("holder")),
     )
     if search_text and found["total"] == 1 and set(query) == {"search"}:
         return visit.redirect(f"/cases/{found['items'][0]['id']}")
@@ -72,15 +72,16 @@ async def printed_register_page(visit: PortalRequestContext) -> Response:
     filters, search_text = read_filters(visit.request.query_params), read_search_text(visit)
     if not is_period_valid(filters):
         return visit.render_page("problem.html", 422, problem=visit.build_portal_error("register-wrong-period"))
+    asked = filters | ({"addresses": "true"} if visit.works_in_settlement else {})
     page, choices = await asyncio.gather(
-        _fetch_page(visit, search_text, {**filters, "limit": 1}),
-        visit.api.read("/api/intake/v1/register/choices"),
+        _fetch_page(visit, search_text, {**asked, "limit": 1}),
+        visit.api.read("/api/intake/v1/register/choices", holder=filters.get("holder")),
     )
     if page["total"] > MAX_PRINTED_ROWS:
         return visit.render_page("problem.html", 422, problem=visit.build_portal_error("register-too-long"))
     rows: list[RegisterRow] = [*page["items"]]
     while cursor := page["next"]:
-        page = await _fetch_page(visit, search_text, {**filters, "cursor": cursor, "limit": ROWS_PER_PRINT_REQUEST})
+        page = await _fetch_page(visit, search_text, {**asked, "cursor": cursor, "limit": ROWS_PER_PRINT_REQUEST})
         rows += page["items"]
     return await asyncio.to_thread(  # Thousands of rows take long enough to hold up other requests.
         visit.render_page,

@@ -17,7 +17,7 @@ Inputs = dict[str, str]
 MULTI_ROW_SECTIONS = ("gives", "terms", "documents", "requisites")
 SINGLE_ROW_SECTIONS = ("asks", "means", "total")
 TIME_LIMIT_FIELDS = ("term", "valid", "within")
-TITLE_FIELDS = ("title", "name", "to")
+TITLE_FIELDS = ("title", "public_title", "name", "to")
 NEW_ROW_MARKER = "new"
 """The value of a row's hidden `row` input if the user is adding that row to the procedure."""
 COLLAPSED_ROW_MARKER = "folded"
@@ -105,7 +105,9 @@ def select_inputs_by_name_prefix(inputs: Inputs, key: str) -> Inputs:
 
 
 def _is_unused_new_row(row: Inputs) -> bool:
-    is_started = any(text for name, text in row.items() if name == "amount" or name.startswith("title."))
+    is_started = any(
+        text for name, text in row.items() if name == "amount" or name.startswith(("title.", "public_title."))
+    )
     return row["row"] == NEW_ROW_MARKER and ("drop" in row or not is_started)
 
 
@@ -134,7 +136,14 @@ def _read_row(part: str, row: Inputs) -> FormValues:
             texts = {language: " ".join(row.get(f"{name}.{language}", "").splitlines()) for language in LANGUAGES}
             first = next(filter(None, texts.values()), None)
             fields[name] = first and {language: text or first for language, text in texts.items()}
-    return fields
+    return fields | _choose_benefit_titles(row, fields) if part == "gives" else fields
+
+
+def _choose_benefit_titles(row: Inputs, fields: FormValues) -> FormValues:
+    """Keep a title out of cases unless the operator has given both. The API replaces a null title with a neutral one."""
+    if "hide" in row or (row.get("row") == NEW_ROW_MARKER and not fields.get("public_title")):
+        return {"title": None, "public_title": fields.get("public_title") or fields.get("title")}
+    return {}
 
 
 def _read_integer(text: str) -> int | str:

@@ -1,7 +1,7 @@
 """The register's totals, from which counts and reports are read if the filters allow it.
 
 A case is added to a daily and to a monthly total of its receipt, and again of its end. Only the monthly totals tell
-editions, steps, executors and settlements apart, so the number of totals grows with the days and not with the cases.
+editions, steps, officials and settlements apart, so the number of totals grows with the days and not with the cases.
 The columns are named like the register's, so that one SQL condition selects from both tables.
 """
 
@@ -12,7 +12,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.projections.totals import Totals
 
 ENDED_LATE_SQL = "late_after < ended_at"
-MONTHLY_KEY_NAMES = ("edition", "procedure", "step", "executor", "unit")
+MONTHLY_KEY_NAMES = ("edition", "procedure", "step", "holders", "executor", "unit")
 REGISTER_TOTALS = Totals(
     """{rows}, lateral (
       select is_end, is_monthly, case when is_monthly then day - extract(day from day)::int + 1 else day end as day

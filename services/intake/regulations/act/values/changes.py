@@ -11,6 +11,7 @@ from typing import Any
 from pydantic import ValidationError
 
 from services.intake.regulations.act.values import refusals
+from services.intake.regulations.act.values.benefit_titles import give_neutral_titles
 from services.intake.regulations.act.values.commands import ProcedureValues
 from services.intake.regulations.act.values.current import Values, dump_editable_settings, list_time_limits
 from shared.calendar.term import Term
@@ -44,14 +45,16 @@ def drop_keys_specific_to_original_act(data: Values) -> None:
 def apply_requested_values_to_procedure(data: Values, values: ProcedureValues, pointer: str = "/values") -> Procedure:
     """Write the requested settings, such as amounts, into a procedure's YAML data. Return the changed procedure.
 
-    `data` is changed in place. `values.requisites` is not written, because organisations' details are in another file.
+    `data` is changed in place. Requisites and public titles are not written, because they are in other files.
     All errors are raised together, each attached to its request field under the JSON pointer `pointer`.
     """
-    procedure, given = Procedure.model_validate(data), values.model_dump(mode="json", exclude_unset=True)
+    procedure = Procedure.model_validate(data)
+    given = values.model_dump(mode="json", exclude_unset=True, exclude={"gives": {"__all__": {"public_title"}}})
     current = dump_editable_settings(procedure, {})
     _raise_field_errors_with_path_prefix(pointer, _iter_errors_for_unknown_settings(current, given))
     if "gives" in current:
         _update_list_entries_by_code(data["gives"]["what"], current["gives"], given.get("gives", {}))
+        give_neutral_titles(data["gives"]["what"], current["gives"], values)
     _update_list_entries_by_code(data["documents"], current["documents"], given.get("documents", {}))
     for key, start in (("asks", {}), ("total", {"from": {"moment": "receipt"}})):
         if given.get(key) is not None:

@@ -103,10 +103,17 @@ class AmountValue(SourcedValue):
 class BenefitValue(AmountValue):
     """A benefit that a procedure grants. The fields are those of `gives.what` in the regulation's YAML format.
 
-    A new benefit needs a title and an amount.
+    A new benefit needs an amount and at least one of the two titles.
     """
 
-    title: ValueTitle | None = None
+    title: ValueTitle | None = Field(
+        None,
+        description="For cases and documents, so it must not name a diagnosis. Null, or none for a new benefit, gives a"
+        " neutral title such as `Category of §9.3`. The former title then becomes the public one, if there is none",
+    )
+    public_title: ValueTitle | None = Field(
+        None, description="For the service's public page only. It is kept in `words.yaml`. Null shows `title` there too"
+    )
     valid: Term | None = None
     up_to: bool = False
     every: Literal["month", "quarter", "half-year"] | None = None

@@ -12,6 +12,7 @@ from services.intake.regulations.act.archive import ACT_FILE_NAME
 from services.intake.regulations.act.commands import CopyLegalActForRegion
 from services.intake.regulations.act.regional_copy import find_first_working_day
 from services.intake.regulations.act.values import review_marks
+from services.intake.regulations.act.values.benefit_titles import update_public_names
 from services.intake.regulations.act.values.changes import (
     apply_requested_values_to_procedure,
     drop_keys_specific_to_original_act,
@@ -29,10 +30,9 @@ from shared.documents.requisites import (
     read_party_details_from_act_folder,
 )
 from shared.procedure.act import LegalAct
-from shared.procedure.basics import TrilingualName
 from shared.procedure.editions import list_procedure_files
 from shared.procedure.format import Procedure
-from shared.procedure.wording import DISPLAY_NAMES_FILE
+from shared.procedure.wording import DISPLAY_NAMES_FILE, DisplayNamesFile
 
 
 def find_procedure_file(folder: Path, procedure: str) -> Path | None:
@@ -92,7 +92,7 @@ def write_procedure_settings_to_yaml(
     _write_organisation_details_file(
         folder, after.provider.code, merge_organisation_details(dump_organisation_details(current, requisites), values)
     )
-    _drop_outdated_display_names(folder, before, after)
+    _update_display_names(folder, before, after, values)
     _increase_act_paragraph_counts_to_cover_citations(folder, before, after)
     confirmed = review_marks.list_yaml_keys_confirmed_by_operator(current, values)
     review_marks.remove_confirmed_review_comments(path, lambda part: values.compared or part in confirmed)
@@ -129,32 +129,26 @@ def _write_organisation_details_file(folder: Path, provider: str, changed: Value
         update_yaml_file(path, data)
 
 
-def _drop_outdated_display_names(folder: Path, before: Procedure, after: Procedure) -> None:
-    """Remove the display names and hints of the documents and benefits that were removed or got a new title.
+def _update_display_names(folder: Path, before: Procedure, after: Procedure, values: ProcedureValues) -> None:
+    """Write the benefits' public names, and remove the names of what was removed and of documents with a new title.
 
     Pages show a display name instead of the title, so an old display name would hide the new title.
     """
     path = folder / DISPLAY_NAMES_FILE
-    if not path.exists():
-        return
+    old_words = (load_yaml_file(path) if path.exists() else None) or {}
     procedures = [Procedure.model_validate(load_yaml_file(file)) for file in list_procedure_files(folder)]
-    used = {key for procedure in procedures for key in _get_document_and_benefit_titles(procedure)}
-    old_titles = _get_document_and_benefit_titles(before)
-    used -= {
-        key for key, title in _get_document_and_benefit_titles(after).items() if old_titles.get(key, title) != title
+    old_titles = {document.code: document.title for document in before.documents}
+    retitled = {d.code for d in after.documents if old_titles.get(d.code, d.title) != d.title}
+    documents = {document.code for procedure in procedures for document in procedure.documents} - retitled
+    benefits = {benefit.code for procedure in procedures if procedure.gives for benefit in procedure.gives.what}
+    public = update_public_names(DisplayNamesFile.model_validate(old_words).benefits, before, values)
+    parts = {
+        "documents": {code: name for code, name in old_words.get("documents", {}).items() if code in documents},
+        "benefits": {code: name.model_dump(exclude_none=True) for code, name in public.items() if code in benefits},
     }
-    words = load_yaml_file(path)
-    for part in words.keys() & {"documents", "benefits"}:
-        words[part] = {code: name for code, name in words[part].items() if (part, code) in used}
-    update_yaml_file(path, words)
-
-
-def _get_document_and_benefit_titles(procedure: Procedure) -> dict[tuple[str, str], TrilingualName]:
-    """Return the titles of a procedure's documents and benefits, keyed by (section, code) as in the file of display names."""
-    benefits = {
-        ("benefits", benefit.code): benefit.title for benefit in (procedure.gives.what if procedure.gives else ())
-    }
-    return benefits | {("documents", document.code): document.title for document in procedure.documents}
+    words = old_words | {part: names for part, names in parts.items() if names or part in old_words}
+    if words != old_words:
+        update_yaml_file(path, words)
 
 
 def _increase_act_paragraph_counts_to_cover_citations(folder: Path, before: Procedure, after: Procedure) -> None:

@@ -16,6 +16,7 @@ from services.intake.regulations.act.regional_copy import (
     use_regional_reference_for_income_limit,
 )
 from services.intake.regulations.act.values import files
+from services.intake.regulations.act.values.benefit_titles import update_public_names
 from services.intake.regulations.act.values.changes import (
     apply_requested_values_to_procedure,
     drop_keys_specific_to_original_act,
@@ -23,6 +24,7 @@ from services.intake.regulations.act.values.changes import (
 )
 from services.intake.regulations.act.values.commands import AmendProcedureValues, CheckProcedureValues, ProcedureValues
 from services.intake.regulations.act.values.current import (
+    Values,
     dump_editable_settings,
     list_organisations_printed_on_documents,
 )
@@ -63,9 +65,10 @@ async def preview_procedure_values(
     procedure = await asyncio.to_thread(apply_requested_values_to_procedure, data, check.values)
     requisites = {} if check.takeover else await _load_printed_organisation_details(work, latest.edition)
     values = dump_editable_settings(procedure, _apply_organisation_detail_changes(procedure, requisites, check.values))
+    edition = _build_changed_edition(latest.edition, procedure, check.values)
     today = latest.edition.act.get_local_date(work.now)
     describer = ProcedureValuesDescriber(
-        latest.edition.model_copy(update={"procedure": procedure}),
+        edition,
         {} if check.takeover else await load_entered_reference_amounts(work, act.code),
         max(today, check.since or (today if check.takeover else act.in_force.since)),
         language,
@@ -78,10 +81,25 @@ async def preview_procedure_values(
         since=act.in_force.since,
         for_list=procedure.people is not None,
         mci=describer.convert_to_tenge(Decimal(1)),
-        values=values,
+        values=_add_public_titles(values, edition),
         lines=describer.describe_each_setting(values),
         uncompared=describer.build_headings_of_settings_to_review(marked or ()),
     )
+
+
+def _build_changed_edition(
+    edition: RegulationEdition, procedure: Procedure, values: ProcedureValues
+) -> RegulationEdition:
+    words = get_custom_display_names(edition)
+    words = words.model_copy(update={"benefits": update_public_names(words.benefits, edition.procedure, values)})
+    return edition.model_copy(update={"procedure": procedure, "words": words})
+
+
+def _add_public_titles(values: Values, edition: RegulationEdition) -> Values:
+    names = get_custom_display_names(edition).benefits
+    for code, benefit in values.get("gives", {}).items():
+        benefit["public_title"] = names[code].title.model_dump() if code in names else None
+    return values
 
 
 async def amend_values(work: UnitOfWork, acting: ActorContext, code: str, command: AmendProcedureValues) -> str:
