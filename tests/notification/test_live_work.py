@@ -56,7 +56,7 @@ async def test_counts_and_items_come_from_the_same_snapshot(app, story, harness,
 async def test_idle_queue_socket_gets_pings(app):
     async with open_live_socket(app, SOCKET_PATH, token=make_token(ERLAN, Role.EXECUTOR)) as socket:
         assert [list(await receive_frame(socket)) for _ in range(3)] == [
-            ["items", "next", "counts"],
+            ["items", "next", "counts", "own"],
             ["ping"],
             ["ping"],
         ]
@@ -69,7 +69,7 @@ async def test_socket_gets_pings_while_only_other_queues_change(app, monkeypatch
 
     monkeypatch.setattr("shared.web.live_socket.wait_for_wakeup", always_notified)
     async with open_live_socket(app, SOCKET_PATH, token=make_token(ERLAN, Role.EXECUTOR)) as socket:
-        assert [list(await receive_frame(socket)) for _ in range(2)] == [["items", "next", "counts"], ["ping"]]
+        assert [list(await receive_frame(socket)) for _ in range(2)] == [["items", "next", "counts", "own"], ["ping"]]
 
 
 async def test_client_may_ask_for_versions_only(app, story):

@@ -3,7 +3,7 @@
 from services.commission.payments.contract import api as contract_api
 from services.commission.payments.contract.projections import CONTRACT_TASKS_PROJECTION
 from services.commission.payments.journal import api as journal_api
-from services.commission.payments.journal import benefit_report
+from services.commission.payments.journal import benefit_report_api
 from services.commission.payments.journal import checks_api as journal_checks_api
 from services.commission.payments.journal import domain as journal_domain
 from services.commission.payments.order import api as order_api
@@ -29,7 +29,7 @@ AREA = Area(
         contract_api.router,
         oversight_api.router,
         journal_api.router,
-        benefit_report.router,
+        benefit_report_api.router,
         journal_checks_api.router,
     ),
     event_classes=(

@@ -8,7 +8,7 @@ from services.intake.offices.contacts import handlers as contacts_handlers
 from services.intake.offices.examination_register import api as examination_register_api
 from services.intake.offices.examination_register.projections import EXAMINATIONS_PROJECTION
 from services.intake.offices.history import api as history_api
-from services.intake.offices.history import known_applicant
+from services.intake.offices.history import known_applicant_api
 from services.intake.offices.kept_sums.projections import KEPT_SUMS_PROJECTION
 from services.intake.offices.register import api as register_api
 from services.intake.offices.register.projections import REGISTER_PROJECTION
@@ -37,7 +37,7 @@ AREA = Area(
         contacts_handlers.router,
         examination_register_api.router,
         history_api.router,
-        known_applicant.router,
+        known_applicant_api.router,
         register_api.router,
         report_api.router,
     ),

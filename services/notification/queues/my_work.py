@@ -15,6 +15,8 @@ from services.notification.queues.access import (
 from services.notification.queues.projections import (
     FIRST_PAGE_KEY,
     DeadlineColumn,
+    TaskCounts,
+    WorkQueueFilter,
     count_tasks,
     fetch_open_tasks,
 )
@@ -29,6 +31,7 @@ from services.notification.queues.tasks import FAR_FUTURE_DEADLINE
 from shared.calendar.today import end_of_day
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.postgres.pool import DbConnection
 from shared.pagination import decode_cursor
 from shared.texts.languages import Language
 
@@ -65,9 +68,7 @@ async def load_open_tasks_page(
         work.store.pool.acquire() as connection,
         connection.transaction(isolation="repeatable_read", readonly=True),
     ):
-        own = counts = await count_tasks(connection, scope, now, day_ends)
-        if scope.escalation_providers and counts.total:
-            own = await count_tasks(connection, replace(scope, escalation_providers=()), now, day_ends)
+        counts, own = await _count_all_and_own_tasks(connection, scope, now, day_ends)
         colleagues_count = (await count_tasks(connection, deputy_scope, now, day_ends)).total if colleagues else 0
         rows = await fetch_open_tasks(connection, requested_scope, after or first, until, now, limit + 1, deadline)
     return MyOpenTasksPage(
@@ -76,5 +77,14 @@ async def load_open_tasks_page(
         counts=OpenTaskCountsResponse(
             all=counts.total, overdue=counts.overdue, late=counts.late, today=counts.today, colleagues=colleagues_count
         ),
-        own=OwnTaskCounts(all=own.total, late=own.late, today=own.today),
+        own=own,
     )
+
+
+async def _count_all_and_own_tasks(
+    connection: DbConnection, scope: WorkQueueFilter, now: datetime, day_ends: datetime
+) -> tuple[TaskCounts, OwnTaskCounts]:
+    own = counts = await count_tasks(connection, scope, now, day_ends)
+    if scope.escalation_providers and counts.total:
+        own = await count_tasks(connection, replace(scope, escalation_providers=()), now, day_ends)
+    return counts, OwnTaskCounts(all=own.total, late=own.late, today=own.today)

@@ -28,7 +28,8 @@ async def known_applicant_fragment(visit: PortalRequestContext) -> Response:
 async def offer_known_applicant(visit: PortalRequestContext, fields: list[FormField], submitted: SubmittedForm) -> None:
     """Put the offer below the field of the IIN. If the clerk has accepted it, also fill in the fields."""
     by_name = {inner.name: inner for top in fields for inner in top.self_and_nested_fields}
-    field = by_name[NUMBER_FIELD_NAME]
+    if (field := by_name.get(NUMBER_FIELD_NAME)) is None:
+        return
     is_asked = not KNOWN_APPLICANT_BUTTON_NAMES.isdisjoint(submitted)
     number = submitted.get(NUMBER_FIELD_NAME, [""])[0]
     known, failure = await _search(visit, number) if is_asked or number else (None, None)

@@ -253,7 +253,7 @@ overview-benefit-paid: {kk: "Төленгені расталды", ru: "Выпл
 overview-benefit-repaid: {kk: "Алушылар қайтарды", ru: "Вернули получатели", en: "Repaid"}
 overview-benefits-how:
   kk: Сомалар теңгемен, толық айлар үшін, операция күні бойынша алынған. «Төленді» – банкке жіберілген немесе өзге жолмен берілген, банк қайтарғаны шегерілген сома.
-  ru: Суммы взяты в тенге за целые месяцы, по дню операции. «Выплачено» – отправлено в банк или выдано иначе, за вычетом того, что банк вернул.
+  ru: Суммы в тенге взяты за целые месяцы, по дню операции. «Выплачено» – отправлено в банк или выдано иначе, за вычетом того, что банк вернул.
   en: The sums are in tenge and cover whole months, by the day of each entry. “Paid out” was sent to a bank or paid otherwise, less what the bank returned.
 overview-step: {kk: "Саты", ru: "Этап", en: "Step"}
 

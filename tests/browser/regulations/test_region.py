@@ -44,6 +44,7 @@ async def test_district_introduces_its_own_amount_and_its_staff(
     await change_amount(page, layout, installation)
     code = await import_staff(page, layout, POSTS if exhaustive else POSTS[-9:])
     await amend_time_limit(page, visitors)
+    await hide_title_of_benefit_that_has_only_one(page, installation)
     official = await visitors.open_plain("", "/password", "ru")
     await official.submit({"number": IINS[0], "code": code, "password": DEMO_PASSWORD})
     assert "Сәуле Ахметова" in official.read("header")
@@ -124,3 +125,13 @@ async def amend_time_limit(page: PlainPage, visitors: Visitors) -> None:
     assert page.select("p.done")
     await page.goto("/acts/aqsuat-2026/hardship/values")
     assert page.find("[name=hardship/terms/notice/term.count]").get("value") == "5"
+
+
+async def hide_title_of_benefit_that_has_only_one(page: PlainPage, district: Installation) -> None:
+    title = dict.fromkeys(("kk", "ru", "en"), "Астма")
+    amendment = {"values": {"gives": {"own-1a2b3c": {"title": title, "mci": "2"}}}}
+    await district.send_ok(district.operator, f"{INTAKE}/procedures/aqsuat-2026/hardship/amendments", amendment)
+    await page.goto("/acts/aqsuat-2026")
+    await page.follow(".finding a", "Астма")
+    await page.submit({"hardship/gives/own-1a2b3c/hide": "on"})
+    assert "В делах и документах: «Категория № 2». На странице услуги: «Астма»" in page.read("#changes")

@@ -65,10 +65,9 @@ async def preview_procedure_values(
     procedure = await asyncio.to_thread(apply_requested_values_to_procedure, data, check.values)
     requisites = {} if check.takeover else await _load_printed_organisation_details(work, latest.edition)
     values = dump_editable_settings(procedure, _apply_organisation_detail_changes(procedure, requisites, check.values))
-    edition = _build_changed_edition(latest.edition, procedure, check.values)
-    today = latest.edition.act.get_local_date(work.now)
+    today = act.get_local_date(work.now)
     describer = ProcedureValuesDescriber(
-        edition,
+        _build_changed_edition(latest.edition, procedure, check.values),
         {} if check.takeover else await load_entered_reference_amounts(work, act.code),
         max(today, check.since or (today if check.takeover else act.in_force.since)),
         language,
@@ -81,7 +80,7 @@ async def preview_procedure_values(
         since=act.in_force.since,
         for_list=procedure.people is not None,
         mci=describer.convert_to_tenge(Decimal(1)),
-        values=_add_public_titles(values, edition),
+        values=_add_public_titles(values, describer.edition),
         lines=describer.describe_each_setting(values),
         uncompared=describer.build_headings_of_settings_to_review(marked or ()),
     )

@@ -5,8 +5,8 @@ from fastapi import APIRouter, Request
 from services.intake.access import INTAKE_API_PREFIX, OfficialCaller
 from services.intake.cases.application.schemas import get_corrected_registration_fields
 from services.intake.identity.account.accounts import find_account_by_iin_or_bin
-from services.intake.identity.account.commands import IinOrBin
 from services.intake.identity.account.login import get_installation_secret
+from services.intake.offices.history.commands import SearchApplicant
 from services.intake.offices.history.queries import (
     EMPTY_HISTORY,
     build_history,
@@ -19,17 +19,10 @@ from shared.case.people.address import get_applicant_address
 from shared.case.people.read_access import CaseAccessScope, CasePart, can_read_case_part
 from shared.identity.tokens import Caller
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
-from shared.web.commands import Command
 from shared.web.documents_by_code import READ_ONLY_POST
 from shared.web.language import RequestLanguage
 
 router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["applications"])
-
-
-class SearchApplicant(Command):
-    """The IIN or BIN is sent in the body, because URLs are logged."""
-
-    who: IinOrBin
 
 
 @router.post("/applicants/searches", summary="Find a person's details and earlier cases", dependencies=READ_ONLY_POST)
