@@ -6,9 +6,17 @@ from fastapi import APIRouter, Depends, Query, Request
 
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.offices.complaint_register.commands import ComplaintRegisterParameters, SearchComplaints
-from services.intake.offices.complaint_register.projections import COMPLAINTS_PROJECTION, fetch_complaints
-from services.intake.offices.complaint_register.schemas import ComplaintRegisterPage, build_complaint_register_row
-from services.intake.offices.register.filters import CallerAllowedToReadRegister
+from services.intake.offices.complaint_register.projections import (
+    COMPLAINTS_PROJECTION,
+    count_overdue_complaints,
+    fetch_complaints,
+)
+from services.intake.offices.complaint_register.schemas import (
+    ComplaintRegisterPage,
+    OverdueComplaints,
+    build_complaint_register_row,
+)
+from services.intake.offices.register.filters import CallerAllowedToReadRegister, PeriodAndServiceFilters
 from services.intake.offices.search.conditions import build_search_condition
 from shared.case.loading import load_regulation_editions
 from shared.case.people.read_access import CasePart, list_roles_reading_all_office_cases
@@ -66,3 +74,11 @@ async def _build_page(
     ]
     await log_data_access(request, caller, {item.application for item in items if item.applicant})
     return ComplaintRegisterPage(items=items, next=found.next, total=found.total)
+
+
+@router.get("/complaints/overdue", summary="Count the open complaints that are past a deadline")
+async def get_overdue_complaints(
+    request: Request, caller: CallerAllowedToReadRegister, filters: Annotated[PeriodAndServiceFilters, Query()]
+) -> OverdueComplaints:
+    work = await begin_unit_of_work_for_reading(request, caller)
+    return OverdueComplaints(count=await count_overdue_complaints(work, caller, filters))
