@@ -1,84 +1,38 @@
-"""Show a command's form and submit the command.
-
-The command runs only once, even if the user presses the button several times.
-"""
+"""Finds the command that a URL names, and renders its form."""
 
 import asyncio
-from typing import NamedTuple, TypedDict
-from urllib.parse import urlsplit
+from typing import TypedDict
 from uuid import uuid4
 
 from starlette.datastructures import QueryParams
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
-from services.portal import eds, session
 from services.portal.agencies.questions import COMMANDS_SHOWING_AGENCY_ANSWERS, fetch_questions_to_agencies
-from services.portal.api_client import ApiError, none_if_forbidden_or_not_found, none_if_unavailable
-from services.portal.api_types import AvailableCommandResponse, CommandResult, Problem, RequestFieldError
-from services.portal.attachments import copy_files_from_other_case, upload_chosen_files
-from services.portal.cases.incomplete.prefill import prefill_missing_documents_form
-from services.portal.cases.known_applicant import KNOWN_APPLICANT_BUTTON_NAMES, offer_known_applicant
+from services.portal.api_client import ApiError, none_if_forbidden_or_not_found
+from services.portal.api_types import AvailableCommandResponse, Problem
+from services.portal.cases.known_applicant import offer_known_applicant
 from services.portal.cases.state import fetch_case_commands, fetch_case_state
 from services.portal.document_ids import find_document
 from services.portal.expertise.forms import (
-    DRAFT_KIND_BY_COMMAND,
     FORM_TEMPLATE_BY_COMMAND,
     fetch_institute_form_context,
-    is_draft_unchanged,
-    keep_draft,
 )
-from services.portal.form_types import FormValue, FormValues, JsonSchema, SubmittedForm
+from services.portal.form_types import JsonSchema, SubmittedForm
 from services.portal.forms import (
     FormField,
     advance_untouched_times,
     attach_errors_to_fields,
     build_form_fields,
-    build_request_body,
     drop_unneeded_override_checkboxes,
-    has_identification_number_field,
     list_all_fields,
-    list_overlong_fields,
     restore_submitted_values,
 )
 from services.portal.resource_commands import fetch_resource_commands
-from services.portal.stale_commands import describe_changed_fields, find_changed_fields
-from services.portal.stale_forms import HTTP_STATUS_OF_STALE_FORM, ChangedInput
 from services.portal.submit_labels import choose_submit_label
 from services.portal.table_errors import group_spreadsheet_errors
 from services.portal.visit import PortalRequestContext
-from shared.texts.commands import load_command_texts
 
-DRY_RUN_MODE_BY_QUERY_PARAMETER = {"check": "1", "text": "text"}
-"""Maps a query parameter of a form submission to the API's dry-run mode, in which nothing is saved.
-
-The page's JavaScript sends `check` to validate the fields, and `text` to get the text that the user must sign.
-"""
-REDIRECT_PATH_BY_COMMAND = {
-    **dict.fromkeys(("register", "register-again", "give-code"), "/cases/{id}/receipt"),
-    **dict.fromkeys(
-        ("write-to-office", "write-to-applicant", "request-document", "replace-documents"), "/cases/{id}#conversation"
-    ),
-    **dict.fromkeys(("ask-applicant", "answer-expert"), "/cases/{id}#conversation"),
-    **dict.fromkeys(("add-points", "correct-points"), "/sittings/{id}/ranking"),
-    **dict.fromkeys(("turn-away", "list-missing-documents"), "/incomplete/{id}"),
-    "add-note": "/cases/{id}#notes",
-    "write-inquiry": "/cases/{application}?all=1#papers",
-    "annul-registration": "/cases/{id}/register-again",
-    "cancel-refusal": "/cases/{id}",
-    "announce-call": "/acts/{act}",
-    "set-figure": "/acts/{id}",
-    "open-account": "/people/{id}",
-    "form-body": "/bodies/{id}",
-    "begin-application": "/drafts/{id}",
-    "record-share-sent-back": "/entitlements/{id}",
-    "tell-circumstance": "/payments/{id}?part=stopped",
-    "send-registry": "/payments/{id}?part=stopped",
-    "discard-draft": "/",
-}
-"""The page to open after each of these commands. Other commands return to the previous page."""
 PROTOCOL_SIGNING_COMMANDS = ("sign-protocol", "approve-protocol", "add-dissent")
-TABLE_UPLOAD_TIMEOUT_SECONDS = 3600.0
-"""How long the API may take to validate and import an uploaded table."""
 
 
 class CommandWithForm(TypedDict):
@@ -99,28 +53,9 @@ class PreparedForm(TypedDict):
     key: str
 
 
-class PresentForm(NamedTuple):
-    """A sent command as it is offered now, and its inputs whose stored values have changed since the form was opened."""
-
-    offer: AvailableCommandResponse
-    changed: list[ChangedInput]
-
-
-async def command_form_page(visit: PortalRequestContext) -> Response:
-    """Show a command's form on GET, and submit the command on POST. Repeated submissions run it only once."""
-    back = visit.request.url.path.rsplit("/", 1)[0]
-    if visit.request.method == "POST":
-        async with visit.request.form() as form:
-            return await _submit_command(visit, back, {name: form.getlist(name) for name in form})
-    offer = await _find_available_command(visit)
-    return (
-        visit.redirect(back) if offer is None or offer["blocked"] else await render_command_form(visit, offer, {}, back)
-    )
-
-
 async def download_document_to_sign(visit: PortalRequestContext) -> Response:
     """Return one of the documents that a command signs, selected by its id. A protocol comes as its whole packet."""
-    offer = await _find_available_command(visit)
+    offer = await find_available_command(visit)
     paper = find_document(offer["papers"] if offer else [], visit.request.path_params["paper"])
     is_protocol = paper["kind"] == "protocol"
     return await visit.proxy_file_download(
@@ -130,7 +65,7 @@ async def download_document_to_sign(visit: PortalRequestContext) -> Response:
 
 async def download_table_template(visit: PortalRequestContext) -> Response:
     """Return the empty spreadsheet that the user fills in and uploads with a command."""
-    offer = await _find_available_command(visit)
+    offer = await find_available_command(visit)
     url = offer and _find_form_field_url(offer, "empty")
     if not url:
         raise ApiError(404, {})
@@ -144,7 +79,7 @@ def _find_form_field_url(offer: AvailableCommandResponse, key: str) -> str | Non
     return next((field[key] for field in offer["form"]["properties"].values() if key in field), None)
 
 
-async def _find_available_command(
+async def find_available_command(
     visit: PortalRequestContext, name: str | None = None, item: str | None = None
 ) -> AvailableCommandResponse | None:
     """Return the command that the URL names, or None if it is not available to the user.
@@ -257,211 +192,3 @@ async def _fetch_public_service_for_form(visit: PortalRequestContext, act: str, 
             raise
         return {"is_example": True, "way_back": "/acts"}
     return {"service": service, "is_example": service["act"].get("example")}
-
-
-async def _submit_command(visit: PortalRequestContext, back: str, submitted: dict[str, list[FormValue]]) -> Response:
-    """The script sends `keep` with a form whose files it has left out, so that form must never run."""
-    if visit.api.token is None or "keep" in visit.request.query_params:
-        return await session.render_login(visit, 401, to=back, kept=submitted)
-    offer: AvailableCommandResponse = visit.signer.verify(visit.account_id, submitted.get("command", [""])[0])
-    fields = await build_form_fields(offer["form"], _fetch_drop_down_choices_stub)
-    if "turn-away" in submitted and offer["name"] == "register":
-        return await _render_turn_away_form(visit, offer, submitted, back)
-    try:
-        return await _send_form(visit, offer, fields, submitted, back)
-    except ApiError as error:
-        problem = _point_to_overlong_texts(visit, error, fields, submitted)
-    dry_run = _get_dry_run_mode(visit)
-    if dry_run == DRY_RUN_MODE_BY_QUERY_PARAMETER["check"]:
-        attach_errors_to_fields(fields, visit.describe_error(problem))
-        return JSONResponse({f.name: f.wrong for f in list_all_fields(fields) if f.wrong})
-    if dry_run and (text := problem.details.get("text")):
-        return await eds.signing_request_for_command(visit, text, problem.details.get("bin"))
-    if problem.is_idempotency_key_reused and has_identification_number_field(fields):
-        return await _render_cleared_form(visit, offer, back, problem.status)
-    return await _handle_rejected_command(visit, offer, submitted, back, problem)
-
-
-def _get_dry_run_mode(visit: PortalRequestContext) -> str | None:
-    query = visit.request.query_params
-    return next((mode for name, mode in DRY_RUN_MODE_BY_QUERY_PARAMETER.items() if name in query), None)
-
-
-async def _send_form(
-    visit: PortalRequestContext,
-    offer: AvailableCommandResponse,
-    fields: list[FormField],
-    submitted: dict[str, list[FormValue]],
-    back: str,
-) -> Response:
-    """Do what the pressed button asks for. Raises ApiError."""
-    dry_run = _get_dry_run_mode(visit)
-    await upload_chosen_files(visit, fields, submitted)
-    if submitted.keys() & {"upload-only", *KNOWN_APPLICANT_BUTTON_NAMES}:
-        return await render_command_form(visit, offer, submitted, back)
-    if not dry_run:
-        await copy_files_from_other_case(visit, fields, submitted)
-    body = build_request_body(offer["form"], fields, submitted, offer["zone"])
-    if "keep-draft" in submitted and offer["name"] in DRAFT_KIND_BY_COMMAND:
-        return await keep_draft(visit, offer["name"], body, submitted.get("replaces", [None])[0])
-    present = await _fetch_present_form(visit, offer, fields, submitted)
-    if present.changed and dry_run:
-        return await _render_stale_form(visit, offer, present, submitted, back)
-    try:
-        result = await visit.api.send_command(
-            offer["method"],
-            offer["href"],
-            submitted.get("key", [""])[0],
-            dry_run,
-            only_repeat=bool(present.changed),
-            version=None if dry_run else present.offer.get("version"),
-            **_build_command_request_arguments(offer, body),
-        )
-    except ApiError as problem:
-        if not problem.is_not_sent_before:
-            raise
-        return await _render_stale_form(visit, offer, present, submitted, back)
-    return JSONResponse({}) if dry_run else _respond_to_successful_command(visit, offer, result, back)
-
-
-async def _fetch_present_form(
-    visit: PortalRequestContext, offer: AvailableCommandResponse, fields: list[FormField], submitted: SubmittedForm
-) -> PresentForm:
-    """Find no changes if the command is not offered any more. The API then refuses it, or repeats its result."""
-    is_check = _get_dry_run_mode(visit) == DRY_RUN_MODE_BY_QUERY_PARAMETER["check"]
-    if is_check or not fields or await is_draft_unchanged(visit, offer["name"], submitted):
-        return PresentForm(offer, [])
-    if (present := await none_if_unavailable(_find_available_command(visit, offer["name"], offer.get("item")))) is None:
-        return PresentForm(offer, [])
-    present_fields = await build_form_fields(present["form"], _fetch_drop_down_choices_stub)
-    return PresentForm(present, find_changed_fields(fields, present_fields, submitted))
-
-
-async def _render_stale_form(
-    visit: PortalRequestContext,
-    offer: AvailableCommandResponse,
-    present: PresentForm,
-    submitted: SubmittedForm,
-    back: str,
-) -> Response:
-    now, before = await asyncio.gather(
-        *(build_form_fields(one["form"], visit.api.read_supplied_url) for one in (present.offer, offer))
-    )
-    visit.form_changes = describe_changed_fields(visit, present.changed, [*now, *before])
-    merged = {**submitted, **{change.name: change.merged for change in present.changed}}
-    kept = {name: values for name, values in merged.items() if values}
-    return await render_command_form(visit, present.offer, kept, back, status=HTTP_STATUS_OF_STALE_FORM)
-
-
-def _point_to_overlong_texts(
-    visit: PortalRequestContext, error: ApiError, fields: list[FormField], submitted: SubmittedForm
-) -> ApiError:
-    """The API refuses a body that is far too large unread, so it cannot name the field or its limit."""
-    overlong = list_overlong_fields(fields, submitted) if error.status == 413 else []
-    errors: list[RequestFieldError] = [
-        {"pointer": f"/{field.name}", "what": visit.translate("too-long").format(length, field.schema["maxLength"])}
-        for field, length in overlong
-    ]
-    return ApiError(422, {**error.details, "errors": errors}) if errors else error
-
-
-async def _render_turn_away_form(
-    visit: PortalRequestContext, register: AvailableCommandResponse, submitted: dict[str, list[FormValue]], back: str
-) -> Response:
-    """Replace the registration form with the form on which a clerk turns away an application that lacks documents."""
-    if (offer := await _find_available_command(visit, "turn-away")) is None:
-        return visit.redirect(back)
-    return await render_command_form(visit, offer, prefill_missing_documents_form(register, submitted), back)
-
-
-def _respond_to_successful_command(
-    visit: PortalRequestContext, offer: AvailableCommandResponse, result: CommandResult, back: str
-) -> Response:
-    """Redirect to the page that follows a successful command.
-
-    If the result has a one-time code or remarks on an uploaded table, show the result instead, so that it stays out of
-    URLs.
-    """
-    if "code" in result:  # Show a one-time code in the response body, never in a URL.
-        return visit.render_page("offices/operator/code.html", code=result, says=offer["says"], back=back)
-    if offer["name"] == "import-staff":
-        return visit.render_page("regulations/region/staff_codes.html", result=result)
-    next_page = REDIRECT_PATH_BY_COMMAND.get(offer["name"], back).format_map({**visit.request.path_params, **result})
-    parts = urlsplit(next_page)
-    next_path, query = parts._replace(query="").geturl(), parts.query
-    message = _build_success_message(visit, offer, result)
-    next_query = {"after": result.get("after", ""), **QueryParams(query)}
-    if result.get("remarks") or "stopped" in result:  # Names and a table's headings do not belong in a URL either.
-        onward = f"{next_path}?{QueryParams(next_query)}"
-        return visit.render_page("table_result.html", command=offer, message=message, result=result, onward=onward)
-    return visit.redirect_with_message(message, next_path, **next_query)
-
-
-def _build_success_message(visit: PortalRequestContext, offer: AvailableCommandResponse, result: CommandResult) -> str:
-    """Return the message that tells the user that a command succeeded.
-
-    For an uploaded table, it says how many organisations were imported.
-    """
-    if any(line["format"] == "pending" for line in offer.get("says", ())):
-        return visit.translate("passed-for-confirmation")
-    if "organisations" not in result:
-        text = load_command_texts().commands.get(offer["name"])
-        return text.done.render(visit.language, {}) if text else visit.translate("done")
-    return (
-        visit.translate("taken-before")
-        if result["again"]
-        else visit.translate("taken").format(result["organisations"], result["new"])
-    )
-
-
-async def _render_cleared_form(
-    visit: PortalRequestContext, offer: AvailableCommandResponse, back: str, status: int
-) -> Response:
-    """Show an empty form, because the user has reused an already submitted form for another person.
-
-    Anything that the user did not overwrite, such as scans and consent, would still belong to the previous person.
-    """
-    fresh = await _find_available_command(visit) or offer  # its defaults, such as the time of receipt, have moved on
-    return await render_command_form(visit, fresh, {}, back, visit.build_portal_error("sent-for-another"), status)
-
-
-async def _handle_rejected_command(
-    visit: PortalRequestContext,
-    offer: AvailableCommandResponse,
-    submitted: dict[str, list[FormValue]],
-    back: str,
-    problem: ApiError,
-) -> Response:
-    """Show the form again with the user's input and the error."""
-    if problem.status == 401:
-        return await session.render_login(visit, 401, to=back, kept=submitted)
-    is_draft_changed = "draft" in visit.request.path_params and problem.status in (404, 409)
-    if (
-        is_draft_changed or problem.details.get("code") == "opinions-changed"
-    ):  # The form needs the new digest or version.
-        fresh = await none_if_forbidden_or_not_found(_find_available_command(visit))
-        offer = fresh or offer
-    if problem.is_idempotency_key_reused:
-        submitted = {name: values for name, values in submitted.items() if name != "key"}
-    status = eds.HTTP_STATUS_OVERRIDE_BY_ERROR_CODE.get(problem.details.get("code", ""), problem.status)
-    return await render_command_form(visit, offer, submitted, back, visit.describe_error(problem), status)
-
-
-async def _fetch_drop_down_choices_stub(_: str) -> list[JsonSchema]:
-    """Return an empty list of drop-down choices.
-
-    It replaces the real fetch when a submitted form is parsed, because parsing does not need the choices.
-    """
-    return []
-
-
-def _build_command_request_arguments(offer: AvailableCommandResponse, body: FormValues) -> FormValues:
-    if offer["media_type"] == "application/json":
-        return {"json": body}
-    parts = [(name, part) for name, value in body.items() for part in (value if isinstance(value, list) else [value])]
-    files = [(name, (part.filename, part.file, part.content_type)) for name, part in parts if hasattr(part, "file")]
-    return {
-        "data": {name: value for name, value in body.items() if name not in dict(files)},
-        "files": files,
-        "timeout": TABLE_UPLOAD_TIMEOUT_SECONDS,
-    }

@@ -21,7 +21,8 @@ from services.portal.cases.documents import download_attachment, download_case_d
 from services.portal.cases.incomplete import pages as incomplete
 from services.portal.cases.papers import document_by_verification_code_page, verify_document_page
 from services.portal.cases.people import beneficiaries_page, download_beneficiary_letters
-from services.portal.command import command_form_page, download_document_to_sign, download_table_template
+from services.portal.command import download_document_to_sign, download_table_template
+from services.portal.command_sending import command_form_page
 from services.portal.cookies import HostCookiesMiddleware
 from services.portal.demonstration import examples, playback, stories
 from services.portal.demonstration.access import detect_demo_installation

@@ -4,10 +4,10 @@ It describes a route's dependencies, parameters and response in plain values. `t
 the result with FastAPI's own answers.
 """
 
-from collections.abc import Awaitable, Callable, Coroutine, Iterator, Mapping
+from collections.abc import Awaitable, Callable, Iterator, Mapping
 from copy import deepcopy
 from inspect import iscoroutinefunction
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, cast
 
 from fastapi import FastAPI, params
 from fastapi._compat import (
@@ -24,7 +24,7 @@ from fastapi.middleware.asyncexitstack import AsyncExitStackMiddleware
 from fastapi.routing import APIRoute, RouteContext
 from pydantic import BaseModel
 from starlette.datastructures import QueryParams
-from starlette.types import ASGIApp, Receive, Scope, Send
+from starlette.types import ASGIApp
 
 WHOLE_BODY = ""
 """The name under which `Inputs` holds the parsed JSON body."""
@@ -152,9 +152,9 @@ def build_response_serializer(route: RouteContext) -> Callable[[object], bytes]:
     return serialize
 
 
-def replace_route_search(app: FastAPI, search: Callable[[Scope, Receive, Send], Coroutine[None, None, None]]) -> None:
+def replace_route_search(app: FastAPI, search: ASGIApp) -> None:
     """Make `search` receive every request that reaches the app's router."""
-    app.router.middleware_stack = search
+    cast("Any", app.router).middleware_stack = search
 
 
 def get_route_search(app: FastAPI) -> ASGIApp:

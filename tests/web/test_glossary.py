@@ -25,6 +25,9 @@ EXCEPTIONS = {
     ("shared/documents/forms/contract.typ", "", "provider"),
     ("shared/texts/names/signers.yaml", "applicant", "applicant"),
     ("shared/texts/names/signers.yaml", "representative", "applicant"),
+    # A paper that is filled in by hand.
+    ("services/portal/cases/words.yaml", "visits-print", "template"),
+    ("services/portal/help/guides/ru/executor.md", "", "template"),
     # Particular offices that are called «отдел».
     ("shared/texts/names/roles.yaml", "district-department", "office"),
     ("shared/regulations/sozak-2015/words/words.yaml", "providers.sozak-social", "office"),

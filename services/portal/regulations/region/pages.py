@@ -20,7 +20,8 @@ from services.portal.api_types import (
     ProcedureValuesResponse,
     ValueLineResponse,
 )
-from services.portal.command import command_form_page, render_command_form
+from services.portal.command import render_command_form
+from services.portal.command_sending import command_form_page
 from services.portal.form_types import FormValues, SubmittedForm
 from services.portal.forms import build_form_fields, build_request_body
 from services.portal.regulations.region import value_form
