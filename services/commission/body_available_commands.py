@@ -59,7 +59,14 @@ def offer_membership_commands(body: DecidingBody, today: date, sample_account: U
                 path_params,
                 preset_fields={"seat": seat, "name": None},
                 choices={"account": PEOPLE_BY_ROLE_URL_TEMPLATE.format(role=role, provider=body.provider)},
-                schema={"since": {"type": "string", "format": "date", "default": today.isoformat()}},
+                schema={
+                    "since": {
+                        "type": "string",
+                        "format": "date",
+                        "default": today.isoformat(),
+                        "default_is_today": True,
+                    }
+                },
                 example={"account": str(sample_account)},
                 item=seat,
                 summary_values={"seat": load_display_names("seats")[seat]},
@@ -81,7 +88,7 @@ def _offer_to_end_appointments(body: DecidingBody, today: date) -> Iterator[Cand
             remove_from_deciding_body,
             {"body": body.body},
             preset_fields={"account": str(tenure.account), "seat": tenure.seat},
-            schema={"until": {"type": "string", "format": "date", "default": earliest}},
+            schema={"until": {"type": "string", "format": "date", "default": earliest, "default_is_today": True}},
             example={"until": earliest},
             item=f"{tenure.seat}.{tenure.account}",
             summary_values={"account": (name and name.text) or "–", "seat": load_display_names("seats")[tenure.seat]},
@@ -96,7 +103,7 @@ def _offer_to_appoint_person_without_account(
         handlers.appoint_member_without_account,
         {"body": body.body},
         preset_fields={"seat": seat},
-        schema={"since": {"type": "string", "format": "date", "default": today.isoformat()}},
+        schema={"since": {"type": "string", "format": "date", "default": today.isoformat(), "default_is_today": True}},
         example_refusals=(MemberHasAccount, MemberNumberRequired),
         item=seat,
         summary_values={"seat": load_display_names("seats")[seat]},

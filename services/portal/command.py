@@ -1,6 +1,7 @@
 """Finds the command that a URL names, and renders its form."""
 
 import asyncio
+from collections.abc import Collection
 from typing import TypedDict
 from uuid import uuid4
 
@@ -8,12 +9,13 @@ from starlette.datastructures import QueryParams
 from starlette.responses import Response
 
 from services.portal.agencies.questions import COMMANDS_SHOWING_AGENCY_ANSWERS, fetch_questions_to_agencies
-from services.portal.api_client import ApiError, none_if_forbidden_or_not_found
+from services.portal.api_client import CASE_HANDLING_SERVICES, ApiError, none_if_forbidden_or_not_found
 from services.portal.api_types import AvailableCommandResponse, Problem
 from services.portal.cases.known_applicant import offer_known_applicant
 from services.portal.cases.state import fetch_case_commands, fetch_case_state
 from services.portal.document_ids import find_document
 from services.portal.expertise.forms import (
+    DRAFT_DIGEST_INPUT,
     FORM_TEMPLATE_BY_COMMAND,
     fetch_institute_form_context,
 )
@@ -80,19 +82,34 @@ def _find_form_field_url(offer: AvailableCommandResponse, key: str) -> str | Non
 
 
 async def find_available_command(
-    visit: PortalRequestContext, name: str | None = None, item: str | None = None
+    visit: PortalRequestContext, name: str | None = None
 ) -> AvailableCommandResponse | None:
     """Return the command that the URL names, or None if it is not available to the user.
 
-    With `name`, return the command of that name for the same resource instead. A sent form's URL has no `item`.
+    With `name`, return the command of that name for the same resource instead.
     """
-    params, item = visit.request.path_params, item or visit.request.query_params.get("item")
+    name, item = name or visit.request.path_params["command"], visit.request.query_params.get("item")
+    return await _find_command(visit, name, item, CASE_HANDLING_SERVICES)
+
+
+async def find_same_command(
+    visit: PortalRequestContext, sent: AvailableCommandResponse
+) -> AvailableCommandResponse | None:
+    """Return a sent command as it is offered now. Only its own service is asked, because the others may be down."""
+    services = [service for service in CASE_HANDLING_SERVICES if sent["href"].startswith(f"/api/{service}/")]
+    return await _find_command(visit, sent["name"], sent.get("item"), services or CASE_HANDLING_SERVICES)
+
+
+async def _find_command(
+    visit: PortalRequestContext, name: str, item: str | None, services: Collection[str]
+) -> AvailableCommandResponse | None:
+    params = visit.request.path_params
     if "application" in params:
-        commands = await fetch_case_commands(visit, params["application"], name=name or params["command"])
+        commands = await fetch_case_commands(visit, params["application"], services=services, name=name)
     else:
         page_path = visit.request.url.path.rpartition(f"/{params['command']}")[0]
         commands = await fetch_resource_commands(visit.api, page_path, item)
-    return next((c for c in commands if c["name"] == (name or params["command"]) and item in (None, c["item"])), None)
+    return next((c for c in commands if c["name"] == name and item in (None, c["item"])), None)
 
 
 async def prepare_command_form(visit: PortalRequestContext, offer: CommandWithForm) -> PreparedForm:
@@ -146,6 +163,7 @@ async def render_command_form(
         summary=summary,
         mistakes=group_spreadsheet_errors(problem or {}),
         progress=progress,
+        draft_digest=submitted.get(DRAFT_DIGEST_INPUT, [None])[0],
         **(context or {}),
         **form,
     )

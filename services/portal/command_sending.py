@@ -13,8 +13,9 @@ from services.portal.api_types import AvailableCommandResponse, CommandResult, R
 from services.portal.attachments import copy_files_from_other_case, upload_chosen_files
 from services.portal.cases.incomplete.prefill import prefill_missing_documents_form
 from services.portal.cases.known_applicant import KNOWN_APPLICANT_BUTTON_NAMES
-from services.portal.command import find_available_command, render_command_form
+from services.portal.command import find_available_command, find_same_command, render_command_form
 from services.portal.expertise.forms import (
+    DRAFT_DIGEST_INPUT,
     DRAFT_KIND_BY_COMMAND,
     is_draft_unchanged,
     keep_draft,
@@ -128,11 +129,12 @@ async def _send_form(
     if not dry_run:
         await copy_files_from_other_case(visit, fields, submitted)
     body = build_request_body(offer["form"], fields, submitted, offer["zone"])
-    if "keep-draft" in submitted and offer["name"] in DRAFT_KIND_BY_COMMAND:
-        return await keep_draft(visit, offer["name"], body, submitted.get("replaces", [None])[0])
     present = await _fetch_present_form(visit, offer, fields, submitted)
-    if present.changed and dry_run:
+    is_draft = "keep-draft" in submitted and offer["name"] in DRAFT_KIND_BY_COMMAND
+    if present.changed and (dry_run or is_draft):
         return await _render_stale_form(visit, offer, present, submitted, back)
+    if is_draft:
+        return await keep_draft(visit, offer["name"], body, submitted.get(DRAFT_DIGEST_INPUT, [None])[0])
     try:
         result = await visit.api.send_command(
             offer["method"],
@@ -157,7 +159,7 @@ async def _fetch_present_form(
     is_check = _get_dry_run_mode(visit) == DRY_RUN_MODE_BY_QUERY_PARAMETER["check"]
     if is_check or not fields or await is_draft_unchanged(visit, offer["name"], submitted):
         return PresentForm(offer, [])
-    if (present := await none_if_unavailable(find_available_command(visit, offer["name"], offer.get("item")))) is None:
+    if (present := await none_if_unavailable(find_same_command(visit, offer))) is None:
         return PresentForm(offer, [])
     present_fields = await build_form_fields(present["form"], _fetch_drop_down_choices_stub)
     return PresentForm(present, find_changed_fields(fields, present_fields, submitted))
@@ -173,9 +175,9 @@ async def _render_stale_form(
     now, before = await asyncio.gather(
         *(build_form_fields(one["form"], visit.api.read_supplied_url) for one in (present.offer, offer))
     )
-    visit.form_changes = describe_changed_fields(visit, present.changed, [*now, *before])
+    visit.form_changes = describe_changed_fields(visit, present.changed, now, before)
     merged = {**submitted, **{change.name: change.merged for change in present.changed}}
-    kept = {name: values for name, values in merged.items() if values}
+    kept = {name: values for name, values in merged.items() if values and name != DRAFT_DIGEST_INPUT}
     return await render_command_form(visit, present.offer, kept, back, status=HTTP_STATUS_OF_STALE_FORM)
 
 
@@ -269,6 +271,8 @@ async def _handle_rejected_command(
         offer = fresh or offer
     if problem.is_idempotency_key_reused:
         submitted = {name: values for name, values in submitted.items() if name != "key"}
+    if problem.details.get("code") == "expert-draft-changed":  # The comparison has found nothing that it would undo.
+        submitted = {name: values for name, values in submitted.items() if name != DRAFT_DIGEST_INPUT}
     status = eds.HTTP_STATUS_OVERRIDE_BY_ERROR_CODE.get(problem.details.get("code", ""), problem.status)
     return await render_command_form(visit, offer, submitted, back, visit.describe_error(problem), status)
 

@@ -13,7 +13,10 @@ def find_changed_fields(
 ) -> list[ChangedInput]:
     sets = {f.name for f in list_all_fields([*shown, *present]) if f.kind == "several"}
     before, now = dict(_iter_prefilled_inputs(shown)), dict(_iter_prefilled_inputs(present))
-    return find_changed_inputs(before, now, submitted, sets | {name for name in before | now if name.endswith(".kept")})
+    sets |= {name for name in before | now if name.endswith(".kept")}
+    days = {f.name for f in list_all_fields(present) if f.schema.get("default_is_today")}
+    changed = find_changed_inputs(before, now, submitted, sets)
+    return [change for change in changed if change.name not in days or change.merged == change.present]
 
 
 def _iter_prefilled_inputs(fields: list[FormField]) -> Iterator[tuple[str, list[str]]]:
@@ -33,10 +36,17 @@ def _list_input_texts(value: FormValue) -> list[str]:
 
 
 def describe_changed_fields(
-    visit: PortalRequestContext, changed: Sequence[ChangedInput], fields: list[FormField]
+    visit: PortalRequestContext, changed: Sequence[ChangedInput], present: list[FormField], shown: list[FormField]
 ) -> list[FormChange]:
-    """`fields` are those of the present form and then of the sent one, with their options."""
-    return [_describe_changed_field(visit, change, fields) for change in changed]
+    """The fields must have their options."""
+    offered, notes = {field.name for field in list_all_fields(present)}, []
+    for change in changed:
+        note = _describe_changed_field(visit, change, [*present, *shown])
+        if note.anchor not in offered:
+            own = [] if change.merged == change.present else [visit.translate("stale-yours").format(*change.typed, "")]
+            note = note._replace(text=" ".join([visit.translate("stale-fixed"), *own]))
+        notes.append(note)
+    return notes
 
 
 def _describe_changed_field(visit: PortalRequestContext, change: ChangedInput, fields: list[FormField]) -> FormChange:

@@ -41,8 +41,8 @@ def find_changed_inputs(
             ]
             is_stale = set(merged) != set(own)
         else:
-            merged = now if _are_alike(own, before) else own
-            is_stale = not (_are_alike(now, before) or _are_alike(now, own))
+            merged = now if are_alike(own, before) else own
+            is_stale = not (are_alike(now, before) or are_alike(now, own))
         if is_stale:
             changed.append(ChangedInput(name, before, now, own, merged, name in sets))
     return changed
@@ -56,7 +56,7 @@ def _is_as_shown(box: str, shown: Sequence[str], typed: Sequence[str]) -> bool:
     return (box in shown) == (box in typed)
 
 
-def _are_alike(first: Sequence[str], second: Sequence[str]) -> bool:
+def are_alike(first: Sequence[str], second: Sequence[str]) -> bool:
     """Ignore white space, because a browser changes line breaks."""
     return [text.split() for text in first] == [text.split() for text in second]
 

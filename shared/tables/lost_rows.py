@@ -36,6 +36,8 @@ def find_rows_inside_cells(
         if not isinstance(cell, str) or ("\n" not in cell and "\r" not in cell):
             continue
         lines = _LINE_BREAK_PATTERN.split(cell)
+        if not separator:  # In a workbook, a comma or semicolon before a space is punctuation.
+            lines = [re.sub("[,;] ", " ", line) for line in lines]
         if any(_has_key_in_its_column(lines, position, headings, one) for one in separator or CSV_SEPARATORS) or (
             separator and _has_shape_of_rows(lines, position, row, headings, separator)
         ):

@@ -5,9 +5,10 @@ from typing import Any
 import pytest
 from starlette.responses import JSONResponse
 
+from services.portal.form_signing import FormSigner
 from services.portal.stale_forms import find_changed_inputs
 from tests.browser.plain_page import PlainPage
-from tests.portal.stubs import COMMAND, fake_token, portal_browser, stub_api
+from tests.portal.stubs import CASE_ID, COMMAND, fake_token, portal_browser, stub_api
 
 OPTIONS = [{"const": code, "title": code.upper()} for code in "abc"]
 DOCUMENTS = {"format": "documents", "upload": "/documents", "items": {"oneOf": [{"const": "card", "title": "Card"}]}}
@@ -68,3 +69,27 @@ def test_value_that_both_changed_stays_the_users_and_is_reported_unless_they_agr
     [change] = find_changed_inputs({"phone": ["1"]}, {"phone": ["2"]}, {"phone": ["3"]})
     assert (change.present, change.merged) == (["2"], ["3"])
     assert find_changed_inputs({"phone": ["1"]}, {"phone": ["2"]}, {"phone": [" 2 "]}) == []
+
+
+async def test_field_that_became_fixed_is_not_called_empty() -> None:
+    page, _ = await open_form(offers := [build_offer({"type": "string"}, "old")])
+    offers[0] = build_offer({"const": None}, None)
+    await page.submit({"group.value": "mine"}, status=409)
+    assert page.read("#stale li").endswith("Мұны енді осы нысанда өзгертуге болмайды. Сіз енгізгені: mine.")
+
+
+@pytest.mark.parametrize(("typed", "is_stale"), [("2026-03-01", True), ("2026-02-15", False)])
+async def test_yesterdays_date_is_questioned_only_if_it_is_untouched(typed: str, is_stale: bool) -> None:
+    day = {"type": "string", "format": "date", "default_is_today": True}
+    page, _ = await open_form(offers := [build_offer(day, "2026-03-01")])
+    offers[0] = build_offer(day, "2026-03-02")
+    await page.submit({"group.value": typed}, status=409)
+    assert bool(page.select("#stale li")) == is_stale
+
+
+async def test_sending_a_cases_form_asks_only_the_commands_own_service() -> None:
+    offer = {**COMMAND, "href": "/api/intake/v1/refusal", "blocked": None, "caution": None}
+    api, requests = stub_api(commands=[offer], refusal={"id": CASE_ID})
+    form = {"command": FormSigner(b"secret").sign("a1", offer), "reasons": "Жоқ"}
+    await portal_browser(api, session=fake_token()).post(f"/cases/{CASE_ID}/refuse", data=form)
+    assert [path.split("/")[2] for _, path, _ in requests if path.endswith("/commands")] == ["intake"]

@@ -29,6 +29,8 @@ IINS = [make_valid_iin_or_bin(f"7711{day:02}40021") for day in range(1, 7)]
 BINS = [make_valid_iin_or_bin(f"9902400031{digit}") for digit in range(1, 7)]
 SLIPS = ('"', '"', '"', '"Үлгі банк', 'Үлгі"', '"ТОО "Ақ"', '""', '"а\nб"', '"а" б', '12" экран', "а\u2028б")
 ORDINARY_NOTES = ('"ветеран\nвдова"', '"звонить дочери,\r\n87011234567, вечером"', '"ТОО ""Ақ"""', 'ТОО "Ақ"', "")
+OTHER_SOURCES = {"docs/integration/examples/agency_client.py", "services/portal/offices/overview/benefits.py"}
+"""The connectors' shared reader, and a page that adds a sheet to the product's own report."""
 ROOT = EXAMPLES_FOLDER.parents[2]
 
 
@@ -137,7 +139,7 @@ def test_every_reader_is_tested_here(readers: list[Reader]) -> None:
     sources = [*(ROOT / "services").rglob("*.py"), *(ROOT / "reglament").rglob("*.py"), *EXAMPLES_FOLDER.glob("*.py")]
     reads = re.compile(r"validate_table_file\(|= read_table\(|csv\.(Dict)?[rR]eader|load_workbook\(")
     found = {path.relative_to(ROOT).as_posix() for path in sources if reads.search(path.read_text())}
-    assert found == {reader.source for reader in readers} | {"docs/integration/examples/agency_client.py"}
+    assert found == {reader.source for reader in readers} | OTHER_SOURCES
 
 
 def check_people(folder: Path, *lines: str) -> TableValidationResult:
@@ -175,3 +177,11 @@ def test_workbook_names_its_hidden_sheet_and_the_row_inside_a_cell(tmp_path: Pat
     checked = validate_recipient_spreadsheet(tmp_path / "list.xlsx", None, tmp_path / "rows")
     assert [(problem.cell, problem.code) for problem in checked.problems] == [("C2", "row-inside-cell")]
     assert checked.skipped_rows[0].localize("en") == "Sheet “Архив”. It is hidden, so it was not read."
+
+
+def test_workbook_may_name_a_guardian_in_a_note(tmp_path: Path) -> None:
+    book = Workbook()
+    for row in (["ФИО", "ИИН", "Примечание"], ["Ким Ян", IINS[0], f"Опекун:\nКим Ли, {IINS[1]}"]):
+        book.worksheets[0].append(row)
+    book.save(tmp_path / "list.xlsx")
+    assert validate_recipient_spreadsheet(tmp_path / "list.xlsx", None, tmp_path / "rows").problems == ()

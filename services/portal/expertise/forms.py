@@ -12,6 +12,8 @@ from services.portal.form_types import SubmittedForm
 from services.portal.visit import PortalRequestContext
 
 DRAFT_KIND_BY_COMMAND = {"opine": "opinion", "conclude": "conclusion"}
+DRAFT_DIGEST_INPUT = "replaces"
+"""The hidden input that says from which draft or opinion the form's values come. It stays with them after a refusal."""
 DRAFTED_FIELDS = ("points", "comments", "recommended", "words", "report")
 FINDINGS_COMMANDS = (*DRAFT_KIND_BY_COMMAND, "correct-conclusion")
 STAFFING_COMMANDS = ("name-experts", "replace-expert")
@@ -40,7 +42,7 @@ async def is_draft_unchanged(visit: PortalRequestContext, command: str, submitte
         return False
     examination = await fetch_examination(visit, visit.request.path_params["application"])
     digest = examination["form_digests"].get(DRAFT_KIND_BY_COMMAND[command]) if examination else None
-    return submitted.get("replaces") == [digest]
+    return submitted.get(DRAFT_DIGEST_INPUT) == [digest]
 
 
 async def keep_draft(

@@ -11,7 +11,7 @@ from services.portal.api_types import Problem, RequestFieldError
 from services.portal.form_types import SubmittedForm
 from services.portal.session import render_login
 from services.portal.sittings.page import SITTINGS_API_PATH, render_sitting
-from services.portal.sittings.stale_table import merge_present_table
+from services.portal.sittings.stale_table import describe_shown_table, merge_present_table
 from services.portal.sittings.table_form import (
     ResultsRequest,
     SittingResultsInput,
@@ -84,7 +84,7 @@ async def _render_results_preview(visit: PortalRequestContext, sitting_id: str, 
         is_attendance_new="present" in request,
         held_at=request.get("at"),
         typed=typed,
-        table_seal=typed.seal,
+        table_seal=visit.signer.sign(visit.account_id, describe_shown_table(sitting_id, table["sitting"])),
         sealed_request=visit.signer.sign(
             visit.account_id, expand_to_individual_member_votes(request, preview["sitting"])
         ),
@@ -106,9 +106,13 @@ async def _record_results(
     """Send the results that the secretary confirmed in the preview. An idempotency key makes resubmitting the page harmless."""
     path, key = f"{SITTINGS_API_PATH}/{sitting_id}", str(submitted.get("key", ""))
     request: ResultsRequest = visit.signer.verify(visit.account_id, str(submitted.get("request", "")))
+    table = await visit.api.read("/api/commission/v1/sittings/{sitting}/results", sitting=sitting_id)
+    _, changes = merge_present_table(visit, typed, table)
     try:
-        await visit.api.send_command("POST", f"{path}/results", key, json=request)
+        await visit.api.send_command("POST", f"{path}/results", key, only_repeat=bool(changes), json=request)
     except ApiError as refused:
+        if refused.is_not_sent_before:
+            return await render_sitting(visit, sitting_id, typed, status=HTTP_STATUS_OF_STALE_FORM)
         return await _render_results_table_with_errors(visit, sitting_id, typed, request, refused, [])
     message = visit.translate("results-recorded")
     if submitted["do"] == "record-and-draw":

@@ -143,7 +143,7 @@ def _build_reported_data_form_schema(
         [IS_STATE_CONTROLLED_COLUMN_CODE] if IS_STATE_CONTROLLED_COLUMN_CODE in cells and not current_facts else []
     )
     return {
-        "date": {"type": "string", "format": "date", "default": today.isoformat()},
+        "date": {"type": "string", "format": "date", "default": today.isoformat(), "default_is_today": True},
         "cells": {"type": "object", "properties": cells, **({"required": must_answer} if must_answer else {})},
     }
 

@@ -10,7 +10,12 @@ import pytest
 from services.portal.visit import PORTAL_DIR
 from tests.browser.plain_page import PlainPage, read_initial_values
 from tests.browser.sample_competition import create_sample_competition
-from tests.browser.sample_pages import TICKED_AT_COUNTER, TYPED_AT_COUNTER, create_waiting_case
+from tests.browser.sample_pages import (
+    TICKED_AT_COUNTER,
+    TYPED_AT_COUNTER,
+    create_sample_examination,
+    create_waiting_case,
+)
 from tests.browser.visitors import Visitors
 from tests.journeys.hardship_sitting import HELD_AT, convene_unexamined_sitting
 from tests.journeys.installation import Installation
@@ -105,6 +110,8 @@ SCENARIOS_BY_TEMPLATE = {
     "regulations/region/values.html": (open_values,),
     "sittings/competition/scoring.html": (open_points,),
 }
+TABLES_OF_CASES = {"sittings/table.html", "sittings/confirmation.html", "offices/selection/table.html"}
+"""These record a row only once, so they have tests of their own: below, and in `test_selection.py`."""
 FORMS_WITHOUT_STORED_VALUES = {
     "cases/check.html",
     "cases/conversation/section.html",
@@ -119,16 +126,16 @@ FORMS_WITHOUT_STORED_VALUES = {
     "login.html",
     "offices/operator/acts.html",
     "offices/operator/audit.html",
+    "offices/operator/parts.html",
     "offices/operator/people.html",
     "offices/operator/system.html",
     "offices/register/listing.html",
+    "offices/register/register.html",
     "offices/selection/form.html",
-    "offices/selection/table.html",
     "parts.html",
     "regulations/catalogue/service.html",
     "sittings/competition/closing.html",
     "sittings/competition/paper.html",
-    "sittings/confirmation.html",
     "sittings/sitting.html",
     "with_code.html",
 }
@@ -173,7 +180,7 @@ def test_every_template_with_a_form_is_known() -> None:
         forms = re.findall(r'<form[^>]*method="post".*?</form>', path.read_text(), re.DOTALL)
         if any(INPUT_OR_MACRO_PATTERN.search(form) for form in forms):
             found.add(str(path.relative_to(folder)))
-    assert found == {*SCENARIOS_BY_TEMPLATE, "sittings/table.html", *FORMS_WITHOUT_STORED_VALUES}
+    assert found == {*SCENARIOS_BY_TEMPLATE, *TABLES_OF_CASES, *FORMS_WITHOUT_STORED_VALUES}
 
 
 async def test_table_names_the_input_for_a_row_that_was_recorded_meanwhile(
@@ -191,6 +198,37 @@ async def test_table_names_the_input_for_a_row_that_was_recorded_meanwhile(
     assert read_values(second, typed) == typed
     await second.submit(button="Check")
     assert [row.get("id") for row in second.select("form tbody tr")] == [f"item-{other}"]
+
+
+async def test_confirmation_records_nothing_if_a_proposal_has_changed(
+    installation: Installation, visitors: Visitors
+) -> None:
+    sitting = await convene_unexamined_sitting(installation, 1)
+    await sitting.set_clock(HELD_AT)
+    application = sitting.cases[0].application
+    await sitting.send("secretary", f"{sitting.path}/roll-call", {"present": sitting.members})
+    await sitting.send("secretary", f"{sitting.path}/items/{application}/note", {"note": "Талқыланды"})
+    proposal = f"{sitting.path}/items/{application}/proposal"
+    await sitting.send("secretary", proposal, {"what": "hardship", "count": "10"})
+    page = await visitors.open_plain("secretary", f"/sittings/{sitting.id}")
+    await page.submit({f"vote.{application}": "for"}, "Check")
+    await sitting.send("secretary", proposal, {"what": "hardship", "count": "5"})
+    await page.submit(status=409)
+    assert "Before: “10”. Now: “5”." in page.read("#stale")
+    assert read_values(page, {f"count.{application}": ""}) == {f"count.{application}": "5"}
+
+
+async def test_experts_form_stays_stale_after_another_refusal(installation: Installation, visitors: Visitors) -> None:
+    address = f"/cases/{(await create_sample_examination(installation, 'Жоба')).application}/opine"
+    page = await visitors.open_plain("expert-2", address)
+    one, *others = (field.attrib["name"] for field in page.select("input[name*=points.]"))
+    texts = {field.attrib["name"]: "Жақсы" for field in page.select("main form textarea")}
+    await page.submit({**dict.fromkeys((one, *others), "1"), **texts, "recommended": "true"})
+    first, second = [await visitors.open_plain("expert-2", address) for _ in range(2)]
+    await first.submit({one: "2"})
+    await second.submit({second.find("main form [type=file]").attrib["name"]: ("a.pdf", b"no pdf")}, status=422)
+    await second.submit(status=409)
+    assert read_values(second, {one: ""}) == {one: "2"}
 
 
 @pytest.mark.parametrize(("typed", "received"), [({}, "11:40"), ({"receipt": "2019-11-25T11:35"}, "11:35")])

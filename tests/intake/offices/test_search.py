@@ -164,6 +164,7 @@ class TestSearch:
             "от 2019/000001 и KRG 2019 3": [SCHOOL, BAKERY],
             "SZK 2019 000001": [],
             f"ИИН {IIN} от 28.11.2019": [SMITHY, BAKERY],
+            f"ИИН {IIN} вх. № 2019/1": [SMITHY, BAKERY],
             "Алия Серик кызы": [SCHOOL],
             "Асқар қызы": [],
             "%_\\?!": [],

@@ -174,3 +174,23 @@ async def test_row_without_its_eds_is_not_signed_with_the_account(monkeypatch: p
     [table] = list_signing_tables([case], str)
     await BulkRun(visit, table, {"case": [CASE_ID], "signature": ["{}"]}).send_commands()
     assert [call.args[3] for call in visit.api.send_command.call_args_list] == ["text"]
+
+
+@pytest.mark.parametrize(("typed", "restored"), [("old", "new"), ("mine", "mine")])
+async def test_reopened_table_keeps_only_the_texts_that_the_head_typed(
+    monkeypatch: pytest.MonkeyPatch, typed: str, restored: str
+) -> None:
+    def list_cases(reasons: str) -> list[SelectedCase]:
+        case = build_grant("reasons")
+        case.offers["grant-service"]["form"]["properties"]["reasons"] = {"title": "Reasons", "default": reasons}
+        return [case]
+
+    monkeypatch.setattr(
+        "services.portal.offices.selection.pages.fetch_selected_cases",
+        AsyncMock(side_effect=[list_cases("old"), list_cases("new")]),
+    )
+    page = PlainPage(portal_browser(stub_api()[0], session=fake_token()))
+    await page.goto(f"/selection/decide?case={CASE_ID}")
+    form = {"command": page.find("[name=command]").attrib["value"], "reopen": "1", f"{CASE_ID}.reasons": typed}
+    page.show(await page.http.post("/selection/decide", data=form))
+    assert page.find(f"[name={CASE_ID}.reasons]").get("value") == restored

@@ -8,6 +8,7 @@ from services.intake.numbers import extract_application_numbers
 from services.intake.offices.search.normalization import build_tsquery, extract_iin_or_bin
 from services.intake.offices.search.projections import WORDS_MATCH_SQL, SearchCondition
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.texts.pasted_numbers import find_written_numbers
 
 ID_IN_LIST_SQL = "subject = any({}::text[])"
 NUMBER_IN_LIST_SQL = "number = any({}::text[])"
@@ -19,9 +20,13 @@ async def build_application_number_condition(work: UnitOfWork, text: str) -> Sea
 
 async def build_search_condition(request: Request, work: UnitOfWork, text: str) -> SearchCondition:
     """Return the condition for a search text. Each word must be the beginning of a word of the name or the title."""
-    if (by_number := await build_application_number_condition(work, text)).value:
+    person = extract_iin_or_bin(text)
+    is_number_surer = not person or any(
+        number.prefix.isascii() and number.prefix for number in find_written_numbers(text)
+    )
+    if is_number_surer and (by_number := await build_application_number_condition(work, text)).value:
         return by_number
-    if person := extract_iin_or_bin(text):
+    if person:
         account = await accounts.find_account_by_iin_or_bin(work, get_installation_secret(request), person)
         applications = (
             (*account.applications, *account.represented_applications, *account.list_part_by_application)

@@ -12,7 +12,7 @@ from services.portal.api_client import ApiError
 from services.portal.api_types import Problem
 from services.portal.command import prepare_command_form
 from services.portal.form_types import SubmittedForm
-from services.portal.forms import FormField, attach_errors_to_fields, restore_submitted_values
+from services.portal.forms import FormField, attach_errors_to_fields, list_all_fields, restore_submitted_values
 from services.portal.offices.selection.actions import (
     ActionCase,
     BulkAction,
@@ -24,6 +24,7 @@ from services.portal.offices.selection.actions import (
 from services.portal.offices.selection.fetching import fetch_selected_cases
 from services.portal.offices.selection.sending import BulkRun, build_row_fields
 from services.portal.offices.selection.signing_table import list_signing_tables
+from services.portal.stale_forms import are_alike
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 
 MAX_SELECTED_CASES = 50
@@ -55,10 +56,20 @@ async def download_notices(visit: PortalRequestContext) -> Response:
 async def show_selection_again(
     visit: PortalRequestContext, submitted: SubmittedForm, problem: Problem | None = None
 ) -> Response:
-    """Show a sent form again with its input, for the cases as they are now. Those listed under `finished` are dropped."""
+    """Show a sent form again with its input, for the cases as they are now. Those listed under `finished` are dropped.
+
+    A row's prefilled text that the user left alone gives way to the present one.
+    """
     action: BulkAction = visit.signer.verify(visit.account_id, submitted.get("command", [""])[0])
     ids = [case["id"] for case in action["cases"] if case["id"] not in submitted.get("finished", ())]
-    return await _render_form(visit, ids, action["name"], _get_return_url(submitted), submitted, problem)
+    untouched = {
+        field.name
+        for case in action["cases"]
+        for field in list_all_fields(await build_row_fields(case))
+        if field.value and are_alike(submitted.get(field.name, []), [str(field.value)])
+    }
+    typed = {name: values for name, values in submitted.items() if name not in untouched}
+    return await _render_form(visit, ids, action["name"], _get_return_url(submitted), typed, problem)
 
 
 def _read_selected_ids(visit: PortalRequestContext) -> list[str]:
@@ -123,9 +134,8 @@ async def _prepare_form(
     ticked = [case["id"] for case in action["cases"] if case.get("is_ticked")]
     if submitted:
         restore_submitted_values(form["fields"], submitted)
-        restore_submitted_values(
-            [f for fields in own.values() for f in fields if f.kind != "yes" and f.name in submitted], submitted
-        )
+        row_fields = list_all_fields([field for fields in own.values() for field in fields])
+        restore_submitted_values([f for f in row_fields if f.kind != "yes" and f.name in submitted], submitted)
         ticked = submitted.get("case", [])
         if "reopen" not in submitted:  # Cases that were done before the session ended must not be done again.
             form["key"] = submitted.get("key", [form["key"]])[0]
