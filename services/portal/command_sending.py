@@ -12,7 +12,11 @@ from services.portal.api_client import ApiError, none_if_forbidden_or_not_found,
 from services.portal.api_types import AvailableCommandResponse, CommandResult, RequestFieldError
 from services.portal.attachments import copy_files_from_other_case, upload_chosen_files
 from services.portal.cases.incomplete.prefill import prefill_missing_documents_form
-from services.portal.cases.known_applicant import KNOWN_APPLICANT_BUTTON_NAMES
+from services.portal.cases.known_applicant import (
+    FILLED_INPUT_NAME,
+    KNOWN_APPLICANT_BUTTON_NAMES,
+    list_inputs_of_another_person,
+)
 from services.portal.command import find_available_command, find_same_command, render_command_form
 from services.portal.expertise.forms import (
     DRAFT_DIGEST_INPUT,
@@ -28,6 +32,7 @@ from services.portal.forms import (
     build_request_body,
     has_identification_number_field,
     list_all_fields,
+    list_emptied_fields,
     list_overlong_fields,
 )
 from services.portal.stale_commands import describe_changed_fields, find_changed_fields
@@ -92,7 +97,7 @@ async def _submit_command(visit: PortalRequestContext, back: str, submitted: dic
         return await session.render_login(visit, 401, to=back, kept=submitted)
     offer: AvailableCommandResponse = visit.signer.verify(visit.account_id, submitted.get("command", [""])[0])
     fields = await build_form_fields(offer["form"], _fetch_drop_down_choices_stub)
-    if "turn-away" in submitted and offer["name"] == "register":
+    if "turn-away" in submitted and offer["name"] == "register" and not list_inputs_of_another_person(submitted):
         return await _render_turn_away_form(visit, offer, submitted, back)
     try:
         return await _send_form(visit, offer, fields, submitted, back)
@@ -124,6 +129,9 @@ async def _send_form(
     """Do what the pressed button asks for. Raises ApiError."""
     dry_run = _get_dry_run_mode(visit)
     await upload_chosen_files(visit, fields, submitted)
+    if others := list_inputs_of_another_person(submitted):
+        own = {name: values for name, values in submitted.items() if name not in (*others, FILLED_INPUT_NAME)}
+        return await render_command_form(visit, offer, own, back, visit.build_portal_error("known-other"), 409)
     if submitted.keys() & {"upload-only", *KNOWN_APPLICANT_BUTTON_NAMES}:
         return await render_command_form(visit, offer, submitted, back)
     if not dry_run:
@@ -133,6 +141,8 @@ async def _send_form(
     is_draft = "keep-draft" in submitted and offer["name"] in DRAFT_KIND_BY_COMMAND
     if present.changed and (dry_run or is_draft):
         return await _render_stale_form(visit, offer, present, submitted, back)
+    if not present.changed:
+        _refuse_emptied_fields(visit, offer, fields, submitted)
     if is_draft:
         return await keep_draft(visit, offer["name"], body, submitted.get(DRAFT_DIGEST_INPUT, [None])[0])
     try:
@@ -150,6 +160,20 @@ async def _send_form(
             raise
         return await _render_stale_form(visit, offer, present, submitted, back)
     return JSONResponse({}) if dry_run else _respond_to_successful_command(visit, offer, result, back)
+
+
+def _refuse_emptied_fields(
+    visit: PortalRequestContext, offer: AvailableCommandResponse, fields: list[FormField], submitted: SubmittedForm
+) -> None:
+    """An empty field is left out of the request, and a partial command would then keep its value without a word."""
+    emptied = list_emptied_fields(fields, submitted) if offer["form"].get("partial") else []
+    errors: list[RequestFieldError] = [
+        {"pointer": f"/{field.name}", "what": visit.translate("not-removable").format(field.schema["default"])}
+        for field in emptied
+        if not field.schema.get("send_blank")
+    ]
+    if errors:
+        raise ApiError(422, {"title": visit.translate("not-saved"), "errors": errors})
 
 
 async def _fetch_present_form(

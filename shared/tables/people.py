@@ -193,6 +193,14 @@ def load_people_table_definition() -> TableDefinition:
     )
 
 
+def _find_iin_after_lost_line_break(row: TableRowReader) -> int | None:
+    """Two rows on one line share a cell: the last of the first row, and the first of the second."""
+    cells, last = row.row.cells, len(row.headings.row.cells) - 1
+    position = last + row.headings.get_column_position("iin")
+    cell = cells[position] if len(cells) > max(2 * last, position + 1) else None
+    return position if isinstance(cell, str) and _is_iin(cell.strip()[-12:]) else None
+
+
 def is_person_row(row: TableRowReader) -> bool:
     """Return whether a row of an uploaded list of people describes a person and should be imported.
 
@@ -202,6 +210,8 @@ def is_person_row(row: TableRowReader) -> bool:
         is_unexplained = "iin" not in row.cells or not row.headings.get_heading_of_unknown_column(position)
         if is_unexplained and _is_iin(cell):
             row.add_error_at(position, IinOutsideItsColumn())
+    if (position := _find_iin_after_lost_line_break(row)) is not None and not row.errors:
+        row.add_error_at(position, IinOutsideItsColumn())
     if _has_only_row_or_column_numbers(row):
         return False
     if row.row.set_aside:

@@ -1,4 +1,4 @@
-"""Find a case's number or a document's code in a pasted text, such as a sentence from a letter."""
+"""Find a case's number, an IIN or a document's code in a pasted text, such as a sentence from a letter."""
 
 import re
 import unicodedata
@@ -21,6 +21,7 @@ _YEAR_AND_SERIAL_PATTERN = re.compile(
 _PREFIX_PATTERN = re.compile(r"(?<![^\W\d_])(?P<prefix>[^\W\d_]{2,6})(?P<link> ?[-/\\_.]? ?)$")
 _WORD_RUN_INTO_PREFIX_PATTERN = re.compile(r"(?<=[a-zа-яёәғқңөұүһі])(?=[A-Z]{2,6}\b)")
 _MAX_PREFIX_WITH_LINK_LENGTH = 9
+_UNBROKEN_IIN_PATTERN = re.compile(r"(?<![0-9])[0-9]{12}(?![0-9])")
 _DOCUMENT_CODE_PATTERN = re.compile(r"\b(?![A-Z]{4}-(?:19|20)[0-9]{2}-[0-9]{5})\w{4}-\w{4}-\w{5}\b")
 
 
@@ -66,6 +67,10 @@ def find_written_numbers(text: str) -> list[WrittenNumber]:
 def keep_only_case_numbers(text: str) -> str:
     """Return the text's possible case numbers without the words around them, which may name a person."""
     return ", ".join(map(str, find_written_numbers(text)))
+
+
+def find_unbroken_iins(text: str) -> list[str]:
+    return _UNBROKEN_IIN_PATTERN.findall(normalize_pasted_text(text))
 
 
 def extract_document_code(text: str) -> str:

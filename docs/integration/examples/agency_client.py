@@ -22,6 +22,7 @@ import sys
 import time
 from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager, suppress
+from itertools import pairwise
 from pathlib import Path
 from typing import Any, NoReturn
 from uuid import uuid4
@@ -169,7 +170,7 @@ def read_table(path: Path, **patterns: str) -> dict[int, dict[str, str]]:
         stop(f"{path}: save the file as CSV in UTF-8")
     separator = max(",;\t", key=text.partition("\n")[0].count)
     records, rows = split_records(path, text, separator), {}
-    header = [name.strip().lower() for name in records.get(1, [])]
+    header = read_header(records.get(1, []))
     for line, cells in records.items():
         if any(holds_another_row(cells, place, header, separator, patterns) for place in range(len(cells))):
             stop(f"{path}:{line}: a cell of several lines holds another row; remove the stray quotation mark")
@@ -182,12 +183,19 @@ def read_table(path: Path, **patterns: str) -> dict[int, dict[str, str]]:
             continue
         if "".join(cells[len(header) :]).strip():
             stop(f"{path}:{line}: there are more cells than columns; put a cell with a comma in quotes")
+        if separator == "," and has_split_number(cells, header, patterns):
+            stop(f"{path}:{line}: a comma seems to split a number; remove it, or put the number in quotes")
         given, rows[line] = dict(zip(header, cells, strict=False)), {}
         for name, pattern in patterns.items():
             if (value := read_cell(given.get(name, ""), pattern)) is None:
                 stop(f"{path}:{line}: {name} must match {pattern}")
             rows[line][name] = value
     return rows
+
+
+def read_header(cells: list[str]) -> list[str]:
+    """Read `As of` as `as_of`."""
+    return [re.sub("[ -]+", "_", cell.strip().lower()) for cell in cells]
 
 
 def split_records(path: Path, text: str, separator: str) -> dict[int, list[str]]:
@@ -199,6 +207,14 @@ def split_records(path: Path, text: str, separator: str) -> dict[int, list[str]]
     except csv.Error:
         stop(f"{path}:{line}: a quotation is not closed, or a quotation mark inside it is not doubled")
     return records
+
+
+def has_split_number(cells: list[str], header: list[str], patterns: dict[str, str]) -> bool:
+    """Find `5,000` whose zeros have slipped into a column that is not read. The sum would pass for 5."""
+    return any(
+        name in patterns and after not in patterns and re.fullmatch(r"\d{1,3},\d00(\.\d\d)?", f"{cell},{rest}".strip())
+        for (name, cell), (after, rest) in pairwise(zip(header, cells, strict=False))
+    )
 
 
 def read_cell(cell: str, pattern: str) -> str | None:
@@ -221,7 +237,7 @@ def holds_another_row(
         if len(row) > 1 and values and all(read_cell(*value) for value in values):
             return True
     first, *middle, last = (line.count(separator) - line.count(f"{separator} ") for line in lines)
-    is_header = [cell.strip().lower() for cell in cells] == header  # A swallowed row may have widened it.
+    is_header = read_header(cells) == header  # A swallowed row may have widened it.
     width = max(place + 1 + first if is_header and first + last else len(header), 3)
     return place + 1 + first == last + len(cells) - place >= width or max(*middle, last, 0) + 1 >= width
 

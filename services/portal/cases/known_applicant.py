@@ -3,13 +3,17 @@
 Without JavaScript, a button sends the form and gets it back with the offer. The script asks as soon as the IIN is typed.
 """
 
+import json
+
 from markupsafe import Markup
+from pydantic import TypeAdapter, ValidationError
 from starlette.responses import HTMLResponse, Response
 
 from services.portal.api_client import ApiError
 from services.portal.api_types import KnownApplicantDetails, KnownApplicantResponse
 from services.portal.form_types import SubmittedForm
 from services.portal.forms import FormField, list_all_fields
+from services.portal.stale_forms import are_alike
 from services.portal.templating import TEMPLATES
 from services.portal.visit import PAGE_RESPONSE_HEADERS, PageRoute, PortalRequestContext
 from shared.texts.pasted import remove_separators_from_pasted_number
@@ -18,6 +22,9 @@ NUMBER_FIELD_NAME = "applicant.number"
 FIND_BUTTON_NAME, USE_BUTTON_NAME = "find-applicant", "use-known-details"
 KNOWN_APPLICANT_BUTTON_NAMES = frozenset({FIND_BUTTON_NAME, USE_BUTTON_NAME})
 """The buttons that show the form again instead of sending its command."""
+FILLED_INPUT_NAME = "known-details"
+"""A hidden input with the texts that were filled in, and the IIN of the person whom they belong to."""
+_FILLED_TEXTS_ADAPTER = TypeAdapter(dict[str, str])
 
 
 async def known_applicant_fragment(visit: PortalRequestContext) -> Response:
@@ -33,11 +40,27 @@ async def offer_known_applicant(visit: PortalRequestContext, fields: list[FormFi
     is_asked = not KNOWN_APPLICANT_BUTTON_NAMES.isdisjoint(submitted)
     number = submitted.get(NUMBER_FIELD_NAME, [""])[0]
     known, failure = await _search(visit, number) if is_asked or number else (None, None)
-    is_used = USE_BUTTON_NAME in submitted
+    is_used, filled = USE_BUTTON_NAME in submitted, _read_filled_texts(submitted)
     if is_used and known and known["details"]:
-        _fill_untouched_fields(by_name, known["details"], submitted)
-    offer = _render_offer(visit, known, failure if is_asked else None, is_used=is_used)
+        filled |= {NUMBER_FIELD_NAME: number, **_fill_untouched_fields(by_name, known["details"], submitted)}
+    offer = _render_offer(visit, known, failure if is_asked else None, is_used, json.dumps(filled) if filled else "")
     field.schema = {**field.schema, "below": Markup(offer)}  # noqa: S704 (the template has escaped it)
+
+
+def list_inputs_of_another_person(submitted: SubmittedForm) -> list[str]:
+    """Return the inputs that still hold what was filled in for another IIN than the form has now."""
+    filled = _read_filled_texts(submitted)
+    numbers = (filled.pop(NUMBER_FIELD_NAME, ""), str(submitted.get(NUMBER_FIELD_NAME, [""])[0]))
+    if len({remove_separators_from_pasted_number(number) for number in numbers}) == 1:
+        return []
+    return [name for name, text in filled.items() if are_alike([text], [*map(str, submitted.get(name, ()))])]
+
+
+def _read_filled_texts(submitted: SubmittedForm) -> dict[str, str]:
+    try:
+        return _FILLED_TEXTS_ADAPTER.validate_json(submitted.get(FILLED_INPUT_NAME, ["{}"])[0])
+    except ValidationError:
+        return {}
 
 
 async def _search(visit: PortalRequestContext, number: str) -> tuple[KnownApplicantResponse | None, str | None]:
@@ -46,32 +69,39 @@ async def _search(visit: PortalRequestContext, number: str) -> tuple[KnownApplic
     try:
         return await visit.api.post("/api/intake/v1/applicants/searches", json=search), None
     except ApiError as problem:
-        return None, "known-wrong-number" if problem.status == 422 else "known-failed"
+        return None, {401: "held-ended", 422: "known-wrong-number"}.get(problem.status, "known-failed")
 
 
 def _render_offer(
-    visit: PortalRequestContext, known: KnownApplicantResponse | None, failure: str | None, *, is_used: bool = False
+    visit: PortalRequestContext,
+    known: KnownApplicantResponse | None,
+    failure: str | None,
+    is_used: bool = False,
+    filled: str = "",
 ) -> str:
     say = visit.build_formatter()
     template = TEMPLATES.get_template("cases/person/known.html")
-    return template.render(say=say, t=say.translate, known=known, failure=failure, is_used=is_used)
+    return template.render(say=say, t=say.translate, known=known, failure=failure, is_used=is_used, filled=filled)
 
 
 def _fill_untouched_fields(
     fields: dict[str, FormField], details: KnownApplicantDetails, submitted: SubmittedForm
-) -> None:
-    """Whatever the clerk has typed stays."""
+) -> dict[str, str]:
+    """Return the texts that were put in, by input. Whatever the clerk has typed stays."""
+    filled = {}
     values = {f"applicant.{name}": details.get(name) for name in ("kind", "name", "phone", "email", "language")}
     for name, value in (values | {"unit": details["unit"], "address": details["address"]}).items():
-        if (field := fields.get(name)) is None or not value:
+        if (field := fields.get(name)) is None or not value or value == field.value:
             continue
         is_untouched = (field.value or "").strip() in ("", field.schema.get("default"))
         if is_untouched and (not field.options or any(option["const"] == value for option in field.options)):
-            field.value = value
+            field.value = filled[name] = value
     typed_household = (text for name, texts in submitted.items() if name.startswith("household.") for text in texts)
     if "household" in fields and not any(text.strip() for text in typed_household):
         members = enumerate(details["household"])
         fields["household"].value = {f"{row}.{part}": text for row, member in members for part, text in member.items()}
+        filled |= {f"household.{part}": text for part, text in fields["household"].value.items()}
+    return filled
 
 
 ROUTES: tuple[PageRoute, ...] = (("/known-applicant", known_applicant_fragment, ("POST",)),)

@@ -193,6 +193,11 @@ known-used:
   kk: "Бос өрістер {0} ісінен толтырылды. Ештеңе өзгермегенін өтініш берушіден сұраңыз."
   ru: "Пустые поля заполнены из дела {0}. Спросите у заявителя, не изменилось ли что-нибудь."
   en: "The empty fields are filled in from case {0}. Ask the applicant whether anything has changed."
+known-other: {kk: "ЖСН өзгерді", ru: "ИИН изменился", en: "The IIN has changed"}
+known-other-how:
+  kk: Бұрынғы ЖСН бойынша қойылған деректер нысаннан алынды. Бос қалған өрістерді толтырыңыз. Әзірге ештеңе тіркелген жоқ.
+  ru: Данные, подставленные по прежнему ИИН, убраны из формы. Заполните пустые поля. Пока ничего не зарегистрировано.
+  en: The details that were filled in for the earlier IIN have been removed. Fill in the empty fields. Nothing is registered yet.
 known-running: {kk: "Бұл адамның қаралып жатқан ісі бар", ru: "У этого человека уже есть дело в работе", en: "This person already has a case in progress"}
 known-nobody: {kk: "Сізге қолжетімді істерде бұл нөмір жоқ.", ru: "В доступных вам делах этого номера нет.", en: "No case that you may open has this number."}
 known-wrong-number: {kk: "Нөмірді тексеріңіз: ол толық емес немесе қате терілген.", ru: "Проверьте номер: он неполный или набран с ошибкой.", en: "Check the number: it is incomplete or mistyped."}

@@ -43,6 +43,7 @@ def build_command_form_schema(offer: CandidateCommand, language: Language) -> Js
     described = [name for name, field_schema in offer.schema.items() if field_schema.get("required") != []]
     form = {
         "type": "object",
+        **({"partial": True} if offer.is_partial else {}),
         "required": list(dict.fromkeys([*schema["required"], *described, *verdicts])),
         "properties": {
             name: _localize_field(name, field_schema, offer, language) for name, field_schema in all_properties.items()

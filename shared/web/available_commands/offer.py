@@ -36,6 +36,7 @@ class CandidateCommand:
     - `explain_any_refusal`: show a refused command with the reason. By default, a refused command is shown only if the
       refusal is temporary.
     - `present_values`: what the fields hold now, in the shape of the request body. The form starts with these values.
+    - `is_partial`: the route keeps the value of a field that is left out, instead of removing it.
     - `field_texts`: for a field's name, the name of the label to use instead of its usual one.
     - `title`: replaces the command's usual title, in the caller's language.
     - `shares_dry_run`: the dry run has the same result for all candidates of this name, so only the first is tried.
@@ -57,6 +58,7 @@ class CandidateCommand:
     step: StepShown | None = None
     explain_any_refusal: bool = False
     present_values: Mapping[str, Any] = field(default_factory=dict)
+    is_partial: bool = False
     shares_dry_run: bool = False
     caution: Refused | None = None
     field_texts: Mapping[str, str] = field(default_factory=dict)

@@ -95,7 +95,8 @@ class AvailableCommandResponse(BaseModel):
         "fetched from that URL plus their digest, and uploaded again; for a table, `empty` is the URL of a blank template and "
         "`progress` the URL of the upload progress; a `rare` field may be folded away; a `send_blank` field is sent "
         "even if it is empty; a `suggested` default is no stored value; a field with `default_is_now` is left out unless the "
-        "user has changed it; a `default_is_today` moves on at midnight"
+        "user has changed it; a `default_is_today` moves on at midnight; in a `partial` form, a field that is left out keeps "
+        "its value"
     )
     version: int | None = Field(None, description="The value for If-Match, if the command replaces a whole record")
     zone: str | None = Field(description="The time zone for the times that the form asks for")

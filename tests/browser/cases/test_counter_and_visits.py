@@ -37,6 +37,13 @@ async def test_known_details_fill_only_empty_fields_without_a_script(
     expected |= {"household.0.name": "Ким Артём", "unit": "shu", "payment.iban": ""}
     assert {name: read_initial_values(page.find(f"[name={name}]"))[0] for name in expected} == expected
 
+    another = {"applicant.number": installation.new_iin(), "address": "ул. Своя, 1"}
+    await page.press(page.find("[name=turn-away]"), another, 409)
+    assert "ИИН изменился" in page.read(".errors")
+    expected |= {"applicant.name": "", "household.0.name": "", "address": "ул. Своя, 1"}
+    del expected["unit"]
+    assert {name: read_initial_values(page.find(f"[name={name}]"))[0] for name in expected} == expected
+
 
 async def test_offer_follows_the_typed_iin(installation: Installation, visitors: Visitors) -> None:
     number = installation.new_iin()

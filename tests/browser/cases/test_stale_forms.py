@@ -173,6 +173,18 @@ async def test_second_tab_undoes_nothing_and_loses_nothing(
     assert read_values(second, both) == expected
 
 
+async def test_emptied_value_is_removed_or_refused(installation: Installation, visitors: Visitors) -> None:
+    address = f"/cases/{(await create_waiting_case(installation)).application}/correct-registration"
+    page = await visitors.open_plain("clerk", address)
+    await page.submit({"email": "stranger@example.kz", "address": "Абай көшесі, 1", "reason": "Қате жазылған"})
+    await page.goto(address)
+    await page.submit({"email": "", "address": " ", "reason": "Қате жазылған"}, status=422)
+    assert "replaced, but not removed. It is now “Абай көшесі, 1”" in page.read(".errors")
+    await page.submit({"address": "Абай көшесі, 1"})
+    await page.goto(address)
+    assert read_initial_values(page.find("[name=email]")) == [""]
+
+
 def test_every_template_with_a_form_is_known() -> None:
     """A new form with stored values needs a scenario above."""
     folder, found = PORTAL_DIR / "templates", set()

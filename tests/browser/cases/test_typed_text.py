@@ -39,6 +39,20 @@ async def test_live_update_waits_for_a_half_written_message(installation: Instal
         await page.get_by_role("heading", name="How to complain").wait_for()
 
 
+async def test_browser_asks_before_another_language_drops_a_message(
+    installation: Installation, visitors: Visitors
+) -> None:
+    case = await create_waiting_case(installation)
+    async with visitors.page("executor", DisplaySettings("en")) as page:
+        await page.goto(f"/cases/{case.application}")
+        await page.fill("#write-to-applicant-text", MESSAGE)
+        await page.click(".languages [lang=ru]")  # Playwright answers "Cancel".
+        await expect(page.locator("#write-to-applicant-text")).to_have_value(MESSAGE)
+        page.once("dialog", lambda dialog: dialog.accept())
+        await page.click(".languages [lang=ru]")
+        await expect(page.locator("html")).to_have_attribute("lang", "ru")
+
+
 async def test_text_comes_back_after_a_login_although_a_photo_was_attached(
     installation: Installation, visitors: Visitors
 ) -> None:

@@ -43,6 +43,9 @@ async def test_a_number_leads_straight_to_the_application(installation: Installa
     page = await visitors.open_plain("executor", "/cases")
     await page.submit({"sought": number.lower()})
     assert page.response.url.path == f"/cases/{case.application}"
+    await page.goto("/cases")
+    await page.submit({"sought": f"{'Прошу рассмотреть. ' * 500} ИИН {case.applicant.number}"})
+    assert number in page.read()
 
 
 async def wait_until_listed(installation: Installation, *cases: ExampleCaseDriver) -> None:

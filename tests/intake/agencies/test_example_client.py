@@ -58,12 +58,19 @@ def test_table_may_come_from_a_spreadsheet(tmp_path: Path) -> None:
     assert rows == {3: {"number": "050514500217", "sum": "5000"}}
 
 
+def test_heading_may_have_spaces_for_underscores(tmp_path: Path) -> None:
+    (path := tmp_path / "records.csv").write_text("As of\n2016-01-05")
+    read_table = runpy.run_path(str(EXAMPLES_FOLDER / "agency_client.py"))["read_table"]
+    assert read_table(path, as_of=".*") == {2: {"as_of": "2016-01-05"}}
+
+
 @pytest.mark.parametrize(
     ("text", "said"),
     [
         ("", "lacks number, sum"),
         ("number,sum\n50514500217,5000", ":2: number must match"),
         ("number,sum\n050514500217,5,000", ":2: there are more cells"),
+        ("number,sum,note\n050514500217,5,000", ":2: a comma seems to split a number"),
     ],
 )
 def test_unreadable_table_does_not_pass_for_one_without_the_payment(

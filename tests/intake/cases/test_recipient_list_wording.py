@@ -156,6 +156,11 @@ class TestExtraColumns:
         result = check_lines(file, "ФИО;;", f"Ким Дина;{UMIT_IIN};Ли Анна")
         assert result.errors == [("C2", "iin-outside-its-column")]
 
+    @pytest.mark.parametrize("note", ["", "ветеран"])
+    def test_row_after_a_lost_line_break_is_not_lost(self, file: Path, note: str) -> None:
+        result = check_lines(file, "ФИО;Примечание", f"Ким Дина;{note}{UMIT_IIN};Ли Анна;")
+        assert result.errors == [("C2", "iin-outside-its-column")]
+
     def test_decomposed_heading_is_recognised(self, file: Path) -> None:
         assert check_lines(file, "ФИО;Сельскии\u0306 округ", "Ким;Шу").people[0].unit == "Шу"
 

@@ -69,7 +69,7 @@ async def _iter_rows_for_bank_spreadsheet(
             get_personal_text_or_empty(line.account),
             line.cash,
             line.sum if line.number.text else "",
-            get_personal_text_or_empty(line.address),
+            "" if line.account.text else get_personal_text_or_empty(line.address),
             find_reason_not_to_pay(*benefits[number]),
         )
         for number, line in enumerate(pay_list.lines, 1)

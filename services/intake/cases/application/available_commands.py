@@ -173,6 +173,7 @@ def _build_registration_correction_command(case: Case, language: Language) -> Ca
             "representative_name": fields.get("representative.name"),
             "project": get_corrected_form_answers(case),
         },
+        is_partial=True,
         field_texts=select_form_labels_for_applicant_kinds(case.procedure),
     )
 

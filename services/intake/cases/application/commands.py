@@ -5,7 +5,16 @@ from datetime import date
 from typing import Annotated, Literal, Self
 from uuid import UUID
 
-from pydantic import AfterValidator, BeforeValidator, ConfigDict, Field, JsonValue, ValidationInfo, model_validator
+from pydantic import (
+    AfterValidator,
+    BeforeValidator,
+    ConfigDict,
+    Field,
+    JsonValue,
+    ValidationInfo,
+    WrapValidator,
+    model_validator,
+)
 from pydantic_core import PydanticCustomError
 
 from services.intake.cases.application.form_answers import normalize_form_answers
@@ -207,7 +216,9 @@ class CorrectRegistration(Command):
     name: NameText | None = None
     phone: Phone | None = None
     address: AddressText | None = None
-    email: Email | None = None
+    email: Annotated[Email, WrapValidator(lambda text, check: check(text) if text != "" else text)] | None = Field(
+        None, description="An empty text removes the address", json_schema_extra={"send_blank": True}
+    )
     language: Language | None = None
     representative_name: NameText | None = None
     project: FormAnswers | None = Field(None, examples=[{"title": "Наубайхана мен дүкен"}])

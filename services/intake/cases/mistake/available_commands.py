@@ -121,7 +121,7 @@ async def _build_register_again_command(
         example=blank.example,
         schema={
             **blank.schema,
-            "receipt": blank.schema["receipt"] | {"default_is_now": False},
+            "receipt": blank.schema["receipt"] | {"default_is_now": False, "send_blank": True},
             "documents": blank.schema["documents"] | scans,
         },
         present_values=_collect_values_to_prefill_registration(case, caller),

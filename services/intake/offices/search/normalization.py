@@ -4,14 +4,13 @@ import re
 from collections.abc import Iterable
 from itertools import pairwise
 
-from shared.texts.pasted import normalize_pasted_text, remove_separators_from_pasted_number
-from shared.texts.pasted_numbers import APPLICATION_SERIAL_DIGIT_COUNT
+from shared.texts.pasted import remove_separators_from_pasted_number
+from shared.texts.pasted_numbers import APPLICATION_SERIAL_DIGIT_COUNT, find_unbroken_iins
 from shared.texts.spelling import is_patronymic_ending, split_into_search_words
 
 MAX_SEARCH_WORD_LENGTH = 60
 """Longer words are truncated to this many characters."""
 IIN_PATTERN = re.compile(r"\D*([0-9]{12})\D*")
-_UNBROKEN_IIN_PATTERN = re.compile(r"(?<![0-9])[0-9]{12}(?![0-9])")
 _IYA_OR_YA_SPELLING_PATTERN = re.compile("(?<=[^аеиоуюя])и?я")
 """Matches the Cyrillic «ия» (iya) or «я» (ya) after a consonant, so that search finds both spellings of a name.
 
@@ -70,5 +69,4 @@ def extract_iin_or_bin(search_text: str) -> str | None:
     """Return the IIN or BIN in a search text, ignoring any words or dates around it, or None."""
     if match := IIN_PATTERN.fullmatch(remove_separators_from_pasted_number(search_text)):
         return match[1]
-    unbroken = _UNBROKEN_IIN_PATTERN.search(normalize_pasted_text(search_text))
-    return unbroken[0] if unbroken else None
+    return next(iter(find_unbroken_iins(search_text)), None)

@@ -14,7 +14,7 @@ from services.portal.api_client import ApiError
 from services.portal.api_types import Problem
 from services.portal.text_cipher import TextCipher
 from services.portal.visit import PortalRequestContext
-from shared.texts.pasted_numbers import keep_only_case_numbers
+from shared.texts.pasted_numbers import find_unbroken_iins, keep_only_case_numbers
 
 SEARCH_KEY_COOKIE = "sought"
 MAX_SEARCH_TEXT_LENGTH = 200
@@ -34,10 +34,11 @@ class RefusedSearch(TypedDict):
 
 
 async def handle_search(visit: PortalRequestContext) -> Response:
-    """Redirect to the list of results. Of a long pasted text, only the case numbers are kept, if it has any."""
+    """Redirect to the list of results. Of a long pasted text, only the case numbers and IINs are kept, if it has any."""
     search_text = " ".join((await visit.read_form()).get("sought", "").split())
     if len(search_text) > MAX_SEARCH_TEXT_LENGTH:
-        search_text = (keep_only_case_numbers(search_text) or search_text)[:MAX_SEARCH_TEXT_LENGTH]
+        numbers = [keep_only_case_numbers(search_text), *find_unbroken_iins(search_text)]
+        search_text = (", ".join(filter(None, numbers)) or search_text)[:MAX_SEARCH_TEXT_LENGTH]
     if not search_text:
         return visit.redirect(visit.request.url.path)
     key = visit.read_encrypted_cookie(SEARCH_KEY_COOKIE) or secrets.token_urlsafe()
