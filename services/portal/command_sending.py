@@ -35,7 +35,7 @@ from services.portal.forms import (
     list_emptied_fields,
     list_overlong_fields,
 )
-from services.portal.stale_commands import describe_changed_fields, find_changed_fields
+from services.portal.stale_commands import describe_changed_fields, find_changed_fields, merge_changed_fields
 from services.portal.stale_forms import HTTP_STATUS_OF_STALE_FORM, ChangedInput
 from services.portal.visit import PortalRequestContext
 from shared.texts.commands import load_command_texts
@@ -200,8 +200,8 @@ async def _render_stale_form(
         *(build_form_fields(one["form"], visit.api.read_supplied_url) for one in (present.offer, offer))
     )
     visit.form_changes = describe_changed_fields(visit, present.changed, now, before)
-    merged = {**submitted, **{change.name: change.merged for change in present.changed}}
-    kept = {name: values for name, values in merged.items() if values and name != DRAFT_DIGEST_INPUT}
+    merged = merge_changed_fields(submitted, present.changed, now)
+    kept = {name: values for name, values in merged.items() if name != DRAFT_DIGEST_INPUT}
     return await render_command_form(visit, present.offer, kept, back, status=HTTP_STATUS_OF_STALE_FORM)
 
 

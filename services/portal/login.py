@@ -102,6 +102,7 @@ async def _restore_interrupted_form(
 
     Return None if that form belongs to a different account.
     """
+    visit.is_form_restored = bool(saved_input)
     try:
         if SIGNED_FORM_STATE_INPUT_NAME in saved_input:
             return await restore_regional_values_form_after_login(visit, saved_input)

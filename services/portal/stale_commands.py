@@ -1,9 +1,9 @@
 """Applies the check for stale forms to every command's form. Its prefilled values are the defaults of its schema."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from services.portal.form_types import FormValue, SubmittedForm
-from services.portal.forms import FormField, encode_default_value, list_all_fields
+from services.portal.forms import FormField, encode_default_value, list_all_fields, parse_people_field
 from services.portal.stale_forms import ChangedInput, describe_change, find_changed_inputs
 from services.portal.visit import FormChange, PortalRequestContext
 
@@ -11,12 +11,32 @@ from services.portal.visit import FormChange, PortalRequestContext
 def find_changed_fields(
     shown: list[FormField], present: list[FormField], submitted: SubmittedForm
 ) -> list[ChangedInput]:
-    sets = {f.name for f in list_all_fields([*shown, *present]) if f.kind == "several"}
+    fields = list_all_fields([*shown, *present])
+    sets = {f.name for f in fields if f.kind in ("several", "people")}
+    rows = {f.name: _format_rows(parse_people_field(f, submitted)) for f in fields if f.kind == "people"}
     before, now = dict(_iter_prefilled_inputs(shown)), dict(_iter_prefilled_inputs(present))
     sets |= {name for name in before | now if name.endswith(".kept")}
     days = {f.name for f in list_all_fields(present) if f.schema.get("default_is_today")}
-    changed = find_changed_inputs(before, now, submitted, sets)
+    changed = find_changed_inputs(before, now, {**submitted, **rows}, sets)
     return [change for change in changed if change.name not in days or change.merged == change.present]
+
+
+def merge_changed_fields(
+    submitted: SubmittedForm, changed: Sequence[ChangedInput], fields: list[FormField]
+) -> SubmittedForm:
+    """Return the input that the form comes back with."""
+    merged = {**submitted, **{change.name: change.merged for change in changed}}
+    for name in {f.name for f in list_all_fields(fields) if f.kind == "people"} & {change.name for change in changed}:
+        merged = {other: values for other, values in merged.items() if not other.startswith(f"{name}.")}
+        for position, row in enumerate(merged.pop(name)):
+            number, _, person = row.partition(" ")
+            merged |= {f"{name}.{position}.number": [number], f"{name}.{position}.name": [person]}
+    return {name: values for name, values in merged.items() if values}
+
+
+def _format_rows(people: Iterable[Mapping[str, str]]) -> list[str]:
+    """People merge as whole rows. Rows move, so merging cells would give one person's name to another's IIN."""
+    return [f"{person['number']} {person['name']}" for person in people]
 
 
 def _iter_prefilled_inputs(fields: list[FormField]) -> Iterator[tuple[str, list[str]]]:
@@ -24,7 +44,8 @@ def _iter_prefilled_inputs(fields: list[FormField]) -> Iterator[tuple[str, list[
     for field in list_all_fields(fields):
         if field.kind == "group" or field.schema.get("suggested") or field.defaults_to_now:
             continue
-        value = encode_default_value(field.schema)
+        default = field.schema.get("default")
+        value = _format_rows(default or ()) if field.kind == "people" else encode_default_value(field.schema)
         parts = {f"{field.name}.{part}": text for part, text in value.items()} if isinstance(value, dict) else None
         yield from ((name, _list_input_texts(text)) for name, text in (parts or {field.name: value}).items())
 

@@ -92,6 +92,7 @@ class PortalRequestContext:
     `api` calls the public API as this user. `cookies` holds the cookies to set, as (value, lifetime in seconds). A
     lifetime of None makes a session cookie, and an entry of None deletes the cookie. `is_framed` marks a page that
     another page of the portal shows. `form_changes` are shown above a form whose record changed while it was open.
+    `is_form_restored` marks a form that has come back, unsent, after a login.
     """
 
     request: Request
@@ -102,6 +103,7 @@ class PortalRequestContext:
     cookies: dict[str, tuple[str, int | None] | None] = field(default_factory=dict)
     is_framed: bool = False
     form_changes: list[FormChange] = field(default_factory=list)
+    is_form_restored: bool = False
 
     @classmethod
     def from_request(cls, request: Request) -> "PortalRequestContext":

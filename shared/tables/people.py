@@ -210,8 +210,8 @@ def is_person_row(row: TableRowReader) -> bool:
         is_unexplained = "iin" not in row.cells or not row.headings.get_heading_of_unknown_column(position)
         if is_unexplained and _is_iin(cell):
             row.add_error_at(position, IinOutsideItsColumn())
-    if (position := _find_iin_after_lost_line_break(row)) is not None and not row.errors:
-        row.add_error_at(position, IinOutsideItsColumn())
+    if (joint := _find_iin_after_lost_line_break(row)) is not None and not row.errors:
+        row.add_error_at(joint, IinOutsideItsColumn())
     if _has_only_row_or_column_numbers(row):
         return False
     if row.row.set_aside:

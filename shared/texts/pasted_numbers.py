@@ -40,16 +40,16 @@ class WrittenNumber(NamedTuple):
     needs_prefix: bool
 
     def list_meanings(self, prefixes: Collection[str]) -> list[str]:
-        """Return the numbers that this can stand for, as receipts print them."""
-        if self.is_prefix_attached or self.prefix in prefixes:
+        """Return the numbers that this can stand for, as receipts print them. A Cyrillic prefix may mean any."""
+        if (self.is_prefix_attached and self.prefix.isascii()) or self.prefix in prefixes:
             prefixes = [self.prefix]
-        elif self.needs_prefix:
+        elif self.needs_prefix and not self.is_prefix_attached:
             return []
         return [f"{prefix}/{self.year}/{self.serial:0{APPLICATION_SERIAL_DIGIT_COUNT}}" for prefix in prefixes]
 
     def __str__(self) -> str:
         if self.is_prefix_attached:
-            return self.list_meanings(())[0]
+            return self.list_meanings([self.prefix])[0]
         serial = f" {self.serial}" if self.needs_prefix else f"/{self.serial:0{APPLICATION_SERIAL_DIGIT_COUNT}}"
         return f"{self.prefix} {self.year}{serial}".strip()
 

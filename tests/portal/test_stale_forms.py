@@ -58,6 +58,14 @@ async def test_untouched_field_takes_the_newer_value(schema: dict[str, Any], old
     assert list_inputs(page) == list_inputs((await open_form(offers))[0])
 
 
+async def test_people_merge_as_whole_rows() -> None:
+    schema, (arman, dana) = {"format": "people"}, ({"number": "1", "name": "Арман"}, {"number": "2", "name": "Дана"})
+    page, _ = await open_form(offers := [build_offer(schema, [arman, dana])])
+    offers[0] = build_offer(schema, [dana])
+    await page.submit({"group.value.0.name": "Әбенов Арман"}, status=409)
+    assert [value for _, value, *_ in list_inputs(page) if value] == ["2", "Дана", "1", "Әбенов Арман"]
+
+
 async def test_suggestion_is_sent_as_the_user_saw_it() -> None:
     page, requests = await open_form(offers := [build_offer({"type": "string", "suggested": True}, "old")])
     offers[0] = build_offer({"type": "string", "suggested": True}, "new")

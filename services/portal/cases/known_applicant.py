@@ -95,7 +95,7 @@ def _fill_untouched_fields(
             continue
         is_untouched = (field.value or "").strip() in ("", field.schema.get("default"))
         if is_untouched and (not field.options or any(option["const"] == value for option in field.options)):
-            field.value = filled[name] = value
+            field.value = filled[name] = str(value)
     typed_household = (text for name, texts in submitted.items() if name.startswith("household.") for text in texts)
     if "household" in fields and not any(text.strip() for text in typed_household):
         members = enumerate(details["household"])

@@ -199,7 +199,7 @@ known-other-how:
   ru: Данные, подставленные по прежнему ИИН, убраны из формы. Заполните пустые поля. Пока ничего не зарегистрировано.
   en: The details that were filled in for the earlier IIN have been removed. Fill in the empty fields. Nothing is registered yet.
 known-running: {kk: "Бұл адамның қаралып жатқан ісі бар", ru: "У этого человека уже есть дело в работе", en: "This person already has a case in progress"}
-known-nobody: {kk: "Сізге қолжетімді істерде бұл нөмір жоқ.", ru: "В доступных вам делах этого номера нет.", en: "No case that you may open has this number."}
+known-nobody: {kk: "Сізге қолжетімді істерде бұл адамның өтініші жоқ.", ru: "В доступных вам делах нет заявлений этого человека.", en: "No case that you may open is this person's application."}
 known-wrong-number: {kk: "Нөмірді тексеріңіз: ол толық емес немесе қате терілген.", ru: "Проверьте номер: он неполный или набран с ошибкой.", en: "Check the number: it is incomplete or mistyped."}
 known-failed: {kk: "Бұрынғы істерін тексеру мүмкін болмады. Қайталап көріңіз.", ru: "Не удалось проверить прежние дела. Попробуйте ещё раз.", en: "The earlier cases could not be checked. Try again."}
 

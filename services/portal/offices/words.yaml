@@ -180,7 +180,7 @@ overview-urgent: {kk: "Шұғыл істер", ru: "Срочное", en: "Urgent
 overview-none-overdue: {kk: "Мерзімі өткен іс жоқ", ru: "Просроченных дел нет", en: "No case is overdue"}
 overview-most-overdue: {kk: "басым бөлігі – {0}", ru: "больше всего – {0}", en: "most of them in {0}"}
 overview-own-work: {kk: "тапсырма кезегіңізде", ru: "задача в вашей очереди|задачи в вашей очереди|задач в вашей очереди", en: "task in your queue|tasks in your queue"}
-overview-due-today: {kk: "{0} тапсырманың мерзімі бүгін бітеді", ru: "из них {0} нужно выполнить сегодня", en: "{0} is due today|{0} are due today"}
+overview-due-today: {kk: "{0} тапсырманың мерзімі бүгін бітеді", ru: "срок истекает сегодня: {0}", en: "{0} is due today|{0} are due today"}
 overview-unanswered:
   kk: "өтініш беруші жауап күтіп отыр"
   ru: "заявитель ждёт ответа|заявителя ждут ответа|заявителей ждут ответа"
@@ -258,9 +258,9 @@ overview-benefit-paid_out: {kk: "Төленді", ru: "Выплачено", en: 
 overview-benefit-paid: {kk: "Төленгені расталды", ru: "Выплата подтверждена", en: "Confirmed as paid"}
 overview-benefit-repaid: {kk: "Алушылар қайтарды", ru: "Вернули получатели", en: "Repaid"}
 overview-benefits-how:
-  kk: Сомалар теңгемен, толық айлар үшін, операция күні бойынша алынған. «Төленді» – банкке жіберілген немесе өзге жолмен берілген, банк қайтарғаны шегерілген сома.
-  ru: Суммы в тенге взяты за целые месяцы, по дню операции. «Выплачено» – отправлено в банк или выдано иначе, за вычетом того, что банк вернул.
-  en: The sums are in tenge and cover whole months, by the day of each entry. “Paid out” was sent to a bank or paid otherwise, less what the bank returned.
+  kk: Сомалар теңгемен, толық айлар үшін, операция күні бойынша алынған, аяқталмаған істер де кіреді. «Төленді» – банкке жіберілген немесе өзге жолмен берілген, банк қайтарғаны шегерілген сома.
+  ru: Суммы в тенге взяты за целые месяцы, по дню операции, включая незавершённые дела. «Выплачено» – отправлено в банк или выдано иначе, за вычетом того, что банк вернул.
+  en: The sums are in tenge and cover whole months, by the day of each entry, including cases that have not ended. “Paid out” was sent to a bank or paid otherwise, less what the bank returned.
 overview-step: {kk: "Саты", ru: "Этап", en: "Step"}
 
 overview-left-of: {kk: "қалды, барлығы {0}", ru: "осталось из {0}", en: "left of {0}"}

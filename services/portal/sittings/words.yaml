@@ -10,7 +10,7 @@ protocol-number: {kk: "№ {0} хаттама", ru: "Протокол № {0}", 
 sitting-cases: {kk: "Отырыстың істерімен әрекет ету ({0})", ru: "Действие с делами заседания ({0})", en: "Act on the sitting's cases ({0})"}
 draft-restored: {kk: "Әлі жазылмаған белгілеріңіз қалпына келтірілді.", ru: "Ваши отметки восстановлены. Они ещё не записаны.", en: "Your marks were restored. They are not recorded yet."}
 draft-not-restored: {kk: "Бұл жолдар осы аралықта жазылды, белгілеріңіз оларға қолданылмады:", ru: "Эти строки тем временем записаны, и ваши отметки к ним не относятся:", en: "These rows were recorded meanwhile, so your marks do not apply to them:"}
-stale-row: {kk: "Бұл осы аралықта жазылды. Сіз енгізгені жазылмайды: {0}.", ru: "Это тем временем уже записано. Введённое вами не будет записано: {0}.", en: "This was recorded meanwhile. Your input will not be recorded: {0}."}
+stale-row: {kk: "Бұл осы аралықта жазылды. Сіз енгізгені жазылмайды: {0}.", ru: "Пока форма была открыта, по этому вопросу сделали другую запись. Ваша не сохранится: {0}.", en: "This was recorded meanwhile. Your input will not be recorded: {0}."}
 draft-discard: {kk: "Белгілерді өшіру", ru: "Стереть отметки", en: "Discard the marks"}
 draft-needs-script: {kk: "Бетті жаңартпаңыз: жазылмаған белгілер жоғалады.", ru: "Не обновляйте страницу: незаписанные отметки пропадут.", en: "Do not reload the page: unrecorded marks would be lost."}
 print-the-protocol: {kk: "Хаттаманы басып шығару", ru: "Распечатать протокол", en: "Print the protocol"}

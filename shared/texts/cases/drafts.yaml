@@ -17,12 +17,12 @@ commands:
       name: {title: {kk: "Аты-жөніңіз немесе атауы", ru: "Ваше имя или название организации", en: "Your name, or the organisation's"}}
       unit: {title: {kk: "Қай елді мекенде тұрасыз", ru: "Где вы живёте", en: "Where you live"}}
   give-project:
-    title: {kk: "Жобаны сипаттау", ru: "Описать проект", en: "Describe the project"}
+    title: {kk: "Не сұрайтыныңызды сипаттау", ru: "Описать, о чём вы просите", en: "Describe what you ask for"}
     effect:
       kk: Өтінішіңіз осы мәліметтер бойынша қаралады.
       ru: По этим сведениям будут рассматривать ваше заявление.
       en: Your application will be judged on this description.
-    done: {kk: "Жобаның сипаттамасы сақталды", ru: "Описание проекта сохранено", en: "The description of the project is saved"}
+    done: {kk: "Сипаттама сақталды", ru: "Описание сохранено", en: "The description is saved"}
   give-documents:
     rare: [removed]
     title: {kk: "Құжаттарды қосу", ru: "Приложить документы", en: "Attach the documents"}

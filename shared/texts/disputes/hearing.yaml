@@ -50,9 +50,9 @@ commands:
   waive-hearing:
     title: {kk: "Қарсылығым жоқ", ru: "Возражений нет", en: "I have no objections"}
     effect:
-      kk: Мекеме қарсылығыңызды күтпейді және бүгін-ақ сіздің пайдаңызға емес шешім қабылдай алады. Мұны қайтарып алуға болмайды. Күмәніңіз болса, батырманы баспаңыз. Түпкілікті шешімге шағым беру құқығыңыз сақталады.
-      ru: Учреждение не станет ждать ваших возражений и сможет принять решение не в вашу пользу уже сегодня. Отменить это нельзя. Если сомневаетесь, не нажимайте кнопку. Право обжаловать окончательное решение у вас остаётся.
-      en: The office will not wait for your objections, and may decide against you today. This cannot be undone. If in doubt, do not press the button. You keep the right to complain of the final decision.
+      kk: Мекеме жаңа қарсылық күтпейді және бүгін-ақ сіздің пайдаңызға емес шешім қабылдай алады. Мұны қайтарып алуға болмайды. Күмәніңіз болса, батырманы баспаңыз. Түпкілікті шешімге шағым беру құқығыңыз сақталады.
+      ru: Учреждение не станет ждать новых возражений и сможет принять решение не в вашу пользу уже сегодня. Отменить это нельзя. Если сомневаетесь, не нажимайте кнопку. Право обжаловать окончательное решение у вас остаётся.
+      en: The office will not wait for new objections, and may decide against you today. This cannot be undone. If in doubt, do not press the button. You keep the right to complain of the final decision.
     done: {kk: "Шешімді мерзімді күтпей қабылдауға болатыны жазылды", ru: "Записано, что решение можно принять, не дожидаясь срока", en: "It is recorded that the decision need not wait"}
   record-objection:
     title: {kk: "Қарсылықты тіркеу", ru: "Зарегистрировать возражение", en: "Record an objection"}

@@ -46,12 +46,12 @@ commands:
       en: If the protocol is already drawn up, it must be drawn up and signed again.
     done: {kk: "Талқылау жазбасы түзетілді", ru: "Запись обсуждения исправлена", en: "The record of the discussion is corrected"}
   correct-reasons:
-    title: {kk: "Шешімнің түсіндірмесін түзету", ru: "Исправить объяснение решения", en: "Correct the explanation of the decision"}
+    title: {kk: "Шешімнің негіздемесін түзету", ru: "Исправить обоснование решения", en: "Correct the reasons for the decision"}
     effect:
       kk: Хаттама ресімделген болса, ол қайта ресімделеді және оған қайта қол қойылады.
       ru: Если протокол уже оформлен, его оформят и подпишут заново.
       en: If the protocol is already drawn up, it must be drawn up and signed again.
-    done: {kk: "Шешімнің түсіндірмесі түзетілді", ru: "Объяснение решения исправлено", en: "The explanation is corrected"}
+    done: {kk: "Шешімнің негіздемесі түзетілді", ru: "Обоснование решения исправлено", en: "The reasons are corrected"}
   vote-again:
     title: {kk: "Қайта дауыс беру", ru: "Переголосовать", en: "Vote again"}
     effect:

@@ -55,7 +55,7 @@ async def test_offer_follows_the_typed_iin(installation: Installation, visitors:
         await page.click("[name=use-known-details]")
         await expect(page.locator("[name=address]")).to_have_value("ул. Новая, 27")
         await page.fill("[name='applicant.number']", installation.new_iin())
-        await expect(page.locator(".known [aria-live]")).to_have_text("В доступных вам делах этого номера нет.")
+        await expect(page.locator(".known [aria-live]")).to_contain_text("нет заявлений этого человека")
 
 
 async def test_site_commission_prints_its_route_and_blank_acts(

@@ -68,6 +68,7 @@ async def test_text_comes_back_after_a_login_although_a_photo_was_attached(
             await page.fill(f"main [name={name}]", text)
         await page.press("[name=password]", "Enter")
         await expect(page.locator("[name='applicant.name']")).to_have_value(MESSAGE)
+        await expect(page.locator("main")).to_contain_text("Форма ещё не отправлена")
 
 
 async def test_form_stays_if_its_text_is_too_large_to_carry_or_to_read(

@@ -259,3 +259,4 @@ def test_doubled_digits_are_kept():
 
 def test_tsquery_requires_every_word_as_a_prefix():
     assert build_tsquery("Нан, пісіру!") == "'нан':* & 'писиру':*"
+    assert build_tsquery("Заявление № 295 от 28.04.2016").endswith(" | '000295'")

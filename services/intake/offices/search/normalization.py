@@ -11,6 +11,7 @@ from shared.texts.spelling import is_patronymic_ending, split_into_search_words
 MAX_SEARCH_WORD_LENGTH = 60
 """Longer words are truncated to this many characters."""
 IIN_PATTERN = re.compile(r"\D*([0-9]{12})\D*")
+_SERIAL_PATTERN = re.compile(r"№\s*([0-9]{1,6})(?![0-9]|[-/.][0-9])")
 _IYA_OR_YA_SPELLING_PATTERN = re.compile("(?<=[^аеиоуюя])и?я")
 """Matches the Cyrillic «ия» (iya) or «я» (ya) after a consonant, so that search finds both spellings of a name.
 
@@ -53,7 +54,8 @@ def _find_parted_patronymics(text: str) -> list[tuple[str, str]]:
 def build_tsquery(search_text: str) -> str:
     """Return a PostgreSQL tsquery that requires every word as a prefix, or an empty string if there are no words.
 
-    A serial number also matches without its leading zeros, and the two words of a patronymic also match as one.
+    A serial number also matches without its leading zeros, and the two words of a patronymic also match as one. A serial
+    after `№` is enough on its own, whatever words surround it.
     """
     terms = {
         word: f"('{word}':* | '{word.zfill(APPLICATION_SERIAL_DIGIT_COUNT)}')" if word.isdecimal() else f"'{word}':*"
@@ -62,7 +64,8 @@ def build_tsquery(search_text: str) -> str:
     for name, ending in _find_parted_patronymics(search_text):
         [joined] = extract_search_words([name + ending])
         terms |= {word: f"({terms[word]} | '{joined}':*)" for word in extract_search_words([name, ending])}
-    return " & ".join(terms.values())
+    serials = [serial.zfill(APPLICATION_SERIAL_DIGIT_COUNT) for serial in _SERIAL_PATTERN.findall(search_text)]
+    return " | ".join([" & ".join(terms.values()), *(f"'{serial}'" for serial in serials)])
 
 
 def extract_iin_or_bin(search_text: str) -> str | None:
