@@ -129,11 +129,8 @@ async def _send_form(
     """Do what the pressed button asks for. Raises ApiError."""
     dry_run = _get_dry_run_mode(visit)
     await upload_chosen_files(visit, fields, submitted)
-    if others := list_inputs_of_another_person(submitted):
-        own = {name: values for name, values in submitted.items() if name not in (*others, FILLED_INPUT_NAME)}
-        return await render_command_form(visit, offer, own, back, visit.build_portal_error("known-other"), 409)
-    if submitted.keys() & {"upload-only", *KNOWN_APPLICANT_BUTTON_NAMES}:
-        return await render_command_form(visit, offer, submitted, back)
+    if unsent := await _render_form_that_is_not_for_sending(visit, offer, submitted, back):
+        return unsent
     if not dry_run:
         await copy_files_from_other_case(visit, fields, submitted)
     body = build_request_body(offer["form"], fields, submitted, offer["zone"])
@@ -160,6 +157,18 @@ async def _send_form(
             raise
         return await _render_stale_form(visit, offer, present, submitted, back)
     return JSONResponse({}) if dry_run else _respond_to_successful_command(visit, offer, result, back)
+
+
+async def _render_form_that_is_not_for_sending(
+    visit: PortalRequestContext, offer: AvailableCommandResponse, submitted: SubmittedForm, back: str
+) -> Response | None:
+    """Show the form again if it holds another person's details, or if the pressed button only adds to it."""
+    if others := list_inputs_of_another_person(submitted):
+        own = {name: values for name, values in submitted.items() if name not in (*others, FILLED_INPUT_NAME)}
+        return await render_command_form(visit, offer, own, back, visit.build_portal_error("known-other"), 409)
+    if submitted.keys() & {"upload-only", *KNOWN_APPLICANT_BUTTON_NAMES}:
+        return await render_command_form(visit, offer, submitted, back)
+    return None
 
 
 def _refuse_emptied_fields(

@@ -23,7 +23,9 @@ from shared.kernel.store.event_store import (
 from shared.kernel.store.vault import KeyVault
 from tests.support.stores import MARCH_2019, build_minimal_service
 
-COUNT_LISTENERS_SQL = "select count(*) from pg_stat_activity where application_name = $1 and query ~* '^listen|ping'"
+COUNT_LISTENERS_SQL = """select count(*) from pg_stat_activity
+where application_name = $1 and state = 'idle' and query ~* '^notify|ping'"""
+"""Counts the listeners that have started. Each sends one notification as soon as it listens."""
 CLERK = EventActor(UUID(int=7), Role.CHANCELLERY, "karaganda")
 
 

@@ -63,7 +63,7 @@ async def test_people_merge_as_whole_rows() -> None:
     page, _ = await open_form(offers := [build_offer(schema, [arman, dana])])
     offers[0] = build_offer(schema, [dana])
     await page.submit({"group.value.0.name": "Әбенов Арман"}, status=409)
-    assert [value for _, value, *_ in list_inputs(page) if value] == ["2", "Дана", "1", "Әбенов Арман"]
+    assert [value for _, value, *_ in list_inputs(page) if value] == ["1", "Әбенов Арман", "2", "Дана"]
 
 
 async def test_suggestion_is_sent_as_the_user_saw_it() -> None:

@@ -103,7 +103,11 @@ async def import_facts_table(page: PlainPage) -> None:
     evaluation = page.response.url
     await page.follow(".lacking a", "спорт бөлімі")
     await run_command(
-        page, "Report facts", "Document", **{"source.reference": "No. 5", "cells.net-result-before": "-2 000"}
+        page,
+        "Report facts",
+        "Document",
+        button="Save",
+        **{"source.reference": "No. 5", "cells.net-result-before": "-2 000"},
     )
     await page.goto(evaluation)
 
@@ -113,8 +117,8 @@ async def create_user(installation: Installation, role: str, **scope: str) -> No
     await installation.operator.command("/api/intake/v1/accounts", account)
 
 
-async def run_command(page: PlainPage, command: str, *labels: str, **typed: str) -> None:
+async def run_command(page: PlainPage, command: str, *labels: str, button: str = "", **typed: str) -> None:
     await page.follow(text=command)
     ticked = [page.find("label", label).find("input") for label in labels]
-    await page.submit({box.get("name"): box.get("value") for box in ticked} | typed, command)
+    await page.submit({box.get("name"): box.get("value") for box in ticked} | typed, button or command)
     assert page.select("p.done")

@@ -22,5 +22,5 @@ async def test_form_input_survives_logging_in_again_after_the_session_ends(
         assert await page.locator("[name=reasons]").input_value() == REFUSAL_REASONS
         assert await page.locator("[name=ground][value=incomplete-package]").is_checked()
         await page.locator("main form button").last.click()
-        await page.locator("[role=status]").wait_for()
+        await page.locator("p.done").wait_for()
     assert (await case.fetch_case_state(""))["status"]["code"] == "refused"
