@@ -3,10 +3,10 @@
 from enum import StrEnum
 
 from shared.case.case import Case
-from shared.procedure.basics import StepPrecondition, TrilingualName
+from shared.procedure.basics import StepPrecondition
 from shared.procedure.calls import Call
+from shared.procedure.display_names import get_built_in_title
 from shared.procedure.format import LegalGroundForRefusal, Procedure
-from shared.texts.texts import load_display_names
 
 
 class CompetitionLossReason(StrEnum):
@@ -48,7 +48,7 @@ def list_competition_refusal_grounds(procedure: Procedure) -> list[LegalGroundFo
     return [
         LegalGroundForRefusal(
             code=ground.value,
-            title=TrilingualName(**load_display_names("ranking-grounds")[ground].model_dump()),
+            title=get_built_in_title("ranking-grounds", ground),
             shown_by=StepPrecondition(step=ranking, outcome="refused"),
             paragraph=scores.paragraph,
             assumed=scores.assumed,

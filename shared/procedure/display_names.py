@@ -110,7 +110,7 @@ def get_form_field_title(edition: RegulationEdition, name: str) -> TrilingualNam
 
 def get_custom_display_names(edition: RegulationEdition) -> DisplayNamesFile:
     """Return the display names from the legal act's `words.yaml`, without falling back to the official names."""
-    return edition.words or _get_display_names_by_legal_act().get(edition.act.code, DisplayNamesFile())
+    return edition.words or _get_display_names_by_legal_act().get(edition.act.code) or DisplayNamesFile()
 
 
 def _get_display_names_by_legal_act() -> dict[str, DisplayNamesFile]:
@@ -146,16 +146,18 @@ def get_participant_title(edition: RegulationEdition, participant: str) -> Trili
 
 def get_signer_title(edition: RegulationEdition, role: str) -> TrilingualName:
     """Return the title beside a signature. It stays as people signed it, also after the pages have renamed the role."""
-    title = load_display_names("signers").get(role)
-    if title is None or role in get_custom_display_names(edition).participants:
+    if role not in load_display_names("signers") or role in get_custom_display_names(edition).participants:
         return get_participant_title(edition, role)
-    return TrilingualName(**title.model_dump())
+    return get_built_in_title("signers", role)
+
+
+def _get_built_in_participant_title(participant: str) -> TrilingualName:
+    return get_built_in_title("roles" if participant in load_display_names("roles") else "participants", participant)
 
 
 @cache
-def _get_built_in_participant_title(participant: str) -> TrilingualName:
-    title = load_display_names("roles").get(participant) or load_display_names("participants")[participant]
-    return TrilingualName(**title.model_dump())
+def get_built_in_title(kind: str, code: str) -> TrilingualName:
+    return TrilingualName(**load_display_names(kind)[code].model_dump())
 
 
 def get_step_title(procedure: Procedure, code: str) -> TrilingualName:
@@ -166,8 +168,7 @@ def get_step_title(procedure: Procedure, code: str) -> TrilingualName:
     action, step = procedure.steps[code]
     if sum(not other.automatic for other in action.steps) == 1:
         return action.title
-    titles = load_display_names("steps")
-    return TrilingualName(**(titles.get(code) or titles[step.kind]).model_dump())
+    return get_built_in_title("steps", code if code in load_display_names("steps") else step.kind)
 
 
 @cache

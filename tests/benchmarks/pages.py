@@ -31,6 +31,8 @@ CASE_COUNT, QUICK_CASE_COUNT = 300, 30
 OPENED_CASE_COUNT = 10
 ROUND_MILLISECONDS = 700
 """A page is opened again and again for this long, because the kernel counts CPU time in steps of 10 ms."""
+ROUND_COUNT = 15
+"""On a shared host, one round's ratio varies by a quarter. The usual five rounds cannot tell 0.7 from 0.85."""
 LATEST_CASES_SQL = (
     "select '/cases/' || subject from views.register where provider = $1 and (outcome = 'running') = $2"
     " order by received_at desc limit $3"
@@ -165,7 +167,7 @@ async def measure(scale: RunOptions) -> Report:
         for warm_up in (floor, subject, *earlier):
             await warm_up()
         others = {scale.beside: earlier[0]} if earlier else {}
-        await run_alternating_rounds(scale.rounds, lines, floor, subject, **others)
+        await run_alternating_rounds(scale.pick_int(ROUND_COUNT, scale.rounds), lines, floor, subject, **others)
     return Report(
         "The most used pages",
         "One page of a conventional FastAPI, SQLAlchemy and Jinja application. It checks the token, runs five queries, "

@@ -15,9 +15,9 @@ from shared.case.deadlines.total_deadline import get_overall_case_deadline
 from shared.case.events import CaseEvent, CaseEventSet
 from shared.case.progress import OpenStep, StepEvaluator, is_step_unreachable
 from shared.identity.roles import Role
+from shared.procedure.display_names import get_built_in_title
 from shared.procedure.format import PrescribedAction, Procedure, ProcedureStep, TrilingualName
 from shared.procedure.kinds import CODES_OF_DEADLINES_WITHOUT_STEP
-from shared.texts.texts import load_display_names
 
 OVERALL_TIME_LIMIT_CODE = "total"
 """The code of the time limit for the whole public service. Other time limits use the code of their action."""
@@ -96,9 +96,9 @@ def list_time_limits_without_open_step(case: Case, limits: Iterable[TimeLimit]) 
 def get_time_limit_title(procedure: Procedure, action: str) -> TrilingualName:
     """Return the title of the action that a time limit is for, or the name of a limit that belongs to no action."""
     if action in CODES_OF_DEADLINES_WITHOUT_STEP:
-        return TrilingualName(**load_display_names("deadlines")[action].model_dump())
+        return get_built_in_title("deadlines", action)
     titles = (prescribed.title for prescribed in procedure.actions if prescribed.code == action)
-    return next(titles, None) or TrilingualName(**load_display_names("register")[OVERALL_TIME_LIMIT_CODE].model_dump())
+    return next(titles, None) or get_built_in_title("register", OVERALL_TIME_LIMIT_CODE)
 
 
 def _list_remaining_steps_of_action(case: Case, action: PrescribedAction) -> list[ProcedureStep]:

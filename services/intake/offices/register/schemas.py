@@ -1,7 +1,8 @@
 """Response schemas of the register, which is the table of all cases of an office."""
 
 from collections.abc import Mapping, Sequence
-from datetime import date, datetime
+from datetime import date, datetime, tzinfo
+from functools import partial
 from typing import Literal
 from uuid import UUID
 
@@ -17,8 +18,7 @@ from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
 from shared.pagination import Page
-from shared.procedure.act import RegulationEdition
-from shared.procedure.display_names import get_display_names, get_step_title
+from shared.procedure.display_names import DisplayNames, get_display_names, get_step_title
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 
@@ -117,26 +117,29 @@ async def build_register_row_responses(
 ) -> list[RegisterRow]:
     editions = await load_regulation_editions(work.store, {row["edition"] for row in rows})
     officials = await load_names_of_officials(work, {row["executor"] for row in rows if row["executor"]})
+    names = {digest: get_display_names(stored.edition) for digest, stored in editions.items()}
     return [
         _build_register_row_response(
-            row, editions[row["edition"]].edition, officials.get(row["executor"]), reader, work.now, language
+            row, names[row["edition"]], officials.get(row["executor"]), reader, work.now, language
         )
         for row in rows
     ]
 
 
+def _to_local_time(zone: tzinfo, at: datetime | str | None) -> datetime | None:
+    instant = datetime.fromisoformat(at) if isinstance(at, str) else at
+    return instant and instant.astimezone(zone)
+
+
 def _build_register_row_response(
     row: EventRow,
-    edition: RegulationEdition,
+    names: DisplayNames,
     executor: Official | None,
     reader: Caller,
     now: datetime,
     language: Language,
 ) -> RegisterRow:
-    def to_local_time(at: datetime | str | None) -> datetime | None:
-        instant = datetime.fromisoformat(at) if isinstance(at, str) else at
-        return instant and instant.astimezone(edition.provider_calendar.zone)
-
+    edition, to_local_time = names.edition, partial(_to_local_time, names.edition.provider_calendar.zone)
     limits = [
         MissedTimeLimit(action=action, due=to_local_time(due), done_at=to_local_time(done_at))
         for action, due, done_at in from_json(row["limits"] or "[]")
@@ -156,7 +159,7 @@ def _build_register_row_response(
         overdue=row["due"] is not None and row["due"] < now,
         missed=missed,
         titles=RegisterRowTitles(
-            procedure=getattr(get_display_names(edition).short, language),
+            procedure=getattr(names.short, language),
             unit=getattr(edition.act.units[row["unit"]], language) if row["unit"] in edition.act.units else None,
             step=row["step"] and getattr(get_step_title(edition.procedure, row["step"]), language),
             outcome=get_display_name_for_code("register", row["outcome"], language),
