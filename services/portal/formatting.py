@@ -128,9 +128,10 @@ class PageFormatter:
         """Return "late" for a past deadline, "soon" for one later today, and "" otherwise."""
         if not text or not self.now:
             return ""
-        if datetime.fromisoformat(text) < datetime.fromisoformat(self.now):
+        due, now = datetime.fromisoformat(text), datetime.fromisoformat(self.now)
+        if due < now:
             return "late"
-        return "soon" if datetime.fromisoformat(text).date() == self._today(text) else ""
+        return "soon" if due.date() == now.astimezone(due.tzinfo).date() else ""
 
     @staticmethod
     def earliest_deadline(task: WorkQueueTaskResponse) -> str | None:

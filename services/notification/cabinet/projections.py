@@ -47,6 +47,7 @@ create table {table}(
   traceparent text,
   edition text not null,
   refusal_schedule text, -- JSON; apart from the state, because only officials read it, and only under a policy
+  summary_length int not null, -- how many characters at the start of the state hold SUMMARY_FIELDS
   state text storage external not null, -- JSON as document.py makes it, form 3
   messages text storage external not null
 );
@@ -55,13 +56,19 @@ create index on {table}(representative) where representative is not null;
 create index on {table}(person);
 create index on {table}(tx, position);
 """
-APPLICATION_STATE_COLUMNS_SQL = (
-    "v.subject, v.account, v.representative, v.represented_until, v.provider, v.executor, v.registered_at, v.version, v.tx,"
-    " v.position, v.traceparent, v.edition, v.state, v.messages, v.refusal_schedule"
+SUMMARY_FIELDS = (
+    *("id", "number", "procedure", "project", "status", "is_revoked", "grant_payment", "total_due", "decision_due"),
+    *("open", "hearing", "open_complaint", "succession", "offices"),
 )
+"""The fields that a list of applications needs. They come first in the state, so that it can leave the rest unread."""
+SHORT_COLUMNS_SQL = (
+    "v.subject, v.account, v.representative, v.represented_until, v.provider, v.executor, v.registered_at, v.version, v.tx,"
+    " v.position, v.traceparent, v.edition, v.refusal_schedule"
+)
+APPLICATION_STATE_COLUMNS_SQL = f"{SHORT_COLUMNS_SQL}, v.state, v.messages"
 SELECT_APPLICATION_SQL = f"select {APPLICATION_STATE_COLUMNS_SQL} from views.cabinet v where subject = $1"
 SELECT_ACCOUNT_APPLICATIONS_SQL = (
-    f"select {APPLICATION_STATE_COLUMNS_SQL} from views.cabinet v"
+    f"select {SHORT_COLUMNS_SQL}, substr(state, 1, summary_length) || '}}' as state, '[]' as messages from views.cabinet v"
     " where (account = $1 or (representative = $1 and represented_until > $5))"
     " and ($2::timestamptz is null or (registered_at, subject) < ($2, $3))"
     " order by registered_at desc, subject desc limit $4"
@@ -137,7 +144,8 @@ def build_application_read_model_row(subject: str, rows: list[EventRow], context
     case = context.get_case(SERVICE_NAME, subject, rows)
     newest, is_in_no_cabinet = max(rows, key=lambda r: r.global_position), is_annulment_pending_or_done(case)
     representative = None if is_in_no_cabinet else get_representative(case)
-    schedule = build_refusal_hearing_schedule(case)
+    schedule, state = build_refusal_hearing_schedule(case), build_application_state(case)
+    summary = {name: state[name] for name in SUMMARY_FIELDS}
     return [
         {
             "subject": subject,
@@ -155,7 +163,8 @@ def build_application_read_model_row(subject: str, rows: list[EventRow], context
             "traceparent": json.loads(newest.meta).get("traceparent"),
             "edition": case.digest,
             "refusal_schedule": schedule and to_json(schedule).decode(),
-            "state": to_json(build_application_state(case)).decode(),
+            "summary_length": len(to_json(summary).decode().removesuffix("}")),
+            "state": to_json(summary | state).decode(),
             "messages": to_json(build_applicant_messages(case)).decode(),
         }
     ]
@@ -176,7 +185,7 @@ APPLICATION_STATE_PROJECTION = Projection(
     load_projection_context,
     build_application_read_model_row,
     person_column="person",
-    fold_version=22,
+    fold_version=23,
     inputs_version=get_calendar_and_display_names_version,
 )
 
@@ -189,7 +198,10 @@ async def find_application(store: EventStore, application: UUID) -> ApplicationS
 async def list_applications_for_account(
     store: EventStore, caller: Caller, after: tuple[datetime, str] | None, limit: int, now: datetime
 ) -> list[ApplicationStateRow]:
-    """Return the caller's own applications and those for which the caller is a representative now, newest first."""
+    """Return the caller's own applications and those for which the caller is a representative now, newest first.
+
+    Each state has only its SUMMARY_FIELDS.
+    """
     visible: list[ApplicationStateRow] = []
     while len(visible) < limit:
         rows = await store.pool.fetch(

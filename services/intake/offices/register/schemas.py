@@ -22,6 +22,11 @@ from shared.procedure.display_names import DisplayNames, get_display_names, get_
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 
+COLUMNS_SHOWN_AS_STORED = (
+    *("number", "procedure", "unit", "step", "outcome", "unanswered"),
+    *("channel", "anew_of", "has_open_complaint", "revoked_on"),
+)
+
 
 class MissedTimeLimit(BaseModel):
     """A deadline that was missed in a case, with the time at which the late action was completed, if it was."""
@@ -140,16 +145,16 @@ def _build_register_row_response(
     language: Language,
 ) -> RegisterRow:
     edition, to_local_time = names.edition, partial(_to_local_time, names.edition.provider_calendar.zone)
-    limits = [
-        MissedTimeLimit(action=action, due=to_local_time(due), done_at=to_local_time(done_at))
-        for action, due, done_at in from_json(row["limits"] or "[]")
+    limits = [(action, datetime.fromisoformat(due), done) for action, due, done in from_json(row["limits"] or "[]")]
+    missed = [
+        MissedTimeLimit(action=action, due=to_local_time(due), done_at=to_local_time(done))
+        for action, due, done in limits
+        if due < now
     ]
-    missed = [limit for limit in limits if limit.due < now]
-    due_action = next((limit.action for limit in limits if limit.due == row["due"] and not limit.done_at), None)
+    due_action = next((action for action, due, done in limits if due == row["due"] and not done), None)
     is_readable = can_read_case_part(reader, CasePart.SUMMARY, CaseAccessScope(row["provider"], row["offices"]))
     return RegisterRow(
-        **{name: row[name] for name in ("number", "procedure", "unit", "step", "outcome", "unanswered")},
-        **{name: row[name] for name in ("channel", "anew_of", "has_open_complaint", "revoked_on")},
+        **{name: row[name] for name in COLUMNS_SHOWN_AS_STORED},
         **{name: to_local_time(row[name]) for name in ("received_at", "ended_at", "due", "refuse_from")},
         id=row["subject"],
         applicant=row["applicant"] if is_readable else None,
