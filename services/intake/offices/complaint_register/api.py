@@ -17,12 +17,10 @@ from services.intake.offices.complaint_register.schemas import (
     build_complaint_register_row,
 )
 from services.intake.offices.register.filters import CallerAllowedToReadRegister, PeriodAndServiceFilters
-from services.intake.offices.search.conditions import build_search_condition
+from services.intake.offices.search.conditions import CallerAllowedToSearch, build_search_condition
 from shared.case.loading import load_regulation_editions
-from shared.case.people.read_access import CasePart, list_roles_reading_all_office_cases
 from shared.identity.tokens import Caller
 from shared.texts.languages import Language
-from shared.web.access import allow_roles
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
 from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.language import RequestLanguage
@@ -53,7 +51,7 @@ async def list_register_of_complaints(
 )
 async def search_register_of_complaints(
     request: Request,
-    caller: Annotated[Caller, Depends(allow_roles(*list_roles_reading_all_office_cases(CasePart.SUMMARY)))],
+    caller: CallerAllowedToSearch,
     language: RequestLanguage,
     asked: SearchComplaints,
 ) -> ComplaintRegisterPage:

@@ -30,20 +30,18 @@ from services.intake.offices.register.schemas import (
     build_register_row_responses,
 )
 from services.intake.offices.register.totals.projections import format_totals_sql
-from services.intake.offices.search.conditions import build_search_condition
+from services.intake.offices.search.conditions import CallerAllowedToSearch, build_search_condition
 from shared.case.excerpts import load_case_excerpts
 from shared.case.people.address import get_applicant_address
 from shared.case.people.read_access import (
     CasePart,
     list_offices_where_caller_reads_all_cases,
-    list_roles_reading_all_office_cases,
 )
 from shared.contracts.payment_details import ApplicantDetailsGiven
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.texts.languages import Language
-from shared.web.access import allow_roles
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
 from shared.web.commands import FilterText
 from shared.web.idempotency import allow_without_idempotency_key
@@ -77,7 +75,7 @@ async def list_register(
 )
 async def search_register(
     request: Request,
-    caller: Annotated[Caller, Depends(allow_roles(*list_roles_reading_all_office_cases(CasePart.SUMMARY)))],
+    caller: CallerAllowedToSearch,
     language: RequestLanguage,
     asked: SearchRegister,
 ) -> RegisterPage:

@@ -7,7 +7,11 @@ from fastapi import APIRouter, Depends, Query, Request
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.offices.search import projections
 from services.intake.offices.search.commands import ApplicationFilters, ApplicationListParameters, SearchApplications
-from services.intake.offices.search.conditions import build_application_number_condition, build_search_condition
+from services.intake.offices.search.conditions import (
+    CallerAllowedToSearch,
+    build_application_number_condition,
+    build_search_condition,
+)
 from services.intake.offices.search.schemas import (
     ApplicationCountsResponse,
     ApplicationListItem,
@@ -80,7 +84,7 @@ async def count_applications(
 )
 async def search_applications(
     request: Request,
-    caller: Annotated[Caller, Depends(allow_roles(*list_roles_reading_all_office_cases(CasePart.SUMMARY)))],
+    caller: CallerAllowedToSearch,
     language: RequestLanguage,
     asked: SearchApplications,
 ) -> Page[ApplicationListItem]:

@@ -1,15 +1,21 @@
 """Turns a search text into a condition on the search index: by number, by IIN or BIN, or else by words."""
 
-from fastapi import Request
+from typing import Annotated
+
+from fastapi import Depends, Request
 
 from services.intake.identity.account import accounts
 from services.intake.identity.account.login import get_installation_secret
 from services.intake.numbers import extract_application_numbers
 from services.intake.offices.search.normalization import build_tsquery, extract_iin_or_bin
 from services.intake.offices.search.projections import WORDS_MATCH_SQL, SearchCondition
+from shared.case.people.read_access import CasePart, list_roles_reading_all_office_cases
+from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.pasted_numbers import find_written_numbers
+from shared.web.access import allow_roles
 
+CallerAllowedToSearch = Annotated[Caller, Depends(allow_roles(*list_roles_reading_all_office_cases(CasePart.SUMMARY)))]
 ID_IN_LIST_SQL = "subject = any({}::text[])"
 NUMBER_IN_LIST_SQL = "number = any({}::text[])"
 
