@@ -129,8 +129,8 @@ async def _send_form(
     """Do what the pressed button asks for. Raises ApiError."""
     dry_run = _get_dry_run_mode(visit)
     await upload_chosen_files(visit, fields, submitted)
-    if unsent := await _render_form_that_is_not_for_sending(visit, offer, submitted, back):
-        return unsent
+    if unfinished := await _render_unfinished_form(visit, offer, submitted, back):
+        return unfinished
     if not dry_run:
         await copy_files_from_other_case(visit, fields, submitted)
     body = build_request_body(offer["form"], fields, submitted, offer["zone"])
@@ -159,7 +159,7 @@ async def _send_form(
     return JSONResponse({}) if dry_run else _respond_to_successful_command(visit, offer, result, back)
 
 
-async def _render_form_that_is_not_for_sending(
+async def _render_unfinished_form(
     visit: PortalRequestContext, offer: AvailableCommandResponse, submitted: SubmittedForm, back: str
 ) -> Response | None:
     """Show the form again if it holds another person's details, or if the pressed button only adds to it."""
@@ -174,7 +174,7 @@ async def _render_form_that_is_not_for_sending(
 def _refuse_emptied_fields(
     visit: PortalRequestContext, offer: AvailableCommandResponse, fields: list[FormField], submitted: SubmittedForm
 ) -> None:
-    """An empty field is left out of the request, and a partial command would then keep its value without a word."""
+    """Requests omit empty fields, so a partial command would silently keep the old value."""
     emptied = list_emptied_fields(fields, submitted) if offer["form"].get("partial") else []
     errors: list[RequestFieldError] = [
         {"pointer": f"/{field.name}", "what": visit.translate("not-removable").format(field.schema["default"])}
@@ -304,7 +304,7 @@ async def _handle_rejected_command(
         offer = fresh or offer
     if problem.is_idempotency_key_reused:
         submitted = {name: values for name, values in submitted.items() if name != "key"}
-    if problem.details.get("code") == "expert-draft-changed":  # The comparison has found nothing that it would undo.
+    if problem.details.get("code") == "expert-draft-changed":  # No field conflicts, so the next try may save.
         submitted = {name: values for name, values in submitted.items() if name != DRAFT_DIGEST_INPUT}
     status = eds.HTTP_STATUS_OVERRIDE_BY_ERROR_CODE.get(problem.details.get("code", ""), problem.status)
     return await render_command_form(visit, offer, submitted, back, visit.describe_error(problem), status)

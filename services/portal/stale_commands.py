@@ -59,7 +59,7 @@ def _list_input_texts(value: FormValue) -> list[str]:
 def describe_changed_fields(
     visit: PortalRequestContext, changed: Sequence[ChangedInput], present: list[FormField], shown: list[FormField]
 ) -> list[FormChange]:
-    """The fields must have their options."""
+    """Build the fields with their options, because a change is described by the options' labels."""
     offered, notes = {field.name for field in list_all_fields(present)}, []
     for change in changed:
         note = _describe_changed_field(visit, change, [*present, *shown])

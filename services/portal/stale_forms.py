@@ -31,7 +31,7 @@ class ChangedInput(NamedTuple):
 def find_changed_inputs(
     shown: InputTexts, present: InputTexts, typed: SubmittedForm, sets: Collection[str] = ()
 ) -> list[ChangedInput]:
-    """Return the inputs that would undo a newer change. `sets` names the groups of checkboxes, which merge box by box."""
+    """Return the inputs that would undo a newer change. Those in `sets`, such as checkboxes, merge value by value."""
     changed = []
     for name in {**shown, **present}:
         before, now, own = (_list_texts(inputs.get(name, ())) for inputs in (shown, present, typed))

@@ -40,7 +40,7 @@ class WrittenNumber(NamedTuple):
     needs_prefix: bool
 
     def list_meanings(self, prefixes: Collection[str]) -> list[str]:
-        """Return the numbers that this can stand for, as receipts print them. A Cyrillic prefix may mean any."""
+        """Return the numbers that this can stand for, as receipts print them. A Cyrillic prefix matches every office."""
         if (self.is_prefix_attached and self.prefix.isascii()) or self.prefix in prefixes:
             prefixes = [self.prefix]
         elif self.needs_prefix and not self.is_prefix_attached:

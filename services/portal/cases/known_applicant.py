@@ -48,10 +48,10 @@ async def offer_known_applicant(visit: PortalRequestContext, fields: list[FormFi
 
 
 def list_inputs_of_another_person(submitted: SubmittedForm) -> list[str]:
-    """Return the inputs that still hold what was filled in for another IIN than the form has now."""
+    """If the IIN has changed since the details were filled in, return the inputs that still hold them."""
     filled = _read_filled_texts(submitted)
-    numbers = (filled.pop(NUMBER_FIELD_NAME, ""), str(submitted.get(NUMBER_FIELD_NAME, [""])[0]))
-    if len({remove_separators_from_pasted_number(number) for number in numbers}) == 1:
+    former, typed = filled.pop(NUMBER_FIELD_NAME, ""), str(submitted.get(NUMBER_FIELD_NAME, [""])[0])
+    if remove_separators_from_pasted_number(former) == remove_separators_from_pasted_number(typed):
         return []
     return [name for name, text in filled.items() if are_alike([text], [*map(str, submitted.get(name, ()))])]
 
