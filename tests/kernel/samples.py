@@ -23,9 +23,6 @@ from shared.kernel.store.event_store import (
 from shared.kernel.store.vault import KeyVault
 from tests.support.stores import MARCH_2019, build_minimal_service
 
-COUNT_LISTENERS_SQL = """select count(*) from pg_stat_activity
-where application_name = $1 and state = 'idle' and query ~* '^notify|ping'"""
-"""Counts the listeners that have started. Each sends one notification as soon as it listens."""
 CLERK = EventActor(UUID(int=7), Role.CHANCELLERY, "karaganda")
 
 
@@ -135,10 +132,6 @@ async def is_caught_up(store: EventStore, subscription: str, event_filter: str =
     return checkpoint is not None and EventStorePosition(*tuple(checkpoint)) >= await store.get_head_position(
         event_filter
     )
-
-
-async def are_both_listening(store: EventStore) -> bool:
-    return int(await store.pool.fetchval(COUNT_LISTENERS_SQL, f"{store.service}-bells")) == 2
 
 
 async def when_noted_then_open_loan(work: UnitOfWork, event: EventRow) -> None:

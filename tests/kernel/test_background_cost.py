@@ -15,9 +15,10 @@ from shared.kernel.store.event_store import (
 from shared.kernel.store.read_your_writes import has_reached_stream_version
 from shared.kernel.store.vault import KeyVault
 from shared.kernel.subscriptions import pacing, subscription
-from shared.kernel.subscriptions.notify import send_and_receive_commit_notifications, sleep_longer_while_idle
+from shared.kernel.subscriptions.notify import sleep_longer_while_idle
 from tests.kernel.loan_projection import LOANS, build_projector, has_renewals, record_loan_opened, record_loan_renewed
-from tests.kernel.samples import append_rows, are_both_listening, build_foreign_event, build_row, is_caught_up
+from tests.kernel.processes import connect_processes
+from tests.kernel.samples import append_rows, build_foreign_event, build_row, is_caught_up
 from tests.support.waiting import TEST_TIMEOUT_SECONDS, eventually, run_in_background
 
 FOREVER_SECONDS = 3600
@@ -107,17 +108,14 @@ class TestPacing:
     ) -> None:
         for name, seconds in {"MAX_PAUSE": FOREVER_SECONDS, "WAIVED_PAUSES": 0, "MIN_PAUSE": FOREVER_SECONDS}.items():
             monkeypatch.setattr(pacing, f"{name}_SECONDS", seconds)
-        async with run_in_background(*map(send_and_receive_commit_notifications, (store, second_process_store))):
-            await eventually(lambda: are_both_listening(store))
-            async with run_in_background(
-                run_projections([build_projector(store, vault)], pacer=pacing.BatchPacer(store))
-            ):
-                await eventually(lambda: is_caught_up(store, LOANS.name))
-                await record_loan_opened(store, vault, "abai")
-                await eventually(lambda: has_renewals(store, {"abai": 0}))
-                await record_loan_renewed(store, vault, "abai")
-                await asyncio.sleep(0.1)
-                assert await has_renewals(store, {"abai": 0})
-                await eventually(
-                    lambda: has_reached_stream_version(second_process_store, LOANS.name, "archive:abai", 2)
-                )
+        async with (
+            connect_processes(store, second_process_store),
+            run_in_background(run_projections([build_projector(store, vault)], pacer=pacing.BatchPacer(store))),
+        ):
+            await eventually(lambda: is_caught_up(store, LOANS.name))
+            await record_loan_opened(store, vault, "abai")
+            await eventually(lambda: has_renewals(store, {"abai": 0}))
+            await record_loan_renewed(store, vault, "abai")
+            await asyncio.sleep(0.1)
+            assert await has_renewals(store, {"abai": 0})
+            await eventually(lambda: has_reached_stream_version(second_process_store, LOANS.name, "archive:abai", 2))

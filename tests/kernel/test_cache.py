@@ -17,14 +17,13 @@ from shared.kernel.projections.projection import Projector
 from shared.kernel.projections.runner import run_projections
 from shared.kernel.store.event_store import PERSON_ERASED_NOTIFY_PAYLOAD, EventStore
 from shared.kernel.store.vault import KeyRing, KeyVault
-from shared.kernel.subscriptions.notify import send_and_receive_commit_notifications
 from tests.kernel.loan_projection import LOANS
+from tests.kernel.processes import connect_processes
 from tests.kernel.samples import (
     MARCH_2019,
     Loan,
     LoanOpened,
     append_rows,
-    are_both_listening,
     begin_loan_work,
     build_row,
     is_caught_up,
@@ -129,10 +128,7 @@ class TestCacheAfterErasure:
     async def test_erasure_notification_clears_cache(
         self, store: EventStore, vault: KeyVault, second_process_store: EventStore
     ) -> None:
-        async with run_in_background(
-            send_and_receive_commit_notifications(store), send_and_receive_commit_notifications(second_process_store)
-        ):
-            await eventually(lambda: are_both_listening(store))
+        async with connect_processes(store, second_process_store):
             person, name = await lend_to_new_person(store, vault)
             await read_borrowers(begin_loan_work(store, vault))
             await vault.delete_key(person)

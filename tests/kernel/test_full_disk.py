@@ -32,7 +32,8 @@ from shared.kernel.subscriptions.notify import send_and_receive_commit_notificat
 from shared.telemetry.log import log, log_to_file
 from shared.telemetry.metrics import METRICS_REGISTRY
 from shared.web.service_app import create_app
-from tests.kernel.samples import are_both_listening, build_loan_service, open_loan
+from tests.kernel.processes import wait_until_listening
+from tests.kernel.samples import build_loan_service, open_loan
 from tests.stack.gateway_helpers import running_app
 from tests.support.stores import FixedClock, ScratchDatabase
 from tests.support.waiting import eventually
@@ -75,7 +76,7 @@ async def processes(
     both = [ServiceNode(build_loan_service(), one, vault, FixedClock()) for one in (store, second_process_store)]
     for node in both:
         node.start_background_loops({"bells": partial(send_and_receive_commit_notifications, node.store)})
-    await eventually(lambda: are_both_listening(store))
+    await wait_until_listening(store, second_process_store)
     yield both
     for node in both:
         await node.stop()

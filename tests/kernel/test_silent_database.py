@@ -20,11 +20,13 @@ from shared.kernel.store.event_store import CONNECTION_ERRORS, EventStore
 from shared.kernel.store.vault import DisabledKeyVault
 from shared.kernel.subscriptions.notify import send_and_receive_commit_notifications
 from tests.kernel.loan_projection import LOANS
-from tests.kernel.samples import COUNT_LISTENERS_SQL, build_loan_service, open_loan
+from tests.kernel.samples import build_loan_service, open_loan
 from tests.support.postgres_proxy import PostgresProxy, run_proxy
 from tests.support.stores import FixedClock, ScratchDatabase, create_scratch_database
 from tests.support.waiting import TEST_TIMEOUT_SECONDS, eventually
 
+COUNT_IDLE_LISTENERS_SQL = """select count(*) from pg_stat_activity
+where application_name = $1 and state = 'idle' and query ~* '^notify|ping'"""
 COUNT_LOCKS_SQL = (
     "select count(*) from pg_locks join pg_database d on d.oid = database"
     " where locktype = 'advisory' and datname = current_database()"
@@ -175,7 +177,7 @@ async def test_command_whose_commit_got_no_response_takes_effect_once(
 
 async def test_idle_listener_notices_the_silence(dsn: str, proxy: PostgresProxy, direct: Any) -> None:
     listening = asyncio.create_task(send_and_receive_commit_notifications(EventStore("silent", dsn)))
-    await eventually(lambda: direct.fetchval(COUNT_LISTENERS_SQL, "silent-bells"))
+    await eventually(lambda: direct.fetchval(COUNT_IDLE_LISTENERS_SQL, "silent-bells"))
     proxy.freeze_connections()
     with pytest.raises(ConnectionError):
         await asyncio.wait_for(listening, TEST_TIMEOUT_SECONDS)
