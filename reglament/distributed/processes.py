@@ -48,8 +48,8 @@ from shared.identity.source_address import SourceAddressMiddleware
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.restore_guard import RestoredBehind
 from shared.kernel.subscriptions.notify import send_and_receive_commit_notifications
-from shared.telemetry.exporting import export_spans
 from shared.telemetry.log import configure_logging, log
+from shared.telemetry.recording import record_spans
 from shared.transport.cluster import CREATE_TOPICS_TIMEOUT_SECONDS, KafkaCluster, create_topics
 from shared.transport.dead_letters import DeadLetterCipher
 from shared.transport.receiver import run_kafka_event_receiver
@@ -68,7 +68,7 @@ def run_process_main(main: Callable[[Settings], Coroutine[Any, Any, None]]) -> N
     raise_open_file_limit()
     settings = Settings.from_environment()
     with (
-        export_spans(settings.otel_exporter_otlp_endpoint),
+        record_spans(settings.otel_exporter_otlp_endpoint),
         asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner,
     ):
         runner.run(main(settings))

@@ -27,8 +27,8 @@ from reglament.storage.home import InstallationHome
 from reglament.storage.log_files import LogRotator
 from shared.kernel.runtime.disk_space import HOME_DISK_MONITOR
 from shared.progress import track_progress
-from shared.telemetry.exporting import export_spans
 from shared.telemetry.log import log, log_to_file
+from shared.telemetry.recording import record_spans
 from shared.transport.cluster import KafkaCluster
 from shared.web.connection_capacity import raise_open_file_limit
 
@@ -64,7 +64,7 @@ def serve_installation(
         )
         bootstrap = broker.bootstrap_servers if broker else external_bootstrap
         system = EmbeddedSystem(home, postgres, KafkaCluster(bootstrap) if bootstrap else None)
-        servers.enter_context(export_spans(os.environ.get("OTEL_EXPORTER_OTLP_ENDPOINT")))
+        servers.enter_context(record_spans(os.environ.get("OTEL_EXPORTER_OTLP_ENDPOINT")))
         with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
             own_servers = [s for s in (postgres, broker) if isinstance(s, EmbeddedPostgres | LocalKafkaBroker)]
             runner.run(_serve_embedded_system(system, listener, work, own_servers, progress))

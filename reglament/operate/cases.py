@@ -46,14 +46,26 @@ def watch_case(number: ApplicationNumberArgument, as_json: JsonOutputOption = Fa
 
 
 @app.command()
-def trace(number: ApplicationNumberArgument, as_json: JsonOutputOption = False) -> None:
+def trace(
+    number: ApplicationNumberArgument,
+    as_json: JsonOutputOption = False,
+    with_spans: Annotated[
+        bool,
+        typer.Option(
+            "--spans",
+            help="Show the kept spans, with durations and errors. A trace id or a request's id may replace the number.",
+        ),
+    ] = False,
+) -> None:
     """Show a case's events as a tree of causes, with service, time and trace id."""
     from rich.console import Console
 
-    from reglament.client import trace as traces
+    from reglament.client import spans
+    from reglament.client import trace as events
 
-    result = call_api(lambda client: traces.trace(client, number))
+    fetch, show = (spans.fetch_traces, spans.show) if with_spans else (events.trace, events.show)
+    result = call_api(lambda client: fetch(client, number))
     if as_json:
         print_json(result)
     else:
-        traces.show(result, Console())
+        show(result, Console())

@@ -270,7 +270,7 @@ def _dump_database(
     file = folder / f"{name}.dump"
     exclusions = (
         "--exclude-schema=views",
-        *(f"--exclude-table-data={name}" for name in ("sessions", "challenges", "failed_attempts")),
+        *(f"--exclude-table-data={name}" for name in ("sessions", "challenges", "failed_attempts", "spans")),
     )
     command = ("pg_dump", cluster.build_database_dsn(get_database_name(name)), "--format=custom", *exclusions, *options)
     if public_keys:

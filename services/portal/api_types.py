@@ -4226,6 +4226,15 @@ class DeadLetterRecordResponse(TypedDict):
 
 
 @final
+class RawKafkaRecordResponse(TypedDict):
+    topic: str
+    key: str | None
+    value: str | None
+    headers: list[list[str]]
+    withheld: bool
+
+
+@final
 class SecurityLogItem(TypedDict):
     id: str
     at: str
@@ -4245,6 +4254,30 @@ class SecurityLogItem(TypedDict):
 class PageSecurityLogItem(TypedDict):
     items: list[SecurityLogItem]
     next: str | None
+
+
+@final
+class SpanResponse(TypedDict):
+    service: str
+    trace: str
+    id: str
+    parent: str | None
+    name: str
+    started_at: str
+    seconds: float
+    error: str | None
+    outcome: str | None
+    refusal: str | None
+    number: str | None
+    fact: str | None
+    correlation: str | None
+
+
+@final
+class SpansResponse(TypedDict):
+    items: list[SpanResponse]
+    hours: float
+    complete: bool
 
 
 @final
@@ -4681,7 +4714,13 @@ class TypedRoutes:
         @overload
         async def read(self, route: Literal["/api/{service}/v1/records/parked"], /, *, service: PathValue) -> list[DeadLetterRecordResponse]: ...
         @overload
+        async def read(self, route: Literal["/api/{service}/v1/records/parked/{record}"], /, *, service: PathValue, record: PathValue) -> RawKafkaRecordResponse: ...
+        @overload
         async def read(self, route: Literal["/api/{service}/v1/security-log"], /, *, service: PathValue, account: QueryValue = None, kind: QueryValue = None, since: QueryValue = None, until: QueryValue = None, cursor: QueryValue = None, limit: QueryValue = None) -> PageSecurityLogItem: ...
+        @overload
+        async def read(self, route: Literal["/api/{service}/v1/spans"], /, *, service: PathValue, of: QueryValue) -> SpansResponse: ...
+        @overload
+        async def read(self, route: Literal["/api/{service}/v1/spans/slow-or-failed"], /, *, service: PathValue, since: QueryValue = None) -> SpansResponse: ...
         async def read(self, route: str, /, **values: Any) -> Any: ...
         @overload
         async def post(self, route: Literal["/api/commission/v1/bodies"], /, **request: Unpack[RequestParts]) -> CommandAcceptedResponse: ...

@@ -10,34 +10,28 @@ from dataclasses import dataclass
 from functools import partial
 from typing import NamedTuple
 
-from opentelemetry.trace import Span
-
 from shared.kernel.commands.idempotency import CommandResult
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow, EventStore
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, EventDependencyMissing
 from shared.refusal import Refused
+from shared.telemetry import attributes as names
 from shared.telemetry.application_numbers import (
     REGISTRATION_EVENT_TYPE,
     get_application_number,
     remember_application_number,
 )
 from shared.telemetry.spans import (
-    REFUSAL_CODE_ATTRIBUTE,
     add_application_numbers_to_span,
     continue_event_trace,
-    get_span_attributes_for_event,
     get_span_attributes_for_written_events,
-    is_recording_spans,
+    is_exporting_spans,
     mark_span_failed,
     start_span,
 )
-from shared.telemetry.tracing import ensure_trace
 
 SELECT_REGISTRATION_EVENTS_SQL = "select subject, data from events where subject = any($1::text[]) and type = $2"
 CASE_NUMBER_LOOKUP_TIMEOUT_SECONDS = 1.0
-COMMAND_OUTCOME_ATTRIBUTE = "reglament.command.outcome"
-REACTION_OUTCOME_ATTRIBUTE = "reglament.reaction.outcome"
 
 
 class CommandSpanLabel(NamedTuple):
@@ -73,16 +67,16 @@ async def trace_command(
     A refusal is a regular outcome, so only a failure gives the span the status error.
     """
     progress = TracedCommandState()
-    attributes = {"reglament.command.name": label.name, COMMAND_OUTCOME_ATTRIBUTE: "failed"}
-    with start_span(f"command {label.name}", attributes, expected=(Refused,)) as span:
+    attributes = {"reglament.command.name": label.name, names.COMMAND_OUTCOME: "failed"}
+    with start_span(f"command {label.name}", attributes, expected=(Refused,), is_kept=not is_dry_run) as span:
         try:
             yield progress
         except Refused as refused:
-            span.set_attribute(REFUSAL_CODE_ATTRIBUTE, refused.code())
+            span.set_attribute(names.REFUSAL_CODE, refused.code())
             if refused.status >= 500:
                 mark_span_failed(span, type(refused).__qualname__)
             else:
-                span.set_attribute(COMMAND_OUTCOME_ATTRIBUTE, "dry-run" if is_dry_run else "refused")
+                span.set_attribute(names.COMMAND_OUTCOME, "dry-run" if is_dry_run else "refused")
                 if span.is_recording():  # it may have been refused before it read the case
                     await cache_application_numbers_for_tracing(
                         store, _list_command_target_application_ids(label, progress.work)
@@ -91,7 +85,7 @@ async def trace_command(
         else:
             replayed = progress.result is not None and progress.result.is_replayed
             outcome = "dry-run" if is_dry_run else "replayed" if replayed else "accepted"
-            span.set_attribute(COMMAND_OUTCOME_ATTRIBUTE, outcome)
+            span.set_attribute(names.COMMAND_OUTCOME, outcome)
             if replayed and span.is_recording():  # a replayed command has read no events
                 await cache_application_numbers_for_tracing(
                     store, _list_applications_touched_by_command(label, progress)
@@ -137,8 +131,10 @@ async def cache_application_numbers_for_tracing(store: EventStore, applications:
     """Load and cache the numbers of these applications for tracing, unless this process knows them already.
 
     Requests that end without reading an application's events need this. A database error leaves the numbers unknown.
+    Only a collector is searched by number, so the span store alone causes no query.
     """
-    if unknown := [application for application in applications if get_application_number(application) is None]:
+    unknown = [application for application in applications if get_application_number(application) is None]
+    if unknown and is_exporting_spans():
         with suppress(TimeoutError, *TRANSIENT_ERRORS):
             async with asyncio.timeout(CASE_NUMBER_LOOKUP_TIMEOUT_SECONDS):
                 rows = await store.pool.fetch(SELECT_REGISTRATION_EVENTS_SQL, unknown, REGISTRATION_EVENT_TYPE)
@@ -149,23 +145,21 @@ async def cache_application_numbers_for_tracing(store: EventStore, applications:
 @contextmanager
 def trace_event_handler(work: UnitOfWork, row: EventRow) -> Iterator[None]:
     """Run the `with` block in a tracing span for an event handler (reaction). The span joins the event's trace."""
-    with continue_event_trace(row), _record_event_handler_span(work, row) if is_recording_spans() else ensure_trace():
-        yield
-
-
-@contextmanager
-def _record_event_handler_span(work: UnitOfWork, row: EventRow) -> Iterator[Span]:
-    first_new_row = len(work.pending_rows)  # the reactions of a batch share one unit of work
-    attributes = {**get_span_attributes_for_event(row), REACTION_OUTCOME_ATTRIBUTE: "failed"}
-    with start_span(f"reaction {row.type}", attributes, expected=(EventDependencyMissing,)) as span:
+    first_new_row, outcome = len(work.pending_rows), "failed"  # the reactions of a batch share one unit of work
+    with continue_event_trace(row, f"reaction {row.type}") as span:
         try:
-            yield span
+            yield
+            outcome = "handled"
         except EventDependencyMissing:
-            span.set_attribute(REACTION_OUTCOME_ATTRIBUTE, "deferred")
+            outcome = "deferred"
             raise
-        else:
-            span.set_attribute(REACTION_OUTCOME_ATTRIBUTE, "handled")
+        except Exception as error:
+            mark_span_failed(span, type(error).__qualname__)
+            raise
         finally:
-            written = work.pending_rows[first_new_row:]
-            span.set_attributes(get_span_attributes_for_written_events(written))
-            add_application_numbers_to_span(span, [row.subject, *(new.subject for new in written)])
+            if span.is_recording():
+                written = work.pending_rows[first_new_row:]
+                span.set_attributes(
+                    {names.REACTION_OUTCOME: outcome, **get_span_attributes_for_written_events(written)}
+                )
+                add_application_numbers_to_span(span, [row.subject, *(new.subject for new in written)])

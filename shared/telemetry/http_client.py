@@ -5,7 +5,9 @@ from typing import Any
 import httpx
 from opentelemetry.trace import SpanKind
 
-from shared.telemetry.spans import is_recording_spans, mark_span_failed, start_span
+from shared.telemetry.attributes import RESPONSE_STATUS
+from shared.telemetry.correlation import get_current_correlation_id
+from shared.telemetry.spans import mark_span_failed, start_span
 from shared.telemetry.tracing import current_traceparent
 
 REDACTED = "REDACTED"
@@ -15,7 +17,8 @@ REDACTED = "REDACTED"
 class TracedHttpClient(httpx.AsyncClient):
     """An `httpx.AsyncClient` whose requests are client spans. The spans name the server, but never the URL's path.
 
-    With `passes_trace_on`, the server receives the span's `traceparent`. Set it only for Reglament's own services.
+    With `passes_trace_on`, the server receives the span's `traceparent` and the correlation id. Set it only for
+    Reglament's own services.
     """
 
     def __init__(self, *, passes_trace_on: bool = False, **options: Any) -> None:
@@ -23,8 +26,6 @@ class TracedHttpClient(httpx.AsyncClient):
         self._passes_trace_on = passes_trace_on
 
     async def send(self, request: httpx.Request, **options: Any) -> httpx.Response:
-        if not is_recording_spans():
-            return await super().send(request, **options)
         url = request.url
         attributes: dict[str, str | int] = {
             "http.request.method": request.method,
@@ -33,10 +34,12 @@ class TracedHttpClient(httpx.AsyncClient):
             "url.full": f"{url.scheme}://{url.netloc.decode()}/{REDACTED}",
         }
         with start_span(request.method, attributes, SpanKind.CLIENT) as span:
-            if self._passes_trace_on and (traceparent := current_traceparent()):
-                request.headers["traceparent"] = traceparent
+            if self._passes_trace_on:
+                request.headers["traceparent"] = current_traceparent() or ""
+                if correlation := get_current_correlation_id():
+                    request.headers["x-correlation-id"] = str(correlation)
             response = await super().send(request, **options)
-            span.set_attribute("http.response.status_code", response.status_code)
+            span.set_attribute(RESPONSE_STATUS, response.status_code)
             if response.is_error:
                 mark_span_failed(span, str(response.status_code))
             return response

@@ -1,24 +1,21 @@
 """A background thread that sends spans to an OpenTelemetry collector (OTLP over HTTP).
 
+A slow or unreachable collector loses spans but never delays the service.
+
 The SDK's own processor is not used, because it starts a thread in every forked child. A child with two threads cannot
 enter a user namespace, which the embedded PostgreSQL must do when root starts it.
 """
 
 import logging
-import os
-import platform
 import ssl
 import threading
 from collections import deque
-from importlib.metadata import version
 from typing import Any
 
 import requests
 from opentelemetry.exporter.otlp.proto.http.trace_exporter import OTLPSpanExporter
-from opentelemetry.sdk.resources import Resource
-from opentelemetry.sdk.trace import ReadableSpan, SpanProcessor, TracerProvider
+from opentelemetry.sdk.trace import ReadableSpan, SpanProcessor
 from opentelemetry.sdk.trace.export import SpanExportResult
-from opentelemetry.trace import Tracer
 from requests.adapters import HTTPAdapter
 
 from shared.proxy import may_use_http_proxy
@@ -66,20 +63,10 @@ class SpanSender(SpanProcessor):
         session.mount("http://", _SelectiveProxyHttpAdapter())
         session.mount("https://", _PrivateCaHttpAdapter())
         self._exporter = OTLPSpanExporter(address, timeout=SEND_TIMEOUT_SECONDS, session=session)
-        self._version = version("reglament")
         self._buffer = deque[ReadableSpan](maxlen=MAX_BUFFERED_SPANS)
         self._send_lock, self._stopped, self._was_reachable = threading.Lock(), threading.Event(), True
         self._thread = threading.Thread(target=self._send_periodically, name="spans", daemon=True)
         self._thread.start()
-
-    def create_tracer(self, service: str | None) -> Tracer:
-        """Create the tracer for one of this process's services."""
-        name = f"reglament-{service}" if service else "reglament"
-        attributes = {"service.name": name, "service.instance.id": f"{platform.node()}:{os.getpid()}"}
-        resource = Resource({"service.version": self._version}).merge(Resource.create(attributes))
-        provider = TracerProvider(resource=resource, shutdown_on_exit=False)
-        provider.add_span_processor(self)
-        return provider.get_tracer("reglament")
 
     def on_end(self, span: ReadableSpan) -> None:
         if span.context and span.context.trace_flags.sampled:

@@ -1,4 +1,4 @@
-"""Tracing spans. They are recorded only inside `export_spans`, and cost almost nothing otherwise.
+"""Tracing spans. They are recorded only inside `record_spans`, and cost almost nothing otherwise.
 
 Attributes contain only names, ids and applications' numbers. Error messages are never recorded, because they may quote
 personal data.
@@ -6,17 +6,19 @@ personal data.
 Why: docs/decisions/0011-one-trace-per-command.md
 """
 
-import json
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from contextlib import AbstractContextManager, contextmanager
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import AbstractContextManager, contextmanager, nullcontext
+from functools import lru_cache
+from time import time_ns
 from types import MappingProxyType
-from typing import NamedTuple, Protocol
+from typing import TYPE_CHECKING, NamedTuple, Protocol
 from uuid import UUID
 
-from opentelemetry import trace
-from opentelemetry.trace import INVALID_SPAN, Link, Span, SpanContext, SpanKind, StatusCode, Tracer
+from opentelemetry import context, trace
+from opentelemetry.trace import INVALID_SPAN, Span, SpanContext, SpanKind, StatusCode, Tracer
 from pydantic_core import from_json
 
+from shared.telemetry import attributes as names
 from shared.telemetry.application_numbers import (
     REGISTRATION_EVENT_TYPE,
     forget_application_numbers,
@@ -24,16 +26,19 @@ from shared.telemetry.application_numbers import (
     remember_application_number,
 )
 from shared.telemetry.correlation import use_correlation_id
+from shared.telemetry.kept_spans import SpanBuffer
 from shared.telemetry.service import current_service
-from shared.telemetry.tracing import continue_trace, ensure_trace, parse_traceparent
+from shared.telemetry.tracing import create_trace, ensure_trace, parse_traceparent
+
+if TYPE_CHECKING:
+    from shared.telemetry.recorder import ServiceTracer, SpanRecorder
 
 SpanAttributes = Mapping[str, str | int | Sequence[str]]
 
-TracerFactory = Callable[[str | None], Tracer]
-"""A function that returns a service's tracer. Each service is exported under its own name."""
-APPLICATION_NUMBER_ATTRIBUTE = "reglament.application.number"
-REFUSAL_CODE_ATTRIBUTE = "reglament.refusal.code"
-_tracer_factory: TracerFactory | None = None
+CACHED_EVENT_COUNT = 256
+"""An event gets about ten spans within a second, so what they share is calculated once."""
+
+_recorder: "SpanRecorder | None" = None
 
 
 class TracedEvent(Protocol):
@@ -71,16 +76,30 @@ class EventSpanSpec(NamedTuple):
     service: str | None = None
 
 
-def set_tracer_factory(factory: TracerFactory | None) -> None:
-    """Start recording spans with these tracers, or stop recording if given None."""
-    global _tracer_factory
-    _tracer_factory = factory
+def set_span_recorder(recorder: "SpanRecorder | None") -> None:
+    """Start recording spans with this recorder, or stop recording if given None."""
+    global _recorder
+    _recorder = recorder
     forget_application_numbers()
 
 
+def open_span_buffer(service: str) -> SpanBuffer | None:
+    """Start keeping a service's spans, and return the buffer that receives them. None if no spans are recorded."""
+    return _recorder.open_buffer(service) if _recorder else None
+
+
 def is_recording_spans() -> bool:
-    """Return True if spans are being recorded."""
-    return _tracer_factory is not None
+    """Return True if spans go to a span store or to a collector."""
+    return _recorder is not None and (_recorder.limits.is_on or _recorder.sender is not None)
+
+
+def is_exporting_spans() -> bool:
+    """Return True if spans go to a collector. Details that the span store does not keep are recorded only then."""
+    return _recorder is not None and _recorder.sender is not None
+
+
+def _find_tracer(service: str | None = None, is_kept: bool = True) -> "ServiceTracer | None":
+    return _recorder.find_tracer(service or current_service(), is_kept) if _recorder else None
 
 
 def start_span(
@@ -90,15 +109,16 @@ def start_span(
     *,
     subjects: Iterable[str | None] = (),
     expected: tuple[type[Exception], ...] = (),
+    is_kept: bool = True,
 ) -> AbstractContextManager[Span]:
     """Return a context manager for a span in the current trace, or in a new trace if there is none.
 
     When the span ends, it gets the numbers of the applications among `subjects`. An exception marks the span as
-    failed, unless it is `expected`.
+    failed, unless it is `expected`. Unless it `is_kept`, the span goes only to a collector.
     """
-    if _tracer_factory is None:
+    if (tracer := _find_tracer(is_kept=is_kept)) is None:
         return ensure_trace()
-    return _record_span(_tracer_factory(current_service()), name, attributes, kind, subjects, expected)
+    return _record_span(tracer.tracer, name, attributes, kind, subjects, expected)
 
 
 @contextmanager
@@ -110,18 +130,31 @@ def _record_span(
     subjects: Iterable[str | None],
     expected: tuple[type[Exception], ...],
 ) -> Iterator[Span]:
-    with tracer.start_as_current_span(
-        name, kind=kind, attributes=attributes, record_exception=False, set_status_on_exception=False
-    ) as current_span:
-        try:
-            yield current_span
-        except expected:
-            raise
-        except Exception as error:
-            mark_span_failed(current_span, type(error).__qualname__)
-            raise
-        finally:
-            add_application_numbers_to_span(current_span, subjects)
+    current_span = tracer.start_span(name, kind=kind, attributes=attributes)
+    token = context.attach(trace.set_span_in_context(current_span))
+    try:
+        yield current_span
+    except expected:
+        raise
+    except Exception as error:
+        mark_span_failed(current_span, type(error).__qualname__)
+        raise
+    finally:
+        add_application_numbers_to_span(current_span, subjects)
+        context.detach(token)
+        current_span.end()
+
+
+@contextmanager
+def keep_span_afterwards(name: str, seconds: float) -> Iterator[Span]:
+    """Yield a span for work in the current trace that has just taken this long. It goes only to the span store."""
+    if (tracer := _find_tracer()) is None:
+        yield INVALID_SPAN
+        return
+    parent, start = trace.get_current_span().get_span_context(), time_ns() - int(seconds * 1e9)
+    span = tracer.start_light_span(name, parent, start, {}, may_export=False)
+    yield span
+    span.end()
 
 
 @contextmanager
@@ -131,7 +164,8 @@ def trace_events(specs: Iterable[EventSpanSpec]) -> Iterator[list[Span]]:
     Yield the spans in the order of the specs. Unless spans are being recorded, the specs are not read and the list is
     empty.
     """
-    started = [(spec.event, _start_event_span(_tracer_factory, spec)) for spec in specs] if _tracer_factory else []
+    now = time_ns()
+    started = [(spec.event, _start_event_span(spec, now)) for spec in specs] if is_recording_spans() else []
     try:
         yield [event_span for _, event_span in started]
     except Exception as error:
@@ -139,49 +173,57 @@ def trace_events(specs: Iterable[EventSpanSpec]) -> Iterator[list[Span]]:
             mark_span_failed(event_span, type(error).__qualname__)
         raise
     finally:
+        now = time_ns()
         cache_application_numbers_from_events(event for event, _ in started)
         for event, event_span in started:
-            add_application_numbers_to_span(event_span, [event.subject])
-            event_span.end()
+            if number := get_application_number(event.subject):
+                event_span.set_attribute(names.APPLICATION_NUMBER, number)
+            event_span.end(now)
 
 
-def _start_event_span(tracer_factory: TracerFactory, spec: EventSpanSpec) -> Span:
-    if (parent := spec.producer or _get_span_that_wrote_event(spec.event)) is None:
+def _start_event_span(spec: EventSpanSpec, now: int) -> Span:
+    tracer, parent = _find_tracer(spec.service), spec.producer or _parse_event_meta(spec.event.meta)[0]
+    if tracer is None or parent is None:
         return INVALID_SPAN
-    return tracer_factory(spec.service or current_service()).start_span(
-        spec.name,
-        trace.set_span_in_context(trace.NonRecordingSpan(parent)),
-        spec.kind,
-        {**get_span_attributes_for_event(spec.event), **spec.attributes},
-        [Link(spec.producer)] if spec.producer else None,
-    )
+    attributes = _get_span_attributes_for_event(spec.event)
+    attributes.update(spec.attributes)
+    return tracer.start_light_span(spec.name, parent, now, attributes, spec.kind, is_linked=spec.producer is not None)
 
 
 @contextmanager
-def continue_event_trace(event: TracedEvent) -> Iterator[None]:
-    """Run the `with` block under the correlation id and trace in which the event was written."""
-    meta = json.loads(event.meta)
-    correlation = meta.get("correlation")
-    with continue_trace(meta.get("traceparent")):
-        if correlation:
-            with use_correlation_id(UUID(correlation)):
-                yield
-        else:
-            yield
+def continue_event_trace(event: TracedEvent, name: str) -> Iterator[Span]:
+    """Run the `with` block in a span, under the correlation id and in the trace in which the event was written.
+
+    An event without a trace gets a new one.
+    """
+    writer, correlation = _parse_event_meta(event.meta)
+    parent, tracer = writer or create_trace(), _find_tracer()
+    span: Span = (
+        tracer.start_light_span(name, parent, time_ns(), _get_span_attributes_for_event(event))
+        if tracer
+        else trace.NonRecordingSpan(parent)
+    )
+    token = context.attach(trace.set_span_in_context(span))
+    try:
+        with use_correlation_id(correlation) if correlation else nullcontext():
+            yield span
+    finally:
+        context.detach(token)
+        span.end()
 
 
 def link_event_spans(events: Iterable[TracedEvent]) -> None:
     """Link the current span to the spans that wrote these events, if those belong to other traces."""
     current_span = trace.get_current_span()
     for event in events if current_span.is_recording() else ():
-        origin_span = _get_span_that_wrote_event(event)
+        origin_span, _ = _parse_event_meta(event.meta)
         if origin_span and origin_span.trace_id != current_span.get_span_context().trace_id:
-            current_span.add_link(origin_span, {"reglament.fact": str(event.id), "reglament.type": event.type})
+            current_span.add_link(origin_span, {names.EVENT_ID: str(event.id), "reglament.type": event.type})
 
 
 def cache_application_numbers_from_events(events: Iterable[TracedEvent]) -> None:
     """Cache the application numbers from the registration events among these events, if tracing spans are being recorded."""
-    for event in events if _tracer_factory else ():
+    for event in events if is_recording_spans() else ():
         if event.type == REGISTRATION_EVENT_TYPE and event.subject:
             remember_application_number(event.subject, event.data)
 
@@ -191,20 +233,24 @@ def add_application_numbers_to_span(span: Span, subjects: Iterable[str | None]) 
 
     If there are several, each gets a child span `application`, because not every trace viewer can search in a list.
     """
-    if _tracer_factory is None or not span.is_recording():
+    if not span.is_recording():
         return
     numbers = [number for subject in dict.fromkeys(subjects) if (number := get_application_number(subject))]
     if len(numbers) == 1:
-        span.set_attribute(APPLICATION_NUMBER_ATTRIBUTE, numbers[0])
-        return
-    for number in numbers:
-        tracer, parent = _tracer_factory(current_service()), trace.set_span_in_context(span)
-        tracer.start_span("application", parent, attributes={APPLICATION_NUMBER_ATTRIBUTE: number}).end()
+        span.set_attribute(names.APPLICATION_NUMBER, numbers[0])
+    elif numbers and (tracer := _find_tracer(is_kept=False)):
+        for number in numbers:
+            attributes = {names.APPLICATION_NUMBER: number}
+            tracer.start_light_span("application", span.get_span_context(), time_ns(), attributes).end()
 
 
-def get_span_attributes_for_event(event: TracedEvent) -> SpanAttributes:
+def _get_span_attributes_for_event(event: TracedEvent) -> dict[str, object]:
     """Return the span attributes that identify an event."""
-    return {"reglament.fact": str(event.id), "reglament.stream": event.stream, "reglament.version": event.version}
+    return {
+        names.EVENT_ID: _format_event_id(event.id),
+        "reglament.stream": event.stream,
+        "reglament.version": event.version,
+    }
 
 
 def get_span_attributes_for_written_events(events: Sequence[TracedEvent]) -> SpanAttributes:
@@ -219,7 +265,7 @@ def get_span_attributes_for_written_events(events: Sequence[TracedEvent]) -> Spa
 @contextmanager
 def trace_event_store_append(events: Sequence[TracedEvent]) -> Iterator[None]:
     """Run the `with` block in the span of a write to the event store, named after its first integration event."""
-    if _tracer_factory is None:
+    if not is_recording_spans():
         yield
         return
     first = next((event for event in events if event.subject), events[0] if events else None)
@@ -234,9 +280,16 @@ def trace_event_store_append(events: Sequence[TracedEvent]) -> Iterator[None]:
 
 def mark_span_failed(span: Span, error_type: str) -> None:
     """Set the span's status to error. `error_type` must be a class name or a code, never a message."""
-    span.set_attribute("error.type", error_type)
+    span.set_attribute(names.ERROR_TYPE, error_type)
     span.set_status(StatusCode.ERROR)
 
 
-def _get_span_that_wrote_event(event: TracedEvent) -> SpanContext | None:
-    return parse_traceparent(from_json(event.meta).get("traceparent"))
+@lru_cache(maxsize=CACHED_EVENT_COUNT)
+def _parse_event_meta(meta: str) -> tuple[SpanContext | None, UUID | None]:
+    """Return the span that wrote an event, and the event's correlation id."""
+    fields = from_json(meta)
+    correlation = fields.get("correlation")
+    return parse_traceparent(fields.get("traceparent")), UUID(correlation) if correlation else None
+
+
+_format_event_id = lru_cache(maxsize=CACHED_EVENT_COUNT)(str)

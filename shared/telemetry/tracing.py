@@ -56,8 +56,13 @@ def ensure_trace() -> AbstractContextManager[Span]:
     """Return a context manager that keeps the current trace, or starts an unrecorded one if there is none."""
     if trace.get_current_span().get_span_context().is_valid:
         return _KEEP_CURRENT_TRACE
+    return _use_span_context(create_trace())
+
+
+def create_trace() -> SpanContext:
+    """Return the context of an unrecorded span that starts a new trace."""
     ids = random.getrandbits(128) or 1, random.getrandbits(64) or 1
-    return _use_span_context(SpanContext(*ids, is_remote=False, trace_flags=_NOT_SAMPLED_TRACE_FLAGS))
+    return SpanContext(*ids, is_remote=False, trace_flags=_NOT_SAMPLED_TRACE_FLAGS)
 
 
 @contextmanager

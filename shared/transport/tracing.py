@@ -1,6 +1,6 @@
 """Tracing spans for events sent between services. They follow OpenTelemetry's conventions for messaging."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 
 from aiokafka import ConsumerRecord
@@ -8,7 +8,7 @@ from opentelemetry.trace import SpanKind
 
 from shared.contracts.topics import BY_TYPE, topic_of
 from shared.kernel.store.event_store import EventRow, NewEventRow
-from shared.telemetry.spans import EventSpanSpec, SpanAttributes, TracedEvent, trace_events
+from shared.telemetry.spans import EventSpanSpec, SpanAttributes, TracedEvent, is_exporting_spans, trace_events
 from shared.telemetry.tracing import parse_traceparent
 
 KAFKA_MESSAGING_SYSTEM = "kafka"
@@ -48,29 +48,31 @@ def build_kafka_offset_span_attributes(partition: int, offset: int) -> SpanAttri
 
 @contextmanager
 def trace_events_copied_between_services(source: str, target: str, rows: Sequence[EventRow]) -> Iterator[None]:
-    """Record producer and consumer tracing spans for events that are copied between services without Kafka."""
-    sends = (
-        _describe_messaging_span(EMBEDDED_MESSAGING_SYSTEM, "send", _get_topic_name(source, row), row, {})
-        for row in rows
-    )
-    with trace_events(spec._replace(service=source) for spec in sends) as producers:
-        consumers = [
-            _describe_messaging_span(
-                EMBEDDED_MESSAGING_SYSTEM,
-                "process",
-                _get_topic_name(source, row),
-                row,
-                {"messaging.consumer.group.name": target},
-            )._replace(producer=producer.get_span_context(), service=target)
-            for row, producer in zip(rows, producers, strict=False)
-            if producer.is_recording()
-        ]
+    """Record the tracing spans of events that are copied between services without Kafka.
+
+    Sending takes no time here. Only a collector gets that span and the messaging attributes, so that its queries fit
+    both run modes.
+    """
+    consumers: Iterable[EventSpanSpec] = (EventSpanSpec(row, f"process {row.type}", service=target) for row in rows)
+    if is_exporting_spans():
+        with trace_events(_describe_copy_span("send", source, row) for row in rows) as producers:
+            consumers = [
+                _describe_copy_span("process", source, row, target)._replace(producer=producer.get_span_context())
+                for row, producer in zip(rows, producers, strict=True)
+                if producer.is_recording()
+            ]
     with trace_events(consumers):
         yield
 
 
+def _describe_copy_span(operation: str, source: str, row: EventRow, target: str | None = None) -> EventSpanSpec:
+    group = {"messaging.consumer.group.name": target} if target else {}
+    topic = _get_topic_name(source, row)
+    return _describe_messaging_span(EMBEDDED_MESSAGING_SYSTEM, operation, topic, row, group, target or source)
+
+
 def _describe_messaging_span(
-    system: str, operation: str, topic: str, event: TracedEvent, more: SpanAttributes
+    system: str, operation: str, topic: str, event: TracedEvent, more: SpanAttributes, service: str | None = None
 ) -> EventSpanSpec:
     attributes = {
         "messaging.system": system,
@@ -79,7 +81,8 @@ def _describe_messaging_span(
         "messaging.destination.name": topic,
         "messaging.message.id": str(event.id),
     }
-    return EventSpanSpec(event, f"{operation} {topic}", SPAN_KINDS_BY_OPERATION[operation], {**attributes, **more})
+    kind = SPAN_KINDS_BY_OPERATION[operation]
+    return EventSpanSpec(event, f"{operation} {topic}", kind, {**attributes, **more}, service=service)
 
 
 def _get_topic_name(service: str, row: EventRow) -> str:

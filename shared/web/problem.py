@@ -16,8 +16,8 @@ from starlette.types import Scope
 
 from shared.contracts.schema_names import published_as
 from shared.refusal import Refused
+from shared.telemetry.attributes import REFUSAL_CODE
 from shared.telemetry.correlation import get_current_correlation_id
-from shared.telemetry.spans import REFUSAL_CODE_ATTRIBUTE
 from shared.texts.languages import choose_locale
 from shared.texts.texts import render_problem_text
 
@@ -79,7 +79,7 @@ def build_problem_response(
     language = choose_locale(Headers(scope=scope).get("accept-language"))
     texts = render_problem_text(refused.text_key(), language, refused.params)
     correlation = get_current_correlation_id()
-    get_current_span().set_attribute(REFUSAL_CODE_ATTRIBUTE, refused.code())
+    get_current_span().set_attribute(REFUSAL_CODE, refused.code())
     problem = Problem(
         type=f"urn:reglament:problem:{refused.code()}",
         title=texts.title,

@@ -24,6 +24,7 @@ from shared.web.request_span import (
     KNOWN_HTTP_METHODS,
     add_application_number_from_url_to_span,
     add_route_and_status_to_span,
+    keep_span_of_slow_or_failed_read,
     start_request_span,
 )
 
@@ -97,6 +98,7 @@ def _log_and_measure_request(scope: Scope, send: "_ResponseStatusRecorder", requ
         )
         if request_span.is_recording():
             add_route_and_status_to_span(request_span, scope, send.status)
+        keep_span_of_slow_or_failed_read(scope, send.status, seconds)
 
 
 class _ResponseStatusRecorder:

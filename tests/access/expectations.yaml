@@ -49,6 +49,8 @@ shared:
   GET /checks/views: overseers
   GET /facts: overseers
   GET /facts/{subject}: overseers
+  GET /spans: overseers
+  GET /spans/slow-or-failed: overseers
   GET /openings: auditor
   GET /security-log: auditor
   GET /accounts/me/disclosures: applicant*

@@ -22,6 +22,7 @@ from tests.benchmarks.results import render_results_page
 BENCHMARK_NAMES = (
     "region",
     "whole",
+    "traces",
     "pages",
     "office",
     "feed",

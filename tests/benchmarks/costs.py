@@ -2,7 +2,7 @@
 
 import asyncio
 import time
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Sequence
 
 from tests.benchmarks.framework import Goal, Metric, RoundRunner
 from tests.benchmarks.processes import read_cpu_milliseconds
@@ -26,12 +26,12 @@ async def run_cases(case: Callable[[], Awaitable[object]], concurrency: int, cou
     return count / (time.perf_counter() - started_at)
 
 
-def make_cpu_measurer(pid: int, run: CaseRunner, count: int) -> RoundRunner:
+def make_cpu_measurer(pid: int, run: CaseRunner, count: int, levels: Sequence[int] = CONCURRENCY_LEVELS) -> RoundRunner:
     """Return a function that runs `count` cases and measures the rate and the CPU time of a process tree."""
 
     async def measure_round() -> dict[str, float]:
         values = {}
-        for n in CONCURRENCY_LEVELS:
+        for n in levels:
             before = read_cpu_milliseconds(pid)
             values[f"{n} at once"] = await run(n, count)
             values[_get_cost_metric_name(n)] = (read_cpu_milliseconds(pid) - before) / count / COMMANDS_PER_CASE

@@ -158,13 +158,15 @@ async def _start_baseline(stack: AsyncExitStack, count: int) -> RoundRunner:
     return make_cpu_measurer(process.pid, partial(run_cases, lambda: run_baseline_case(http)), count)
 
 
-async def start_installation(stack: AsyncExitStack, bodies: int, release: Path) -> tuple[int, Installation]:
+async def start_installation(
+    stack: AsyncExitStack, bodies: int, release: Path, **settings: str
+) -> tuple[int, Installation]:
     """Run a release until the stack closes. Return the id of its process, and its officials."""
     folder = stack.enter_context(temporary_folder())
     write_act(release, folder / "act")
     environment = {"REGLAMENT_HOME": str(folder / "home"), "REGLAMENT_REGULATIONS": str(folder / "act"), "PORT": "0"}
     process = await stack.enter_async_context(
-        start_process("reglament", "run", release=release, stdout=DEVNULL, **environment)
+        start_process("reglament", "run", release=release, stdout=DEVNULL, **environment, **settings)
     )
     serving = folder / "home" / "serving.json"
     while not serving.exists():
@@ -177,7 +179,7 @@ async def start_installation(stack: AsyncExitStack, bodies: int, release: Path) 
 
 async def _start_installation(stack: AsyncExitStack, count: int, bodies: int, release: Path) -> tuple[int, RoundRunner]:
     pid, installation = await start_installation(stack, bodies, release)
-    measure_cpu = make_cpu_measurer(pid, partial(_run_cases_and_settle, installation), count)
+    measure_cpu = make_cpu_measurer(pid, partial(run_cases_and_settle, installation), count)
 
     async def measure_round() -> dict[str, float]:
         async with track_peak_memory(pid) as peak:
@@ -187,7 +189,7 @@ async def _start_installation(stack: AsyncExitStack, count: int, bodies: int, re
     return pid, measure_round
 
 
-async def _run_cases_and_settle(installation: Installation, concurrency: int, count: int) -> float:
+async def run_cases_and_settle(installation: Installation, concurrency: int, count: int) -> float:
     """Also wait for the projections' last batch, so that its CPU time is counted."""
     rate = await run_cases(installation.run_case, concurrency, count)
     await asyncio.sleep(1.5 * MAX_PAUSE_SECONDS)

@@ -196,6 +196,18 @@ class TestDiagnosticCommands:
         assert output.returncode == 0
         assert [w for w in ("ApplicationRefused", "ApplicantNotified") if w not in output.stdout] == []
 
+    async def test_trace_shows_the_spans_of_a_case_or_a_request(self, demo: RunningDemo) -> None:
+        result = demo.run_json("trace", "--spans", CASE_NUMBER)
+        request, command, *others = result["traces"][0]["spans"]
+        assert (request["name"], command["name"]) == (
+            "POST /api/intake/v1/applications",
+            "command register_application",
+        )
+        assert {span["service"] for span in others} == {"intake", "expertise", "commission", "notification"}
+        assert result["not_kept"] == []
+        output = demo.run("trace", "--spans", request["correlation"]).stdout
+        assert "── view agenda_lines, cabinet, queue ApplicationRegistered (notification)" in output
+
 
 class TestLogin:
     async def test_login_session_is_refreshed_until_logout(

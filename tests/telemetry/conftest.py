@@ -14,8 +14,8 @@ from reglament.client.client import Client
 from reglament.demo.environment import DemoEnvironment
 from reglament.examples.loading import load_example_case
 from reglament.storage.home import InstallationHome
-from shared.telemetry.exporting import export_spans
 from shared.telemetry.log import JsonLinesFormatter
+from shared.telemetry.recording import record_spans
 from shared.transport.cluster import KafkaCluster
 from tests.journeys.installation import Installation, parse_karaganda_time
 from tests.journeys.links import PartitionableSystem
@@ -65,7 +65,7 @@ async def observed(
     async def record_url(request: httpx.Request) -> None:
         urls.append(str(request.url))
 
-    with run_collector() as collected, export_spans(collected.url) as flush:
+    with run_collector() as collected, record_spans(collected.url) as flush:
         system = PartitionableSystem(home, own_postgres, cluster)
         try:
             async with serve_on_free_port(await system.start()) as url:

@@ -3,7 +3,7 @@
 import io
 from dataclasses import dataclass
 
-from shared.telemetry.exporting import FlushSpansFunction
+from shared.telemetry.recording import FlushSpansFunction
 from shared.transport.cluster import KafkaCluster
 from tests.journeys.installation import Installation
 from tests.telemetry.collector import FakeCollector

@@ -3,10 +3,12 @@
 import asyncio
 import json
 import re
+import zlib
 from collections.abc import AsyncIterator
 from dataclasses import dataclass
 from uuid import uuid4
 
+import httpx
 import pytest
 import pytest_asyncio
 from aiokafka import AIOKafkaConsumer
@@ -14,10 +16,16 @@ from aiokafka import AIOKafkaConsumer
 from reglament.client.client import Client
 from reglament.demo.people import DEMO_OFFICIALS, DEMO_PASSWORD
 from services.notification.queues.sweep import update_overdue_steps_metric
+from services.portal.offices.operator.waterfall import MIN_DELAY_SECONDS
 from shared.contracts.topics import TOPICS
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
+from shared.kernel.projections import projection
+from shared.kernel.subscriptions import held_events
 from shared.telemetry.application_numbers import forget_application_numbers
+from shared.telemetry.service import current_service
 from shared.telemetry.tracing import continue_trace
+from shared.web import request_span
+from tests.browser.plain_page import PlainPage, read_text
 from tests.journeys.filing import (
     INTAKE,
     PRESENT_MEMBERS,
@@ -28,7 +36,7 @@ from tests.journeys.filing import (
 )
 from tests.journeys.installation import Installation, Json
 from tests.journeys.live import watch_cabinet
-from tests.support.waiting import TEST_TIMEOUT_SECONDS
+from tests.support.waiting import TEST_TIMEOUT_SECONDS, eventually
 from tests.telemetry.canaries import EMAIL, NAME, build_canary_application, find_canaries, list_canaries
 from tests.telemetry.collector import CollectedSpan
 from tests.telemetry.observed import ObservedInstallation
@@ -245,6 +253,15 @@ class TestNoPersonalDataLeaks:
             find_canaries("\n".join(s.text for s in canary_run.observed.collected.spans), canary_run.canaries) == set()
         )
 
+    async def test_no_personal_data_in_span_stores(self, canary_run: CanaryRun) -> None:
+        text = ""
+        for node in canary_run.observed.installation.system.nodes.values():
+            await node.span_store.write_buffered_spans()
+            text += "".join(
+                zlib.decompress(r[0]).decode() for r in await node.store.pool.fetch("select content from spans")
+            )
+        assert ("command approve_protocol" in text, find_canaries(text, canary_run.canaries)) == (True, set())
+
     async def test_no_personal_data_in_metrics(self, canary_run: CanaryRun) -> None:
         assert find_canaries(await canary_run.observed.fetch_metrics(), canary_run.canaries) == set()
 
@@ -380,6 +397,97 @@ class TestSearchableSpans:
         spans = await wait_for_spans(observed, trace, {"reglament-portal GET", "reglament-portal GET /"})
         calls = {span.id for span in spans if span.kind == "CLIENT"}
         assert {span.parent for span in spans if span.kind == "SERVER" and span.service != "reglament-portal"} & calls
+
+
+async def open_operators_page(installation: Installation, address: str, awaited: str) -> PlainPage:
+    """Open a page as the operator, and reload it until it has this text."""
+    cookies, headers = {"session": installation.operator.token}, {"Accept-Language": "en"}
+    async with httpx.AsyncClient(base_url=installation.url, cookies=cookies, headers=headers, timeout=60) as http:
+        page = PlainPage(http)
+
+        async def has_text() -> bool:
+            response = await http.get(address, follow_redirects=True)
+            page.show(response, response.status_code)
+            return awaited in page.read()
+
+        await eventually(has_text)
+    return page
+
+
+class TestTracePage:
+    async def test_case_that_waited_leads_to_the_slow_reaction_of_another(self, observed, monkeypatch) -> None:
+        installation, has_begun, may_end = observed.installation, asyncio.Event(), asyncio.Event()
+        slow, late = [await create_registered_application(installation) for _ in range(2)]
+        notification = installation.system.nodes["notification"]
+        react = notification.reactions["ApplicationAdmitted"]
+
+        async def react_slowly(work, row):
+            has_begun.set()
+            await may_end.wait()
+            await react(work, row)
+
+        async def has_late_case_arrived() -> bool:
+            rows = await notification.store.read_integration_events_for_subjects([late.id])
+            return "ApplicationAdmitted" in {row.type for row in rows}
+
+        monkeypatch.setitem(notification.reactions, "ApplicationAdmitted", react_slowly)
+        await installation.set_clock("2019-11-26 15:00")
+        executor, trace = await installation.stage.get_client("executor"), uuid4().hex
+        await send_command(
+            installation, executor, f"{slow.path}/admission", {}, {"traceparent": f"00-{trace}-{'1' * 16}-00"}
+        )
+        await has_begun.wait()
+        await send_command(installation, executor, f"{late.path}/admission", {}, {})
+        await eventually(has_late_case_arrived)
+        await asyncio.sleep(MIN_DELAY_SECONDS + 0.2)
+        may_end.set()
+
+        number = (await installation.load_case("intake", late.id)).registered.number
+        page = await open_operators_page(
+            installation, f"/traces?of={number}", "view cabinet, queue ApplicationAdmitted"
+        )
+        assert "waited" in read_text(page.find("tr", "view cabinet, queue ApplicationAdmitted"))
+        assert read_text(page.find(f"#spans a[href*={trace}]")) == "reaction ApplicationAdmitted"
+        page = await open_operators_page(installation, f"/traces?of={trace}", "reaction ApplicationAdmitted")
+        assert page.select("tr.slow", "reaction ApplicationAdmitted")
+        for name in ("command admit_application", "append ApplicationAdmitted", "process "):
+            assert name in page.read(".waterfall")
+        assert (await open_operators_page(installation, "/traces", "Recent")).select(f"a[href*={trace}]")
+
+    async def test_dead_letter_of_a_read_model_opens_its_failed_span(self, observed, monkeypatch) -> None:
+        installation = observed.installation
+        filing, compute = (
+            await create_registered_application(installation),
+            projection.compute_read_model_rows_from_events,
+        )
+
+        def compute_or_fail(fold, subject, rows, context):
+            is_broken = subject == filing.id and current_service() == "notification"
+            return compute((lambda *_: {}["name"]) if is_broken else fold, subject, rows, context)
+
+        await installation.wait_until_consistent(filing.id)
+        monkeypatch.setattr(projection, "compute_read_model_rows_from_events", compute_or_fail)
+        await installation.set_clock("2019-11-26 15:00")
+        await send_command(
+            installation, await installation.stage.get_client("executor"), f"{filing.path}/admission", {}, {}
+        )
+        page = await open_operators_page(installation, "/system", "KeyError")
+        address = page.select(f"a[href*=traces/{filing.id}]")[0].get("href")
+        page = await open_operators_page(installation, address, "ApplicationAdmitted KeyError")
+        assert page.select("tr.failed", "view cabinet, queue ApplicationAdmitted")
+
+    async def test_id_of_a_page_finds_its_failed_read_but_quick_reads_are_not_kept(self, observed, monkeypatch) -> None:
+        installation, cookie = observed.installation, {"Cookie": f"session={observed.installation.operator.token}"}
+        monkeypatch.setattr(request_span, "SLOW_SPAN_SECONDS", TEST_TIMEOUT_SECONDS)
+        quick = await installation.http.get("/system", headers=cookie)
+        with monkeypatch.context() as patch:
+            patch.setattr(held_events, "list_dead_letter_events", lambda *_: 1 / 0)
+            failed = await installation.http.get("/system", headers=cookie)
+        page = await open_operators_page(
+            installation, f"/traces?of={failed.headers['X-Correlation-Id']}", "Where the time"
+        )
+        assert page.select("tr.failed", "GET /api/intake/v1/parked 500")
+        assert (await installation.operator.get(f"{INTAKE}/spans", of=quick.headers["X-Correlation-Id"]))["items"] == []
 
 
 def find_unmatched_selectors(exposition: str) -> list[str]:

@@ -15,19 +15,22 @@ import pytest
 from shared.eds.download import DownloadFailed, download_revocation_list
 from shared.kernel.store.event_store import NewEventRow
 from shared.telemetry.correlation import get_current_correlation_id
-from shared.telemetry.exporting import export_spans
 from shared.telemetry.http_client import TracedHttpClient
+from shared.telemetry.recording import record_spans
 from shared.telemetry.service import use_service_name
 from shared.telemetry.spans import (
     EventSpanSpec,
     cache_application_numbers_from_events,
     continue_event_trace,
+    is_exporting_spans,
     is_recording_spans,
     link_event_spans,
+    open_span_buffer,
     start_span,
     trace_events,
 )
 from shared.telemetry.tracing import continue_trace, current_traceparent
+from shared.telemetry.viewer import get_trace_viewer_url
 from tests.telemetry.collector import CollectedSpan, run_collector
 
 TRACE_ID = "0af7651916cd43dd8448eb211c80319c"
@@ -69,32 +72,44 @@ class TestWithoutACollector:
             assert current_traceparent() is None
 
     def test_empty_endpoint_disables_export(self) -> None:
-        with export_spans(""):
-            assert not is_recording_spans()
+        with record_spans(""):
+            assert not is_exporting_spans()
 
     def test_traces_endpoint_variable_alone_enables_export(self, monkeypatch: pytest.MonkeyPatch) -> None:
         with run_collector() as collected:
             monkeypatch.setenv("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", f"{collected.url}/own/traces")
-            with export_spans("") as flush:
+            with record_spans("") as flush:
                 with start_span("command"):
                     pass
                 flush()
         assert [collected_span.name for collected_span in collected.spans] == ["command"]
 
 
+def test_manuals_link_to_grafana_is_accepted_and_asks_tempo_for_the_trace(monkeypatch: pytest.MonkeyPatch) -> None:
+    [address] = re.findall(
+        r"TRACE_VIEWER='(.+)'", (Path(__file__).parents[2] / "docs/operations/monitoring.md").read_text()
+    )
+    monkeypatch.setenv("TRACE_VIEWER", address)
+    [pane] = json.loads(httpx.URL(get_trace_viewer_url().replace("{trace}", TRACE_ID)).params["panes"]).values()
+    assert (pane["datasource"], pane["queries"][0]["query"]) == ("tempo", TRACE_ID)
+
+
 class TestContinueEventTrace:
     def test_event_passes_its_trace_and_correlation_to_its_handler(self) -> None:
-        with continue_event_trace(build_event_row({"traceparent": TRACEPARENT, "correlation": CORRELATION})):
+        with continue_event_trace(
+            build_event_row({"traceparent": TRACEPARENT, "correlation": CORRELATION}), "reaction"
+        ):
             assert (current_traceparent(), str(get_current_correlation_id())) == (TRACEPARENT, CORRELATION)
 
-    def test_event_without_trace_starts_none(self) -> None:
-        with continue_event_trace(build_event_row({})):
-            assert (current_traceparent(), get_current_correlation_id()) == (None, None)
+    def test_event_without_trace_gets_a_new_one(self) -> None:
+        with continue_event_trace(build_event_row({}), "reaction"):
+            assert current_traceparent() not in (None, TRACEPARENT)
+            assert get_current_correlation_id() is None
 
 
 async def export_scenario_spans(scenario: str) -> list[CollectedSpan]:
     """Run the named scenario and return the spans that it exports."""
-    with run_collector() as collected, export_spans(collected.url) as flush:
+    with run_collector() as collected, record_spans(collected.url) as flush:
         with use_service_name("intake"), continue_trace(TRACEPARENT):
             _run_scenario(scenario)
         await asyncio.to_thread(flush)
@@ -170,7 +185,7 @@ class TestWithACollector:
             sent.append(request.headers.get("traceparent"))
             return httpx.Response(404)
 
-        with run_collector() as collected, export_spans(collected.url) as flush:
+        with run_collector() as collected, record_spans(collected.url) as flush:
             for passes in (True, False):
                 async with TracedHttpClient(passes_trace_on=passes, transport=httpx.MockTransport(respond)) as http:
                     await http.get("https://user:900101300017@api.test/people/900101300017?iin=900101300017")
@@ -189,21 +204,40 @@ class TestWithACollector:
         assert "900101300017" not in span.text
 
     async def test_request_to_the_certification_authority_has_a_client_span(self) -> None:
-        with run_collector() as collected, export_spans(collected.url) as flush:
+        with run_collector() as collected, record_spans(collected.url) as flush:
             with pytest.raises(DownloadFailed):  # the fake collector does not answer GET
                 await download_revocation_list(f"{collected.url}/list.crl", {})
             await asyncio.to_thread(flush)
         assert [(span.name, span.kind) for span in collected.spans] == [("GET", "CLIENT")]
 
+    @pytest.mark.parametrize(
+        ("sampler", "flags", "count"), [("parentbased_always_on", "00", 2), ("always_off", "01", 0)]
+    )
+    async def test_own_sampler_decides_whatever_the_caller_asks(self, monkeypatch, sampler, flags, count) -> None:
+        monkeypatch.setenv("OTEL_TRACES_SAMPLER", sampler)
+        traceparent = TRACEPARENT[:-2] + flags
+        with run_collector() as collected, record_spans(collected.url) as flush:
+            buffer = open_span_buffer("intake")
+            with (
+                use_service_name("intake"),
+                continue_trace(traceparent),
+                start_span("command"),
+                trace_events([EventSpanSpec(build_event_row({"traceparent": traceparent}), "view")]),
+            ):
+                pass
+            await asyncio.to_thread(flush)
+        assert [span.trace for span in collected.spans] == [TRACE_ID] * count
+        assert [(span.name, span.trace) for span in buffer.take_all()] == [("view", TRACE_ID), ("command", TRACE_ID)]
+
     def test_forked_child_has_a_single_thread(self) -> None:
         """A child with two threads could not enter a user namespace, which PostgreSQL needs when root starts it."""
-        with run_collector() as collected, export_spans(collected.url):
+        with run_collector() as collected, record_spans(collected.url):
             child = os.fork()
             if child == 0:
                 os._exit(len(list(Path("/proc/self/task").iterdir())))
             assert os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]) == 1
 
     async def test_unreachable_collector_does_not_block_work(self) -> None:
-        with export_spans("http://127.0.0.1:9"), start_span("command"):
+        with record_spans("http://127.0.0.1:9"), start_span("command"):
             assert (current_traceparent() or "").endswith("-01")
         assert not is_recording_spans()

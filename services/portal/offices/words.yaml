@@ -386,6 +386,41 @@ nothing-recorded-how:
   en: Check the number. If it comes from an error message, the request changed nothing, and the log gives the reason.
 open-viewer: {kk: "Із көру құралында ашу", ru: "Открыть в просмотре следов", en: "Open in the trace viewer"}
 trace: {kk: "Не неден туындады", ru: "Что из чего следовало", en: "Events by cause"}
+trace-events: {kk: "Барлық оқиғалар", ru: "Все события", en: "All events"}
+trace-spans: {kk: "Уақыт қайда кетті", ru: "На что ушло время", en: "Where the time went"}
+traces-recent: {kk: "Соңғы баяу және сәтсіз іздер", ru: "Недавние медленные и неудачные следы", en: "Recent slow and failed traces"}
+traces-recent-none:
+  kk: Сақталған іздерде қате де, бір секундтан ұзақ жұмыс та жоқ.
+  ru: В сохранённых следах нет ни ошибок, ни работы дольше секунды.
+  en: The kept traces have no error, and no work that took a second or longer.
+span-service: {kk: "Сервис", ru: "Служба", en: "Service"}
+span-work: {kk: "Жұмыс", ru: "Работа", en: "Work"}
+span-start: {kk: "Басталуы", ru: "Начало", en: "Start"}
+span-duration: {kk: "Ұзақтығы", ru: "Длилась", en: "Took"}
+span-slow: {kk: "баяу", ru: "медленно", en: "slow"}
+span-failed: {kk: "қате", ru: "ошибка", en: "failed"}
+span-deferred: {kk: "кейінге қалдырылды", ru: "отложено", en: "deferred"}
+span-replayed: {kk: "қайталанған сұрау", ru: "повторный запрос", en: "repeated request"}
+span-waited: {kk: "{0} күтті", ru: "ожидание {0}", en: "waited {0}"}
+spans-meanwhile:
+  kk: Осы із күтіп тұрғанда сол сервис орындаған жұмыс
+  ru: Что та же служба делала, пока этот след ждал
+  en: What the same service did while this trace waited
+spans-gone:
+  kk: Бұл іздің өлшемдері сақталмаған. Олар ең көбі {0} сағат сақталады.
+  ru: "Замеры этого следа не сохранились. Они хранятся не дольше {0} ч."
+  en: No spans of this trace are kept. Spans stay for at most {0} hours.
+spans-off:
+  kk: Бұл жүйеде іздердің өлшемдері сақталмайды (TRACE_STORE_HOURS, TRACE_STORE_MB).
+  ru: В этой установке замеры следов не хранятся (TRACE_STORE_HOURS, TRACE_STORE_MB).
+  en: This installation keeps no spans (TRACE_STORE_HOURS, TRACE_STORE_MB).
+spans-too-many:
+  kk: Өлшемдер тым көп, сондықтан ең ескілері көрсетілмеген.
+  ru: Замеров слишком много, поэтому самые старые не показаны.
+  en: There are too many spans, so the oldest are left out.
+in-milliseconds: {kk: "{0} мс", ru: "{0} мс", en: "{0} ms"}
+in-seconds: {kk: "{0} с", ru: "{0} с", en: "{0} s"}
+in-minutes: {kk: "{0} мин", ru: "{0} мин", en: "{0} min"}
 trace-well: {kk: "Бәрі жетті және өңделді", ru: "Всё дошло и обработано", en: "All events were delivered and processed"}
 trace-wrong: {kk: "Тоқтап тұр: {0}", ru: "Остановилось: {0}", en: "Stuck: {0}"}
 seconds: {kk: "{0} с кейін", ru: "через {0} с", en: "after {0} s"}

@@ -33,7 +33,7 @@ from shared.kernel.store.size_limit import check_event_size
 from shared.kernel.store.stream_locks import StreamLock
 from shared.kernel.store.vault import KeyRing, KeyVault
 from shared.refusal import NotFound
-from shared.telemetry.spans import cache_application_numbers_from_events, is_recording_spans, link_event_spans
+from shared.telemetry.spans import cache_application_numbers_from_events, is_exporting_spans, link_event_spans
 from shared.telemetry.tracing import current_traceparent
 
 AggregateT = TypeVar("AggregateT", bound=Aggregate)
@@ -228,7 +228,7 @@ class UnitOfWork:
             await self._fetch_events([subject], [])
         self._prefetch_hint.subjects.append(subject)
         rows = self._prefetched.pop(subject)
-        if is_recording_spans():
+        if is_exporting_spans():
             self._rows_for_tracing |= {r.id: r for r in rows}
         own_stream = self._get_integration_event_stream_name(subject)
         self._remember_stream_head(own_stream, [row for row in rows if row.stream == own_stream])

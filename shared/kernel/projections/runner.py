@@ -35,7 +35,13 @@ from shared.kernel.subscriptions.subscription import (
     get_or_create_checkpoint,
     run_subscriptions,
 )
-from shared.telemetry.spans import EventSpanSpec, cache_application_numbers_from_events, trace_events
+from shared.telemetry.spans import (
+    EventSpanSpec,
+    cache_application_numbers_from_events,
+    is_recording_spans,
+    mark_span_failed,
+    trace_events,
+)
 
 MOVE_CHECKPOINTS_SQL = """with ready as (
   select from cursors now join cursors seen on now.name = seen.name and now.xmin = seen.xmin
@@ -120,14 +126,19 @@ async def _apply_batch_to_read_models(
     store: EventStore, projectors: Sequence[Projector], batch: SubscriptionBatch, held_back: Sequence[HeldBackEvent]
 ) -> None:
     """Update these read models with a batch of events, and move the subscriptions' checkpoints in the same commit."""
-    with trace_events(
-        EventSpanSpec(row, f"view {projector.projection.name} {row.type}")
-        for projector in projectors
+    updates = [
+        (view.name, subject, row)
+        for view in (projector.projection for projector in projectors if is_recording_spans())
         for row in batch.rows
-        if projector.projection.get_event_subject_id(row) and projector.projection.is_relevant(row)
-    ):
+        if (subject := view.get_event_subject_id(row)) and view.is_relevant(row)
+    ]
+    with trace_events(EventSpanSpec(row, f"view {name} {row.type}") for name, _, row in updates) as spans:
         changes = await _compute_read_model_changes(projectors, batch.rows, held_back)
         await _commit_read_model_changes(store, batch, changes)
+        errors = {(c.projection_name, hold.subject): hold.error for c in changes for hold in c.holds}
+        for (name, subject, _), span in zip(updates, spans, strict=True):
+            if error := errors.get((name, subject)):
+                mark_span_failed(span, error.partition(" ")[0])
     if changes:
         store.notify_commit(has_new_events=False)
 

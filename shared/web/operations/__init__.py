@@ -9,6 +9,7 @@ from shared.web.operations.checks import add_consistency_check_routes
 from shared.web.operations.dead_letters import add_dead_letter_routes
 from shared.web.operations.events import add_event_routes
 from shared.web.operations.security_log import add_security_log_route
+from shared.web.operations.spans import add_span_routes
 
 
 @cache
@@ -19,6 +20,7 @@ def build_operations_router(prefix: str) -> APIRouter:
         add_dead_letter_routes,
         add_consistency_check_routes,
         add_event_routes,
+        add_span_routes,
         add_access_log_routes,
         add_security_log_route,
     ):

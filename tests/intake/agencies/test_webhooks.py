@@ -18,8 +18,8 @@ from shared.identity.roles import Role
 from shared.kernel.runtime.cancellation import cancel_and_wait
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.subscriptions.notify import send_and_receive_commit_notifications
-from shared.telemetry.exporting import export_spans
 from shared.telemetry.metrics import METRICS_REGISTRY
+from shared.telemetry.recording import record_spans
 from tests.intake.agencies.deliveries import read_feed, register_and_withdraw, wait_for_state
 from tests.intake.agencies.operator_pages import open_browser
 from tests.intake.intake_client import OTHER_IIN, SECRET, IntakeClient, applicant_body
@@ -108,7 +108,7 @@ async def test_failure_is_reported_and_its_wait_outlasts_a_restart_but_not_a_res
     async with run_receiver(503) as receiver, run_receiver() as other, open_browser(counter, Role.OPERATOR) as browser:
         agency = await add_agency(counter.operator, "cases", hook=receiver.url)
         await counter.register_application()
-        with run_collector() as collector, export_spans(collector.url):
+        with run_collector() as collector, record_spans(collector.url):
             async with run_worker(counter):
                 failure = await wait_for_state(agency, "http-503")
         await add_agency(counter.operator, "cases", hook=other.url)

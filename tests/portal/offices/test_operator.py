@@ -1,6 +1,8 @@
 """Tests of how the operator's and auditor's pages present the API's responses."""
 
 import re
+from base64 import b64encode
+from html import unescape
 
 import httpx
 import pytest
@@ -126,23 +128,46 @@ async def test_person_search_text_never_appears_in_a_url():
     ]
 
 
+NO_SPANS = {"items": [], "hours": 168, "complete": True}
+EVENT_OF_TRACE = {"subject": ACCOUNT, "meta": {"traceparent": f"00-{TRACE}-00f067aa0ba902b7-01"}}
+
+
+async def test_dead_kafka_record_leads_to_the_trace_that_sent_it():
+    header = b64encode(EVENT_OF_TRACE["meta"]["traceparent"].encode()).decode()
+    parked = [{"record": "r1", "reason": "damaged", "kept": True, "at": "2026-12-01T10:00:11Z"}]
+    responses = {"/api/intake/v1/records/parked": parked, "r1": {"headers": [["traceparent", header]]}}
+    api, _ = stub_api(**HEALTHY_SYSTEM_RESPONSES | responses, facts=[EVENT_OF_TRACE])
+    operator = portal_browser(api, session=fake_token(role="operator"))
+    [link] = re.findall(r'href="(/traces\?[^"]+)"', (await operator.get("/system")).text)
+    assert (await operator.get(unescape(link))).headers["location"] == f"/traces/{ACCOUNT}?trace={TRACE}"
+
+
+@pytest.mark.parametrize(("hours", "text"), [(0, "keeps no spans"), (168, "no error, and no work")])
+async def test_empty_list_of_slow_traces_says_why(hours, text):
+    api, _ = stub_api(**{"slow-or-failed": NO_SPANS | {"hours": hours}})
+    operator = portal_browser(api, session=fake_token(role="operator"))
+    assert text in (await operator.get("/traces", headers={"Accept-Language": "en"})).text
+
+
 @pytest.mark.parametrize(
     ("search_text", "location"),
     [
         (" krg/2026/000001 ", f"/traces/{ACCOUNT}"),
         (TRACE, f"/traces/{ACCOUNT}?trace={TRACE}"),
         (f"00-{TRACE}-00f067aa0ba902b7-01", f"/traces/{ACCOUNT}?trace={TRACE}"),
-        (ACCOUNT, f"/traces/{ACCOUNT}"),
+        (ACCOUNT, f"/traces/{ACCOUNT}?trace={TRACE}"),
     ],
 )
 async def test_trace_is_found_by_case_number_trace_id_or_correlation_id(search_text, location):
-    api, _ = stub_api(applications={"items": [{"id": ACCOUNT}]}, facts=[{"subject": ACCOUNT}])
+    api, _ = stub_api(
+        applications={"items": [{"id": ACCOUNT, "number": "KRG/2026/000001"}]}, facts=[EVENT_OF_TRACE], spans=NO_SPANS
+    )
     response = await portal_browser(api, session=fake_token(role="operator")).get("/traces", params={"of": search_text})
     assert response.headers["location"] == location
 
 
 async def test_trace_without_events_links_to_the_trace_viewer():
-    api, _ = stub_api(facts=[])
+    api, _ = stub_api(facts=[], spans=NO_SPANS)
     visitor = portal_browser(api, session=fake_token(role="operator"))
     visitor._transport.app.state.trace_viewer = "https://traces.example.kz/trace/{trace}"
     response = await visitor.get("/traces", params={"of": TRACE}, headers={"Accept-Language": "ru"})
@@ -223,7 +248,7 @@ async def test_trace_marks_a_failed_or_deferred_event(error, mark, message):
         event_json("registered", 0) | common_fields,
         event_json("admitted", 10, cause="registered") | common_fields,
     ]
-    api, _ = stub_api(parked=[DEAD_LETTER | {"error": error}], **{ACCOUNT: events})
+    api, _ = stub_api(parked=[DEAD_LETTER | {"error": error}], spans=NO_SPANS, **{ACCOUNT: events})
     operator = portal_browser(api, session=fake_token(role="operator"))
     text = (await operator.get(f"/traces/{ACCOUNT}", headers={"Accept-Language": "en"})).text
     assert re.findall(r'<li class="(\w+)"', text) == ["done", mark]

@@ -32,6 +32,7 @@ from shared.kernel.subscriptions.subscription import (
     run_subscriptions,
 )
 from shared.refusal import DatabaseUnavailable, Refused
+from shared.telemetry.spans import EventSpanSpec, trace_events
 
 PAUSE_BETWEEN_BATCHES_SECONDS = 0.25
 """The pause makes batches larger, so that a case's consecutive commands are posted together."""
@@ -93,7 +94,10 @@ class Journal:
     async def _process_batch(self, batch: SubscriptionBatch) -> None:
         is_behind = len(batch.rows) == BATCH_SIZE
         BYPASS_CACHE.set(is_behind)
-        await self._post(batch, await self._find_changed_subjects(batch))
+        subjects = await self._find_changed_subjects(batch)
+        traced = [row for row in batch.rows if row.subject in subjects and not is_behind]
+        with trace_events(EventSpanSpec(row, f"view {self.name} {row.type}") for row in traced):
+            await self._post(batch, subjects)
         self.checkpoint.announce_commit()
         if not is_behind:
             await asyncio.sleep(PAUSE_BETWEEN_BATCHES_SECONDS)

@@ -3,13 +3,17 @@
 Each event is placed under the most recent event that caused it or that it depends on.
 """
 
+import re
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, TypeAlias, TypeVar
 
 if TYPE_CHECKING:  # The command line imports this module, and should not wait for all the types.
     from services.portal.api_types import WebOperationsFactShown
 
-
+TRACE_ID_PATTERN = re.compile(
+    r"(?:[0-9a-f]{2}-)?([0-9a-f]{32})(?:-[0-9a-f]{16}-[0-9a-f]{2})?|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
+)
+"""Matches a trace id, a full traceparent, or a correlation id."""
 EventJson: TypeAlias = "WebOperationsFactShown"
 """An event as the services' operations API returns it."""
 EventT = TypeVar("EventT", bound=EventJson)

@@ -1,9 +1,9 @@
 """The trace pages: the events of one application, sitting or account as a tree of causes, with every failed or deferred
-delivery.
+delivery, and the spans of one of its traces.
 """
 
 import asyncio
-import re
+from base64 import b64decode
 from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime, timedelta
 from typing import NamedTuple
@@ -12,17 +12,21 @@ from starlette.responses import Response
 
 from services.portal.api_client import ALL_SERVICES, ApiError
 from services.portal.api_types import HeldBackEventResponse, WebOperationsFactShown
-from services.portal.offices.operator.causes import EventJson, extract_trace_id, group_events_by_cause
+from services.portal.offices.operator.causes import TRACE_ID_PATTERN, EventJson, extract_trace_id, group_events_by_cause
+from services.portal.offices.operator.spans import (
+    KeptSpans,
+    fetch_slow_or_failed_traces,
+    fetch_spans,
+    fetch_work_that_delayed,
+)
 from services.portal.outages import none_if_service_down
 from services.portal.visit import PortalRequestContext
+from shared.telemetry.kept_spans import MAX_IDS_IN_REQUEST
 from shared.texts.pasted_numbers import keep_only_case_numbers
 
-TRACE_ID_PATTERN = re.compile(
-    r"(?:[0-9a-f]{2}-)?([0-9a-f]{32})(?:-[0-9a-f]{16}-[0-9a-f]{2})?|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
-)
-"""Matches a trace id, a full traceparent, or a correlation id."""
 EVENT_DELIVERY_GRACE_PERIOD = timedelta(seconds=5)
 """An event younger than this may not have reached every service yet."""
+NO_SPANS = KeptSpans([], None, True, [])
 
 
 class TracedEvent(WebOperationsFactShown):
@@ -51,29 +55,51 @@ async def trace_search_page(visit: PortalRequestContext) -> Response:
     """Find the events to trace, by case number or by an id copied from a log line, an error or a tracing span."""
     asked = await visit.read_form() if visit.request.method == "POST" else visit.request.query_params
     search_text = asked.get("of", "").strip()
-    subjects, cases, id_match = [], None, TRACE_ID_PATTERN.fullmatch(search_text.lower())
-    if id_match:
-        api_calls = (
-            visit.api.read("/api/{service}/v1/facts", service=service, of=search_text.lower())
-            for service in ALL_SERVICES
-        )
-        answers = await asyncio.gather(*map(none_if_service_down, api_calls))
-        subjects = list(dict.fromkeys(event["subject"] for events in answers for event in events or ()))
-        if not subjects and None in answers:
-            raise ApiError(503, {})
-    elif search_text:
-        cases = await visit.api.read("/api/intake/v1/applications", number=keep_only_case_numbers(search_text) or "-")
-        subjects = [case["id"] for case in cases["items"]]
+    if asked.get("record") and asked.get("service") in ALL_SERVICES:
+        search_text = await _read_traceparent_of_record(visit, asked["service"], asked["record"]) or "-"
+    if id_match := TRACE_ID_PATTERN.fullmatch(search_text.lower()):
+        return await _show_trace_or_request(visit, search_text, id_match[1] or id_match[0])
+    if not search_text:
+        return visit.render_page("offices/operator/traces.html", of="", recent=await fetch_slow_or_failed_traces(visit))
+    found = await visit.api.read("/api/intake/v1/applications", number=keep_only_case_numbers(search_text) or "-")
+    cases = {case["id"]: case["number"] for case in found["items"]}
+    if len(cases) == 1:
+        return visit.redirect(f"/traces/{next(iter(cases))}")
+    return visit.render_page("offices/operator/traces.html", 200 if cases else 404, of=search_text, cases=cases)
+
+
+async def _read_traceparent_of_record(visit: PortalRequestContext, service: str, record: str) -> str:
+    """Return the trace in which a dead-lettered Kafka record was sent, if its header names one."""
+    raw = await visit.api.read("/api/{service}/v1/records/parked/{record}", service=service, record=record)
+    header = b64decode(next((value for name, value in raw["headers"] if name == "traceparent"), ""))
+    found = TRACE_ID_PATTERN.fullmatch(header.decode(errors="replace"))
+    return (found and found[1]) or ""
+
+
+async def _show_trace_or_request(visit: PortalRequestContext, search_text: str, wanted_id: str) -> Response:
+    """Open the only subject about which the trace wrote events. Otherwise show its spans, and link to its subjects."""
+    reads = (visit.api.read("/api/{service}/v1/facts", service=service, of=wanted_id) for service in ALL_SERVICES)
+    answers = await asyncio.gather(*map(none_if_service_down, reads))
+    events = [event for answer in answers for event in answer or ()]
+    subjects, trace = list(dict.fromkeys(event["subject"] for event in events)), wanted_id
+    if "-" in wanted_id:  # a request's id
+        requests = (await fetch_spans(visit, [wanted_id])).waterfalls
+        trace = next(reversed(requests), None) or next(filter(None, map(extract_trace_id, events)), "")
     if len(subjects) == 1:
-        return visit.redirect(f"/traces/{subjects[0]}", **({"trace": id_match[1]} if id_match and id_match[1] else {}))
-    viewer = visit.trace_viewer_url(id_match[1]) if id_match and id_match[1] else None
+        return visit.redirect(f"/traces/{subjects[0]}", **({"trace": trace} if trace else {}))
+    kept = await fetch_spans(visit, [trace]) if trace else NO_SPANS
+    waterfall = kept.waterfalls.get(trace)
+    if not subjects and not waterfall and None in answers:
+        raise ApiError(503, {})
     return visit.render_page(
         "offices/operator/traces.html",
-        200 if subjects or not search_text else 404,
+        200 if subjects or waterfall else 404,
         of=search_text,
-        found=subjects,
-        cases=cases,
-        viewer=viewer,
+        subjects=subjects,
+        trace=trace,
+        kept=kept,
+        waterfall=waterfall,
+        meanwhile=await fetch_work_that_delayed(visit, waterfall),
     )
 
 
@@ -91,7 +117,8 @@ async def trace_page(visit: PortalRequestContext) -> Response:
     children = group_events_by_cause(events)
     lines = [build_causal_chain(event, children) for event in children[None]]
     problem_count = sum(bool(event["held"] or (event["missing"] and event["late"])) for event in events.values())
-    selected_trace = visit.request.query_params.get("trace")
+    in_order = sorted(events.values(), key=lambda event: event["recorded_at"])
+    shown, kept = await _choose_trace(visit, in_order)
     return visit.render_page(
         "offices/operator/trace.html",
         number=number,
@@ -99,8 +126,28 @@ async def trace_page(visit: PortalRequestContext) -> Response:
         lines=lines,
         wrong=problem_count,
         silent=unreachable,
-        wanted=selected_trace,
+        wanted=shown,
+        wanted_title=next((event["title"] for event in in_order if event["trace"] == shown), None),
+        kept=kept,
+        meanwhile=await fetch_work_that_delayed(visit, kept.waterfalls.get(shown)),
     )
+
+
+async def _choose_trace(visit: PortalRequestContext, events: Sequence[TracedEvent]) -> tuple[str, KeptSpans]:
+    """Return the trace to show, and the spans of the events' newest traces.
+
+    It is the one that the address asks for, or that of a dead letter, or the newest that failed, or was slow, or was kept.
+    """
+    newest = [event for event in reversed(events) if event["trace"]]
+    asked = [event for event in newest if event["trace"] == visit.request.query_params.get("trace")]
+    parked = [event for event in newest if any(item["error"] for item in event["held"])]
+    traces = list(dict.fromkeys(str(event["trace"]) for event in (*asked, *parked, *newest)))
+    if not traces:
+        return "", NO_SPANS
+    kept = await fetch_spans(visit, traces[:MAX_IDS_IN_REQUEST])
+    if asked or parked or not kept.items:
+        return traces[0], kept
+    return max(reversed(kept.waterfalls.values()), key=lambda fall: (fall.is_failed, fall.is_slow)).trace, kept
 
 
 async def _fetch_trace(visit: PortalRequestContext, service: str, subject: str) -> ServiceTrace:

@@ -1,0 +1,10 @@
+"""The names of the span attributes that both the instrumentation and the span store use."""
+
+APPLICATION_NUMBER = "reglament.application.number"
+COMMAND_OUTCOME = "reglament.command.outcome"
+CORRELATION_ID = "reglament.correlation"
+ERROR_TYPE = "error.type"
+EVENT_ID = "reglament.fact"
+REACTION_OUTCOME = "reglament.reaction.outcome"
+REFUSAL_CODE = "reglament.refusal.code"
+RESPONSE_STATUS = "http.response.status_code"
