@@ -1,10 +1,15 @@
 """Tests of one webhook request against receivers that misbehave, and of the retry schedule. They need no database."""
 
 import asyncio
+import math
+import socket
+import ssl
 from collections.abc import Iterator
+from contextlib import contextmanager, suppress
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any, cast
+from urllib.parse import urlsplit
 from uuid import uuid4
 
 import pytest
@@ -13,8 +18,9 @@ from standardwebhooks import Webhook, WebhookVerificationError
 
 from services.intake.agencies.agency.credentials import derive_webhook_secret
 from services.intake.agencies.agency.domain import Agency, AgencySettings
-from services.intake.agencies.delivery import http_client, webhook
+from services.intake.agencies.delivery import connecting, http_client, webhook
 from services.intake.agencies.delivery.progress import DeliveryProgress
+from services.intake.agencies.delivery.retry_schedule import compute_retry_delay, parse_retry_after
 from services.intake.agencies.delivery.sender import DeliveryFailed
 from shared.contracts.agency_events import AgencyEvent
 from tests.support.certificates import create_self_signed_certificate
@@ -148,6 +154,56 @@ async def test_closed_port_is_unreachable(unreachable_url: str) -> None:
     assert await send_events(unreachable_url) == ["unreachable"]
 
 
+def resolve_to(monkeypatch: pytest.MonkeyPatch, *urls: str) -> str:
+    """Return a URL whose host has the addresses of these URLs, in this order."""
+    loop = asyncio.get_running_loop()
+    resolve, addresses = loop.getaddrinfo, [(url.hostname, url.port) for url in map(urlsplit, urls)]
+
+    async def resolve_localhost(host: str, *arguments: Any, **options: Any) -> Any:
+        if host != "localhost":
+            return await resolve(host, *arguments, **options)
+        return [(socket.AF_INET, socket.SOCK_STREAM, socket.IPPROTO_TCP, "", address) for address in addresses]
+
+    monkeypatch.setattr(loop, "getaddrinfo", resolve_localhost)
+    return f"{urlsplit(urls[0]).scheme}://localhost:{addresses[0][1]}/hook"
+
+
+@contextmanager
+def listen_silently() -> Iterator[str]:
+    """Yield a URL at which attempts to connect are dropped, because the listener's queue is full."""
+    with socket.create_server(("127.0.0.1", 0), backlog=0) as full, socket.create_connection(full.getsockname()):
+        yield f"http://127.0.0.1:{full.getsockname()[1]}"
+
+
+async def test_silent_and_closed_addresses_are_passed_over(
+    unreachable_url: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(connecting, "NEXT_ADDRESS_DELAY_SECONDS", 0.01)
+    with listen_silently() as silent_url:
+        async with run_receiver() as receiver:
+            url = resolve_to(monkeypatch, silent_url, unreachable_url, receiver.url)
+            assert await send_events(url) == ["delivered"]
+    assert [hook.headers["host"] for hook in receiver.hooks] == [urlsplit(url).netloc]
+
+
+@pytest.mark.parametrize(("answer", "outcome"), [(204, "delivered"), (hang_up, "connection-closed")])
+async def test_only_one_of_two_answering_addresses_gets_the_event(
+    answer: Answer, outcome: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(connecting, "NEXT_ADDRESS_DELAY_SECONDS", 0)
+    async with run_receiver(answer) as first, run_receiver(answer) as second:
+        assert await send_events(resolve_to(monkeypatch, first.url, second.url)) == [outcome]
+        await asyncio.gather(*first.connections, *second.connections)  # the unused connection is closed too
+    assert len(first.hooks + second.hooks) == 1
+
+
+async def test_timeout_covers_all_silent_addresses(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(connecting, "NEXT_ADDRESS_DELAY_SECONDS", 0)
+    monkeypatch.setattr(webhook, "WEBHOOK_TIMEOUT_SECONDS", 0.05)
+    with listen_silently() as first, listen_silently() as second:
+        assert await send_events(resolve_to(monkeypatch, first, second)) == ["timeout"]
+
+
 @pytest.fixture
 def fresh_trust() -> Iterator[None]:
     http_client.load_ssl_context.cache_clear()
@@ -169,13 +225,86 @@ async def test_https_trusts_the_offices_authority_and_uses_no_proxy(
         assert await send_events(receiver.url) == [outcome]
 
 
+@pytest.mark.usefixtures("fresh_trust")
+async def test_certificate_must_name_the_host_and_not_its_address(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    certificate, tls = create_self_signed_certificate(tmp_path)
+    monkeypatch.setenv("SSL_CERT_FILE", str(certificate))
+    async with run_receiver(tls=tls) as receiver:
+        assert await send_events(resolve_to(monkeypatch, receiver.url)) == ["untrusted-certificate"]
+
+
+@pytest.mark.usefixtures("fresh_trust")
+@pytest.mark.parametrize(
+    ("version", "outcome"),
+    [(ssl.TLSVersion.TLSv1_3, "client-certificate-required"), (ssl.TLSVersion.TLSv1_2, "tls-failed")],
+)
+async def test_demand_for_a_client_certificate_is_a_tls_failure(
+    version: ssl.TLSVersion, outcome: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    certificate, tls = create_self_signed_certificate(tmp_path)
+    tls.verify_mode, tls.maximum_version = ssl.CERT_REQUIRED, version
+    monkeypatch.setenv("SSL_CERT_FILE", str(certificate))
+
+    def refuse_handshake() -> None:
+        """asyncio's own server would hang up without sending the alert."""
+        with listener.accept()[0] as connection:
+            with pytest.raises(ssl.SSLError):
+                tls.wrap_socket(connection.dup(), server_side=True)
+            with suppress(ConnectionResetError):
+                while connection.recv(4096):
+                    pass
+
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        url = f"https://127.0.0.1:{listener.getsockname()[1]}"
+        outcomes, _ = await asyncio.gather(send_events(url), asyncio.to_thread(refuse_handshake))
+    assert outcomes == [outcome]
+
+
+async def test_retry_after_belongs_only_to_its_own_response() -> None:
+    async with run_receiver(build_response(429, "Retry-After:  120 "), 503) as receiver:
+        client = http_client.KeepAliveHttpClient(receiver.url)
+        responses = [await client.post({}, b"", webhook.WEBHOOK_TIMEOUT_SECONDS) for _ in range(2)]
+        client.close()
+    assert responses == [(429, "120"), (503, "")]
+
+
+@pytest.mark.parametrize(
+    ("header", "shortest", "longest"),
+    [
+        ("120", 120, 132),
+        ("1", 1, 1.1),
+        ("0", 1, 1.1),
+        ("Mon, 12 Jan 2026 00:02:00 GMT", 120, 132),
+        ("Monday, 12-Jan-26 00:02:00 GMT", 120, 132),
+        ("Mon Jan 12 00:02:00 2026", 120, 132),
+        ("86400", 3600, 3600),
+        pytest.param("9" * 5000, 3600, 3600, id="huge"),
+        ("Fri, 31 Dec 9999 23:59:59 GMT", 3600, 3600),
+        *((bad, 27, 30) for bad in ("", "-5", "1.5", "nan", "²", "soon", "5, 10", "Sun, 11 Jan 2026 00:00:00 GMT")),
+        ("Mon, 32 Jan 2026 00:00:00 GMT", 27, 30),
+        ("Mon, 12 Jan 99999999999999999999 00:00:00 GMT", 27, 30),
+    ],
+)
+def test_valid_retry_after_replaces_the_second_delay(header: str, shortest: float, longest: float) -> None:
+    delay = compute_retry_delay("hook:treasury", 2, math.inf, parse_retry_after(header, NOW))
+    assert shortest <= delay.total_seconds() <= longest
+
+
+def test_jitter_differs_between_agencies_but_not_between_runs() -> None:
+    first, again, other = (compute_retry_delay(name, 5, math.inf, None) for name in ("hook:a", "hook:a", "hook:b"))
+    assert first == again != other
+
+
 def test_retries_follow_the_schedule_until_the_agency_changes() -> None:
     progress, waits = DeliveryProgress("hook:treasury"), []
     for minute in range(7):
         now = NOW + timedelta(minutes=minute)
         progress.record_failure("timeout", 1, now, webhook.WebhookTransport.max_retry_delay_seconds)
         waits.append(progress.compute_seconds_until_retry(1, now))
-    assert waits == [5, 30, 5 * 60, 30 * 60, 3600, 3600, 3600]
+    for wait, scheduled in zip(waits, [5, 30, 5 * 60, 30 * 60, 3600, 3600, 3600], strict=True):
+        assert 0.9 * scheduled <= wait <= scheduled
     assert progress.compute_seconds_until_retry(2, now) == 0
     progress.record_failure("http-500", 2, now, webhook.WebhookTransport.max_retry_delay_seconds)
-    assert (progress.compute_seconds_until_retry(2, now), progress.failing_since) == (5, NOW)
+    assert (progress.compute_seconds_until_retry(2, now), progress.failing_since) == (waits[0], NOW)

@@ -163,7 +163,9 @@ class AgencyEventDelivery:
     def _record_failure(self, failure: DeliveryFailed) -> None:
         reason = failure.reason
         max_delay_seconds = min(failure.max_retry_delay_seconds, self.transport.max_retry_delay_seconds)
-        self.progress.record_failure(reason, self.agency.version, datetime.now(UTC), max_delay_seconds)
+        self.progress.record_failure(
+            reason, self.agency.version, datetime.now(UTC), max_delay_seconds, failure.requested_delay_seconds
+        )
         self._failed_counter.inc()
         self._update_failure_gauge(reason)
         self._needs_saving.set()

@@ -1,4 +1,4 @@
-"""A small HTTP/1.1 client that posts to one address over one kept-alive connection, and reads only the status.
+"""A small HTTP/1.1 client that posts to one address over one kept-alive connection, and ignores the response's body.
 
 Every event is posted once to every agency, so the client's CPU time decides what webhooks cost. A POST takes about
 0.1 ms here, and 1.3 ms with httpx. The client follows no redirect, and uses no proxy, cookies or stored credentials.
@@ -11,10 +11,12 @@ from functools import cache
 from http import HTTPStatus
 from ssl import SSLContext
 from time import monotonic
+from typing import NamedTuple
 
 import httptools
 import httpx
 
+from services.intake.agencies.delivery.connecting import connect_to_any_address
 from shared.tls import allow_self_made_certificate_authority
 
 MAX_RESPONSE_BYTES = 64 * 1024
@@ -32,6 +34,17 @@ class ConnectionClosed(Exception):
     """The server closed the connection before it had sent a response's headers."""
 
 
+class ClientCertificateRequired(Exception):
+    """The server refused the connection because we showed no certificate. In TLS 1.3 it says so after the handshake."""
+
+
+class Response(NamedTuple):
+    """`retry_after` is the text of that header, or empty."""
+
+    status: int
+    retry_after: str
+
+
 class KeepAliveHttpClient:
     """Posts to one URL, one request at a time. The owner must call `close`."""
 
@@ -41,11 +54,11 @@ class KeepAliveHttpClient:
         self._request_start = b"POST %b HTTP/1.1\r\nhost: %b\r\n" % (self.url.raw_path, self.url.netloc)
         self._connection: _Connection | None = None
 
-    async def post(self, headers: Mapping[str, str], body: bytes, timeout_seconds: float) -> int:
-        """Send a request and return the response's status. The headers must not contain a user's input.
+    async def post(self, headers: Mapping[str, str], body: bytes, timeout_seconds: float) -> Response:
+        """Send a request and return the response. The headers must not contain a user's input.
 
         The timeout covers everything from looking up the host to reading the response. Raises TimeoutError, another
-        OSError, ConnectionClosed or InvalidResponse.
+        OSError, ConnectionClosed, ClientCertificateRequired or InvalidResponse.
         """
         lines = "".join(f"{name}: {value}\r\n" for name, value in headers.items()).encode()
         request = b"%b%bcontent-length: %d\r\n\r\n%b" % (self._request_start, lines, len(body), body)
@@ -54,12 +67,13 @@ class KeepAliveHttpClient:
             with suppress(ConnectionClosed):  # a server may close an idle connection while the request is on its way
                 return await self._connection.send_request(request, deadline)
         self.close()
+        host, is_https = self.url.raw_host.decode(), self.url.scheme == "https"
         async with asyncio.timeout_at(deadline):
             _, self._connection = await asyncio.get_running_loop().create_connection(
                 _Connection,
-                self.url.raw_host.decode(),
-                self.port,
-                ssl=load_ssl_context() if self.url.scheme == "https" else None,
+                ssl=load_ssl_context() if is_https else None,
+                server_hostname=host if is_https else None,
+                sock=await connect_to_any_address(host, self.port),
             )
         return await self._connection.send_request(request, deadline)
 
@@ -79,21 +93,24 @@ class _Connection(asyncio.Protocol):
         self._finished: asyncio.Future[None] | None = None
         self._status = self._status_in_first_line = self._received_bytes = 0
         self._is_complete = self._is_invalid = self._keeps_alive = False
+        self._retry_after = b""
+        self._closing_error: type[Exception] | None = None
         self._body_timer: asyncio.TimerHandle | None = None
         self._used_at = monotonic()
 
     def is_reusable(self) -> bool:
         return not self.transport.is_closing() and monotonic() - self._used_at < MAX_CONNECTION_IDLE_SECONDS
 
-    async def send_request(self, request: bytes, deadline: float) -> int:
-        """Send the request and return the status. Close the connection unless the response ended properly."""
-        if self.transport.is_closing():
-            raise ConnectionClosed
+    async def send_request(self, request: bytes, deadline: float) -> Response:
+        """Send the request and return the response. Close the connection unless the response ended properly."""
+        if self._closing_error:
+            raise self._closing_error
         self._status = self._status_in_first_line = self._received_bytes = 0
         self._is_complete = self._keeps_alive = False
         self._finished = asyncio.get_running_loop().create_future()
         try:
-            self.transport.write(request)
+            if not self.transport.is_closing():  # otherwise `connection_lost` is about to tell why
+                self.transport.write(request)
             async with asyncio.timeout_at(deadline):
                 await self._finished
         except TimeoutError:
@@ -107,13 +124,15 @@ class _Connection(asyncio.Protocol):
             if not (self._is_complete and self._keeps_alive):
                 self.transport.abort()
         if not self._status:
-            raise InvalidResponse if self._is_invalid else ConnectionClosed
-        return self._status
+            raise InvalidResponse if self._is_invalid else self._closing_error or ConnectionClosed
+        return Response(self._status, self._retry_after.decode("latin-1").strip())
 
     def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]
         self.transport = transport
 
-    def connection_lost(self, _: Exception | None) -> None:
+    def connection_lost(self, error: Exception | None) -> None:
+        needs_certificate = getattr(error, "reason", None) == "TLSV13_ALERT_CERTIFICATE_REQUIRED"
+        self._closing_error = ClientCertificateRequired if needs_certificate else ConnectionClosed
         self._mark_response_finished()
 
     def data_received(self, data: bytes) -> None:
@@ -138,10 +157,15 @@ class _Connection(asyncio.Protocol):
 
     def on_message_begin(self) -> None:
         self._is_invalid |= self._is_complete  # a second response to one request
+        self._retry_after = b""
 
     def on_status(self, _reason: bytes) -> None:
         if (status := self._parser.get_status_code()) >= HTTPStatus.OK:
             self._status_in_first_line = status
+
+    def on_header(self, name: bytes, value: bytes) -> None:
+        if name.lower() == b"retry-after":
+            self._retry_after = value
 
     def on_headers_complete(self) -> None:
         if not self._status and (status := self._parser.get_status_code()) >= HTTPStatus.OK:  # 1xx is only interim

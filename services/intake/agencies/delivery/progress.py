@@ -62,10 +62,17 @@ class DeliveryProgress:
     def reset_checkpoint_to_start(self) -> None:
         self.checkpoint, self.last_event = START_POSITION, None
 
-    def record_failure(self, reason: str, agency_version: int, now: datetime, max_delay_seconds: float) -> None:
+    def record_failure(
+        self,
+        reason: str,
+        agency_version: int,
+        now: datetime,
+        max_delay_seconds: float,
+        requested_seconds: float | None = None,
+    ) -> None:
         self.failures = self.failures + 1 if agency_version == self.agency_version else 1
         self.failing_since, self.reason, self.agency_version = self.failing_since or now, reason, agency_version
-        self.retry_at = now + compute_retry_delay(self.failures, max_delay_seconds)
+        self.retry_at = now + compute_retry_delay(self.name, self.failures, max_delay_seconds, requested_seconds)
 
     def clear_failure(self) -> None:
         self.failing_since, self.reason, self.failures, self.retry_at = None, None, 0, None

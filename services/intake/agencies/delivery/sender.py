@@ -13,12 +13,21 @@ class DeliveryFailed(Exception):
 
     `reason` is a short code such as `timeout`. It is shown to the operator, logged and used as a metric's label.
     `is_paused` says that the sender has recorded a pause for the agency, so there is no retry until the agency changes.
-    `max_retry_delay_seconds` shortens the wait before the next attempt.
+    `max_retry_delay_seconds` shortens the wait before the next attempt. `requested_delay_seconds` is the wait that the
+    receiver asked for.
     """
 
-    def __init__(self, reason: str, *, is_paused: bool = False, max_retry_delay_seconds: float = math.inf) -> None:
+    def __init__(
+        self,
+        reason: str,
+        *,
+        is_paused: bool = False,
+        max_retry_delay_seconds: float = math.inf,
+        requested_delay_seconds: float | None = None,
+    ) -> None:
         super().__init__(reason)
         self.reason, self.is_paused, self.max_retry_delay_seconds = reason, is_paused, max_retry_delay_seconds
+        self.requested_delay_seconds = requested_delay_seconds
 
 
 class Sender(Protocol):

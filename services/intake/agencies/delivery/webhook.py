@@ -14,7 +14,13 @@ from standardwebhooks import Webhook
 from services.intake.agencies.agency.credentials import derive_webhook_secret
 from services.intake.agencies.agency.domain import Agency
 from services.intake.agencies.agency.handlers import pause_hook
-from services.intake.agencies.delivery.http_client import ConnectionClosed, InvalidResponse, KeepAliveHttpClient
+from services.intake.agencies.delivery.http_client import (
+    ClientCertificateRequired,
+    ConnectionClosed,
+    InvalidResponse,
+    KeepAliveHttpClient,
+)
+from services.intake.agencies.delivery.retry_schedule import parse_retry_after
 from services.intake.agencies.delivery.sender import DeliveryFailed
 from shared.contracts.agency_events import CLOUD_EVENT_MEDIA_TYPE, AgencyEvent
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
@@ -29,6 +35,7 @@ FAILURE_REASON_BY_ERROR_CLASS: dict[type[Exception], str] = {
     gaierror: "unknown-host",
     UnicodeError: "unknown-host",
     OSError: "unreachable",
+    ClientCertificateRequired: "client-certificate-required",
     ConnectionClosed: "connection-closed",
     InvalidResponse: "invalid-response",
 }
@@ -68,13 +75,14 @@ class WebhookSender:
             body = event.model_dump_json().encode()
             headers = self._build_headers(agency, str(event.id), body)
             try:
-                status = await self._client.post(headers, body, WEBHOOK_TIMEOUT_SECONDS)
+                status, retry_after = await self._client.post(headers, body, WEBHOOK_TIMEOUT_SECONDS)
             except tuple(FAILURE_REASON_BY_ERROR_CLASS) as error:
                 reasons = (reason for cls, reason in FAILURE_REASON_BY_ERROR_CLASS.items() if isinstance(error, cls))
                 raise DeliveryFailed(next(reasons)) from None
             if status >= HTTPStatus.MULTIPLE_CHOICES:
                 is_paused = status == HTTPStatus.GONE and await self._pause_hook(agency)
-                raise DeliveryFailed(f"http-{status}", is_paused=is_paused)
+                delay = parse_retry_after(retry_after, datetime.now(UTC))
+                raise DeliveryFailed(f"http-{status}", is_paused=is_paused, requested_delay_seconds=delay)
 
     async def close(self) -> None:
         self._client.close()
