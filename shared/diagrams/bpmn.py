@@ -5,12 +5,13 @@ The diagram of actions (`directory`) becomes one pool with a lane per actor. The
 conditional flows, because BPMN allows no message to or from a gateway.
 """
 
-from collections.abc import Sequence
+from collections import Counter
+from collections.abc import Mapping, Sequence
 from xml.etree.ElementTree import Element, SubElement, indent, tostring
 
 from shared.diagrams.content import TextLine
 from shared.diagrams.layout import Layout, PlacedEdge, PlacedNode, Rectangle, lay_out_diagram
-from shared.diagrams.model import Diagram, NodeKind
+from shared.diagrams.model import Diagram, Edge, NodeKind
 from shared.diagrams.outline import describe_node_in_sentences
 from shared.diagrams.shapes import add_element
 from shared.diagrams.text import to_single_line_of_visible_text
@@ -55,12 +56,15 @@ def render_bpmn(diagram: Diagram) -> str:
     add_pools = _add_pool_with_lanes if diagram.kind == "directory" else _add_pool_per_lane
     processes = add_pools(diagram, layout, collaboration, plane)
     root.extend([*dict.fromkeys(processes), picture])
+    flows = {f"flow_{number}": edge for number, edge in enumerate(layout.edges, 1)}
+    sequence_flows = {code: placed.edge for code, placed in flows.items() if not placed.edge.is_message}
     for placed in layout.nodes:
-        _add_node(diagram, placed, processes[placed.column], plane)
+        _add_node(diagram, placed, sequence_flows, processes[placed.column], plane)
     columns = {placed.node.code: placed.column for placed in layout.nodes}
-    for number, edge in enumerate(layout.edges, 1):
+    exits = Counter(edge.source for edge in sequence_flows.values())
+    for code, edge in flows.items():
         parent = collaboration if edge.edge.is_message else processes[columns[edge.edge.source]]
-        _add_sequence_or_message_flow(f"flow_{number}", edge, parent, plane)
+        _add_sequence_or_message_flow(code, edge, parent, plane, exits[edge.edge.source] > 1)
     indent(root)
     return f'<?xml version="1.0" encoding="UTF-8"?>\n{tostring(root, encoding="unicode")}\n'
 
@@ -103,7 +107,9 @@ def _add_documentation(parent: Element, lines: Sequence[str]) -> None:
         SubElement(parent, "documentation").text = text
 
 
-def _add_node(diagram: Diagram, placed: PlacedNode, process: Element, plane: Element) -> None:
+def _add_node(
+    diagram: Diagram, placed: PlacedNode, sequence_flows: Mapping[str, Edge], process: Element, plane: Element
+) -> None:
     node = placed.node
     tag, *definitions = BPMN_TAGS_BY_NODE_KIND[node.kind]
     name = "\n".join(
@@ -111,19 +117,26 @@ def _add_node(diagram: Diagram, placed: PlacedNode, process: Element, plane: Ele
     )
     element = add_element(process, tag, id=f"node_{node.code}", name=name or None)
     _add_documentation(element, describe_node_in_sentences(diagram, node))
+    for direction, end in (("incoming", "target"), ("outgoing", "source")):  # Some tools find flows only by these.
+        for code, edge in sequence_flows.items():
+            if getattr(edge, end) == node.code:
+                SubElement(element, direction).text = code
     element.extend([Element(definition, id=f"event_{node.code}") for definition in definitions])
     shape = _add_shape(plane, f"node_{node.code}", placed.bounds)
     if tag != "task":
         _add_label(shape, placed.lines)
 
 
-def _add_sequence_or_message_flow(code: str, placed: PlacedEdge, parent: Element, plane: Element) -> None:
+def _add_sequence_or_message_flow(
+    code: str, placed: PlacedEdge, parent: Element, plane: Element, is_branch: bool
+) -> None:
+    """Add a flow. BPMN allows a condition only on one of several sequence flows, so any other keeps only its label."""
     edge, answer = placed.edge, placed.label.text if placed.label else None
     tag = "messageFlow" if edge.is_message else "sequenceFlow"
     flow = add_element(
         parent, tag, id=code, name=answer, sourceRef=f"node_{edge.source}", targetRef=f"node_{edge.target}"
     )
-    if answer and not edge.is_message:
+    if answer and is_branch and not edge.is_message:
         SubElement(flow, "conditionExpression").text = answer
     line = add_element(plane, "bpmndi:BPMNEdge", id=f"shape_{code}", bpmnElement=code)
     for x, y in placed.points:

@@ -3,6 +3,7 @@
 import errno
 import os
 import shutil
+from collections import Counter
 from dataclasses import replace
 from datetime import date
 from io import BytesIO
@@ -113,6 +114,26 @@ def test_only_messages_cross_the_border_of_a_pool() -> None:
     for tag, crosses in (("messageFlow", True), ("sequenceFlow", False)):
         flows = bpmn.findall(f".//{{*}}{tag}")
         assert {pools[flow.get("sourceRef")] != pools[flow.get("targetRef")] for flow in flows} == {crosses}
+
+
+def test_only_one_of_several_sequence_flows_has_a_condition() -> None:
+    for name, diagram in build_all_diagrams("en").items():
+        bpmn = fromstring(render_bpmn(diagram))
+        flows = bpmn.findall(".//{*}sequenceFlow")
+        exits = Counter(flow.get("sourceRef") for flow in flows)
+        for flow in flows:
+            expected = flow.get("name") if exits[flow.get("sourceRef")] > 1 else None
+            assert flow.findtext("{*}conditionExpression") == expected, name
+        assert sum("name" in flow.attrib for flow in flows) == sum(
+            bool(edge.answer) and not edge.is_message for edge in diagram.edges
+        )
+
+
+@pytest.mark.parametrize(("tag", "end"), [("incoming", "targetRef"), ("outgoing", "sourceRef")])
+def test_bpmn_nodes_list_their_sequence_flows(tag: str, end: str) -> None:
+    bpmn = fromstring(render_bpmn(build_diagram(get_editions()["atyrau-2019/grants"], "interaction", "ru")))
+    listed = {(node.get("id"), flow.text) for node in bpmn.iter() for flow in node.findall(f"{{*}}{tag}")}
+    assert listed == {(flow.get(end), flow.get("id")) for flow in bpmn.findall(".//{*}sequenceFlow")}
 
 
 @pytest.mark.parametrize("lanes", variations([1, 8, 14], always=[8]))
