@@ -32,7 +32,7 @@ AnewOf = Annotated[
 
 
 class AgencyEvent(BaseModel):
-    """One event of an agency's feed, as a CloudEvent. The AsyncAPI description gives the `data` of each `type`."""
+    """One event of an agency's feed, as a CloudEvent. Its `type` decides the fields of its `data`."""
 
     specversion: Literal["1.0"]
     id: UUID = Field(description="The same whenever and however the event is delivered")

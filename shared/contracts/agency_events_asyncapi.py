@@ -130,18 +130,25 @@ def _build_message_references() -> dict[str, Any]:
     return {data.name: {"$ref": f"#/components/messages/{data.name}"} for data in EVENT_DATA_CLASSES}
 
 
-def _build_asyncapi_message(data: type[AgencyEventData]) -> dict[str, Any]:
+def build_event_schema(data: type[AgencyEventData]) -> dict[str, Any]:
+    """Return the JSON Schema of a whole event with this data. It has no references, and allows later additions."""
     envelope, data_schema = open_schema(AgencyEvent.model_json_schema()), open_schema(data.model_json_schema())
     own_properties = {"type": {"type": "string", "const": data.get_type()}, "data": data_schema}
     return {
+        "description": " ".join(data_schema.pop("description").split()),
+        "type": "object",
+        "required": envelope["required"],
+        "properties": envelope["properties"] | own_properties,
+    }
+
+
+def _build_asyncapi_message(data: type[AgencyEventData]) -> dict[str, Any]:
+    payload = build_event_schema(data)
+    return {
         "name": data.get_type(),
-        "summary": " ".join(data_schema.pop("description").split()),
+        "summary": payload.pop("description"),
         "x-rights": list(data.rights),
-        "payload": {
-            "type": "object",
-            "required": envelope["required"],
-            "properties": envelope["properties"] | own_properties,
-        },
+        "payload": payload,
         "examples": [{"name": data.name, "payload": _build_example_event(data)}],
     }
 

@@ -59,7 +59,10 @@ def test_only_the_chosen_fields_have_closed_lists(output_schemas: list[tuple[str
 
 
 def test_only_the_tags_of_unions_are_constant(output_schemas: list[tuple[str, Json]]) -> None:
-    assert {place.partition(".")[2] for place, schema in output_schemas if "const" in schema} == {"fact"}
+    constants = {place for place, schema in output_schemas if "const" in schema}
+    events = get_description("agencies").document["components"]["schemas"]["KnownAgencyEvent"]["oneOf"]
+    event_tags = {f"{event['$ref'].rpartition('/')[2]}.type" for event in events}
+    assert {place.partition(".")[2] for place in constants - event_tags} == {"fact"}
 
 
 def test_responses_and_events_may_gain_fields(output_schemas: list[tuple[str, Json]]) -> None:

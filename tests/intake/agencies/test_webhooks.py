@@ -5,7 +5,7 @@ import logging
 import random
 from collections.abc import AsyncIterator
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import cast
 
 import pytest
@@ -24,9 +24,10 @@ from tests.intake.agencies.deliveries import read_feed, register_and_withdraw, w
 from tests.intake.agencies.operator_pages import open_browser
 from tests.intake.intake_client import OTHER_IIN, SECRET, IntakeClient, applicant_body
 from tests.support.agencies import add_agency
+from tests.support.api_description import compile_schema, get_description
 from tests.support.stores import FixedClock
 from tests.support.waiting import eventually, run_in_background
-from tests.support.webhooks import WebhookReceiver, build_response, hang, run_receiver
+from tests.support.webhooks import ReceivedHook, WebhookReceiver, build_response, hang, run_receiver
 from tests.telemetry.collector import run_collector
 from tests.telemetry.queries import list_agency_queries, parse_selectors, parse_series
 
@@ -42,6 +43,14 @@ def run_worker(counter: IntakeClient) -> AbstractAsyncContextManager[None]:
     return run_in_background(
         supervisor.run_event_deliveries_to_agencies(counter.node, [WebhookTransport(counter.node, SECRET)])
     )
+
+
+def assert_described_as_webhook(hook: ReceivedHook) -> None:
+    document = get_description("agencies").document
+    operation = document["webhooks"]["event"]["post"]
+    assert {parameter["name"] for parameter in operation["parameters"]} <= hook.headers.keys()
+    body = operation["requestBody"]["content"][hook.headers["content-type"]]["schema"]
+    compile_schema(body | {"components": document["components"]}).validate(hook.event)
 
 
 async def test_failed_events_come_again_in_order_and_410_pauses_until_resumed(counter: IntakeClient) -> None:
@@ -64,6 +73,8 @@ async def test_failed_events_come_again_in_order_and_410_pauses_until_resumed(co
     assert [hook.event for hook in receiver.hooks] == [events[i] for i in (0, 1, 1, 2, 3, 3, 4, 4, 5, 6)]
     assert receiver.ids == [Webhook(agency.hook_secret).verify(h.body, h.headers)["id"] for h in receiver.hooks]
     assert elsewhere.connections == []
+    for hook in receiver.hooks:
+        assert_described_as_webhook(hook)
 
 
 async def test_hanging_receivers_delay_nobody_and_changes_need_no_restart(counter: IntakeClient) -> None:
@@ -103,14 +114,18 @@ async def is_failure_in_metrics() -> bool:
 async def test_failure_is_reported_and_its_wait_outlasts_a_restart_but_not_a_resumption(
     counter: IntakeClient, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:
-    monkeypatch.setattr(retry_schedule, "RETRY_DELAYS_SECONDS", (3600,))
+    """Only the receiver's Retry-After makes the wait long."""
+    monkeypatch.setattr(retry_schedule, "RETRY_DELAYS_SECONDS", (0.01, 3600))
+    busy = build_response(503, "retry-after: 1800")
     caplog.set_level(logging.INFO, "reglament")
-    async with run_receiver(503) as receiver, run_receiver() as other, open_browser(counter, Role.OPERATOR) as browser:
+    async with run_receiver(busy) as receiver, run_receiver() as other, open_browser(counter, Role.OPERATOR) as browser:
         agency = await add_agency(counter.operator, "cases", hook=receiver.url)
         await counter.register_application()
         with run_collector() as collector, export_spans(collector.url):
             async with run_worker(counter):
                 failure = await wait_for_state(agency, "http-503")
+        wait = datetime.fromisoformat(failure["retry_at"]) - datetime.fromisoformat(failure["failing_since"])
+        assert 1800 <= wait.total_seconds() <= 1980
         await add_agency(counter.operator, "cases", hook=other.url)
         async with run_worker(counter):
             await other.wait_for_hooks(1)

@@ -29,6 +29,7 @@ from shared.web.command_execution import get_service_node
 from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.problem import PROBLEM_MEDIA_TYPE
 
+TOKEN_PATH = f"{AGENCIES_API_PREFIX}/token"
 AGENCY_TOKEN_LIFETIME = timedelta(minutes=5)
 """How long an agency's access token is valid.
 
@@ -59,10 +60,10 @@ OAuthGrantTypeHandler = Callable[[Request, Agency, Mapping[str, str]], Awaitable
 
 
 def build_token_router(handlers_by_grant_type: Mapping[str, OAuthGrantTypeHandler]) -> APIRouter:
-    router = APIRouter(prefix=AGENCIES_API_PREFIX, tags=["tokens"], dependencies=[Depends(allow_anyone)])
+    router = APIRouter(tags=["tokens"], dependencies=[Depends(allow_anyone)])
 
     @router.post(
-        "/token",
+        TOKEN_PATH,
         summary="Get an access token",
         dependencies=[Depends(allow_without_idempotency_key)],
         response_model=OAuthTokenResponse,
