@@ -88,6 +88,14 @@ IssuerOption = Annotated[
     str | None, typer.Option(metavar="URL", help="With the right portal: the issuer of its users' ID tokens.")
 ]
 AudienceOption = Annotated[str | None, typer.Option(help="With the right portal: the audience of those tokens.")]
+IinClaimOption = Annotated[
+    str | None,
+    typer.Option(
+        metavar="CLAIM",
+        callback=_require_utf8_argument,
+        help="With the right portal: the claim of those tokens that holds the IIN, unless it is iin.",
+    ),
+]
 JwksFileOption = Annotated[
     Path | None,
     typer.Option(metavar="JWKS_FILE", help="With the right portal: the public keys that verify those tokens."),
@@ -107,11 +115,12 @@ def add_agency(
     issuer: IssuerOption = None,
     audience: AudienceOption = None,
     keys: JwksFileOption = None,
+    iin_claim: IinClaimOption = None,
     as_json: JsonOutputOption = False,
 ) -> None:
     """Add an agency and print its secrets, which are shown only this once. Without --title, its name is its title."""
     body = _omit_unset_options(name=name, title=name if title is None else title, ground=ground, rights=right)
-    body |= _omit_unset_options(procedures=procedure, questions=question, hook=hook, kafka=kafka)
+    body |= _omit_unset_options(procedures=procedure, questions=question, hook=hook, kafka=kafka, iin_claim=iin_claim)
     body |= _omit_unset_options(issuer=issuer, audience=audience, keys=_read_json_web_key_set(keys))
     secrets = call_api(lambda client: client.command(AGENCIES_PATH, body))
     print_result(secrets, as_json, lambda _: _format_secrets(f"Added {name}.", secrets))
@@ -149,13 +158,20 @@ def change_agency(
     issuer: IssuerOption = None,
     audience: AudienceOption = None,
     keys: JwksFileOption = None,
+    iin_claim: IinClaimOption = None,
     as_json: JsonOutputOption = False,
 ) -> None:
     """Change what the options name, and keep the rest. --right, --procedure and --question replace the whole list."""
     if hook is not None and no_hook:
         raise typer.BadParameter("give either --hook or --no-hook")
     body = _omit_unset_options(
-        title=title, ground=ground, rights=right, procedures=procedure, questions=question, hook=hook
+        title=title,
+        ground=ground,
+        rights=right,
+        procedures=procedure,
+        questions=question,
+        hook=hook,
+        iin_claim=iin_claim,
     )
     body |= _omit_unset_options(kafka=kafka, issuer=issuer, audience=audience, keys=_read_json_web_key_set(keys))
     body |= {"hook": None} if no_hook else {}
@@ -295,6 +311,7 @@ def _list_agency_details(agency: dict[str, Any]) -> Iterator[tuple[str, str | No
     yield from _iter_event_delivery_status_lines(agency, "kafka")
     yield "issuer", agency["issuer"]
     yield "audience", agency["audience"]
+    yield "IIN claim", agency["iin_claim"]
     yield "keys", agency["keys"] and ", ".join(key.get("kid", key["kty"]) for key in agency["keys"]["keys"])
     if expires_at := _format_time(agency["former_secrets_expire_at"]):
         yield "secrets", f"the former ones work until {expires_at}"

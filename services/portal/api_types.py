@@ -2066,6 +2066,7 @@ class AgencyResponse(TypedDict):
     issuer: str | None
     audience: str | None
     keys: dict[str, list[dict[str, str]]] | None
+    iin_claim: str | None
     added_at: str
     renewed_at: str | None
     former_secrets_expire_at: str | None

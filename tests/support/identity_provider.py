@@ -9,7 +9,7 @@ from typing import Any
 import httpx
 from authlib.integrations.requests_client import OAuth2Session
 from joserfc import jwt
-from joserfc.jwk import ECKey, RSAKey
+from joserfc.jwk import ECKey, OKPKey, RSAKey
 from requests import PreparedRequest, Response
 from requests.adapters import HTTPAdapter
 
@@ -25,7 +25,7 @@ EXCHANGE_FORM = {
 
 @dataclass
 class IdentityProvider:
-    key: ECKey | RSAKey = field(default_factory=lambda: ECKey.generate_key("P-256", auto_kid=True))
+    key: ECKey | OKPKey | RSAKey = field(default_factory=lambda: ECKey.generate_key("P-256", auto_kid=True))
     algorithm: str = "ES256"
 
     @property

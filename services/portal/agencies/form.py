@@ -20,9 +20,9 @@ The form shows the groups separately, because access to personal data needs a st
 """
 AGENCY_QUESTION_CODES = ("alive", "resident", "small-business", "tax-arrears", "fee-paid")
 TEXT_FIELDS: Final = ("title", "ground")
-OPTIONAL_TEXT_FIELDS: Final = ("hook", "issuer", "audience", "keys")
+OPTIONAL_TEXT_FIELDS: Final = ("hook", "issuer", "audience", "iin_claim", "keys")
 LIST_FIELDS: Final = ("rights", "procedures", "questions")
-EXTRA_FIELDS_BY_PERMISSION = {"answers": ("questions",), "portal": ("issuer", "audience", "keys")}
+EXTRA_FIELDS_BY_PERMISSION = {"answers": ("questions",), "portal": ("issuer", "audience", "iin_claim", "keys")}
 """For each permission, the form fields that apply only if the agency has that permission."""
 FIELD_NAMES = ("name", *TEXT_FIELDS, *LIST_FIELDS, *OPTIONAL_TEXT_FIELDS)
 

@@ -71,6 +71,11 @@ agency-audience-hint:
   kk: Сол токендер кімге арналған. Әдетте бұл порталдың кіру сервисіндегі идентификаторы.
   ru: Для кого выпущены эти токены. Обычно это идентификатор портала в сервисе входа.
   en: For whom those tokens are issued. Usually it is the portal's client id at its login service.
+agency-iin_claim: {kk: ЖСН көрсетілген өріс, ru: Поле с ИИН, en: Claim with the IIN}
+agency-iin_claim-hint:
+  kk: Сол токендерде пайдаланушының ЖСН-і көрсетілген өрістің атауы. Өріс iin деп аталса, бос қалдырыңыз.
+  ru: Название поля этих токенов, в котором указан ИИН пользователя. Если поле называется iin, оставьте пустым.
+  en: The name of the claim that holds the user's IIN in those tokens. Leave it empty if the claim is called iin.
 agency-keys: {kk: Ашық кілттер, ru: Открытые ключи, en: Public keys}
 agency-keys-hint:
   kk: Сол токендердің қолтаңбасын тексеретін JWKS файлының мәтінін қойыңыз.
@@ -174,6 +179,10 @@ agency-failure-tls-failed:
   kk: Сервермен қорғалған байланыс орнату мүмкін емес.
   ru: Не удаётся установить защищённое соединение с сервером.
   en: An encrypted connection to the server cannot be set up.
+agency-failure-client-certificate-required:
+  kk: Сервер клиент сертификатын талап етеді, ал Reglament оны ұсына алмайды. Ұйымнан осы мекенжай үшін бұл талапты алып тастауды сұраңыз.
+  ru: Сервер требует сертификат клиента, а Reglament не может его предъявить. Попросите организацию снять это требование для этого адреса.
+  en: The server requires a client certificate, which Reglament cannot show. Ask the agency to lift that requirement for this address.
 agency-failure-connection-closed:
   kk: Сервер жауап бермей, байланысты үзеді.
   ru: Сервер закрывает соединение, не ответив.

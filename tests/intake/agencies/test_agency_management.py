@@ -107,7 +107,8 @@ class TestCommandLine:
         }.items():
             result = await run(line)
             assert (result.exit_code, cause in result.stderr) == (2, True), (line, result.stderr)
-        assert (await run(f"{portal} --audience egov --keys {keys}")).exit_code == 0
+        assert (await run(f"{portal} --audience egov --keys {keys} --iin-claim uin")).exit_code == 0
+        assert "IIN claim   uin" in (await run("list")).stdout
         listed = (await run("list --all")).stdout
         assert ("first" in listed, "treasury" in listed) == (True, False)
 

@@ -86,6 +86,7 @@ class TestChanges:
     [
         ({"procedures": []}, refusals.AgencyNeedsProcedure),
         ({"rights": ["answers"]}, refusals.AnswersRightAndQuestionsGoTogether),
+        ({"iin_claim": "uin"}, refusals.PortalRightAndSettingsGoTogether),
         (PORTAL | {"audience": None}, refusals.PortalRightAndSettingsGoTogether),
         (PORTAL | {"rights": ["cases"]}, refusals.PortalRightAndSettingsGoTogether),
     ],

@@ -7,7 +7,7 @@ from typing import Any
 
 import jwt
 import pytest
-from joserfc.jwk import RSAKey
+from joserfc.jwk import OKPKey, RSAKey
 
 from services.intake.agencies.agency.domain import AgencySettings
 from services.intake.agencies.agency.portal_keys import extract_public_signing_keys
@@ -30,7 +30,17 @@ def get_refusal(token: str, portal: AgencySettings | None = None) -> str:
 
 
 @pytest.mark.parametrize(
-    "claims", [{}, {"aud": ["other", AUDIENCE], "azp": AUDIENCE}, {"header": {"kid": None}}, {"sub": None, "iat": None}]
+    "claims",
+    [
+        {},
+        {"aud": ["other", AUDIENCE], "azp": AUDIENCE},
+        {"header": {"kid": None}},
+        {"sub": None, "iat": None},
+        {"azp": AUDIENCE},
+        *({"header": {"typ": typ}} for typ in ("jwt", "JOSE", "application/jwt", "id_token+jwt", "application/id+jwt")),
+        {"given_name": "Another"},
+        {"name": None, "given_name": "Асқар", "middle_name": " ", "family_name": "Бейсенов"},
+    ],
 )
 def test_accepts_a_valid_token(claims: dict[str, Any]) -> None:
     user = verify_id_token(PROVIDER.issue_id_token(IIN, **claims), register(PROVIDER))
@@ -44,7 +54,10 @@ def test_accepts_a_valid_token(claims: dict[str, Any]) -> None:
         ({"iss": "https://id.example"}, "another issuer"),
         ({"aud": "citizens"}, "another audience"),
         ({"aud": None}, "claim aud"),
-        ({"aud": ["other", AUDIENCE], "azp": "other"}, "another of its audiences"),
+        ({"aud": ["other", AUDIENCE], "azp": "other"}, "another client"),
+        ({"azp": "other"}, "another client"),
+        ({"azp": [AUDIENCE]}, "another client"),
+        *(({"header": {"typ": typ}}, "typ of another") for typ in ("at+jwt", "application/AT+JWT", "logout+jwt")),
         ({"exp": 1_600_000_000}, "has expired"),
         ({"exp": None}, "claim exp"),
         ({"exp": [1]}, "well-formed"),
@@ -54,7 +67,7 @@ def test_accepts_a_valid_token(claims: dict[str, Any]) -> None:
         ({"iin": "900101300018"}, "claim iin"),
         ({"iin": int(IIN)}, "claim iin"),
         ({"iin": BIN}, "claim iin"),
-        ({"name": None}, "claim name"),
+        ({"name": None, "given_name": "A\x00B"}, "claim name"),
         ({"name": " "}, "claim name"),
         ({"name": "A\x00B"}, "claim name"),
         ({"name": "A" * 201}, "claim name"),
@@ -69,6 +82,24 @@ def test_tolerates_a_fast_clock_but_not_a_past_expiry() -> None:
     now = int(time.time())
     assert verify_id_token(PROVIDER.issue_id_token(IIN, iat=now + 30, nbf=now + 30), register(PROVIDER))
     assert "has expired" in get_refusal(PROVIDER.issue_id_token(IIN, exp=now - 1))
+
+
+@pytest.mark.parametrize(("claim", "shown"), [("https://id.example.kz/uin",) * 2, ('ж"', "%D0%B6%22")])
+def test_iin_is_read_only_from_the_registered_claim(claim: str, shown: str) -> None:
+    portal = register(PROVIDER).model_copy(update={"iin_claim": claim})
+    assert verify_id_token(PROVIDER.issue_id_token("900514400217", **{claim: IIN}), portal).iin == IIN
+    assert get_refusal(PROVIDER.issue_id_token(IIN), portal) == f"The ID token has no valid claim {shown}."
+
+
+@pytest.mark.filterwarnings("ignore:EdDSA is deprecated")
+@pytest.mark.parametrize("curve", ["Ed25519", "Ed448"])
+def test_edwards_key_takes_both_names_of_its_algorithm(curve: Any) -> None:
+    key = OKPKey.generate_key(curve, auto_kid=True)
+    for provider in (IdentityProvider(key, "EdDSA"), IdentityProvider(key, curve)):
+        for members in ({}, {"alg": "EdDSA"}, {"alg": curve}):
+            assert verify_id_token(provider.issue_id_token(IIN), register(provider, **members))
+    forger = IdentityProvider(OKPKey.generate_key(curve), curve)
+    assert "wrong signature" in get_refusal(forger.issue_id_token(IIN), register(provider))
 
 
 def test_kid_chooses_among_several_keys() -> None:

@@ -83,6 +83,17 @@ async def test_refuses_requests_with_the_standards_errors(portal: Portal) -> Non
         await portal.exchange(id_token)
 
 
+async def test_only_a_new_user_needs_a_name_in_the_token(counter: IntakeClient) -> None:
+    portal = await add_portal(counter.operator, iin_claim="sub")
+    with pytest.raises(OAuthError, match="which a new user needs"):
+        await portal.log_in(OTHER_IIN, sub=IIN, name=None)
+    first = await portal.log_in(OTHER_IIN, sub=IIN, name=None, given_name="Асқар", family_name="Бейсенов")
+    again = await portal.log_in(IIN, sub=IIN, name=None)
+    assert read_token(counter, first).account == read_token(counter, again).account
+    await portal.agency.change(rights=["cases"])
+    assert (await counter.operator.get(portal.agency.management_path))["iin_claim"] is None
+
+
 async def test_new_keys_and_the_end_revoke_the_users_tokens(counter: IntakeClient, portal: Portal) -> None:
     before, bystander = await portal.log_in(IIN), await (await add_portal(counter.operator)).log_in(IIN)
     rotated = Portal(portal.agency, IdentityProvider())

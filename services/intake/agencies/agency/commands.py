@@ -89,6 +89,7 @@ Rights = Annotated[
 Questions = Annotated[tuple[RegisterQuestion, ...], Field(max_length=50, examples=[[]]), _DROP_DUPLICATES_VALIDATOR]
 Url = Annotated[str, _build_text_constraints(2000), JOIN_INTO_LINE, AfterValidator(_validate_url)]
 Audience = Annotated[str, _build_text_constraints(500), JOIN_INTO_LINE]
+ClaimName = Annotated[str, _build_text_constraints(200), JOIN_INTO_LINE]
 PortalKeys = Annotated[dict[str, Any], AfterValidator(extract_public_signing_keys)]
 
 
@@ -100,6 +101,9 @@ class _AgencyWebhookAndPortalSettings(Command):
     audience: Audience | None = Field(None, description="With the permission `portal`: the `aud` of those tokens")
     keys: PortalKeys | None = Field(
         None, description="With the permission `portal`: the JSON Web Key Set that verifies them"
+    )
+    iin_claim: ClaimName | None = Field(
+        None, description="With the permission `portal`: the claim that holds the user's IIN. Null means `iin`"
     )
 
 
@@ -121,8 +125,8 @@ class AddAgency(_AgencyWebhookAndPortalSettings):
 class ChangeAgency(_AgencyWebhookAndPortalSettings):
     """Change an agency's settings. An omitted field keeps its value, and a list replaces the whole list.
 
-    Null removes `hook`, `issuer`, `audience` or `keys`. Removing the permission `answers` also removes `questions`.
-    Removing the permission `portal` also removes `issuer`, `audience` and `keys`.
+    Null removes `hook`, `issuer`, `audience`, `keys` or `iin_claim`. Removing the permission `answers` also removes
+    `questions`. Removing the permission `portal` also removes `issuer`, `audience`, `keys` and `iin_claim`.
     """
 
     title: Title | None = None
@@ -136,6 +140,7 @@ class ChangeAgency(_AgencyWebhookAndPortalSettings):
         removable = _AgencyWebhookAndPortalSettings.model_fields
         changes = {k: v for k, v in self.model_dump(exclude_unset=True).items() if v is not None or k in removable}
         rights = self.rights or current.rights
-        unused: dict[str, object] = {} if AgencyRight.PORTAL in rights else dict.fromkeys(PORTAL_ID_TOKEN_SETTING_NAMES)
+        portal_settings = (*PORTAL_ID_TOKEN_SETTING_NAMES, "iin_claim")
+        unused: dict[str, object] = {} if AgencyRight.PORTAL in rights else dict.fromkeys(portal_settings)
         unused |= {} if AgencyRight.ANSWERS in rights else {"questions": ()}
         return AgencySettings(**current.model_dump() | unused | changes)

@@ -36,6 +36,7 @@ class AgencySettings(BaseModel):
     - `hook`: the URL to which its events are posted.
     - `kafka`: whether its events are also written to its own Kafka topic.
     - `issuer`, `audience`, `keys`: how the ID tokens of a portal's users are verified.
+    - `iin_claim`: the claim of those tokens that holds the user's IIN, unless it is `iin`.
     """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
@@ -50,6 +51,7 @@ class AgencySettings(BaseModel):
     issuer: str | None = None
     audience: str | None = None
     keys: JsonWebKeySet | None = None
+    iin_claim: str | None = None
 
 
 class Agency(Aggregate):
@@ -234,6 +236,8 @@ def validate_agency_settings(settings: AgencySettings) -> None:
     for name in PORTAL_ID_TOKEN_SETTING_NAMES:
         if (AgencyRight.PORTAL in settings.rights) != bool(getattr(settings, name)):
             raise refusals.PortalRightAndSettingsGoTogether().attach_to_field(f"/{name}")
+    if settings.iin_claim and AgencyRight.PORTAL not in settings.rights:
+        raise refusals.PortalRightAndSettingsGoTogether().attach_to_field("/iin_claim")
 
 
 EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {

@@ -36,13 +36,19 @@ def extract_public_signing_keys(key_set: dict[str, Any]) -> JsonWebKeySet:
     return {"keys": signing_keys}
 
 
+def parse_public_key(members: dict[str, str]) -> jwt.PyJWK:
+    """Parse a JSON Web Key. PyJWT knows `EdDSA`, but not the names `Ed25519` and `Ed448` that RFC 9864 puts in its place."""
+    is_edwards = members.get("kty") == "OKP" and members.get("alg") in (None, members.get("crv"))
+    return jwt.PyJWK(members, "EdDSA" if is_edwards else None)
+
+
 def _is_usable_signing_key(members: dict[str, Any]) -> bool:
     if not all(
         isinstance(value, str) and JSON_WEB_KEY_FIELD_VALUE_PATTERN.fullmatch(value) for value in members.values()
     ):
         return False
     try:
-        key = jwt.PyJWK(members).key
+        key = parse_public_key(members).key
     except (jwt.PyJWTError, ValueError, KeyError, NotImplementedError):  # the last is PyJWT's answer to `alg: none`
         return False
     return not isinstance(key, RSAPublicKey) or key.key_size >= MIN_RSA_KEY_BITS

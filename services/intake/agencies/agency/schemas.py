@@ -37,6 +37,7 @@ class AgencyResponse(BaseModel):
     issuer: str | None
     audience: str | None
     keys: JsonWebKeySet | None
+    iin_claim: str | None = Field(description="The claim of a portal's ID tokens that holds the IIN. Null means `iin`")
     added_at: datetime
     renewed_at: datetime | None
     former_secrets_expire_at: datetime | None = Field(description="Set while the former secrets are still valid")

@@ -6,7 +6,7 @@ from uuid import UUID
 
 from services.intake.agencies.agency.domain import Agency
 from services.intake.agencies.agency.queries import build_agency_identity_for_access_log
-from services.intake.agencies.token_exchange.id_token import IdTokenClaims
+from services.intake.agencies.token_exchange.id_token import IdTokenClaims, IdTokenRefused
 from services.intake.identity.account import accounts
 from services.intake.identity.account.domain import Account
 from services.intake.identity.account.notices import save_account
@@ -37,22 +37,26 @@ async def find_or_create_portal_user_account(
 
     Unlike a login by certificate, this does not activate the cabinet or cancel a password set with a clerk's code. A
     login through a portal must not affect the user's other ways to log in, or make a notice in the cabinet count as
-    delivered.
+    delivered. Raise IdTokenRefused if neither the account nor the token has a name.
     """
     while True:
         account = await accounts.find_account_by_iin_or_bin(await node.begin_unit_of_work(), secret, user.iin)
         if account and account.name and not account.erased:
             return account
-        command = partial(_open_account_and_set_missing_name, secret=secret, user=user, language=language)
+        if user.name is None:
+            raise IdTokenRefused("has no valid claim name, given_name or family_name, which a new user needs")
+        command = partial(
+            _open_account_and_set_missing_name, secret=secret, iin=user.iin, name=user.name, language=language
+        )
         await node.execute_command(command, EventActor(None, Role.APPLICANT, via=portal.name))
 
 
 async def _open_account_and_set_missing_name(
-    work: UnitOfWork, secret: bytes, user: IdTokenClaims, language: Language
+    work: UnitOfWork, secret: bytes, iin: str, name: str, language: Language
 ) -> str:
-    account = await accounts.get_or_open_account(work, secret, user.iin)
+    account = await accounts.get_or_open_account(work, secret, iin)
     if account.name is None:
-        account.set_name(Personal(person=account.account, text=user.name), language)
+        account.set_name(Personal(person=account.account, text=name), language)
     await save_account(work, account)
     return str(account.account)
 

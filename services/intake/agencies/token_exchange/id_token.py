@@ -1,13 +1,17 @@
 """Verify the OpenID Connect ID token of a portal's user, and read who the user is."""
 
+import re
 import time
 from typing import Any
+from urllib.parse import quote
 
 import jwt
+from jwt.algorithms import OKPAlgorithm
 from pydantic import BaseModel, ValidationError, field_validator
 
 from services.intake.agencies.agency.domain import AgencySettings
 from services.intake.agencies.agency.oauth import OAuthError
+from services.intake.agencies.agency.portal_keys import parse_public_key
 from services.intake.identity.account.commands import IinOrBin, NameText
 from shared.identity.number import is_bin
 
@@ -16,13 +20,22 @@ ALGORITHMS_BY_KEY_TYPE = {
     "P-256": ("ES256",),
     "P-384": ("ES384",),
     "P-521": ("ES512",),
-    "Ed25519": ("EdDSA",),
-    "Ed448": ("EdDSA",),
+    "Ed25519": ("EdDSA", "Ed25519"),
+    "Ed448": ("EdDSA", "Ed448"),
 }
 """The signature algorithms that an ID token may use, by key type or, for an elliptic-curve key, by curve.
 
 All are asymmetric, because anybody can know a portal's registered keys.
 """
+EDWARDS_CURVES = ("Ed25519", "Ed448")
+"""Each is also the name of an algorithm: `EdDSA` on that curve."""
+OTHER_TOKEN_TYPE_PATTERN = re.compile(r"(application/)?(?!id([_-]?token)?\+)[^/]+\+jwt", re.IGNORECASE)
+"""Matches a `typ` that declares another kind of token, such as `at+jwt` or `logout+jwt`.
+
+OpenID Connect prescribes no `typ` for an ID token, so a list of allowed values would refuse honest providers.
+"""
+DEFAULT_IIN_CLAIM = "iin"
+NAME_PART_CLAIMS = ("given_name", "middle_name", "family_name")
 MAX_CLOCK_SKEW_SECONDS = 60
 """How far the clock of an ID token's issuer may be ahead of ours. This tolerance does not apply to expiry."""
 REFUSAL_REASON_BY_JWT_ERROR: dict[type[Exception], str] = {
@@ -35,6 +48,9 @@ REFUSAL_REASON_BY_JWT_ERROR: dict[type[Exception], str] = {
     jwt.exceptions.InvalidSubjectError: "has no valid claim sub",
     jwt.exceptions.InvalidJTIError: "has no valid claim jti",
 }
+
+for curve in set(EDWARDS_CURVES).difference(jwt.algorithms.get_default_algorithms()):
+    jwt.register_algorithm(curve, OKPAlgorithm())
 
 
 class IdTokenRefused(OAuthError):
@@ -50,7 +66,7 @@ class IdTokenRefused(OAuthError):
 
 class IdTokenClaims(BaseModel):
     iin: IinOrBin
-    name: NameText
+    name: NameText | None
     exp: float
 
     @field_validator("iin")
@@ -67,24 +83,36 @@ def verify_id_token(token: str, portal: AgencySettings) -> IdTokenClaims:
     Raise IdTokenRefused unless the token is valid and was issued to this portal by the portal's identity provider.
     """
     payload = _decode_signed_token(token.strip(), portal)
-    is_for_several = isinstance(payload["aud"], list) and len(payload["aud"]) > 1
-    if is_for_several and payload.get("azp", portal.audience) != portal.audience:
-        raise IdTokenRefused("was issued to another of its audiences")
+    if payload.get("azp") not in (None, portal.audience):
+        raise IdTokenRefused("was issued to another client, which its claim azp names")
+    iin_claim = portal.iin_claim or DEFAULT_IIN_CLAIM
     try:
-        claims = IdTokenClaims.model_validate(payload)
+        claims = IdTokenClaims.model_validate(
+            {"iin": payload.get(iin_claim), "name": _read_name(payload), "exp": payload["exp"]}
+        )
     except ValidationError as error:
-        raise IdTokenRefused(f"has no valid claim {error.errors()[0]['loc'][0]}") from None
+        field = error.errors()[0]["loc"][0]
+        claim = quote(iin_claim, safe=":/") if field == "iin" else field  # OAuth's descriptions are in ASCII
+        raise IdTokenRefused(f"has no valid claim {claim}") from None
     if claims.exp <= time.time():
         raise IdTokenRefused("has expired")
     return claims
 
 
+def _read_name(payload: dict[str, Any]) -> object:
+    """Return the claim `name`, or else the joined parts of the name. Return None if the token has neither."""
+    parts = (part.strip() for part in map(payload.get, NAME_PART_CLAIMS) if isinstance(part, str))
+    return payload.get("name") or " ".join(filter(None, parts)) or None
+
+
 def _decode_signed_token(token: str, portal: AgencySettings) -> dict[str, Any]:
     try:
         header = jwt.get_unverified_header(token)
+        if OTHER_TOKEN_TYPE_PATTERN.fullmatch(str(header.get("typ"))):
+            raise IdTokenRefused("has the typ of another kind of token, such as an access token")
         return jwt.decode(
             token,
-            jwt.PyJWK(_select_key_that_verifies_token(header, portal)).key,
+            parse_public_key(_select_key_that_verifies_token(header, portal)).key,
             algorithms=[header["alg"]],
             issuer=portal.issuer,
             audience=portal.audience,
@@ -116,4 +144,6 @@ def _select_key_that_verifies_token(header: dict[str, Any], portal: AgencySettin
 
 def _list_signature_algorithms_for_key(key: dict[str, str]) -> list[str]:
     possible = ALGORITHMS_BY_KEY_TYPE.get(key.get("crv", key["kty"]), ())
+    if key.get("crv") in EDWARDS_CURVES:
+        return list(possible)  # two names of one algorithm
     return [algorithm for algorithm in possible if key.get("alg", algorithm) == algorithm]
