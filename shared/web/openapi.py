@@ -111,7 +111,9 @@ def _add_shared_schemas_headers_and_errors(
         model_schema = model.model_json_schema(mode="serialization", ref_template=SCHEMA_REF_TEMPLATE)
         components["schemas"] = schemas = model_schema.pop("$defs", {}) | {model.__name__: model_schema} | schemas
     for model in (Problem, RequestFieldError):
-        schemas[model.__name__]["properties"]["code"] |= {"type": "string", "enum": sorted(load_problem_texts())}
+        code = schemas[model.__name__]["properties"]["code"]
+        code |= {"type": "string", "enum": sorted(load_problem_texts())}
+        code.pop("default", None)  # a missing code is left out, and validators refuse null as a string's default
     components["headers"] = RESPONSE_HEADERS
     for path, operations in description["paths"].items():
         for method, operation in operations.items():

@@ -19,7 +19,7 @@ from reglament.client.connection import LOGIN
 from reglament.foreground import bind_port
 from reglament.http_server import serve_app
 from services.intake.agencies.agency.queries import load_agency
-from services.portal.agencies.form import AGENCY_PERMISSIONS_BY_GROUP, AGENCY_QUESTION_CODES
+from services.portal.agencies.form import AGENCY_PERMISSIONS_BY_GROUP, AGENCY_QUESTION_CODES, list_prefilled_inputs
 from shared.identity.agencies import AgencyRight, RegisterQuestion
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
@@ -27,6 +27,7 @@ from tests.intake.agencies.operator_pages import open_browser
 from tests.intake.agencies.sample_settings import HOOK, PUBLIC_JWK
 from tests.intake.intake_client import IDEAS_PROCEDURE, IIN, PREFIX, IntakeClient
 from tests.support.agencies import MANAGEMENT_API, AddedAgency, add_agency
+from tests.support.identity_provider import add_portal
 
 RunCommand = Callable[[str], Awaitable[Result]]
 ADD_TREASURY = f"add treasury --title Treasury --ground 'Agreement 7' --right cases --procedure {IDEAS_PROCEDURE}"
@@ -159,6 +160,17 @@ class TestPages:
             restored = (await browser.post("/login/resume", data=read_hidden_inputs(asked.text) | login)).text
         assert asked.status_code == 401
         assert all(kept in restored for kept in ('action="/new-agency"', 'value="Law"', 'value="cases" checked'))
+
+    async def test_portals_iin_claim_is_shown_and_can_be_cleared(self, counter: IntakeClient) -> None:
+        agency = (await add_portal(counter.operator, iin_claim="uin")).agency
+        settings, page = await counter.operator.get(agency.management_path), f"/agencies/{agency.name}"
+        async with open_browser(counter, Role.OPERATOR) as browser:
+            assert "<code>uin</code>" in (await browser.get(page)).text
+            form = (await browser.get(f"{page}/change")).text
+            assert 'value="uin"' in form
+            typed = list_prefilled_inputs(settings) | read_hidden_inputs(form) | {"iin_claim": ""}
+            assert "are saved" in (await browser.post(f"{page}/change", data=typed)).text
+        assert (await counter.operator.get(agency.management_path))["iin_claim"] is None
 
     async def test_agency_is_changed_resumed_and_ended(self, counter: IntakeClient) -> None:
         await add_agency(counter.operator, "answers", name="new", questions=["alive"], hook=HOOK)
