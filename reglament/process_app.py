@@ -4,8 +4,8 @@ from collections.abc import Callable
 
 from fastapi import FastAPI
 
+from reglament.oauth_metadata import OAUTH_METADATA_PATH, oauth_metadata_router
 from reglament.service_apps import TokenSigningKeys, load_demo
-from services.intake.agencies.discovery import OAUTH_METADATA_PATH, oauth_metadata_router
 from shared.calendar.clock import Clock
 from shared.web.service_app import ReadinessCheck, create_app
 

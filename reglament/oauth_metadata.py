@@ -1,18 +1,14 @@
-"""The grants of the agencies' token route, and the metadata by which OAuth clients find it (RFC 8414)."""
+"""The metadata by which OAuth clients find the agencies' token route (RFC 8414)."""
 
 from fastapi import APIRouter, Depends, Request
 
 from services.intake.agencies.agency.access import AGENCIES_API_PREFIX
-from services.intake.agencies.agency.token_api import TOKEN_PATH, OAuthGrantTypeHandler, issue_agency_token
-from services.intake.agencies.token_exchange.grant import TOKEN_EXCHANGE_GRANT_TYPE, exchange_id_token
+from services.intake.agencies.agency.token_api import TOKEN_PATH
+from services.intake.main import HANDLERS_BY_GRANT_TYPE
 from shared.address import get_public_base_url
 from shared.web.access import allow_anyone
 
 OAUTH_METADATA_PATH = "/.well-known/oauth-authorization-server"
-HANDLERS_BY_GRANT_TYPE: dict[str, OAuthGrantTypeHandler] = {
-    "client_credentials": issue_agency_token,
-    TOKEN_EXCHANGE_GRANT_TYPE: exchange_id_token,
-}
 
 oauth_metadata_router = APIRouter(include_in_schema=False, dependencies=[Depends(allow_anyone)])
 """Its path is outside every API's prefix and it needs no data, so the gateway serves it."""
