@@ -3,9 +3,16 @@
 import asyncio
 from collections import deque
 from dataclasses import dataclass, field
-from typing import NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 from pydantic import BaseModel, Field
+
+from shared.telemetry import attributes as names
+
+if TYPE_CHECKING:
+    from opentelemetry.sdk.trace import ReadableSpan
+
+    from shared.telemetry.recorder import LightSpan
 
 SLOW_SPAN_SECONDS = 1.0
 MAX_BUFFERED_SPANS = 8192
@@ -56,15 +63,36 @@ class SpanBuffer:
     """One service's newest spans that are not stored yet. `has_spans` is set while there are any."""
 
     limits: SpanStoreLimits
-    spans: deque[KeptSpan] = field(default_factory=lambda: deque(maxlen=MAX_BUFFERED_SPANS))
+    spans: "deque[ReadableSpan | LightSpan]" = field(default_factory=lambda: deque(maxlen=MAX_BUFFERED_SPANS))
     has_spans: asyncio.Event = field(default_factory=asyncio.Event)
 
-    def add(self, span: KeptSpan) -> None:
+    def add(self, span: "ReadableSpan | LightSpan") -> None:
+        if not self.spans:
+            self.has_spans.set()
         self.spans.append(span)
-        self.has_spans.set()
 
     def take_all(self) -> list[KeptSpan]:
-        spans = list(self.spans)
+        """Empty the buffer. Converting the spans together costs less than converting each when it ends."""
+        spans = list(map(_keep, self.spans))
         self.spans.clear()
         self.has_spans.clear()
         return spans
+
+
+def _keep(span: "ReadableSpan | LightSpan") -> KeptSpan:
+    context, parent = span.context, span.parent
+    get = cast("dict[str, Any]", span.attributes).copy().get  # the SDK's own mapping is slow
+    return KeptSpan(
+        f"{context.trace_id:032x}",
+        f"{context.span_id:016x}",
+        f"{parent.span_id:016x}" if parent else None,
+        span.name,
+        span.start_time or 0,
+        span.end_time or 0,
+        get(names.ERROR_TYPE),
+        get(names.COMMAND_OUTCOME) or get(names.REACTION_OUTCOME) or get(names.RESPONSE_STATUS),
+        get(names.REFUSAL_CODE),
+        get(names.APPLICATION_NUMBER),
+        get(names.EVENT_ID),
+        get(names.CORRELATION_ID),
+    )

@@ -11,7 +11,7 @@ from functools import cached_property
 from importlib.metadata import version
 from random import getrandbits
 from time import time_ns
-from typing import Any, cast
+from typing import Any
 
 from opentelemetry.context import Context
 from opentelemetry.sdk.resources import Resource
@@ -22,10 +22,9 @@ from opentelemetry.trace import Link, NonRecordingSpan, SpanContext, SpanKind, S
 from opentelemetry.util.types import Attributes
 
 from shared.telemetry import attributes as names
-from shared.telemetry.kept_spans import KeptSpan, SpanBuffer, SpanStoreLimits
+from shared.telemetry.kept_spans import SpanBuffer, SpanStoreLimits
 
 SCOPE = InstrumentationScope("reglament")
-STATUS_BY_FAILURE = {False: Status(StatusCode.UNSET), True: Status(StatusCode.ERROR)}
 FLAGS_BY_EXPORT = {False: TraceFlags(TraceFlags.DEFAULT), True: TraceFlags(TraceFlags.SAMPLED)}
 
 
@@ -34,6 +33,7 @@ class SpanRecorder:
 
     def __init__(self, sender: SpanProcessor | None, limits: SpanStoreLimits) -> None:
         self.sender, self.limits = sender, limits
+        self.is_recording = limits.is_on or sender is not None
         self.buffers: dict[str | None, SpanBuffer] = {}
         self._tracers: dict[tuple[str | None, bool], ServiceTracer | None] = {}
 
@@ -46,8 +46,7 @@ class SpanRecorder:
         """Return the tracer of a service's spans, or None if they would go nowhere."""
         if (service, is_kept) not in self._tracers:
             buffer = self.buffers.get(service) if is_kept and self.limits.is_on else None
-            keeper = _SpanKeeper(buffer) if buffer else None
-            tracer = ServiceTracer(service, self.sender, keeper) if self.sender or keeper else None
+            tracer = ServiceTracer(service, self.sender, buffer) if self.sender or buffer else None
             self._tracers[service, is_kept] = tracer
         return self._tracers[service, is_kept]
 
@@ -59,10 +58,10 @@ class ServiceTracer(Sampler):
     The span store gets every span.
     """
 
-    def __init__(self, service: str | None, sender: SpanProcessor | None, keeper: SpanProcessor | None) -> None:
-        self.processors = [processor for processor in (sender, keeper) if processor]
+    def __init__(self, service: str | None, sender: SpanProcessor | None, buffer: SpanBuffer | None) -> None:
+        self.sender, self.buffer = sender, buffer
         self._export_sampler = TracerProvider(shutdown_on_exit=False).sampler if sender else None
-        self._unexported = Decision.RECORD_ONLY if keeper else Decision.DROP
+        self._unexported = Decision.RECORD_ONLY if buffer else Decision.DROP
         self._service = service
 
     @cached_property
@@ -74,7 +73,7 @@ class ServiceTracer(Sampler):
     @cached_property
     def tracer(self) -> Tracer:
         provider = TracerProvider(self, self.resource, shutdown_on_exit=False)
-        for processor in self.processors:
+        for processor in filter(None, (self.sender, self.buffer and _SpanKeeper(self.buffer))):
             provider.add_span_processor(processor)
         return provider.get_tracer(SCOPE.name)
 
@@ -91,7 +90,7 @@ class ServiceTracer(Sampler):
     def start_light_span(
         self,
         name: str,
-        parent: SpanContext,
+        parent: SpanContext | None,
         start_time: int,
         attributes: dict[str, Any],
         kind: SpanKind = SpanKind.INTERNAL,
@@ -99,11 +98,11 @@ class ServiceTracer(Sampler):
         is_linked: bool = False,
         may_export: bool = True,
     ) -> "LightSpan":
-        """Start a span below `parent`. With `is_linked`, it also links to its parent, as a consumer's span must."""
-        is_exported = may_export and self._is_exported(parent.trace_id)
-        context = SpanContext(parent.trace_id, getrandbits(64) or 1, False, FLAGS_BY_EXPORT[is_exported])
-        links = [Link(parent)] if is_linked and is_exported else ()
-        return LightSpan(self, name, context, parent, kind, attributes, links, start_time)
+        """Start a span below `parent`, or in a new trace. With `is_linked`, it also links to its parent, as consumers must."""
+        trace_id = parent.trace_id if parent else getrandbits(128) or 1
+        is_exported = may_export and self._is_exported(trace_id)
+        links = [Link(parent)] if parent and is_linked else ()
+        return LightSpan(self, name, trace_id, parent, kind, attributes, links, is_exported, start_time)
 
     def _is_exported(self, trace_id: int) -> bool:
         sampler = self._export_sampler
@@ -115,19 +114,32 @@ class ServiceTracer(Sampler):
 
 @dataclass(slots=True)
 class LightSpan(NonRecordingSpan):
-    """The span of one event in a batch. An event gets about ten, so they must be cheap.
+    """A span of work that happens many times in a case. It costs a fifth of one from the SDK's tracer.
 
-    It becomes the SDK's `ReadableSpan` when it ends, which costs a fifth of a tracer's span.
+    It has the fields of the SDK's `ReadableSpan`, and becomes one if it is exported.
     """
 
     owner: ServiceTracer
     name: str
-    _context: SpanContext
-    parent: SpanContext
+    trace_id: int
+    parent: SpanContext | None
     kind: SpanKind
     attributes: dict[str, Any]
     links: Sequence[Link]
+    is_exported: bool
     start_time: int
+    end_time: int | None = None
+    _context: SpanContext | None = None  # type: ignore[assignment]
+
+    @property
+    def context(self) -> SpanContext:
+        """Most spans have no children, so their id is drawn only when they are stored."""
+        if self._context is None:
+            self._context = SpanContext(self.trace_id, getrandbits(64) or 1, False, FLAGS_BY_EXPORT[self.is_exported])
+        return self._context
+
+    def get_span_context(self) -> SpanContext:
+        return self.context
 
     def is_recording(self) -> bool:
         return True
@@ -142,45 +154,33 @@ class LightSpan(NonRecordingSpan):
         self.links = [*self.links, Link(context, attributes)]
 
     def end(self, end_time: int | None = None) -> None:
-        span = ReadableSpan(
+        self.end_time = end_time or time_ns()
+        if self.owner.buffer:
+            self.owner.buffer.add(self)
+        if self.is_exported and self.owner.sender:
+            self.owner.sender.on_end(self._to_readable_span())
+
+    def _to_readable_span(self) -> ReadableSpan:
+        return ReadableSpan(
             self.name,
-            self._context,
+            self.context,
             self.parent,
             self.owner.resource,
             self.attributes,
             links=self.links,
             kind=self.kind,
-            status=STATUS_BY_FAILURE[names.ERROR_TYPE in self.attributes],
+            status=Status(StatusCode.ERROR if names.ERROR_TYPE in self.attributes else StatusCode.UNSET),
             start_time=self.start_time,
-            end_time=end_time or time_ns(),
+            end_time=self.end_time,
             instrumentation_scope=SCOPE,
         )
-        for processor in self.owner.processors:
-            processor.on_end(span)
 
 
 class _SpanKeeper(SpanProcessor):
-    """Puts what the span store keeps of each finished span into a buffer."""
+    """Puts the tracer's finished spans into a buffer."""
 
     def __init__(self, buffer: SpanBuffer) -> None:
         self._buffer = buffer
 
     def on_end(self, span: ReadableSpan) -> None:
-        context, parent = span.context, span.parent
-        get = cast("dict[str, Any]", span.attributes).copy().get  # the SDK's own mapping is slow
-        self._buffer.add(
-            KeptSpan(
-                f"{context.trace_id:032x}",
-                f"{context.span_id:016x}",
-                f"{parent.span_id:016x}" if parent else None,
-                span.name,
-                span.start_time or 0,
-                span.end_time or 0,
-                get(names.ERROR_TYPE),
-                get(names.COMMAND_OUTCOME) or get(names.REACTION_OUTCOME) or get(names.RESPONSE_STATUS),
-                get(names.REFUSAL_CODE),
-                get(names.APPLICATION_NUMBER),
-                get(names.EVENT_ID),
-                get(names.CORRELATION_ID),
-            )
-        )
+        self._buffer.add(span)

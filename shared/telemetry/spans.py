@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, NamedTuple, Protocol
 from uuid import UUID
 
 from opentelemetry import context, trace
-from opentelemetry.trace import INVALID_SPAN, Span, SpanContext, SpanKind, StatusCode, Tracer
+from opentelemetry.trace import INVALID_SPAN, Span, SpanContext, SpanKind, StatusCode
 from pydantic_core import from_json
 
 from shared.telemetry import attributes as names
@@ -90,7 +90,7 @@ def open_span_buffer(service: str) -> SpanBuffer | None:
 
 def is_recording_spans() -> bool:
     """Return True if spans go to a span store or to a collector."""
-    return _recorder is not None and (_recorder.limits.is_on or _recorder.sender is not None)
+    return _recorder is not None and _recorder.is_recording
 
 
 def is_exporting_spans() -> bool:
@@ -110,27 +110,27 @@ def start_span(
     subjects: Iterable[str | None] = (),
     expected: tuple[type[Exception], ...] = (),
     is_kept: bool = True,
+    is_light: bool = False,
 ) -> AbstractContextManager[Span]:
     """Return a context manager for a span in the current trace, or in a new trace if there is none.
 
     When the span ends, it gets the numbers of the applications among `subjects`. An exception marks the span as
-    failed, unless it is `expected`. Unless it `is_kept`, the span goes only to a collector.
+    failed, unless it is `expected`. Unless it `is_kept`, the span goes only to a collector. A span that every command
+    has should be `is_light`, which leaves the SDK's tracer out.
     """
     if (tracer := _find_tracer(is_kept=is_kept)) is None:
         return ensure_trace()
-    return _record_span(tracer.tracer, name, attributes, kind, subjects, expected)
+    if not is_light:
+        return _record_span(tracer.tracer.start_span(name, kind=kind, attributes=attributes), subjects, expected)
+    current = trace.get_current_span().get_span_context()
+    span = tracer.start_light_span(name, current if current.is_valid else None, time_ns(), {**(attributes or {})}, kind)
+    return _record_span(span, subjects, expected)
 
 
 @contextmanager
 def _record_span(
-    tracer: Tracer,
-    name: str,
-    attributes: SpanAttributes | None,
-    kind: SpanKind,
-    subjects: Iterable[str | None],
-    expected: tuple[type[Exception], ...],
+    current_span: Span, subjects: Iterable[str | None], expected: tuple[type[Exception], ...]
 ) -> Iterator[Span]:
-    current_span = tracer.start_span(name, kind=kind, attributes=attributes)
     token = context.attach(trace.set_span_in_context(current_span))
     try:
         yield current_span
@@ -140,7 +140,8 @@ def _record_span(
         mark_span_failed(current_span, type(error).__qualname__)
         raise
     finally:
-        add_application_numbers_to_span(current_span, subjects)
+        if subjects:
+            add_application_numbers_to_span(current_span, subjects)
         context.detach(token)
         current_span.end()
 
@@ -197,12 +198,10 @@ def continue_event_trace(event: TracedEvent, name: str) -> Iterator[Span]:
     An event without a trace gets a new one.
     """
     writer, correlation = _parse_event_meta(event.meta)
-    parent, tracer = writer or create_trace(), _find_tracer()
-    span: Span = (
-        tracer.start_light_span(name, parent, time_ns(), _get_span_attributes_for_event(event))
-        if tracer
-        else trace.NonRecordingSpan(parent)
-    )
+    if tracer := _find_tracer():
+        span: Span = tracer.start_light_span(name, writer, time_ns(), _get_span_attributes_for_event(event))
+    else:
+        span = trace.NonRecordingSpan(writer or create_trace())
     token = context.attach(trace.set_span_in_context(span))
     try:
         with use_correlation_id(correlation) if correlation else nullcontext():
@@ -271,7 +270,7 @@ def trace_event_store_append(events: Sequence[TracedEvent]) -> Iterator[None]:
     first = next((event for event in events if event.subject), events[0] if events else None)
     subjects = {event.subject for event in events if event.subject}
     with start_span(
-        f"append {first.type}" if first else "append", get_span_attributes_for_written_events(events)
+        f"append {first.type}" if first else "append", get_span_attributes_for_written_events(events), is_light=True
     ) as span:
         yield
         cache_application_numbers_from_events(events)  # only now, because a retried registration gets another number

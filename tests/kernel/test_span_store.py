@@ -5,6 +5,8 @@ import secrets
 
 import asyncpg
 import pytest
+from opentelemetry.sdk.trace import ReadableSpan
+from opentelemetry.trace import SpanContext
 
 from shared.environment import ConfigurationError
 from shared.kernel.store import span_store
@@ -24,10 +26,17 @@ def build_span(trace=None, seconds=0.01, **fields):
     )
 
 
+def add_spans(buffer, spans):
+    """Add the SDK's spans from which the store would keep these."""
+    for kept in spans:
+        context = SpanContext(int(kept.trace, 16), int(kept.id, 16), is_remote=False)
+        attributes = {"error.type": kept.error, "reglament.correlation": kept.correlation, "db.statement": "not kept"}
+        buffer.add(ReadableSpan(kept.name, context, attributes=attributes, start_time=kept.start, end_time=kept.end))
+
+
 async def keep(store, spans, **limits):
     """Write the spans as a process that has just started does, and return its span store."""
-    buffer = SpanBuffer(SpanStoreLimits(**limits))
-    buffer.spans.extend(spans)
+    add_spans(buffer := SpanBuffer(SpanStoreLimits(**limits)), spans)
     await (kept := SpanStore(store.pool, buffer)).write_buffered_spans()
     return kept
 
@@ -62,7 +71,7 @@ async def test_oldest_spans_give_way_at_the_size_limit(store):
     buffer = SpanBuffer(SpanStoreLimits(mb=0.05))
     kept, spans = SpanStore(store.pool, buffer), [build_span() for _ in range(3000)]
     for start in range(0, len(spans), 100):
-        buffer.spans.extend(spans[start : start + 100])
+        add_spans(buffer, spans[start : start + 100])
         await kept.write_buffered_spans()
     stored = await store.pool.fetchval("select sum(length(ids) + length(content)) from spans")
     assert 0.03 * 2**20 < stored <= 0.05 * 2**20
@@ -111,6 +120,5 @@ async def test_blocked_table_loses_spans_and_frees_its_connection(store, monkeyp
 
 def test_buffer_drops_its_oldest_spans():
     buffer, first = SpanBuffer(SpanStoreLimits()), build_span()
-    for span in [first, *[build_span()] * MAX_BUFFERED_SPANS]:
-        buffer.add(span)
+    add_spans(buffer, [first, *[build_span()] * MAX_BUFFERED_SPANS])
     assert (len(spans := buffer.take_all()), first in spans) == (MAX_BUFFERED_SPANS, False)

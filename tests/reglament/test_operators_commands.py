@@ -206,7 +206,9 @@ class TestDiagnosticCommands:
         assert {span["service"] for span in others} == {"intake", "expertise", "commission", "notification"}
         assert result["not_kept"] == []
         output = demo.run("trace", "--spans", request["correlation"]).stdout
-        assert "── view agenda_lines, cabinet, queue ApplicationRegistered (notification)" in output
+        assert re.search(
+            r"── view .*cabinet.* ApplicationRegistered \(notification\)  \+[\d.]+ m?s  [\d.]+ m?s", output
+        )
 
 
 class TestLogin:

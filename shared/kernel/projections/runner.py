@@ -6,7 +6,7 @@ Why: docs/decisions/0026-share-one-subscription-per-service.md
 """
 
 import functools
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import nullcontext
 from dataclasses import dataclass, replace
 from typing import Any
@@ -38,6 +38,7 @@ from shared.kernel.subscriptions.subscription import (
 from shared.telemetry.spans import (
     EventSpanSpec,
     cache_application_numbers_from_events,
+    is_exporting_spans,
     is_recording_spans,
     mark_span_failed,
     trace_events,
@@ -126,21 +127,29 @@ async def _apply_batch_to_read_models(
     store: EventStore, projectors: Sequence[Projector], batch: SubscriptionBatch, held_back: Sequence[HeldBackEvent]
 ) -> None:
     """Update these read models with a batch of events, and move the subscriptions' checkpoints in the same commit."""
-    updates = [
-        (view.name, subject, row)
-        for view in (projector.projection for projector in projectors if is_recording_spans())
-        for row in batch.rows
-        if (subject := view.get_event_subject_id(row)) and view.is_relevant(row)
-    ]
-    with trace_events(EventSpanSpec(row, f"view {name} {row.type}") for name, _, row in updates) as spans:
+    updates = list(_list_traced_updates(projectors, batch.rows)) if is_recording_spans() else []
+    with trace_events(EventSpanSpec(row, f"view {', '.join(views)} {row.type}") for row, views in updates) as spans:
         changes = await _compute_read_model_changes(projectors, batch.rows, held_back)
         await _commit_read_model_changes(store, batch, changes)
-        errors = {(c.projection_name, hold.subject): hold.error for c in changes for hold in c.holds}
-        for (name, subject, _), span in zip(updates, spans, strict=True):
-            if error := errors.get((name, subject)):
-                mark_span_failed(span, error.partition(" ")[0])
+        for name, hold in ((c.projection_name, hold) for c in changes for hold in c.holds):
+            for (_, subjects_by_view), span in zip(updates, spans, strict=True):
+                if hold.error and subjects_by_view.get(name) == hold.subject:
+                    mark_span_failed(span, hold.error.partition(" ")[0])
     if changes:
         store.notify_commit(has_new_events=False)
+
+
+def _list_traced_updates(
+    projectors: Sequence[Projector], rows: Iterable[EventRow]
+) -> Iterator[tuple[EventRow, dict[str, str]]]:
+    """Yield an event and its subject by read model for each span. Only a collector gets one span per read model."""
+    views = [projector.projection for projector in projectors]
+    for row in rows:
+        subjects = {v.name: subject for v in views if (subject := v.get_event_subject_id(row)) and v.is_relevant(row)}
+        if is_exporting_spans():
+            yield from ((row, {name: subject}) for name, subject in subjects.items())
+        elif subjects:
+            yield row, subjects
 
 
 async def recompute_read_model_rows(projector: Projector, subject: str) -> None:
