@@ -11,6 +11,7 @@ from starlette.exceptions import HTTPException
 
 from shared.kernel.commands.dry_run import DryRunSucceeded
 from shared.kernel.postgres.pool import find_error_in_cause_chain
+from shared.kernel.projections.rebuild import NOT_BUILT_REASON
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, EventDependencyMissing
 from shared.refusal import (
     DatabaseUnavailable,
@@ -38,6 +39,7 @@ from shared.web.route_inspection import list_allowed_methods
 
 # Values that PostgreSQL cannot store, such as NUL in a text. They are client errors.
 UNSTORABLE_VALUE_ERRORS = (asyncpg.DataError,)
+MISSING_SCHEMA_ERRORS = (asyncpg.UndefinedTableError, asyncpg.UndefinedColumnError)
 INVALID_REQUEST_STATUSES = (400, 422)
 """HTTP statuses for an invalid request. A caller who is not logged in gets 401 instead of them."""
 
@@ -49,6 +51,8 @@ def add_exception_handlers(app: FastAPI) -> None:
     app.add_exception_handler(HTTPException, _handle_http_exception)
     for transient_error in TRANSIENT_ERRORS:
         app.add_exception_handler(transient_error, _handle_transient_error)
+    for missing_schema in MISSING_SCHEMA_ERRORS:
+        app.add_exception_handler(missing_schema, _handle_unbuilt_read_model)
     app.add_exception_handler(EventDependencyMissing, _handle_missing_event_dependency)
     app.add_exception_handler(DryRunSucceeded, _handle_dry_run_success)
     for unstorable in UNSTORABLE_VALUE_ERRORS:
@@ -114,6 +118,16 @@ async def _handle_dry_run_success(_: Request, __: Exception) -> Response:
 async def _handle_transient_error(request: Request, error: Exception) -> Response:
     log_failure("store-unavailable", error)
     return build_problem_response(request.scope, _build_service_unavailable_error(request, error))
+
+
+async def _handle_unbuilt_read_model(request: Request, error: Exception) -> Response:
+    """Answer 503 until the worker has built this release's read models. Any other missing table or column is a bug."""
+    node = getattr(request.app.state, "node", None)
+    lacks_read_model_table = isinstance(error, asyncpg.UndefinedTableError) and "views." in str(error)
+    if not (lacks_read_model_table or (node and NOT_BUILT_REASON in (await node.check_readiness()).values())):
+        raise error
+    log_failure("read-model-not-built", error)
+    return build_problem_response(request.scope, DatabaseUnavailable())
 
 
 def _build_service_unavailable_error(request: Request, error: Exception) -> DatabaseUnavailable:

@@ -15,6 +15,7 @@ from datetime import UTC, datetime
 from time import monotonic
 from typing import Any, ClassVar, Literal, Protocol, TypeVar
 
+from asyncpg import UndefinedTableError
 from fastapi import WebSocket, WebSocketDisconnect
 from pydantic import AwareDatetime, BaseModel, ConfigDict, Field, ValidationError
 
@@ -291,7 +292,7 @@ async def _send_updates_and_heartbeats(socket: LiveUpdateWebSocket, watcher: Web
         watcher.changed.clear()
         try:
             frame = await watcher.poll_for_update()
-        except TRANSIENT_ERRORS:
+        except (*TRANSIENT_ERRORS, UndefinedTableError):  # the worker may not have built the read model yet
             frame = None
             asyncio.get_running_loop().call_later(RETRY_DELAY_SECONDS, watcher.changed.set)
         if frame or is_heartbeat_due:

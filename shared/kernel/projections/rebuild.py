@@ -33,6 +33,8 @@ SET_CHECKPOINT_SQL = (
 )
 DELETE_HELD_BACK_EVENTS_SQL = "delete from held where reader = $1"
 MOVE_HELD_BACK_EVENTS_TO_SUBSCRIPTION_SQL = "update held set reader = $1 where reader = $2"
+NOT_BUILT_REASON = "NotBuilt"
+"""What /ready says of a read model that is missing, or was built from another definition."""
 SUBJECTS_PER_REBUILD_CHUNK = 200
 MAX_CONCURRENT_QUERIES = 3
 """Limits a rebuild's queries, so that connections remain for commands and readers."""
