@@ -3,11 +3,9 @@
 import asyncio
 import gc
 import os
-import shutil
 import signal
 import socket
 import ssl
-import subprocess
 from collections.abc import AsyncIterator, Callable, Generator, Iterator
 from functools import partial
 from pathlib import Path
@@ -28,7 +26,7 @@ from reglament.gateway.proxy_http import DEFAULT_TIMEOUTS_SECONDS
 from reglament.interpreter import tune_interpreter_after_startup, tune_interpreter_for_startup
 from shared.identity import passwords
 from tests.support.bundled_acts import load_editions_with_cache
-from tests.support.containers import ContainerPostgres, postgres_container
+from tests.support.containers import ContainerPostgres, are_containers_requested, kafka_container, postgres_container
 from tests.support.run_files import lock_run_file
 from tests.support.stores import skip_disk_upkeep
 from tests.support.warm_stores import WarmStores
@@ -187,11 +185,11 @@ def embedded_postgres(locales: Path, tmp_path_factory: pytest.TempPathFactory) -
 
 @pytest.fixture(scope="session")
 def postgres(request: pytest.FixtureRequest) -> Iterator[ContainerPostgres | EmbeddedPostgres]:
-    """The shared PostgreSQL server: a container if a Docker engine answers, otherwise the embedded server.
+    """The shared PostgreSQL server: a container with TESTCONTAINERS=1, otherwise the embedded server.
 
     Tests that need the server's socket, files or locales use `embedded_postgres` instead.
     """
-    if _is_docker_available():
+    if are_containers_requested():
         with postgres_container() as container:
             yield container
     else:
@@ -209,29 +207,15 @@ async def warm_stores(postgres: EmbeddedPostgres) -> AsyncIterator[WarmStores]:
 def kafka(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
     """Yield the address of the test run's Kafka. Each test names its own topics.
 
-    Use KAFKA_BOOTSTRAP if it is set, else a container if Docker is available, else a broker from the Maven jars.
+    Use KAFKA_BOOTSTRAP if it is set, else a container with TESTCONTAINERS=1, else a broker from the Maven jars.
     """
     if bootstrap := os.environ.get("KAFKA_BOOTSTRAP"):
         yield bootstrap
-    elif _is_docker_available():
-        yield from _run_kafka_container()
+    elif are_containers_requested():
+        with kafka_container() as bootstrap:
+            yield bootstrap
     else:
         yield from _run_local_broker(tmp_path_factory.mktemp("kafka"))
-
-
-def _is_docker_available() -> bool:
-    docker = shutil.which("docker")
-    return docker is not None and subprocess.run([docker, "info"], capture_output=True).returncode == 0
-
-
-def _run_kafka_container() -> Iterator[str]:
-    from testcontainers.community.kafka import KafkaContainer  # slow to import, and seldom needed
-
-    container = KafkaContainer().with_kraft()
-    container.with_env("KAFKA_AUTO_CREATE_TOPICS_ENABLE", "false")
-    container.with_env("KAFKA_GROUP_MIN_SESSION_TIMEOUT_MS", "500")
-    with container:
-        yield container.get_bootstrap_server()
 
 
 def _run_local_broker(root: Path) -> Iterator[str]:
@@ -241,6 +225,6 @@ def _run_local_broker(root: Path) -> Iterator[str]:
     try:
         broker.start()
     except KafkaUnavailable as reason:
-        pytest.fail(f"No Kafka to test with: KAFKA_BOOTSTRAP isn't set, no Docker engine answers. {reason}")
+        pytest.fail(f"No Kafka to test with: neither KAFKA_BOOTSTRAP nor TESTCONTAINERS is set. {reason}")
     yield broker.bootstrap_servers
     broker.kill()  # a clean stop would take ten seconds to close all partitions
