@@ -8,7 +8,7 @@ TEST_WORKERS := 3
 PYTEST_PARALLEL := $(BIN)/pytest -n $(TEST_WORKERS) --no-loadscope-reorder
 
 .DEFAULT_GOAL := help
-.PHONY: help install run demo stack docs bundle quick test parallel-tests test-all coverage prerequisites browser torture simulate fuzz bench lint types lock audit clean
+.PHONY: help install run demo stack docs bundle quick test parallel-tests test-all coverage prerequisites browser prometheus torture simulate fuzz bench lint types lock audit clean
 
 help: ## list the targets
 	@grep -E '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 15
@@ -63,7 +63,7 @@ parallel-tests: $(VENV)/.installed-test
 	@$(PYTEST_PARALLEL) $(if $(EXHAUSTIVE),$(EXHAUSTIVE) -m "not alone")
 
 test-all: EXHAUSTIVE := --exhaustive
-test-all: test ## run `make test` including the exhaustive variations
+test-all: prometheus test ## run `make test` including the exhaustive variations
 	@$(BIN)/pytest --exhaustive -m alone tests/faults tests/machines
 
 coverage: browser ## run the tests of `make test`, and print the line and branch coverage of each area
@@ -75,6 +75,9 @@ prerequisites: ## install the system packages that the tests need, or print the 
 
 browser: prerequisites $(VENV)/.installed-test ## download Chromium for the browser tests if the system has none
 	@$(BIN)/python -m tests.browser.chromium
+
+prometheus: prerequisites ## unpack the system's package of Prometheus for `make test-all`, without installing its service
+	@tests/telemetry/unpack_prometheus.sh build/prometheus
 
 torture: $(VENV)/.installed-test ## kill the processes of a stack KILLS=200 times and check that no data is lost
 	@$(BIN)/python -m tests.faults.torture --kills $(or $(KILLS),200) $(ARGS)

@@ -17,7 +17,7 @@ SERVER_FIXTURES = {"postgres", "embedded_postgres", "own_postgres", "kafka", "bo
 """A test that uses one of these fixtures, directly or through another fixture, gets the `server` marker."""
 SERVER_MARKERS = ("alone", "own_installation")
 """So does a test with one of these markers."""
-SERVER_PROGRAMS = {"initdb", "postgres", "java", "mvn", "docker", "node"}
+SERVER_PROGRAMS = {"initdb", "postgres", "java", "mvn", "docker", "node", "prometheus"}
 """Playwright starts the browser through `node`."""
 SERVER_COMMANDS = {"run", "demo", "stack", "serve", "restore"}
 """Subcommands of `reglament` that start a server."""

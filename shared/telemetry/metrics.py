@@ -19,7 +19,7 @@ from prometheus_client import (
     disable_created_metrics,
 )
 
-from shared.refusal import Refused
+from shared.refusal import DatabaseUnavailable, Refused
 from shared.telemetry.service import current_service
 
 disable_created_metrics()  # type: ignore[no-untyped-call]
@@ -169,6 +169,7 @@ def initialize_metrics(service: str) -> None:
     """
     for outcome in COMMAND_OUTCOME_LABELS:
         COMMAND_OUTCOMES.labels(service, outcome, "")
+    COMMAND_OUTCOMES.labels(service, "unavailable", DatabaseUnavailable.code())
     COMMAND_RETRIES.labels(service, "Conflict")
     EVENT_APPEND_SECONDS_HISTOGRAM.labels(service)
 
