@@ -3,10 +3,10 @@
 import os
 import signal
 import socket
-from contextlib import suppress
-from errno import EADDRINUSE
+from errno import EACCES, EADDRINUSE
 
 from reglament.http_server import bind_socket
+from shared.telemetry.log import alert_operator
 
 DEFAULT_PORT = 8000
 
@@ -26,20 +26,40 @@ def read_port(default: int = DEFAULT_PORT) -> int:
     return int(value)
 
 
+def read_host() -> str:
+    """Return the HOST environment variable, or 127.0.0.1. An IPv6 address may be written with or without brackets."""
+    return (os.environ.get("HOST") or "127.0.0.1").removeprefix("[").removesuffix("]")
+
+
 def bind_port(port: int) -> socket.socket:
-    """Return a socket bound to this port on HOST, or on 127.0.0.1 by default. Raises PortUnavailable."""
+    """Return a socket bound to this port on HOST. Raises PortUnavailable."""
     try:
-        return bind_socket(os.environ.get("HOST") or "127.0.0.1", port)
+        return bind_socket(read_host(), port)
     except OSError as error:
+        if error.errno not in (EADDRINUSE, EACCES):
+            raise PortUnavailable(
+                f"HOST {read_host()} can't be used ({error.strerror}); set it to an address of this machine."
+            ) from error
         reason = "is taken by another program" if error.errno == EADDRINUSE else f"can't be used ({error.strerror})"
         raise PortUnavailable(f"Port {port} {reason}; set PORT to another one.") from error
 
 
 def notify_service_manager() -> None:
     """Tell systemd that the installation is ready, if systemd started it. See sd_notify(3)."""
-    if address := os.environ.get("NOTIFY_SOCKET"):
-        with suppress(OSError), socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as manager:
+    if not (address := os.environ.get("NOTIFY_SOCKET")):
+        return
+    try:
+        with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as manager:
             manager.sendto(b"READY=1", "\0" + address[1:] if address.startswith("@") else address)
+    except OSError as error:
+        reason = error.strerror or str(error)
+        alert_operator(
+            "systemd-not-notified",
+            f"Reglament is ready, but cannot tell systemd at {address} ({reason}). The unit stays 'activating', and"
+            " the nightly backup waits for it. Make that socket writable, and restart the unit.",
+            socket=address,
+            reason=reason,
+        )
 
 
 def ignore_stop_signals() -> None:

@@ -8,6 +8,7 @@ from contextlib import asynccontextmanager, suppress
 from types import FrameType
 
 import uvicorn
+from starlette.types import ASGIApp, Receive, Scope, Send
 
 from shared.web.security_headers import SecurityHeadersMiddleware
 
@@ -37,17 +38,36 @@ class _QuietServer(uvicorn.Server):
 
 
 def bind_socket(host: str, port: int) -> socket.socket:
-    """Return a TCP socket bound to the address. Raises OSError if it is in use, or OverflowError for a bad port."""
-    listener = socket.socket()
+    """Return a TCP socket bound to the address. Raises OSError if it is in use, or OverflowError for a bad port.
+
+    A name with addresses of both families gets its IPv4 address. The host `::` accepts both IPv6 and IPv4.
+    """
+    found = socket.getaddrinfo(host.encode(), None, type=socket.SOCK_STREAM)
+    family, _, _, _, (address, _, *ipv6_fields) = min(found, key=lambda entry: entry[0] != socket.AF_INET)
+    listener = socket.socket(family)
     listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
     # Otherwise each response waits for a TCP acknowledgement.
     listener.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+    if family == socket.AF_INET6:
+        listener.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_V6ONLY, 0)
     try:
-        listener.bind((host, port))
+        listener.bind((address, port, *ipv6_fields))
     except (OSError, OverflowError):
         listener.close()
         raise
     return listener
+
+
+def _unmap_ipv4_addresses(app: ASGIApp) -> ASGIApp:
+    """An IPv6 socket reports an IPv4 peer as `::ffff:127.0.0.1`, which would match no entry of FORWARDED_ALLOW_IPS."""
+
+    async def unmapping_app(scope: Scope, receive: Receive, send: Send) -> None:
+        for end in ("client", "server"):
+            if (address := scope.get(end)) and "." in address[0]:
+                scope[end] = address[0].removeprefix("::ffff:"), address[1]
+        await app(scope, receive, send)
+
+    return unmapping_app
 
 
 @asynccontextmanager
@@ -73,6 +93,9 @@ async def serve_app(
         backlog=4096,
         ssl_context_factory=(lambda *_: tls) if tls else None,
     )
+    if listener.family == socket.AF_INET6:
+        config.load()  # Wraps the app in Uvicorn's check of trusted proxies, which must see the plain addresses.
+        config.loaded_app = _unmap_ipv4_addresses(config.loaded_app)
     server = _QuietServer(config)
     serving = asyncio.ensure_future(server.serve(sockets=[listener]))
     while not server.started and not serving.done():  # noqa: ASYNC110 - Uvicorn offers only this flag

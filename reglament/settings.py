@@ -14,11 +14,13 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey,
 from pydantic import BaseModel, ConfigDict, Field, FilePath, field_validator
 from pydantic_core import PydanticCustomError
 
+from shared.address import bracket_ipv6_address
 from shared.environment import ConfigurationError, is_http_url, load_settings, read_secret_file
 from shared.identity.tokens import load_private_key, load_public_key
 from shared.transport.cluster import KafkaCluster
 
 KeyT = TypeVar("KeyT")
+LISTEN_PATTERN = r"^([^:\[\]]+|\[[^\[\]]+\]):[0-9]{1,5}$"
 BROKER_ADDRESS_PATTERN = re.compile(r"[^,:]*(:[0-9]+)?|\[[^,\]]*\](:[0-9]+)?|[^,:]*:[^,:]*:[^,]*")
 """A host name, IPv4 address or IPv6 address, with an optional port."""
 
@@ -28,7 +30,7 @@ class Settings(BaseModel):
 
     model_config = ConfigDict(frozen=True, ignored_types=(cached_property,))
 
-    listen: str = Field("0.0.0.0:8000", pattern=r"^[^:]+:[0-9]{1,5}$", description="host:port")
+    listen: str = Field("0.0.0.0:8000", pattern=LISTEN_PATTERN, description="host:port, or [IPv6 address]:port")
     listen_pem: FilePath | None = Field(None, description="the key and certificate chain for serving HTTPS")
     postgres_host: str = "postgres"
     postgres_port: int = Field(5432, ge=1, le=65535)
@@ -78,8 +80,8 @@ class Settings(BaseModel):
     @property
     def listen_address(self) -> tuple[str, int]:
         """Host and port on which this process listens."""
-        host, _, port = self.listen.partition(":")
-        return host, int(port)
+        host, _, port = self.listen.rpartition(":")
+        return host.strip("[]"), int(port)
 
     def load_listener_tls_context(self) -> ssl.SSLContext | None:
         """Return the TLS context with which this process serves, or None for plain HTTP. Raises ConfigurationError."""
@@ -121,7 +123,7 @@ class Settings(BaseModel):
         A role that owns a database has no password. To connect as that role, the URL logs in as the administrator and
         then switches to the role.
         """
-        query: dict[str, str | int] = {"host": self.postgres_host, "port": self.postgres_port}
+        query: dict[str, str | int] = {"host": bracket_ipv6_address(self.postgres_host), "port": self.postgres_port}
         if user.endswith("_owner"):
             query["role"] = self.database_name_prefix + user
         if administers := user == "postgres" or "role" in query:

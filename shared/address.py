@@ -1,4 +1,4 @@
-"""The installation's public URL, from the ADDRESS environment variable. Documents and e-mails print it."""
+"""The installation's URLs: the public one from ADDRESS, which documents and e-mails print, and those of its listeners."""
 
 import os
 import re
@@ -6,6 +6,7 @@ import re
 from shared.environment import ConfigurationError
 
 PUBLIC_URL_PATTERN = re.compile(r"https?://[^/?#\s]+")
+WILDCARD_HOSTS = ("0.0.0.0", "::")  # noqa: S104 - only compared
 
 
 def get_public_base_url() -> str | None:
@@ -22,3 +23,13 @@ def get_public_base_url() -> str | None:
 def is_public_address_https() -> bool:
     """Return True if browsers reach the installation by HTTPS."""
     return (get_public_base_url() or "").startswith("https:")
+
+
+def bracket_ipv6_address(host: str) -> str:
+    """Write a host as it must stand before a port: `::1` becomes `[::1]`, and any other host stays as it is."""
+    return f"[{host}]" if ":" in host and not host.startswith(("[", "/")) else host
+
+
+def build_listener_url(host: str, port: int) -> str:
+    """Return the URL at which this machine reaches its own listener. A listener on `::` accepts IPv4 too."""
+    return f"http://{'127.0.0.1' if host in WILDCARD_HOSTS else bracket_ipv6_address(host)}:{port}"

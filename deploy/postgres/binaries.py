@@ -33,7 +33,7 @@ def build_client_command(program: str, dsn: str) -> tuple[list[str], dict[str, s
     url = urlsplit(dsn)
     query = {name: values[0] for name, values in parse_qs(url.query).items()}
     connection_variables = {
-        "PGHOST": query["host"],
+        "PGHOST": query["host"].removeprefix("[").removesuffix("]"),  # only asyncpg wants brackets around IPv6
         "PGPORT": query.get("port", "5432"),
         "PGUSER": unquote(url.username or ""),
     }

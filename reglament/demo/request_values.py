@@ -4,6 +4,7 @@ from typing import Annotated
 
 from fastapi import Depends, Request
 
+from shared.address import build_listener_url
 from shared.texts.languages import Language, choose_locale
 
 
@@ -13,8 +14,7 @@ def _get_request_language(request: Request) -> Language:
 
 def _get_server_url(request: Request) -> str:
     """Return the base URL at which this request arrived. All service APIs are reachable there."""
-    host, port = request.scope["server"]
-    return f"http://{host}:{port}"
+    return build_listener_url(*request.scope["server"])
 
 
 RequestLanguage = Annotated[Language, Depends(_get_request_language)]

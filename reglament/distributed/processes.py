@@ -40,6 +40,7 @@ from services.intake.agencies.delivery.kafka import KafkaTransport
 from services.intake.main import begin
 from services.notification.settings import check_mail_settings
 from services.portal.http_client import create_http_client
+from shared.address import bracket_ipv6_address
 from shared.calendar.clock import Clock, SystemClock
 from shared.contracts.topics import SERVICES, topics_read_by
 from shared.environment import ConfigurationError
@@ -242,8 +243,9 @@ def _explain_connection_failure(settings: Settings) -> Iterator[None]:
     try:
         yield
     except CONNECTION_ERRORS as error:
+        address = f"{bracket_ipv6_address(settings.postgres_host)}:{settings.postgres_port}"
         raise RequirementsNotMet(
-            f"PostgreSQL, connection: the database at {settings.postgres_host}:{settings.postgres_port} can't be opened"
+            f"PostgreSQL, connection: the database at {address} can't be opened"
             f" ({str(error) or type(error).__name__}); see the POSTGRES_* and PGSSL* variables and the passwords in"
             f" {settings.secrets}, and check that `reglament process provision` has run"
         ) from None

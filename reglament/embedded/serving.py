@@ -25,6 +25,7 @@ from reglament.service_apps import load_demo
 from reglament.storage.external_postgres import find_external_postgres, prepare_external_postgres
 from reglament.storage.home import InstallationHome
 from reglament.storage.log_files import LogRotator
+from shared.address import build_listener_url
 from shared.kernel.runtime.disk_space import HOME_DISK_MONITOR
 from shared.progress import track_progress
 from shared.telemetry.exporting import export_spans
@@ -91,7 +92,7 @@ async def _serve_embedded_system(
     progress: ExitStack,
 ) -> None:
     """Serve HTTP until `work` ends. `progress` holds the terminal's progress line, first for startup and later for shutdown."""
-    url = f"http://127.0.0.1:{listener.getsockname()[1]}"
+    url = build_listener_url(*listener.getsockname()[:2])
     watchdog = asyncio.ensure_future(_restart_dead_servers(servers, LogRotator(system.home.path)))
     try:
         app = await system.start()

@@ -132,9 +132,9 @@ def _list_secret_names(folder: Path, service: ComposeService) -> Iterator[str]:
         yield from (path.name for path in folder.glob("kafka-*") if path.name not in service.secrets)
 
 
-def is_ready_on_port(port: int) -> bool:
-    """Return True if the process on this local port answers /ready with 200."""
-    connection = http.client.HTTPConnection("127.0.0.1", port, timeout=0.5)
+def is_ready_at(address: str) -> bool:
+    """Return True if the process at this `host:port` answers /ready with 200."""
+    connection = http.client.HTTPConnection(address, timeout=0.5)
     try:
         connection.request("GET", "/ready")
         return connection.getresponse().status == 200

@@ -24,6 +24,7 @@ from reglament.foreground import (
     bind_port,
     ignore_stop_signals,
     notify_service_manager,
+    read_host,
     read_port,
     stop_on_sigterm,
 )
@@ -50,6 +51,7 @@ from reglament.storage.home import InstallationHome, WrongInstallationKind
 from reglament.storage.home_folder import InstallationHomeUnusable
 from reglament.storage.log_files import LogRotator
 from services.notification.settings import check_mail_settings
+from shared.address import build_listener_url
 from shared.eds.trust import load_trust_config
 from shared.environment import ConfigurationError, read_secret_file
 from shared.kernel.runtime.disk_space import HOME_DISK_MONITOR
@@ -72,6 +74,8 @@ EXPECTED_ERRORS = (
     ValueError,
     OSError,
 )
+LOOPBACK_PROXIES = "127.0.0.1,::1"
+"""The Compose file also trusts the gateway of its network. Without Docker, that address may be another machine's."""
 MAX_STARTUP_FAILURES = 5
 """Startup is aborted when one process has failed this many times."""
 
@@ -85,7 +89,7 @@ def run_stack(brokers: int, counts: Mapping[str, int]) -> int:
         validate_operator_files_and_warn()
         read_agency_passwords()  # Fail here, not in the log of the process that creates the Kafka users.
         listener = _load_agency_listener_and_warn(brokers)
-        home, url = _open_data_folder(), f"http://127.0.0.1:{_choose_gateway_port()}"
+        home, url = _open_data_folder(), _choose_gateway_url()
         if not home.demonstration:
             load_trust_config()  # Fail here on a bad trust file, not in the logs of processes that cannot start.
         with ExitStack() as exit_stack:
@@ -118,7 +122,7 @@ def prepare_container_secrets() -> tuple[Path, InstallationHome]:
     _load_agency_listener_and_warn(brokers=1)
     home = _open_data_folder()
     if find_pid_holding_data_folder_lock(home.path) is None:
-        home.save_running_server_info(f"http://{os.environ.get('HOST') or '127.0.0.1'}:{read_port()}")
+        home.save_running_server_info(build_listener_url(read_host(), read_port()))
     return write_secrets(home, list_agencies_without_password_file()), home
 
 
@@ -191,7 +195,13 @@ def build_compose_variables(home: InstallationHome) -> dict[str, str]:
     """
     upstreams = {f"{s.upper()}_API_URLS": f"file:{home.path / UPSTREAM_URL_FILES_FOLDER / s}" for s in UPSTREAM_NAMES}
     telemetry = os.environ.get("OTEL_EXPORTER_OTLP_ENDPOINT", "")
-    return {**os.environ, **upstreams, "DEMO": str(int(home.demonstration)), "OTEL_EXPORTER_OTLP_ENDPOINT": telemetry}
+    return {
+        **os.environ,
+        **upstreams,
+        "DEMO": str(int(home.demonstration)),
+        "OTEL_EXPORTER_OTLP_ENDPOINT": telemetry,
+        "FORWARDED_ALLOW_IPS": os.environ.get("FORWARDED_ALLOW_IPS") or LOOPBACK_PROXIES,
+    }
 
 
 def _run_supervisor_iteration(servers: LocalServers, supervisor: Supervisor) -> None:
@@ -201,7 +211,7 @@ def _run_supervisor_iteration(servers: LocalServers, supervisor: Supervisor) -> 
     time.sleep(IDLE_LOOP_INTERVAL_SECONDS if supervisor.is_ready else SUPERVISOR_LOOP_INTERVAL_SECONDS)
 
 
-def _choose_gateway_port() -> int:
-    """Return the gateway's port after checking that it is free. Raises PortUnavailable."""
+def _choose_gateway_url() -> str:
+    """Return the gateway's URL after checking that its port is free. Raises PortUnavailable."""
     with bind_port(read_port()) as listener:
-        return int(listener.getsockname()[1])
+        return build_listener_url(*listener.getsockname()[:2])

@@ -9,6 +9,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from deploy.kafka.addresses import find_free_ports
+from reglament.foreground import read_host
 from reglament.stack.compose import DEPENDS_ON_COMPLETED_CONDITION, DEPENDS_ON_HEALTHY_CONDITION, ComposeService
 from reglament.stack.control import (
     ProcessStatus,
@@ -17,9 +18,10 @@ from reglament.stack.control import (
     pop_supervisor_requests,
     write_stack_state,
 )
-from reglament.stack.spawning import ForkedProcess, is_ready_on_port, spawn_service_process
+from reglament.stack.spawning import ForkedProcess, is_ready_at, spawn_service_process
 from reglament.stack.supervised_process import ProcessPhase, SupervisedProcess
 from reglament.storage.home_folder import write_owner_only_file
+from shared.address import bracket_ipv6_address
 from shared.progress import track_progress
 from shared.telemetry.log import log
 
@@ -180,7 +182,7 @@ class Supervisor:
         child = SupervisedProcess(
             name,
             lambda: self._spawn_replica(replica),
-            lambda: is_ready_on_port(replica.port),
+            lambda: is_ready_at(self._format_address(replica)),
             runs_once=definition.is_one_time_job,
         )
         return (replica := ServiceReplica(definition, number, port, child))
@@ -190,11 +192,17 @@ class Supervisor:
         assigned = {m.port for m in self._replicas}
         return next(port for port in find_free_ports(len(assigned) + 1) if port not in assigned)
 
+    def _format_address(self, replica: ServiceReplica) -> str:
+        """Return the `host:port` at which this machine reaches a replica."""
+        is_gateway = replica.definition.name == "front"
+        return self._state.url.removeprefix("http://") if is_gateway else f"127.0.0.1:{replica.port}"
+
     def _spawn_replica(self, replica: ServiceReplica) -> ForkedProcess:
         """Start a replica with the Compose file's environment, its own port and its own secrets folder."""
         name = replica.child.name
         listen = f"{replica.definition.name.upper().replace('-', '_')}_LISTEN"
-        overrides = {listen: f"127.0.0.1:{replica.port}", "SECRETS": str(self._home / "given" / name)}
+        host = bracket_ipv6_address(read_host()) if replica.definition.name == "front" else "127.0.0.1"
+        overrides = {listen: f"{host}:{replica.port}", "SECRETS": str(self._home / "given" / name)}
         definition = self._compose(overrides)[replica.definition.name]
         return spawn_service_process(self._home, name, definition)
 
@@ -215,7 +223,10 @@ class Supervisor:
     def _format_prometheus_targets(self) -> str:
         return json.dumps(
             [
-                {"targets": [f"127.0.0.1:{m.port}"], "labels": {"process": m.definition.name, "instance": m.child.name}}
+                {
+                    "targets": [self._format_address(m)],
+                    "labels": {"process": m.definition.name, "instance": m.child.name},
+                }
                 for m in self._replicas
                 if not m.definition.is_one_time_job
             ]

@@ -350,6 +350,7 @@ class PortalRequestContext:
 def _api_base_url(request: Request) -> str:
     """Return the configured URL of the public API, or else the address on which this request arrived."""
     host, port = request.scope["server"]
+    host = f"[{host}]" if ":" in host else host
     return str(request.app.state.http.base_url).rstrip("/") or f"http://{host}:{port}"
 
 

@@ -40,3 +40,23 @@ def test_systemd_is_told_that_the_installation_is_ready(monkeypatch: pytest.Monk
         monkeypatch.setenv("NOTIFY_SOCKET", f"@{manager.getsockname()[1:].decode()}")
         notify_service_manager()
         assert manager.recv(100, socket.MSG_DONTWAIT) == b"READY=1"
+
+
+def test_failed_notification_is_reported(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    alerts: list[str] = []
+    monkeypatch.setattr("reglament.foreground.alert_operator", lambda _, sentence, **__: alerts.append(sentence))
+    monkeypatch.setenv("NOTIFY_SOCKET", str(tmp_path / "notify"))
+    notify_service_manager()
+    [sentence] = alerts
+    assert f"cannot tell systemd at {tmp_path}/notify (No such file or directory)" in sentence
+
+
+@pytest.mark.parametrize("unit", [unit for unit in UNITS if unit.suffix == ".service"], ids=lambda unit: unit.name)
+class TestEachService:
+    def test_home_folders_are_empty_instead_of_forbidden(self, unit: Path) -> None:
+        """asyncpg fails if it may not look for ~/.postgresql/postgresql.key."""
+        assert re.findall(r"^ProtectHome=(.*)", unit.read_text(), re.MULTILINE) == ["tmpfs"]
+
+    @pytest.mark.parametrize("setting", ["Wants", "After"])
+    def test_unit_waits_for_the_network(self, unit: Path, setting: str) -> None:
+        assert re.search(rf"^{setting}=.*network-online\.target", unit.read_text(), re.MULTILINE)

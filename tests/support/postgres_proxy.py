@@ -106,9 +106,9 @@ async def _read_packet(reader: asyncio.StreamReader) -> bytes:
 
 
 @asynccontextmanager
-async def run_proxy(proxy: PostgresProxy) -> AsyncIterator[int]:
+async def run_proxy(proxy: PostgresProxy, host: str = "127.0.0.1") -> AsyncIterator[int]:
     """Run the proxy on a free loopback port and yield the port."""
-    server = await asyncio.start_server(proxy.serve, "127.0.0.1", 0)
+    server = await asyncio.start_server(proxy.serve, host, 0)
     port = server.sockets[0].getsockname()[1]
     try:
         yield port
