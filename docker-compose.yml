@@ -3,6 +3,7 @@
 # The default is a demonstration. Set DEMO=0 (for `secrets` too) for a real installation.
 # The databases keep the kind of their first start, and no process starts on them as the other kind.
 # `docker compose --profile monitoring up` adds Grafana on http://127.0.0.1:3000, with Prometheus and the trace store Tempo.
+# `docker compose run --rm maintenance backup …` takes a backup; see docs/operations/backup.md.
 name: reglament
 
 x-logging: &logging {driver: json-file, options: {max-size: 20m, max-file: "5"}}
@@ -209,7 +210,7 @@ services:
     environment:
       <<: [*surroundings, *database]
       LISTEN: ${FRONT_LISTEN:-0.0.0.0:8000}
-      FORWARDED_ALLOW_IPS: ${FORWARDED_ALLOW_IPS:-127.0.0.1}
+      FORWARDED_ALLOW_IPS: ${FORWARDED_ALLOW_IPS:-${SUBNET_PREFIX:-172.16.87}.1}  # a proxy on the host comes from there
       ORIGINS: ${ORIGINS:-}
       UPSTREAM_INTAKE: ${INTAKE_API_URLS:-http://intake-api:8000}
       UPSTREAM_EXPERTISE: ${EXPERTISE_API_URLS:-http://expertise-api:8000}
@@ -220,6 +221,32 @@ services:
     secrets: [postgres-demonstration, demonstration-operator, secret, signing-key.pub]
     ports: ["${HOST:-127.0.0.1}:${PORT:-8000}:8000"]
     depends_on: *provisioned  # it answers while the services start, and reports which are not ready
+
+  # Runs one `reglament backup` or `reglament restore`. Only this container sees the home folder, so it runs as its owner.
+  maintenance:
+    <<: *once
+    profiles: [maintenance]
+    restart: "no"
+    user: ${HOME_OWNER:-1000:1000}
+    command: [backup, --help]
+    environment:
+      <<: [*surroundings, *database]
+      POSTGRES_ADMIN: ${POSTGRES_ADMIN:-postgres}
+      REGLAMENT_HOME: /var/lib/reglament
+      SECRETS: /var/lib/reglament/secrets
+    volumes:
+      - ./deploy/own:/own:ro
+      # Docker would create a missing folder as root's.
+      - type: bind
+        source: ${SECRETS_SOURCE:-./.reglament/secrets}/..
+        target: /var/lib/reglament
+        bind: {create_host_path: false}
+      - type: bind
+        source: ${BACKUP_FOLDER:-/var/backups/reglament}
+        target: ${BACKUP_FOLDER:-/var/backups/reglament}
+        bind: {create_host_path: false}
+    depends_on:
+      postgres: {condition: service_healthy}
 
   postgres:
     image: postgres:18
@@ -343,5 +370,10 @@ secrets:
   secret: {file: "${SECRETS_SOURCE:-./.reglament/secrets}/secret"}
   signing-key.pem: {file: "${SECRETS_SOURCE:-./.reglament/secrets}/signing-key.pem"}
   signing-key.pub: {file: "${SECRETS_SOURCE:-./.reglament/secrets}/signing-key.pub"}
+
+# The subnet is fixed, so that `front` knows the gateway's address. Docker never picks one below 172.17 by itself.
+networks:
+  default:
+    ipam: {config: [{subnet: "${SUBNET_PREFIX:-172.16.87}.0/24", gateway: "${SUBNET_PREFIX:-172.16.87}.1"}]}
 
 volumes: {postgres: {}, kafka: {}, tempo: {}, prometheus: {}, grafana: {}}

@@ -19,6 +19,7 @@ REBUILD_TIMEOUT_SECONDS = 3600.0
 MISSING_EVENTS_WARNING = """
 It takes no commands: other services have {missing} of its events that the backup lacks. `reglament verify` lists them.
 Restore a later backup, or one that holds the complete event store."""
+KEYS_RESTORED_ADVICE = "The keys are in {home}. Restore the databases before you start the installation."
 BACKUP_KEY_ADVICE = """\
 The secret key is in {file}. Keep two copies, away from the server and the backups: without it, nobody can restore them.
 On the server, run: reglament backup FOLDER --encrypt-to {public_key}"""
@@ -147,6 +148,9 @@ def restore(
     check: Annotated[
         bool, typer.Option("--check", help="Only prove that the backup restores, in a temporary folder.")
     ] = False,
+    keys_only: Annotated[
+        bool, typer.Option("--keys-only", help="Only create the home folder with the keys. Docker needs this first.")
+    ] = False,
     as_json: JsonOutputOption = False,
 ) -> None:
     """Restore a full backup into a new REGLAMENT_HOME, or restore one service of a stopped installation."""
@@ -154,6 +158,10 @@ def restore(
 
     if check and service:
         raise typer.BadParameter("only a full backup can be checked; leave out --service", param_hint="--check")
+    if keys_only and (check or service):
+        raise typer.BadParameter("leave out --check and --service", param_hint="--keys-only")
+    if keys_only:
+        return _restore_keys(source, key, as_json)
     if check:
         return _check_backup(source, key, as_json)
     if service is None:
@@ -166,6 +174,17 @@ def restore(
     return print_result(
         result, as_json, lambda t: f"restored {t['restored']}" + (MISSING_EVENTS_WARNING.format(**t) if missing else "")
     )
+
+
+def _restore_keys(source: Path, key: Path | None, as_json: bool) -> None:
+    from reglament.storage.restore import restore_keys
+
+    async def restore_into_home() -> Path:
+        restore_keys(home := find_data_folder(), source, key)
+        return home
+
+    home = run_async_or_exit_on_error(restore_into_home(), "Restoring the keys")
+    print_result({"home": str(home)}, as_json, lambda t: KEYS_RESTORED_ADVICE.format(**t))
 
 
 def _check_backup(source: Path, key: Path | None, as_json: bool) -> None:

@@ -40,11 +40,14 @@ class ComposeService:
 
 
 def load_compose_services(variables: Mapping[str, str]) -> dict[str, ComposeService]:
-    """Return Reglament's Compose services by name, with `variables` substituted. Raises UnsupportedComposeFeature."""
+    """Return those of Reglament's services that `docker compose up` starts, by name, with `variables` substituted.
+
+    Raises UnsupportedComposeFeature.
+    """
     return {
         name: _parse_compose_service(name, s, variables)
         for name, s in _read_compose_file().items()
-        if s["image"] == IMAGE_NAME
+        if s["image"] == IMAGE_NAME and "profiles" not in s
     }
 
 

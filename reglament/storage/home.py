@@ -19,6 +19,7 @@ from shared.identity.server_token import SERVER_TOKEN_ACCOUNT
 from shared.identity.tokens import create_key_pair, issue_token, load_private_key
 
 SAMPLE_CASE_PLAYED_MARKER_FILE = "shown"
+RUNNING_SERVER_INFO_FILE = "serving.json"
 SECRET_LENGTH_BYTES = 32
 OPERATOR_TOKEN_LIFETIME = timedelta(days=30)
 
@@ -113,18 +114,18 @@ class InstallationHome:
     def save_running_server_info(self, url: str) -> None:
         """Save the URL and an operator token in the file where the command line looks for them."""
         write_owner_only_file(
-            self.path / "serving.json", json.dumps({"url": url, "token": self.issue_operator_token()})
+            self.path / RUNNING_SERVER_INFO_FILE, json.dumps({"url": url, "token": self.issue_operator_token()})
         )
 
     def delete_running_server_info(self) -> None:
-        (self.path / "serving.json").unlink(missing_ok=True)
+        (self.path / RUNNING_SERVER_INFO_FILE).unlink(missing_ok=True)
 
     def read_running_server_info(self) -> tuple[str, str] | None:
         """Return the URL and operator token of the running installation, or None.
 
         The token is renewed at half its lifetime.
         """
-        path = self.path / "serving.json"
+        path = self.path / RUNNING_SERVER_INFO_FILE
         if not path.exists():
             return None
         serving_info = json.loads(path.read_text())

@@ -3,8 +3,8 @@
 import asyncio
 import os
 import shutil
-from collections.abc import AsyncIterator, Sequence
-from contextlib import asynccontextmanager
+from collections.abc import AsyncIterator, Iterator, Sequence
+from contextlib import asynccontextmanager, contextmanager, nullcontext
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
@@ -30,10 +30,11 @@ from reglament.storage.external_postgres import (
     require_own_databases,
     require_usable_server,
 )
-from reglament.storage.home import SAMPLE_CASE_PLAYED_MARKER_FILE, InstallationHome
+from reglament.storage.home import RUNNING_SERVER_INFO_FILE, SAMPLE_CASE_PLAYED_MARKER_FILE, InstallationHome
 from reglament.storage.home_folder import write_owner_only_file
 from reglament.storage.installation_kind import find_kind, read_stored_kind, store_kind
 from reglament.storage.moved_stores import reapply_personal_data_erasures, repair_event_store_after_cluster_move
+from reglament.storage.passwords import SECRETS_FOLDER
 from reglament.storage.postgres import open_postgres
 from shared.contracts.topics import READERS, SERVICES
 from shared.progress import track_progress
@@ -47,26 +48,61 @@ SELECT_CONNECTED_ROLE_SQL = "select min(usename::text) from pg_stat_activity whe
 async def restore_full_backup(home: Path, folder: Path, key_file: Path | None = None) -> list[str]:
     """Create a new installation in `home` from a full backup, and return the names of the restored databases.
 
-    The databases go into `home`, or onto the server in POSTGRES_HOST. The folder is built under a temporary name and
-    renamed at the end, so a failure leaves nothing behind. `key_file` opens an encrypted backup. Raises
-    BackupOrRestoreError.
+    The databases go into `home`, or onto the server in POSTGRES_HOST. In the second case, `home` may come from
+    `restore_keys`. A failure leaves nothing behind. `key_file` opens an encrypted backup. Raises BackupOrRestoreError.
+    """
+    has_keys = bool(os.environ.get("POSTGRES_HOST")) and _holds_only_keys(home)
+    home = home if has_keys else _resolve_empty_data_folder(home)
+    backup = BackupFolder.open(folder, key_file)
+    files = find_restorable_dumps(backup)
+    if has_keys:
+        _require_keys_of_backup(backup, home)
+    with nullcontext(home) if has_keys else _build_home_folder(backup, home) as target:
+        with open_postgres(target, new=True) as cluster:
+            if isinstance(cluster, Settings):
+                await require_usable_server(cluster)
+            await restore_databases(cluster, backup, files, target)
+        write_owner_only_file(target / SAMPLE_CASE_PLAYED_MARKER_FILE, "")
+    return list(files)
+
+
+def restore_keys(home: Path, folder: Path, key_file: Path | None = None) -> None:
+    """Create `home` with only the secrets of a full backup. Raises BackupOrRestoreError.
+
+    Under Docker, PostgreSQL cannot start before there is a home folder with its password.
     """
     home = _resolve_empty_data_folder(home)
     backup = BackupFolder.open(folder, key_file)
-    files = find_restorable_dumps(backup)
+    find_restorable_dumps(backup)
+    with _build_home_folder(backup, home):
+        pass
+
+
+@contextmanager
+def _build_home_folder(backup: BackupFolder, home: Path) -> Iterator[Path]:
+    """Yield a temporary folder with the backup's secrets. It becomes `home` only if the `with` block succeeds."""
     staging = home.with_name(f"{home.name}.restoring")
     shutil.rmtree(staging, ignore_errors=True)
     try:
         restore_secrets(backup, staging)
-        with open_postgres(staging, new=True) as cluster:
-            if isinstance(cluster, Settings):
-                await require_usable_server(cluster)
-            await restore_databases(cluster, backup, files, staging)
-        write_owner_only_file(staging / SAMPLE_CASE_PLAYED_MARKER_FILE, "")
+        yield staging
         staging.rename(home)
     finally:
         shutil.rmtree(staging, ignore_errors=True)
-    return list(files)
+
+
+def _holds_only_keys(home: Path) -> bool:
+    """Return True if `home` has keys, but neither databases, Kafka's data nor the record of a database server."""
+    names = {path.name for path in home.iterdir()} if home.is_dir() else set()
+    return names - {SECRETS_FOLDER, RUNNING_SERVER_INFO_FILE} == set(SECRET_FILES)
+
+
+def _require_keys_of_backup(backup: BackupFolder, home: Path) -> None:
+    if any(backup.read_file(f"vault/{name}") != (home / name).read_bytes() for name in SECRET_FILES):
+        raise BackupOrRestoreError(
+            f"{home} has other keys than the backup {backup.path}; move that home folder away, and create a new one"
+            " with `reglament restore --keys-only`"
+        )
 
 
 async def restore_service(home: Path, folder: Path, service: str, key_file: Path | None = None) -> int:
@@ -273,7 +309,7 @@ async def _drop_unfinished_databases(admin: Connection, names: Sequence[str]) ->
 def _resolve_empty_data_folder(home: Path) -> Path:
     """Return the home's real path. Raises BackupOrRestoreError unless a restored folder can be renamed to it."""
     home = Path(os.path.realpath(home))
-    if home.is_mount():
+    if home.is_mount() and not (home / "installation.json").exists():
         raise BackupOrRestoreError(f"{home} is a mount point; set REGLAMENT_HOME to a new folder inside it")
     if home.exists() and any(home.iterdir()):
         raise BackupOrRestoreError(f"{home} is not empty; restore into a new REGLAMENT_HOME")

@@ -14,7 +14,8 @@ from urllib.request import proxy_bypass_environment  # type: ignore[attr-defined
 import pytest
 import yaml
 
-from reglament.stack.compose import COMPOSE_FILE, IMAGE_NAME, load_compose_services
+from deploy.postgres.binaries import find_postgres_binary
+from reglament.stack.compose import COMPOSE_FILE, IMAGE_NAME, interpolate_compose_variables, load_compose_services
 from reglament.stack.secret_files import write_secrets
 from reglament.stack.supervisor import PROMETHEUS_TARGETS_FILE, Supervisor
 from reglament.storage.home import InstallationHome
@@ -45,7 +46,15 @@ class TestImage:
     def test_user_is_a_number_and_the_same_in_compose(self) -> None:
         [user] = re.findall(r"^USER (.+)", DOCKERFILE, re.MULTILINE)
         assert re.fullmatch(r"[1-9]\d*:[1-9]\d*", user)
-        assert {service["user"] for service in OURS.values()} == {user}
+        assert {interpolate_compose_variables(service["user"], {}) for service in OURS.values()} == {user}
+
+    def test_bundled_servers_have_the_versions_of_the_images(self) -> None:
+        """The image's pg_dump is the bundled one, and it refuses a newer server."""
+        version = subprocess.check_output([find_postgres_binary("pg_dump"), "--version"], text=True).split()[2]
+        assert SERVICES["postgres"]["image"] == f"postgres:{version.partition('.')[0]}"
+        pom = (DEPLOY_DIR / "kafka" / "pom.xml").read_text()
+        [kafka] = re.findall(r"<artifactId>kafka_[\d.]+</artifactId>\s*<version>(.+?)<", pom)
+        assert SERVICES["kafka"]["image"] == f"apache/kafka:{kafka}"
 
     def test_health_check_asks_the_process_and_not_the_proxy(self) -> None:
         [check] = re.findall(r"^HEALTHCHECK .*CMD (.+)", DOCKERFILE, re.MULTILINE)
@@ -107,7 +116,8 @@ class TestMonitoringProfile:
             assert all(port.startswith("127.0.0.1:") for port in service.get("ports", []))
 
     def test_mounted_files_exist(self) -> None:
-        sources = [volume.partition(":")[0] for service in SERVICES.values() for volume in service.get("volumes", [])]
+        volumes = [volume for service in SERVICES.values() for volume in service.get("volumes", [])]
+        sources = [volume.partition(":")[0] for volume in volumes if isinstance(volume, str)]
         assert [path for path in sources if path.startswith(".") and not (DEPLOY_DIR.parent / path).exists()] == []
 
     def test_spans_reach_tempo_and_grafana_reads_both_stores(self) -> None:

@@ -4,6 +4,7 @@ import asyncio
 import json
 from collections.abc import AsyncIterator
 from pathlib import Path
+from unittest.mock import AsyncMock
 
 import pytest
 
@@ -12,6 +13,7 @@ from deploy.postgres.session import open_session
 from deploy.requirements import RequirementsNotMet
 from reglament.embedded.backup_check import check_backup
 from reglament.settings import Settings
+from reglament.stack.secret_files import write_secrets
 from reglament.storage import stores
 from reglament.storage.backup import create_backup
 from reglament.storage.backup_encryption import BackupOrRestoreError
@@ -24,7 +26,7 @@ from reglament.storage.external_postgres import (
 )
 from reglament.storage.home import InstallationHome
 from reglament.storage.home_folder import InstallationHomeUnusable
-from reglament.storage.restore import restore_full_backup, restore_service
+from reglament.storage.restore import restore_full_backup, restore_keys, restore_service
 from tests.support.stores import run_postgres_without_fsync
 
 PASSWORD = "p@ss/word"
@@ -230,6 +232,20 @@ class TestOnServer:
         variables.setenv("POSTGRES_PREFIX", "other_")
         with pytest.raises(BackupOrRestoreError, match="POSTGRES_PREFIX=lost_"):
             await restore_full_backup(tmp_path / "new", old_backup)
+
+    async def test_databases_are_restored_only_into_a_home_with_their_keys(
+        self, tmp_path: Path, variables: pytest.MonkeyPatch, old_backup: Path
+    ) -> None:
+        variables.setenv("POSTGRES_PREFIX", "lost_")
+        with pytest.raises(BackupOrRestoreError, match="other keys than the backup"):
+            await restore_full_backup(InstallationHome.open(tmp_path / "other").path, old_backup)
+        restore_keys(home := tmp_path / "home", old_backup)
+        write_secrets(InstallationHome.open(home))
+        variables.setattr("reglament.storage.restore.restore_databases", restore_databases := AsyncMock())
+        await restore_full_backup(home, old_backup)
+        assert restore_databases.call_args.args[-1] == home
+        with pytest.raises(BackupOrRestoreError, match="is not empty"):
+            await restore_full_backup(home, old_backup)
 
     async def test_service_is_not_restored_while_another_is_connected(
         self, tmp_path: Path, variables: pytest.MonkeyPatch

@@ -3,6 +3,7 @@
 import json
 import re
 from importlib.resources import files
+from ipaddress import ip_address, ip_network
 from pathlib import Path
 from typing import Any
 
@@ -72,7 +73,8 @@ class TestEachComposeService:
         assert COMPOSE_SERVICES[name]["read_only"] is True
 
     def test_container_has_a_restart_policy(self, name: str) -> None:
-        assert COMPOSE_SERVICES[name]["restart"] in ("unless-stopped", "on-failure")
+        policies = ("no",) if name == "maintenance" else ("unless-stopped", "on-failure")
+        assert COMPOSE_SERVICES[name]["restart"] in policies
 
     def test_container_log_size_is_limited(self, name: str) -> None:
         assert COMPOSE_SERVICES[name]["logging"] == {
@@ -91,6 +93,20 @@ class TestEachComposeService:
             assert dependency["condition"] != "service_started"
             checked = "test" in COMPOSE_SERVICES[other].get("healthcheck", {})
             assert checked or dependency["condition"] == "service_completed_successfully"
+
+
+class TestTrustedProxies:
+    @pytest.mark.parametrize("variables", [{}, {"SUBNET_PREFIX": "10.9.8"}])
+    def test_only_the_gateway_of_the_containers_network_is_trusted(self, variables: dict[str, str]) -> None:
+        [network] = COMPOSE_DATA["networks"]["default"]["ipam"]["config"]
+        subnet, gateway = (interpolate_compose_variables(network[key], variables) for key in ("subnet", "gateway"))
+        assert ip_address(gateway) in ip_network(subnet)
+        assert load_compose_services(variables)["front"].environment["FORWARDED_ALLOW_IPS"] == gateway
+
+    def test_stack_trusts_only_its_own_machine(self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+        monkeypatch.delenv("FORWARDED_ALLOW_IPS", raising=False)
+        variables = build_compose_variables(InstallationHome.open(tmp_path, demonstration=False))
+        assert load_compose_services(variables)["front"].environment["FORWARDED_ALLOW_IPS"] == "127.0.0.1,::1"
 
 
 class TestInterpolation:
@@ -147,7 +163,7 @@ def test_every_compose_variable_that_is_set_reaches_the_local_processes(
     environments = str([COMPOSE_SERVICES[name]["environment"] for name in load_compose_services({})])
     variable_names = {
         name for name in re.findall(r"\$\{([A-Z0-9_]+)", environments) if not name.endswith("_API_URLS")
-    } - {"DEMO", "NO_PROXY"}
+    } - {"DEMO", "NO_PROXY", "SUBNET_PREFIX"}
     for name in variable_names:
         monkeypatch.setenv(name, f"set as {name}")
     parsed_services = load_compose_services(
