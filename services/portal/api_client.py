@@ -29,6 +29,8 @@ ALL_SERVICES = (*CASE_HANDLING_SERVICES, "scoring")
 
 MAX_ITEMS_PER_PAGE = 200
 JSON_MEDIA_TYPE = "application/json"
+READ_HEADERS = {"Accept": JSON_MEDIA_TYPE, "Prefer": "return=minimal"}
+"""Pages are built from a command's `form`, so the API need not add its `body_schema`."""
 PATH_PARAMETER_PATTERN = re.compile(r"{(\w+)}")
 
 _is_api_request_optional = ContextVar("is_call_optional", default=False)
@@ -225,7 +227,7 @@ class ApiClient(TypedRoutes):
 
     async def _send_read(self, read: Read) -> Any:
         """Build the request directly, because `build_request` takes longer than many an answer."""
-        headers = self._add_user_headers({"Accept": JSON_MEDIA_TYPE, **_build_probe_header(read.is_optional)})
+        headers = self._add_user_headers({**READ_HEADERS, **_build_probe_header(read.is_optional)})
         extensions = {"timeout": self.http.timeout.as_dict()}
         build = partial(httpx.Request, "GET", self.base_url + read.address, headers=headers, extensions=extensions)
         return from_json((await self._send(build)).content)

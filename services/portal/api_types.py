@@ -85,6 +85,7 @@ class CommandResult(TypedDict, total=False):
     client_id: str
     client_secret: str
     hook_secret: str
+    digest: str
     code: str
     days: int
     created: int
@@ -776,6 +777,7 @@ class AvailableCommandResponse(TypedDict):
     href: str
     media_type: Literal["application/json", "multipart/form-data"]
     form: dict[str, OpenJson]
+    body_schema: dict[str, OpenJson] | None
     version: int | None
     zone: str | None
     item: str | None

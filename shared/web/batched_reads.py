@@ -29,7 +29,7 @@ from shared.web.route_index import RouteIndex
 MAX_PARTS = 20
 MAX_PART_LENGTH = 1000
 ASGI_SCOPE_KEYS_OF_CONNECTION = ("type", "asgi", "http_version", "scheme", "server", "client", "root_path", "app")
-HEADERS_COPIED_TO_PART = (b"authorization", b"accept-language", b"user-agent", b"host")
+HEADERS_COPIED_TO_PART = (b"authorization", b"accept-language", b"user-agent", b"host", b"prefer")
 HEADERS_LEFT_OUT_OF_ANSWER = (b"content-length", b"content-type", b"vary", b"x-correlation-id")
 PROBE_HEADER_NAME = ACCESS_PROBE_HEADER.lower().encode()
 

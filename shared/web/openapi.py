@@ -1,12 +1,13 @@
 """Build a service's OpenAPI 3.1 description from its routes, plus the headers and errors that all routes share."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import Any
 
 from fastapi import FastAPI
 from fastapi.openapi.utils import get_openapi
 from pydantic import BaseModel
 
+from shared.contracts.open_schemas import map_schema
 from shared.contracts.schema_names import apply_pinned_names
 from shared.texts.texts import load_problem_texts
 from shared.web.access import allow_anyone
@@ -58,6 +59,11 @@ ERROR_RESPONSE_DESCRIPTIONS = {
 def describe_file_response(*media_types: str) -> dict[int | str, dict[str, Any]]:
     """Return the OpenAPI `responses` of a route that returns a file in one of these media types."""
     return {200: {"content": {kind: {"schema": {"type": "string", "format": "binary"}} for kind in media_types}}}
+
+
+def mark_file_as_binary(schema: dict[str, Any]) -> dict[str, Any]:
+    """Add `format: binary` to an uploaded file's schema. Generators ignore the `contentMediaType` that FastAPI writes."""
+    return {**schema, "format": "binary"} if schema.get("contentMediaType") == "application/octet-stream" else schema
 
 
 def customize_openapi(app: FastAPI) -> None:
@@ -112,13 +118,13 @@ def _add_shared_schemas_headers_and_errors(
         components["schemas"] = schemas = model_schema.pop("$defs", {}) | {model.__name__: model_schema} | schemas
     for model in (Problem, RequestFieldError):
         schemas[model.__name__]["properties"]["code"] |= {"type": "string", "enum": sorted(load_problem_texts())}
+    schemas |= {name: map_schema(schema, mark_file_as_binary) for name, schema in schemas.items()}
     components["headers"] = RESPONSE_HEADERS
     for path, operations in description["paths"].items():
         for method, operation in operations.items():
             if f"{method.upper()} {path}" not in protected_operations:
                 operation["security"] = []
-            for parameter in operation.get("parameters", ()):
-                _normalize_openapi_parameter(parameter)
+            _normalize_parameters(operation.get("parameters", ()))
             _add_error_responses_and_headers(
                 operation,
                 schemas,
@@ -127,15 +133,15 @@ def _add_shared_schemas_headers_and_errors(
             )
 
 
-def _normalize_openapi_parameter(parameter: dict[str, Any]) -> None:
-    """Remove null from an OpenAPI parameter's type, and mark the Idempotency-Key header as required.
-
-    A dry run does not need that header. Marking it as required is still safe, because a dry run also accepts it.
-    """
-    schema = parameter["schema"]
-    variants = [variant for variant in schema.pop("anyOf", ()) if variant != {"type": "null"}]
-    schema |= variants[0] if len(variants) == 1 else {"anyOf": variants} if variants else {}
-    parameter["required"] = parameter["required"] or parameter["name"] == IDEMPOTENCY_KEY_HEADER
+def _normalize_parameters(parameters: Sequence[dict[str, Any]]) -> None:
+    """Remove null from the types of an operation's parameters. Require Idempotency-Key if it has no dry run."""
+    has_dry_run = any(parameter["name"] == DRY_RUN_HEADER.lower() for parameter in parameters)
+    for parameter in parameters:
+        schema = parameter["schema"]
+        variants = [variant for variant in schema.pop("anyOf", ()) if variant != {"type": "null"}]
+        schema |= variants[0] if len(variants) == 1 else {"anyOf": variants} if variants else {}
+        if parameter["name"] == IDEMPOTENCY_KEY_HEADER:
+            parameter["required"] = not has_dry_run
 
 
 def _add_error_responses_and_headers(

@@ -4,19 +4,27 @@ import ast
 import importlib
 import re
 from collections.abc import Callable, Iterator
+from itertools import product
 from typing import Any
 
 import pytest
 from fastapi.routing import iter_route_contexts
+from jsonschema import Draft202012Validator
+from jsonschema_rs import meta
+from pydantic import ValidationError
 
+from shared.contracts.open_schemas import map_schema
 from shared.procedure.editions import load_all_editions
 from shared.texts.commands import load_command_texts
 from shared.texts.languages import LANGUAGES
 from shared.texts.texts import TrilingualText
+from shared.web.available_commands.body_schema import build_body_schema
 from shared.web.available_commands.form import build_command_form_schema, get_request_body_schema
 from shared.web.available_commands.offer import CandidateCommand
 from shared.web.command_router import get_declared_function
+from shared.web.fastapi_internals import find_request_body
 from tests.architecture.sources import list_sources
+from tests.support.api_description import compile_schema
 from tests.support.service_apps import APPS
 
 UNLISTED_COMMANDS = {
@@ -131,6 +139,52 @@ def test_no_form_answers_a_verdict_for_its_user() -> None:
     } == set()
     assert "decided_by" in forms["record-complaint-decision"]["required"]
     assert [option["const"] for option in forms["conclude"]["properties"]["recommended"]["oneOf"]] == [True, False]
+
+
+STANDARD_KEYWORDS = {*Draft202012Validator.VALIDATORS, "$schema", "examples", "contentMediaType"} - {"$ref"}
+MISSHAPEN_VALUES = (None, [[]], {"Unknown key": [[]]})
+MISSHAPEN_ERROR_TYPE_PATTERN = re.compile(r"\w+_type|missing|extra_forbidden")
+
+
+@pytest.fixture(scope="module")
+def body_schemas() -> list[tuple[Any, dict[str, Any]]]:
+    """Each offered route's body model, if it has one, and its schema."""
+    routes = {get_declared_function(r.endpoint): r for _, app in APPS for r in iter_route_contexts(app.routes)}
+    bodies = {endpoint: find_request_body(routes[endpoint]) for _, endpoint in OFFERS}
+    return [
+        (body and body.annotation, build_body_schema(CandidateCommand("", endpoint, {}), routes[endpoint], {}))
+        for endpoint, body in bodies.items()
+    ]
+
+
+def find_misshapen_fields(model: Any, body: dict[str, Any]) -> set[str]:
+    try:
+        model.model_validate(body)
+    except ValidationError as error:
+        return {str(e["loc"][0]) for e in error.errors() if MISSHAPEN_ERROR_TYPE_PATTERN.fullmatch(e["type"])}
+    return set()
+
+
+class TestBodySchemas:
+    def test_schemas_use_only_standard_keywords(self, body_schemas: list[tuple[Any, dict[str, Any]]]) -> None:
+        keywords: set[str] = set()
+        for _, schema in body_schemas:
+            meta.validate(schema)
+            map_schema(schema, lambda node: keywords.update(node) or node)
+        assert keywords - STANDARD_KEYWORDS == set()
+
+    def test_schema_refuses_a_shape_that_the_model_refuses(
+        self, body_schemas: list[tuple[Any, dict[str, Any]]]
+    ) -> None:
+        refused = 0
+        for model, schema in (pair for pair in body_schemas if pair[0]):
+            assert set(schema.get("required", ())) == find_misshapen_fields(model, {})
+            validator = compile_schema({**schema, "required": []})
+            for name, value in product([*schema["properties"], "unknown"], MISSHAPEN_VALUES):
+                if name in find_misshapen_fields(model, {name: value}):
+                    assert not validator.is_valid({name: value}), (model, name, value)
+                    refused += 1
+        assert refused > 500
 
 
 class TestCommandTexts:

@@ -16,6 +16,7 @@ from reglament.demo.driver import ExampleCaseDriver
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.kernel.store.event_store import EventAppendBatch
 from tests.journeys.installation import Installation, Json
+from tests.support.body_schemas import find_body_violations
 
 SERVICES = ("intake", "expertise", "commission", "notification")
 API_ONLY_COMMANDS = {
@@ -98,7 +99,10 @@ class FormFiller:
         texts = {n: v for n, v in body.items() if n not in files}
         payload: Json = {"data": texts, "files": files} if files else {"json": texts}
         request_headers = {**build_headers(self.caller), "Idempotency-Key": str(uuid4())}
-        return await self.caller.http.request(command["method"], command["href"], headers=request_headers, **payload)
+        answer = await self.caller.http.request(command["method"], command["href"], headers=request_headers, **payload)
+        if answer.is_success:
+            assert find_body_violations(command, texts | dict.fromkeys(files, "a.pdf")) == [], command["name"]
+        return answer
 
     def _iter_required_fields(self, schema: Json) -> Iterator[tuple[str, Json]]:
         return (

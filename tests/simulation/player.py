@@ -19,6 +19,7 @@ from tests.simulation.moves import Move
 from tests.simulation.office import INTAKE, Json
 from tests.simulation.violations import Violation, require
 from tests.simulation.world import World
+from tests.support.body_schemas import find_body_violations
 
 MAX_INPUTS_TRIED = 200
 COMMANDS_THAT_MAY_REPEAT_AN_ENTRY = {
@@ -146,12 +147,17 @@ class Player:
         return False
 
     async def _send(self, move: Move, offer: Json, body: Json, is_dry_run: bool = False) -> httpx.Response:
+        """Send the command. Raises Violation if it is accepted although its offered schema refuses the body."""
         token, office = self.world.get_token(move.by, move.at), self.world.office
-        payload: Json = {"json": await self._upload_scans(token, offer["form"], body)}
+        body = await self._upload_scans(token, offer["form"], body)
+        payload: Json = {"json": body}
         if offer["media_type"] != "application/json":
             files = [(name, file) for name, value in body.items() for file in self._build_files(value)]
             payload = {"data": {name: value for name, value in body.items() if name not in dict(files)}, "files": files}
-        return await office.send(token, offer["method"], offer["href"], is_dry_run=is_dry_run, **payload)
+        response = await office.send(token, offer["method"], offer["href"], is_dry_run=is_dry_run, **payload)
+        if response.is_success and (violations := find_body_violations(offer, body)):
+            raise Violation(f"untrue-body-schema {move.do}", "; ".join(violations))
+        return response
 
     def _build_files(self, value: Any) -> list[tuple[str, bytes, str]]:
         if value in ("scan", ["scan"]):
@@ -170,7 +176,7 @@ class Player:
         if '"uploaded-scan"' in text:
             path = next(inner["upload"] for inner in form["properties"].values() if "upload" in inner)
             response = await self.world.office.send(token, "POST", path, files={"file": self._build_files("scan")[0]})
-            text = text.replace("uploaded-scan", response.json().get("id", ""))
+            text = text.replace("uploaded-scan", response.json().get("digest", ""))
         return json.loads(text)
 
     async def _repeat_request(self, command: str, nth: int) -> bool:

@@ -1,6 +1,7 @@
 """The OpenAPI descriptions match what the services do."""
 
 import json
+import re
 from collections.abc import Iterator
 from typing import Any
 
@@ -29,12 +30,29 @@ def is_valid_by_schema(document: Json, schema: str, value: object) -> bool:
     return bool(Draft202012Validator(root).is_valid(value))
 
 
-def test_idempotency_key_is_documented_as_required(descriptions: Json) -> None:
+def test_idempotency_key_is_required_unless_the_route_has_a_dry_run(descriptions: Json) -> None:
+    parameters = [{p["name"]: p for p in o.get("parameters", ())} for _, o in iter_operations(descriptions)]
     keys = [
-        p for _, o in iter_operations(descriptions) for p in o.get("parameters", ()) if p["name"] == "idempotency-key"
+        (named["idempotency-key"], "reglament-trial" in named) for named in parameters if "idempotency-key" in named
     ]
     assert len(keys) > 90
-    assert all(key["required"] and key["schema"]["type"] == "string" for key in keys)
+    assert {(key["required"], has_dry_run) for key, has_dry_run in keys} == {(True, False), (False, True)}
+    assert all(key["schema"]["type"] == "string" for key, _ in keys)
+
+
+def test_every_uploaded_file_is_described_as_binary(descriptions: Json) -> None:
+    text = json.dumps([document["components"] for document in descriptions.values()])
+    files = re.findall(r'{[^{}]*"contentMediaType": "application/octet-stream"[^{}]*}', text)
+    assert len(files) > 10
+    assert {json.loads(file).get("format") for file in files} == {"binary"}
+
+
+@pytest.mark.parametrize("owner", ["", "/drafts/{draft}", "/applications/{application}"])
+def test_upload_of_a_scan_is_described_with_its_digest(descriptions: Json, owner: str) -> None:
+    document = descriptions["intake"]
+    created = document["paths"][f"/api/intake/v1{owner}/documents"]["post"]["responses"]["201"]
+    name = created["content"]["application/json"]["schema"]["$ref"].rpartition("/")[2]
+    assert "digest" in document["components"]["schemas"][name]["required"]
 
 
 def test_every_success_response_has_a_content_type(descriptions: Json) -> None:

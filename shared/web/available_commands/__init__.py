@@ -17,6 +17,7 @@ from shared.eds.trust import SignaturePolicy
 from shared.kernel.commands.dry_run import DryRunSucceeded
 from shared.refusal import Refused
 from shared.texts.languages import choose_locale
+from shared.web.available_commands.body_schema import build_body_schema
 from shared.web.available_commands.dry_run import dry_run_candidate_commands
 from shared.web.available_commands.form import apply_signature_policy
 from shared.web.available_commands.offer import CandidateCommand
@@ -30,6 +31,8 @@ HTTP_STATUS_FOR_INVALID_EXAMPLE_INPUT = 422
 
 The command is still available.
 """
+MINIMAL_RESPONSE_PREFERENCE = "return=minimal"
+"""With this in the Prefer header (RFC 7240), commands are listed without `body_schema`."""
 
 
 async def filter_available_commands(
@@ -42,6 +45,7 @@ async def filter_available_commands(
     """
     language = choose_locale(request.headers.get("accept-language"))
     zone = cases[0].calendar.zone if cases else zone
+    wants_body_schemas = MINIMAL_RESPONSE_PREFERENCE not in request.headers.get("prefer", "")
     commands: list[AvailableCommandResponse] = []
     for offer, route, form, result in await dry_run_candidate_commands(request, offers, language):
         is_shown_as_blocked = isinstance(result, OfficialBarredFromCase) or (
@@ -54,7 +58,10 @@ async def filter_available_commands(
             continue
         if blocker or _is_command_available(offer, result):
             form = apply_signature_policy(form, _get_signature_policy(request))
-            commands.append(build_available_command_response(offer, route, form, blocker, language, zone, cases))
+            command = build_available_command_response(offer, route, form, blocker, language, zone, cases)
+            if wants_body_schemas:
+                command.body_schema = build_body_schema(offer, route, form)
+            commands.append(command)
     return commands
 
 

@@ -1,4 +1,4 @@
-"""Build a command's form: the JSON Schema of its request body, with references inlined.
+"""Build a command's form: the fields that a page asks for, in an extended JSON Schema with references inlined.
 
 Field labels, hints and the labels of selectable options are in the user's language.
 """

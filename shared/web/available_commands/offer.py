@@ -30,6 +30,7 @@ class CandidateCommand:
       seat in a commission.
     - `schema`: JSON Schemas of fields that the route does not fully define, such as a procedure's data. Each such field
       is required, unless its own schema has `required: []`.
+    - `body_rules`: JSON Schema keywords to merge into the route's own schema. Every accepted body must keep them.
     - `summary_values`: values, by field, that the user sees and agrees to before submitting.
     - `documents_to_sign`: the documents to sign, or to look at before submitting, as (kind, URL) pairs.
     - `step`: the procedure step to show, if it cannot be found in a case.
@@ -66,6 +67,7 @@ class CandidateCommand:
     omitted_fields: tuple[str, ...] = ()
     title: str | None = None
     version: int | None = None
+    body_rules: Mapping[str, Any] = field(default_factory=dict)
 
 
 def preset_fields_to_stop_applicant_backdating(caller: Caller) -> dict[str, None]:

@@ -34,6 +34,12 @@ _EXAMPLE_COMMAND_RESPONSE: JsonDict = {
         "required": ["reasons"],
         "properties": {"reasons": {"title": "Reasons", "type": "string", "maxLength": 10000}},
     },
+    "body_schema": {
+        "$schema": "https://json-schema.org/draft/2020-12/schema",
+        "type": "object",
+        "additionalProperties": False,
+        "properties": {"reasons": {"title": "Reasons", "type": ["string", "null"], "maxLength": 10000}},
+    },
     "zone": "Asia/Almaty",
     "item": _EXAMPLE_AGENDA_ITEM_ID,
     "step": {
@@ -85,7 +91,8 @@ class AvailableCommandResponse(BaseModel):
     href: str = Field(description="The URL to send the command to, with an Idempotency-Key")
     media_type: Literal["application/json", "multipart/form-data"]
     form: dict[str, Any] = Field(
-        description="JSON Schema of the body. Every field has a title; a `const` is sent as it is; `options` is the address "
+        description="What a page asks for, in an extended JSON Schema; validate a body with `body_schema` instead. "
+        "Every field has a title; a `const` is sent as it is; `options` is the address "
         "of a list of choices; a wrong field's `pointer` in a problem refers to this schema; `format` is also `money`, `digits`, "
         "`tel`, `implied` (a choice of one, which need not be shown), "
         "`file` (`accept` says which), or `documents`: each by the digest of a scan or a count of sheets (`paper: false`: "
@@ -97,6 +104,11 @@ class AvailableCommandResponse(BaseModel):
         "even if it is empty; a `suggested` default is no stored value; a field with `default_is_now` is left out unless the "
         "user has changed it; a `default_is_today` moves on at midnight; in a `partial` form, a field that is left out keeps "
         "its value"
+    )
+    body_schema: dict[str, Any] | None = Field(
+        None,
+        description="Standard JSON Schema (2020-12) of the body, without references. A `default` is a value to send as it "
+        "is. Null if the request has the header `Prefer: return=minimal`",
     )
     version: int | None = Field(None, description="The value for If-Match, if the command replaces a whole record")
     zone: str | None = Field(description="The time zone for the times that the form asks for")

@@ -13,9 +13,9 @@ from shared.web.printed_text import VisibleText
 
 BenefitQuantity = Annotated[
     Decimal,
+    Field(gt=0, max_digits=12, decimal_places=2, examples=["60"]),
     PARSE_TENGE,
     BeforeValidator(reject_currency_sign),
-    Field(gt=0, max_digits=12, decimal_places=2, examples=["60"]),
 ]
 TengeAmount = Annotated[Decimal, Field(ge=0, max_digits=17, decimal_places=2, examples=["4000000.00"]), PARSE_TENGE]
 RepaidSum = Annotated[Decimal, Field(gt=0, max_digits=17, decimal_places=2, examples=["4000000.00"]), PARSE_TENGE]

@@ -9,6 +9,7 @@ from services.intake.access import INTAKE_API_PREFIX, ChancelleryCommandRequest
 from services.intake.cases.application import (
     uploads,
 )
+from services.intake.cases.application.uploads import ScanUploadedResponse
 from services.intake.identity.account.commands import IinOrBin, IssuePasswordCodeAtCounter
 from services.intake.identity.account.counter import issue_password_code_at_counter
 from services.intake.identity.account.login import get_installation_secret
@@ -52,15 +53,15 @@ async def issue_password_code_on_receipt(
 )
 async def upload_applicant_scan(
     request: Request, by: ScanUploadCommandRequest, number: Annotated[IinOrBin, Form()], file: UploadFile
-) -> CommandAcceptedResponse:
+) -> ScanUploadedResponse:
     """Upload a scan before registering an application or submitting corrected documents.
 
-    The response's `id` is the SHA-256 digest by which those commands refer to the scan. Applicants can upload only
-    under their own IIN or BIN.
+    Applicants can upload only under their own IIN or BIN.
     """
     content = await file.read()
     await require_readable_scan(content)
-    return await by.execute(uploads.store_scan_by_iin_or_bin, get_installation_secret(request), number, content)
+    accepted = await by.execute(uploads.store_scan_by_iin_or_bin, get_installation_secret(request), number, content)
+    return ScanUploadedResponse.from_accepted(accepted)
 
 
 @uploads_router.post(
@@ -72,8 +73,10 @@ async def upload_applicant_scan(
 )
 async def upload_application_scan(
     application: UUID, by: CaseScanUploadCommandRequest, file: UploadFile
-) -> CommandAcceptedResponse:
-    """Upload a scan for an existing application. The response's `id` is its SHA-256 digest. No IIN or BIN is needed."""
+) -> ScanUploadedResponse:
+    """Upload a scan for an existing application. No IIN or BIN is needed."""
     content = await file.read()
     await require_readable_scan(content)
-    return await by.execute(uploads.store_scan_for_application, application, content)
+    return ScanUploadedResponse.from_accepted(
+        await by.execute(uploads.store_scan_for_application, application, content)
+    )

@@ -13,6 +13,7 @@ from services.intake.cases.application import (
     registering,
     representatives,
 )
+from services.intake.cases.application.body_rules import build_documents_rules, build_registration_rules
 from services.intake.cases.application.checklist import add_checklist_to_form
 from services.intake.cases.application.consent import build_data_consent_checkbox_schema
 from services.intake.cases.application.counter import (
@@ -189,6 +190,7 @@ def _iter_submit_documents_commands(case: Case, caller: Caller, language: Langua
         return {
             "schema": {"documents": schema},
             "example": {"documents": [{"code": code, "sheets": 1} for code in codes]},
+            "body_rules": {"properties": {"documents": build_documents_rules(case.procedure, codes)}},
         }
 
     if pending := corrections.find_unanswered_correction_request(case):
@@ -224,11 +226,9 @@ def build_register_application_command(
     codes, required = [d.code for d in procedure.documents], [d.code for d in procedure.documents if d.required]
     unit, counter = _list_settlement_and_counter_choices(edition, caller, language)
     household, pays = needs_household_data(procedure), pays_money_to_applicant(procedure)
-    optional_choices = {
-        "unit": unit,
-        "counter": counter,
-        "what": _get_benefit_titles_for_recipient_lists(edition, language),
-    }
+    project = build_application_form_schema(edition, language)
+    benefits = _get_benefit_titles_for_recipient_lists(edition, language)
+    optional_choices = {"unit": unit, "counter": counter, "what": benefits}
     asked_choices = {name: choices for name, choices in optional_choices.items() if choices and name != "counter"}
     return CandidateCommand(
         "register",
@@ -239,7 +239,7 @@ def build_register_application_command(
         schema={
             "receipt": {"type": "string", "format": "date-time", "default": now, "default_is_now": True},
             **({"address": ADDRESS_FORM_SCHEMA} if does_procedure_include_home_visit(edition) else {}),
-            "project": build_application_form_schema(edition, language),
+            "project": project,
             "documents": {**build_documents_form_schema(edition, language, codes, required), "compared": compared},
             **{name: {"type": "string"} for name in asked_choices},
             "consent": build_data_consent_checkbox_schema(edition, language, at_counter=True),
@@ -254,6 +254,7 @@ def build_register_application_command(
             **{name: next(iter(choices)) for name, choices in asked_choices.items()},
         },
         example_refusals=(SameDocumentsAlreadyFiled,),
+        body_rules=build_registration_rules(procedure, project),
         step_kind="register",
         field_texts=select_form_labels_for_applicant_kinds(procedure),
     )

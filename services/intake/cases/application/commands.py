@@ -51,7 +51,8 @@ Phone = Annotated[
     Field(pattern=r"^\+[1-9][0-9]{7,14}$", examples=["+77015550123"]),
     AfterValidator(_require_valid_phone_length),
 ]
-ScanDigest = Annotated[Digest, Field(examples=["9f86d081884c7d659a2feaa0c55ad015" * 2])]
+EXAMPLE_SCAN_DIGEST = "9f86d081884c7d659a2feaa0c55ad015" * 2
+ScanDigest = Annotated[Digest, Field(examples=[EXAMPLE_SCAN_DIGEST])]
 
 
 def _require_allowed_total_file_count(more_digests: object) -> object:

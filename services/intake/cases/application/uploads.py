@@ -4,8 +4,12 @@ Before registration, each upload carries the applicant's IIN or BIN. If that num
 without a name, and its key encrypts the scan. After registration, the application identifies the scan's owner.
 """
 
+from typing import Self
 from uuid import UUID
 
+from pydantic import Field
+
+from services.intake.cases.application.commands import EXAMPLE_SCAN_DIGEST
 from services.intake.identity.account import accounts, draft_store
 from services.intake.identity.account.refusals import UnknownAccount
 from shared.case.loading import load_case
@@ -14,7 +18,19 @@ from shared.case.people.representation import can_act_for_applicant
 from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.kernel.commands.unit_of_work import EventActor, UnitOfWork
 from shared.kernel.store import documents
+from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.commands import ActorContext
+
+
+class ScanUploadedResponse(CommandAcceptedResponse):
+    """The scan is stored. Attach it with a command that names its `digest`."""
+
+    id: str = Field(description="The same as `digest`", examples=[EXAMPLE_SCAN_DIGEST])
+    digest: str = Field(description="The SHA-256 digest of the file, in hex", examples=[EXAMPLE_SCAN_DIGEST])
+
+    @classmethod
+    def from_accepted(cls, accepted: CommandAcceptedResponse) -> Self:
+        return cls(id=accepted.id, after=accepted.after, digest=accepted.id)
 
 
 async def store_scan_by_iin_or_bin(

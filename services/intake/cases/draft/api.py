@@ -10,6 +10,7 @@ from fastapi import APIRouter, Depends, Request, Response, UploadFile
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.application.queries_api import build_scan_download_response
 from services.intake.cases.application.scan_files import list_scan_digests_of_all_documents
+from services.intake.cases.application.uploads import ScanUploadedResponse
 from services.intake.cases.draft import commands, filing, handlers
 from services.intake.cases.draft.missing_documents import record_documents_missing_from_draft
 from services.intake.cases.draft.refusals import DraftIncomplete
@@ -80,10 +81,10 @@ async def get_draft(
 )
 async def upload_draft_scan(
     draft: UUID, by: Annotated[CommandRequest, command_request_without_dry_run(Role.APPLICANT)], file: UploadFile
-) -> CommandAcceptedResponse:
+) -> ScanUploadedResponse:
     content = await file.read()
     await require_readable_scan(content)
-    return await by.execute(handlers.store_draft_scan, draft, content)
+    return ScanUploadedResponse.from_accepted(await by.execute(handlers.store_draft_scan, draft, content))
 
 
 @router.get(

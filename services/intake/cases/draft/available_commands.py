@@ -12,6 +12,11 @@ from services.intake.cases.application.available_commands import (
     get_settlement_names,
     select_form_labels_for_applicant_kinds,
 )
+from services.intake.cases.application.body_rules import (
+    build_document_code_rules,
+    build_documents_rules,
+    build_form_answers_rules,
+)
 from services.intake.cases.application.consent import build_data_consent_checkbox_schema
 from services.intake.cases.application.details import ADDRESS_FORM_SCHEMA, EXAMPLE_PAYMENT, PAYMENT_FORM_SCHEMA
 from services.intake.cases.application.household import needs_household_data
@@ -58,6 +63,7 @@ def list_available_commands(
         path_params,
         {"digest": content.compute_content_digest("project")},
         schema={"project": project},
+        body_rules={"properties": {"project": build_form_answers_rules(project)}},
     )
     yield _build_attach_documents_command(draft, language)
     if POWER_OF_ATTORNEY_DOCUMENT_CODE in [document.code for document in edition.procedure.documents]:
@@ -74,6 +80,7 @@ def list_available_commands(
             preset,
             example={"consent": True},
             schema={"consent": build_data_consent_checkbox_schema(edition, language, at_counter=False)},
+            body_rules={"properties": {"consent": {"const": True}}},
             documents_to_sign=previews,
             explain_any_refusal=True,
         )
@@ -134,6 +141,7 @@ def _build_applicant_details_command(
         },
         choices={"kind": get_choice_titles(edition.procedure.applicants, language), "unit": units},
         schema=schema,
+        body_rules={"properties": {"kind": {"enum": list(edition.procedure.applicants)}}},
         example=({"unit": next(iter(units))} if units else {}) | (EXAMPLE_PAYMENT if pays else {}),
         field_texts=select_form_labels_for_applicant_kinds(edition.procedure),
     )
@@ -160,6 +168,10 @@ def _build_attach_documents_command(draft: LoadedDraftApplication, language: Lan
     preset: dict[str, Any] = {} if removable else {"removed": []}
     removed_files = get_request_body_schema(handlers.update_documents)["properties"]["removed_files"]
     path_params, choices = {"draft": draft.id}, {"removed": removable}
+    rules = {
+        "documents": build_documents_rules(edition.procedure),
+        "removed": {"items": build_document_code_rules(edition.procedure)},
+    }
     return CandidateCommand(
         "give-documents",
         handlers.update_documents,
@@ -168,4 +180,5 @@ def _build_attach_documents_command(draft: LoadedDraftApplication, language: Lan
         choices,
         schema={"documents": form, "removed_files": {**removed_files, "part_of": "documents", "required": []}},
         example={"documents": []},
+        body_rules={"properties": rules},
     )
