@@ -71,7 +71,7 @@ coverage: browser ## run the tests of `make test`, and print the line and branch
 	@$(BIN)/python -m tests.support.coverage_table build/coverage.json
 
 prerequisites: ## install the system packages that the tests need, or print the command that does
-	@tests/prerequisites.sh $(VENV) "$(PYTHON)"
+	@EXHAUSTIVE=$(EXHAUSTIVE) tests/prerequisites.sh $(VENV) "$(PYTHON)"
 
 browser: prerequisites $(VENV)/.installed-test ## download Chromium for the browser tests if the system has none
 	@$(BIN)/python -m tests.browser.chromium

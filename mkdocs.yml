@@ -4,7 +4,9 @@ site_dir: build/manual
 use_directory_urls: false  # A browser does not open a folder's index.html from disk.
 strict: true
 hooks: [deploy/manual/hooks.py]
-exclude_docs: __pycache__/
+exclude_docs: |
+  __pycache__/
+  /integration/examples/frontend/
 
 theme:
   name: null
@@ -102,6 +104,7 @@ nav:
       - operations/asvs.md
   - Integration:
       - integration/api.md
+      - integration/frontend.md
       - integration/agencies.md
       - integration/feed.md
       - integration/webhooks.md

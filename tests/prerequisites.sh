@@ -5,6 +5,7 @@
 #
 # Installs the missing packages when run as root or with passwordless sudo. Otherwise prints the one command that
 # installs all of them, and fails. Package names are those of Debian 12 and Ubuntu 24.04 or later.
+# If EXHAUSTIVE is set, it also checks those of `make test-all`.
 venv=$1
 python=$2
 find_python="${0%/*}/../deploy/environment.sh"
@@ -40,6 +41,7 @@ print_missing_packages() {
     has ip || echo iproute2
     has nft || echo nftables
     locale -m 2>/dev/null | grep -qx UTF-8 || echo locales
+    [ -z "$EXHAUSTIVE" ] || has npm || echo nodejs npm
     if has_chromium; then
         return
     elif is_ubuntu; then

@@ -28,7 +28,9 @@ POSTGRES_NAMES = {"pg_dumpall", "plan_cache_mode"}
 @cache
 def list_all_files() -> list[Path]:
     paths = [*ROOT.iterdir(), *(path for folder in TOP_FOLDERS for path in (ROOT / folder).rglob("*"))]
-    return sorted(path for path in paths if path.suffix != ".pyc" and path.is_file())
+    return sorted(
+        path for path in paths if path.suffix != ".pyc" and "node_modules" not in path.parts and path.is_file()
+    )
 
 
 def find_files(*suffixes: str) -> list[Path]:

@@ -86,6 +86,12 @@ def test_fails_when_the_installation_fails(machine: FakeMachine) -> None:
     assert ALL_PACKAGES in result.stderr
 
 
+def test_only_the_exhaustive_tests_need_node(machine: FakeMachine) -> None:
+    machine.install_all_except()
+    assert machine.check(EXHAUSTIVE="").returncode == 0
+    assert machine.check(EXHAUSTIVE="--exhaustive").stderr.endswith(f"{INSTALL} nodejs npm\n")
+
+
 def test_old_java_counts_as_missing(machine: FakeMachine) -> None:
     machine.install_all_except("java")
     machine.add_program("java", "echo 'openjdk version \"11.0.2\"' >&2")
