@@ -146,10 +146,14 @@ MISSHAPEN_VALUES = (None, [[]], {"Unknown key": [[]]})
 MISSHAPEN_ERROR_TYPE_PATTERN = re.compile(r"\w+_type|missing|extra_forbidden")
 
 
+def index_routes() -> dict[Callable[..., Any], Any]:
+    return {get_declared_function(r.endpoint): r for _, app in APPS for r in iter_route_contexts(app.routes)}
+
+
 @pytest.fixture(scope="module")
 def body_schemas() -> list[tuple[Any, dict[str, Any]]]:
     """Each offered route's body model, if it has one, and its schema."""
-    routes = {get_declared_function(r.endpoint): r for _, app in APPS for r in iter_route_contexts(app.routes)}
+    routes = index_routes()
     bodies = {endpoint: find_request_body(routes[endpoint]) for _, endpoint in OFFERS}
     return [
         (body and body.annotation, build_body_schema(CandidateCommand("", endpoint, {}), routes[endpoint], {}))
@@ -185,6 +189,13 @@ class TestBodySchemas:
                     assert not validator.is_valid({name: value}), (model, name, value)
                     refused += 1
         assert refused > 500
+
+    def test_number_may_be_the_text_that_its_form_offers(self) -> None:
+        name, endpoint = next(offer for offer in OFFERS if offer[0] == "confirm-sent-back")
+        offer = CandidateCommand(name, endpoint, {}, choices={"payment": {"2": "The second payment"}})
+        schema = build_body_schema(offer, index_routes()[endpoint], build_command_form_schema(offer, "en"))
+        validator = compile_schema(schema["properties"]["payment"])
+        assert [validator.is_valid(value) for value in (2, "2", "second")] == [True, True, False]
 
 
 class TestCommandTexts:

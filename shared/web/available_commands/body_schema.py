@@ -69,7 +69,7 @@ def _annotate(schema: Mapping[str, Any], form_field: Mapping[str, Any]) -> JsonS
     if form_field.get("const") is not None:
         annotated["default"] = form_field["const"]
     if "oneOf" in form_field and "type" in schema and "properties" not in schema:
-        annotated["examples"] = [choice["const"] for choice in form_field["oneOf"]]
+        annotated |= _describe_choices(schema["type"], [choice["const"] for choice in form_field["oneOf"]])
     if "properties" in schema:
         inner_fields = form_field.get("properties", {})
         annotated["properties"] = {
@@ -78,6 +78,14 @@ def _annotate(schema: Mapping[str, Any], form_field: Mapping[str, Any]) -> JsonS
     if isinstance(schema.get("items"), dict):
         annotated["items"] = _annotate(schema["items"], form_field.get("items", {}))
     return annotated
+
+
+def _describe_choices(json_type: str | list[str], choices: list[object]) -> JsonSchemaDict:
+    """A form writes the choices of an integer as texts. The route accepts those too, so its schema must."""
+    types = [json_type] if isinstance(json_type, str) else json_type
+    if "integer" in types and any(isinstance(choice, str) for choice in choices):
+        return {"examples": choices, "type": [*types, "string"], "pattern": "^[0-9]+$"}
+    return {"examples": choices}
 
 
 def _merge_schemas(schema: Mapping[str, Any], rules: Mapping[str, Any]) -> JsonSchemaDict:
