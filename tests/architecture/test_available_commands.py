@@ -197,6 +197,12 @@ class TestBodySchemas:
         validator = compile_schema(schema["properties"]["payment"])
         assert [validator.is_valid(value) for value in (2, "2", "second")] == [True, True, False]
 
+    def test_names_of_documents_are_no_examples_of_their_digests(self) -> None:
+        name, endpoint = next(offer for offer in OFFERS if offer[0] == "complain")
+        form = {"properties": {"scans": {"format": "documents", "items": {"oneOf": [{"const": "scan"}]}}}}
+        schema = build_body_schema(CandidateCommand(name, endpoint, {}), index_routes()[endpoint], form)
+        assert "scan" not in schema["properties"]["scans"]["items"].get("examples", ())
+
 
 class TestCommandTexts:
     def test_command_texts_match_the_available_commands_exactly(self) -> None:

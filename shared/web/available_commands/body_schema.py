@@ -75,7 +75,8 @@ def _annotate(schema: Mapping[str, Any], form_field: Mapping[str, Any]) -> JsonS
         annotated["properties"] = {
             name: _annotate(inner, inner_fields.get(name, {})) for name, inner in schema["properties"].items()
         }
-    if isinstance(schema.get("items"), dict):
+    # The choices of a `documents` field are not its items: they name the documents whose files it holds.
+    if isinstance(schema.get("items"), dict) and form_field.get("format") != "documents":
         annotated["items"] = _annotate(schema["items"], form_field.get("items", {}))
     return annotated
 
