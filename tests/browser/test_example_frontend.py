@@ -15,8 +15,6 @@ import pytest
 from playwright.async_api import Browser, Page, Route, WebSocketRoute, expect
 
 from deploy.kafka.addresses import find_free_ports
-from reglament.demo.people import DEMO_APPLICANT
-from reglament.demo.seed_data import create_accounts
 from tests.architecture.sources import ROOT
 from tests.journeys.installation import Installation
 from tests.support.whole_system import run_installation
@@ -67,7 +65,6 @@ async def installation(port: int, tmp_path_factory: pytest.TempPathFactory) -> A
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("ORIGINS", f"http://127.0.0.1:{port}")
         async with run_installation("embedded", None, tmp_path_factory.mktemp("installation")) as installation:
-            await create_accounts(installation.operator, [DEMO_APPLICANT], ())
             yield installation
 
 

@@ -26,6 +26,8 @@ for (const api of ["intake", "cabinet"]) {
 
 const SOCKETS_URL = REGLAMENT_URL.replace(/^http/, "ws");
 const isDemo = (await fetch(`${REGLAMENT_URL}/api/demonstration/v1/clock`)).ok;
+// A demo opens its applicant's account only when somebody first asks for it.
+if (isDemo) await fetch(`${REGLAMENT_URL}/api/demonstration/v1/people/applicant/sessions`, { method: "POST" });
 const NCALAYER_URL = isDemo ? `${SOCKETS_URL}/api/demonstration/v1/ncalayer` : "wss://127.0.0.1:13579/";
 const addresses = Object.entries({ REGLAMENT_URL, SOCKETS_URL, NCALAYER_URL });
 const lines = addresses.map(([name, url]) => `export const ${name} = ${JSON.stringify(url)};\n`);
