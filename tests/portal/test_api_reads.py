@@ -45,6 +45,12 @@ async def test_reads_that_start_together_reach_each_api_in_one_request(api, sent
     ]
 
 
+async def test_reads_ask_for_no_body_schemas():
+    echo = httpx.MockTransport(lambda request: httpx.Response(200, json=request.headers["prefer"]))
+    async with httpx.AsyncClient(transport=echo) as http:
+        assert await ApiClient(http, "http://api", None, "en", "a browser").read(f"{INTAKE}/a") == "return=minimal"
+
+
 async def test_a_batch_stays_within_the_limits_of_the_api(api, sent):
     longest = f"{INTAKE}/".ljust(MAX_PART_LENGTH, "a")
     paths = [longest, f"{longest}a", *(f"{INTAKE}/{number}" for number in range(MAX_PARTS + 1))]

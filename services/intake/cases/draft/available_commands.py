@@ -107,8 +107,7 @@ def _build_set_representative_command(draft: LoadedDraftApplication) -> Candidat
 def _build_applicant_details_command(
     draft: LoadedDraftApplication, caller: Caller, language: Language
 ) -> CandidateCommand:
-    edition, entered = draft.edition, draft.content.applicant
-    account = draft.account
+    edition, entered, account = draft.edition, draft.content.applicant, draft.account
     email = None if caller.portal else account.get_visible_email(account.counter_scope)
     defaults = {
         "name": account.name and account.name.text,
