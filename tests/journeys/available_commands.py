@@ -101,7 +101,8 @@ class FormFiller:
         request_headers = {**build_headers(self.caller), "Idempotency-Key": str(uuid4())}
         answer = await self.caller.http.request(command["method"], command["href"], headers=request_headers, **payload)
         if answer.is_success:
-            assert find_body_violations(command, texts | dict.fromkeys(files, "a.pdf")) == [], command["name"]
+            with_file_names = json.loads(json.dumps(body, default=lambda _: "a.pdf"))
+            assert find_body_violations(command, with_file_names) == [], command["name"]
         return answer
 
     def _iter_required_fields(self, schema: Json) -> Iterator[tuple[str, Json]]:
