@@ -10,9 +10,8 @@ from rich.tree import Tree
 from reglament.client.client import Client
 from reglament.client.trace import WIDE, fetch_events
 from services.portal.offices.operator.causes import TRACE_ID_PATTERN, extract_trace_id
-from services.portal.offices.operator.waterfall import Waterfall, build_waterfalls
+from services.portal.offices.operator.waterfall import MAX_TRACES_IN_REQUEST, Waterfall, build_waterfalls
 from shared.contracts.services import SERVICES
-from shared.telemetry.kept_spans import MAX_IDS_IN_REQUEST
 
 
 async def fetch_traces(client: Client, number_or_id: str) -> dict[str, Any]:
@@ -53,8 +52,8 @@ def show(result: dict[str, Any], console: Console) -> None:
 
 async def _fetch_spans(client: Client, ids: list[str]) -> list[Any]:
     return [
-        await client.get(f"/api/{service}/v1/spans", of=ids[start : start + MAX_IDS_IN_REQUEST])
-        for start in range(0, len(ids), MAX_IDS_IN_REQUEST)
+        await client.get(f"/api/{service}/v1/spans", of=ids[start : start + MAX_TRACES_IN_REQUEST])
+        for start in range(0, len(ids), MAX_TRACES_IN_REQUEST)
         for service in SERVICES
     ]
 
@@ -80,7 +79,7 @@ def _build_label_parts(span: dict[str, Any]) -> Iterator[str]:
     if span["waited"]:
         yield f"[yellow]waited {_format_time(span['waited'])}[/]"
     if span["error"]:
-        yield f"[red]failed: {escape(span['error'])}[/]"
+        yield f"[red]failed: {escape(span['error'])}[/]" if span["failed"] else f"retried: {escape(span['error'])}"
     elif span["refusal"]:
         yield f"refused: {escape(span['refusal'])}"
     elif span["outcome"] in ("deferred", "replayed"):

@@ -4268,6 +4268,8 @@ class SpanResponse(TypedDict):
     name: str
     started_at: str
     seconds: float
+    slow: bool
+    failed: bool
     error: str | None
     outcome: str | None
     refusal: str | None

@@ -23,7 +23,6 @@ from services.portal.help.links import find_help_section
 from services.portal.static_files import SCRIPT, STYLE_SHEET
 from services.portal.templating import TEMPLATES
 from services.portal.text_cipher import TextCipher
-from shared.address import build_listener_url
 from shared.texts.bundled_yaml import load_bundled_yaml
 from shared.texts.languages import Language
 
@@ -351,7 +350,8 @@ class PortalRequestContext:
 def _api_base_url(request: Request) -> str:
     """Return the configured URL of the public API, or else the address on which this request arrived."""
     host, port = request.scope["server"]
-    return str(request.app.state.http.base_url).rstrip("/") or build_listener_url(host, port)
+    host = f"[{host}]" if ":" in host else host
+    return str(request.app.state.http.base_url).rstrip("/") or f"http://{host}:{port}"
 
 
 PageHandler = Callable[[PortalRequestContext], Awaitable[Response]]

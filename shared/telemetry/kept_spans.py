@@ -3,20 +3,15 @@
 import asyncio
 from collections import deque
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any, NamedTuple, cast
+from typing import Any, NamedTuple, Protocol
 
+from opentelemetry.trace import SpanContext
 from pydantic import BaseModel, Field
 
 from shared.telemetry import attributes as names
 
-if TYPE_CHECKING:
-    from opentelemetry.sdk.trace import ReadableSpan
-
-    from shared.telemetry.recorder import LightSpan
-
 SLOW_SPAN_SECONDS = 1.0
 MAX_BUFFERED_SPANS = 8192
-MAX_IDS_IN_REQUEST = 50
 RETRIED_ERROR_TYPES = frozenset({"Conflict", "CheckpointMovedByAnotherWorker"})
 """Errors of an ordinary race, after which the work runs again at once."""
 
@@ -30,6 +25,23 @@ class SpanStoreLimits(BaseModel):
     @property
     def is_on(self) -> bool:
         return bool(self.hours and self.mb)
+
+
+class FinishedSpan(Protocol):
+    """The fields of the SDK's `ReadableSpan` that the store reads."""
+
+    @property
+    def name(self) -> str: ...
+    @property
+    def context(self) -> SpanContext: ...
+    @property
+    def parent(self) -> SpanContext | None: ...
+    @property
+    def start_time(self) -> int | None: ...
+    @property
+    def end_time(self) -> int | None: ...
+    @property
+    def attributes(self) -> Any: ...
 
 
 class KeptSpan(NamedTuple):
@@ -53,9 +65,12 @@ class KeptSpan(NamedTuple):
     correlation: str | None = None
 
     @property
-    def is_slow_or_failed(self) -> bool:
-        is_failed = self.error is not None and self.error not in RETRIED_ERROR_TYPES
-        return is_failed or self.end - self.start >= SLOW_SPAN_SECONDS * 1e9
+    def is_slow(self) -> bool:
+        return self.end - self.start >= SLOW_SPAN_SECONDS * 1e9
+
+    @property
+    def is_failed(self) -> bool:
+        return self.error is not None and self.error not in RETRIED_ERROR_TYPES
 
 
 @dataclass(slots=True)
@@ -63,10 +78,10 @@ class SpanBuffer:
     """One service's newest spans that are not stored yet. `has_spans` is set while there are any."""
 
     limits: SpanStoreLimits
-    spans: "deque[ReadableSpan | LightSpan]" = field(default_factory=lambda: deque(maxlen=MAX_BUFFERED_SPANS))
+    spans: deque[FinishedSpan] = field(default_factory=lambda: deque(maxlen=MAX_BUFFERED_SPANS))
     has_spans: asyncio.Event = field(default_factory=asyncio.Event)
 
-    def add(self, span: "ReadableSpan | LightSpan") -> None:
+    def add(self, span: FinishedSpan) -> None:
         if not self.spans:
             self.has_spans.set()
         self.spans.append(span)
@@ -79,9 +94,9 @@ class SpanBuffer:
         return spans
 
 
-def _keep(span: "ReadableSpan | LightSpan") -> KeptSpan:
+def _keep(span: FinishedSpan) -> KeptSpan:
     context, parent = span.context, span.parent
-    get = cast("dict[str, Any]", span.attributes).copy().get  # the SDK's own mapping is slow
+    get = span.attributes.copy().get  # the SDK's own mapping is slow
     return KeptSpan(
         f"{context.trace_id:032x}",
         f"{context.span_id:016x}",

@@ -73,8 +73,10 @@ class ServiceTracer(Sampler):
     @cached_property
     def tracer(self) -> Tracer:
         provider = TracerProvider(self, self.resource, shutdown_on_exit=False)
-        for processor in filter(None, (self.sender, self.buffer and _SpanKeeper(self.buffer))):
-            provider.add_span_processor(processor)
+        if self.sender:
+            provider.add_span_processor(self.sender)
+        if self.buffer:
+            provider.add_span_processor(_SpanKeeper(self.buffer))
         return provider.get_tracer(SCOPE.name)
 
     def should_sample(  # type: ignore[override]

@@ -125,3 +125,11 @@ def test_routes_without_a_login_take_a_few_kilobytes(descriptions: Json) -> None
         "POST /api/intake/v1/papers/checks": 1_000_000,
         "POST /api/agencies/v1/token": 32_000,  # An ID token may carry a chain of certificates.
     }
+
+
+def test_every_operation_declares_the_parameters_of_its_path() -> None:
+    for document in get_openapi_documents().values():
+        for path, operations in document["paths"].items():
+            for operation in operations.values():
+                declared = {p["name"] for p in operation.get("parameters", ()) if p["in"] == "path"}
+                assert declared == set(re.findall(r"{(\w+)}", path)), path

@@ -393,7 +393,7 @@ traces-recent-none:
   kk: Сақталған іздерде қате де, бір секундтан ұзақ жұмыс та жоқ.
   ru: В сохранённых следах нет ни ошибок, ни работы дольше секунды.
   en: The kept traces have no error, and no work that took a second or longer.
-span-service: {kk: "Сервис", ru: "Служба", en: "Service"}
+span-service: {kk: "Сервис", ru: "Сервис", en: "Service"}
 span-work: {kk: "Жұмыс", ru: "Работа", en: "Work"}
 span-start: {kk: "Басталуы", ru: "Начало", en: "Start"}
 span-duration: {kk: "Ұзақтығы", ru: "Длилась", en: "Took"}
@@ -404,7 +404,7 @@ span-replayed: {kk: "қайталанған сұрау", ru: "повторный
 span-waited: {kk: "{0} күтті", ru: "ожидание {0}", en: "waited {0}"}
 spans-meanwhile:
   kk: Осы із күтіп тұрғанда сол сервис орындаған жұмыс
-  ru: Что та же служба делала, пока этот след ждал
+  ru: Что тот же сервис делал, пока этот след ждал
   en: What the same service did while this trace waited
 spans-gone:
   kk: Бұл іздің өлшемдері сақталмаған. Олар ең көбі {0} сағат сақталады.

@@ -97,7 +97,7 @@ class SpanStore:
 
     async def _insert_row(self, spans: Sequence[KeptSpan]) -> None:
         ids = " ".join({span.trace for span in spans} | {span.correlation for span in spans if span.correlation})
-        notable = {(span.trace, span.error): span for span in spans if span.is_slow_or_failed}
+        notable = {(span.trace, span.error): span for span in spans if span.is_slow or span.is_failed}
         listed = to_json(list(notable.values())[-MAX_SLOW_OR_FAILED_SPANS:]).decode() if notable else None
         content = zlib.compress(to_json(spans), level=1)
         size = ROW_OVERHEAD_BYTES + len(ids) + len(listed or "") + len(content)

@@ -7,10 +7,11 @@ from fastapi import APIRouter, Query, Request
 from pydantic import AwareDatetime, BaseModel, Field, StringConstraints
 
 from shared.kernel.store.span_store import SpanStore
-from shared.telemetry.kept_spans import MAX_IDS_IN_REQUEST, KeptSpan
+from shared.telemetry.kept_spans import KeptSpan
 from shared.web.command_execution import get_service_node
 from shared.web.operations.access import OperatorOrAuditorCaller
 
+MAX_IDS_IN_REQUEST = 50
 TraceOrCorrelationId = Annotated[
     str, StringConstraints(pattern="^(?:[0-9a-f]{32}|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$")
 ]
@@ -26,6 +27,8 @@ class SpanResponse(BaseModel):
     name: str = Field(examples=["reaction ApplicationAdmitted"])
     started_at: datetime = Field(description="System time, also in a demo")
     seconds: float
+    slow: bool = Field(description="It took a second or longer")
+    failed: bool = Field(description="It has an `error`, other than that of an ordinary race, which is retried at once")
     error: str | None = Field(description="The type of the error, or the status of a failed response")
     outcome: str | None = Field(description="The outcome of a command or a reaction, or the status of a response")
     refusal: str | None = Field(description="The code of a refusal")
@@ -83,6 +86,8 @@ def _build_response(request: Request, spans: list[KeptSpan], is_complete: bool) 
             name=span.name,
             started_at=datetime.fromtimestamp(span.start / 1e9, UTC),
             seconds=round((span.end - span.start) / 1e9, 6),
+            slow=span.is_slow,
+            failed=span.is_failed,
             error=span.error,
             outcome=None if span.outcome is None else str(span.outcome),
             refusal=span.refusal,

@@ -12,7 +12,14 @@ START = datetime(2026, 12, 1, tzinfo=UTC)
 def span(id, name, start, seconds, parent=None, service="intake", fact=None, error=None):
     started_at = (START + timedelta(seconds=start)).isoformat()
     fields = {"id": id, "name": name, "seconds": seconds, "parent": parent, "service": service, "fact": fact}
-    return {"trace": "t", "started_at": started_at, "error": error, **fields}
+    return {
+        "trace": "t",
+        "started_at": started_at,
+        "error": error,
+        "failed": error is not None,
+        "slow": seconds >= 1,
+        **fields,
+    }
 
 
 COMMAND = [span("r", "POST /x", 0, 0.02, "caller"), span("c", "command x", 0.005, 0.01, "r")]
@@ -38,10 +45,15 @@ def test_work_on_a_received_event_stands_below_its_reception_with_its_wait():
     assert (waterfall.seconds, waterfall.is_slow, waterfall.is_failed) == (pytest.approx(3.12), True, False)
 
 
-@pytest.mark.parametrize(("error", "is_failed"), [("KeyError", True), ("Conflict", False)])
-def test_only_an_error_that_is_no_race_fails_the_trace(error, is_failed):
-    assert (
-        build_waterfalls([*COMMAND, span("a", "append X", 0.01, 0.001, "c", error=error)])["t"].is_failed is is_failed
+def test_failed_read_model_stands_apart_and_fails_the_trace():
+    views = [
+        span("v1", "view queue X", 0.1, 0.02, **RECEIVED),
+        span("v2", "view cabinet X", 0.1, 0.02, error="KeyError", **RECEIVED),
+    ]
+    waterfall = build_waterfalls([*COMMAND, *views])["t"]
+    assert ([line.span["name"] for line in waterfall.lines[2:]], waterfall.is_failed) == (
+        ["view cabinet X", "view queue X"],
+        True,
     )
 
 

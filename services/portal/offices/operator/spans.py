@@ -77,7 +77,7 @@ def _combine(services: Sequence[str], answers: Sequence[SpansResponse | None]) -
 
 def _choose_one_span_per_trace(spans: Iterable[SpanResponse]) -> list[SpanResponse]:
     """Prefer a failed span, and then the longest."""
-    ordered = sorted(spans, key=lambda span: (span["error"] is not None, span["seconds"]))
+    ordered = sorted(spans, key=lambda span: (span["failed"], span["seconds"]))
     return list({span["trace"]: span for span in ordered}.values())
 
 

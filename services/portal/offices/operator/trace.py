@@ -19,9 +19,9 @@ from services.portal.offices.operator.spans import (
     fetch_spans,
     fetch_work_that_delayed,
 )
+from services.portal.offices.operator.waterfall import MAX_TRACES_IN_REQUEST
 from services.portal.outages import none_if_service_down
 from services.portal.visit import PortalRequestContext
-from shared.telemetry.kept_spans import MAX_IDS_IN_REQUEST
 from shared.texts.pasted_numbers import keep_only_case_numbers
 
 EVENT_DELIVERY_GRACE_PERIOD = timedelta(seconds=5)
@@ -144,7 +144,7 @@ async def _choose_trace(visit: PortalRequestContext, events: Sequence[TracedEven
     traces = list(dict.fromkeys(str(event["trace"]) for event in (*asked, *parked, *newest)))
     if not traces:
         return "", NO_SPANS
-    kept = await fetch_spans(visit, traces[:MAX_IDS_IN_REQUEST])
+    kept = await fetch_spans(visit, traces[:MAX_TRACES_IN_REQUEST])
     if asked or parked or not kept.items:
         return traces[0], kept
     return max(reversed(kept.waterfalls.values()), key=lambda fall: (fall.is_failed, fall.is_slow)).trace, kept

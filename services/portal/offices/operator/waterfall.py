@@ -5,11 +5,11 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import TYPE_CHECKING, NamedTuple
 
-from shared.telemetry.kept_spans import RETRIED_ERROR_TYPES, SLOW_SPAN_SECONDS
-
 if TYPE_CHECKING:  # The command line imports this module, and should not wait for all the types.
     from services.portal.api_types import SpanResponse
 
+MAX_TRACES_IN_REQUEST = 25
+"""How many ids to send to `GET /spans` at once. They fit into one part of a batched read."""
 MIN_SHOWN_WAIT_SECONDS = 0.1
 MIN_DELAY_SECONDS = 1.5
 """Under load, the read models pause for up to a second on purpose."""
@@ -24,14 +24,6 @@ class Line(NamedTuple):
     depth: int
     offset: float
     waited: float | None
-
-    @property
-    def is_failed(self) -> bool:
-        return self.span["error"] is not None and self.span["error"] not in RETRIED_ERROR_TYPES
-
-    @property
-    def is_slow(self) -> bool:
-        return self.span["seconds"] >= SLOW_SPAN_SECONDS
 
     @property
     def is_delayed(self) -> bool:
@@ -52,11 +44,11 @@ class Waterfall:
 
     @property
     def is_failed(self) -> bool:
-        return any(line.is_failed for line in self.lines)
+        return any(line.span["failed"] for line in self.lines)
 
     @property
     def is_slow(self) -> bool:
-        return any(line.is_slow or line.is_delayed for line in self.lines)
+        return any(line.span["slow"] or line.is_delayed for line in self.lines)
 
     def list_bars(self) -> list[tuple[float, float]]:
         """Return each line's left edge and width, in percent."""
