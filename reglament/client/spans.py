@@ -28,6 +28,8 @@ async def fetch_traces(client: Client, number_or_id: str) -> dict[str, Any]:
         _, events = await fetch_events(client, number_or_id)
         ids = sorted({trace for event in events.values() if (trace := extract_trace_id(event))})
     answers = await _fetch_spans(client, ids)
+    if len(ids) > 1 and not all(answer["complete"] for answer in answers):  # a large trace crowds out others
+        answers = [answer for trace in ids for answer in await _fetch_spans(client, [trace])]
     waterfalls = build_waterfalls(span for answer in answers for span in answer["items"])
     return {
         "hours": max((answer["hours"] for answer in answers), default=None),
@@ -75,7 +77,7 @@ def _describe_trace(waterfall: Waterfall) -> dict[str, Any]:
 def _build_label_parts(span: dict[str, Any]) -> Iterator[str]:
     yield f"{escape(span['name'])} ({span['service']})"
     yield f"[dim]+{_format_time(span['offset'])}[/]"
-    yield _format_time(span["seconds"])
+    yield f"[yellow]{_format_time(span['seconds'])}, slow[/]" if span["slow"] else _format_time(span["seconds"])
     if span["waited"]:
         yield f"[yellow]waited {_format_time(span['waited'])}[/]"
     if span["error"]:

@@ -179,10 +179,13 @@ class LightSpan(NonRecordingSpan):
 
 
 class _SpanKeeper(SpanProcessor):
-    """Puts the tracer's finished spans into a buffer."""
+    """Puts the tracer's finished spans into a buffer, except those of requests without a route or a login."""
 
     def __init__(self, buffer: SpanBuffer) -> None:
         self._buffer = buffer
 
     def on_end(self, span: ReadableSpan) -> None:
-        self._buffer.add(span)
+        attributes = span.attributes or {}
+        is_stray = attributes.get(names.RESPONSE_STATUS) in (401, 405, 429) or names.ROUTE not in attributes
+        if not (span.kind is SpanKind.SERVER and is_stray):
+            self._buffer.add(span)

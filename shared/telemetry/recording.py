@@ -17,10 +17,13 @@ def record_spans(endpoint: str | None) -> Iterator[FlushSpansFunction]:
 
     Spans go to the exact URL in OTEL_EXPORTER_OTLP_TRACES_ENDPOINT, or else to the collector at the base URL
     `endpoint`. With neither, nothing is exported. The SDK reads sampling, headers and resource attributes from its own
-    environment variables. Raises ConfigurationError if a limit of the span store is invalid.
+    environment variables, and its OTEL_SDK_DISABLED switches everything off.
+    Raises ConfigurationError if a limit of the span store is invalid.
     """
     address = os.environ.get("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT") or (endpoint and f"{endpoint.rstrip('/')}/v1/traces")
     limits = load_settings(SpanStoreLimits, os.environ, "TRACE_STORE_")
+    if os.environ.get("OTEL_SDK_DISABLED", "").strip().lower() == "true":
+        address, limits = None, SpanStoreLimits(hours=0)
     from shared.telemetry.recorder import SpanRecorder  # imported late, like the sender: both slow down a cold start
 
     with ExitStack() as stack:

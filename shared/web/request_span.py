@@ -62,7 +62,7 @@ def add_route_and_status_to_span(span: Span, scope: Scope, status: int | None) -
     }
     if route:
         span.update_name(_build_span_name(scope))
-        attributes["http.route"] = route
+        attributes[names.ROUTE] = route
     if status:
         attributes[names.RESPONSE_STATUS] = status
     span.set_attributes(attributes)

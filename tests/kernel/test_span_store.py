@@ -2,11 +2,14 @@
 
 import asyncio
 import secrets
+from contextlib import suppress
+from types import SimpleNamespace
+from unittest.mock import AsyncMock
 
 import asyncpg
 import pytest
 from opentelemetry.sdk.trace import ReadableSpan
-from opentelemetry.trace import SpanContext
+from opentelemetry.trace import SpanContext, SpanKind
 
 from shared.environment import ConfigurationError
 from shared.kernel.store import span_store
@@ -15,6 +18,7 @@ from shared.telemetry.kept_spans import MAX_BUFFERED_SPANS, KeptSpan, SpanBuffer
 from shared.telemetry.recording import record_spans
 from shared.telemetry.service import use_service_name
 from shared.telemetry.spans import open_span_buffer, start_span
+from shared.web.request_span import add_route_and_status_to_span
 
 SECOND = 10**9
 REQUEST = "6f1f2c1e-0000-4000-8000-000000000009"
@@ -116,6 +120,28 @@ async def test_blocked_table_loses_spans_and_frees_its_connection(store, monkeyp
     await blocker.close()
     await keep(store, [later := build_span()])
     assert await kept.find_spans({later.trace}) == ([later], True)
+
+
+async def test_stopping_task_goes_on_although_the_last_write_fails_or_hangs():
+    async def stop(execute):
+        add_spans(buffer := SpanBuffer(SpanStoreLimits()), [build_span()])
+        asyncio.current_task().cancel()  # as after SIGTERM
+        with suppress(asyncio.CancelledError):
+            await asyncio.sleep(0)
+        await SpanStore(SimpleNamespace(execute=execute), buffer).write_last_spans()
+        return "stopped"
+
+    writes = AsyncMock(side_effect=ConnectionRefusedError), lambda *_: asyncio.Event().wait()
+    assert await asyncio.gather(*map(stop, writes)) == ["stopped", "stopped"]
+
+
+@pytest.mark.parametrize(("route", "status", "count"), [("/x", 200, 1), ("/x", 403, 1), ("/x", 401, 0), (None, 404, 0)])
+def test_request_without_a_route_or_a_login_is_not_kept(route, status, count):
+    with record_spans(None), use_service_name("intake"):
+        buffer = open_span_buffer("intake")
+        with start_span("POST", kind=SpanKind.SERVER) as span:
+            add_route_and_status_to_span(span, {"method": "POST", "route": SimpleNamespace(path=route)}, status)
+    assert len(buffer.take_all()) == count
 
 
 def test_buffer_drops_its_oldest_spans():

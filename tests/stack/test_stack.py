@@ -121,6 +121,15 @@ class TestRunningStack:
         assert result["outcome"] == "contract"
         assert result["application"]["number"] == "KRG/2019/000002"
 
+    def test_that_cases_spans_come_from_apis_and_workers(self, stack: StackProcess) -> None:
+        def list_spans_of_registration() -> set[tuple[str, str]]:
+            traces = run_cli(stack, "trace", "--spans", "--json", "KRG/2019/000002")["traces"]
+            return {(span["service"], span["name"].split()[0]) for trace in traces[:1] for span in trace["spans"]}
+
+        wanted = {("intake", kind) for kind in ("POST", "command", "append", "send", "view")}
+        wanted |= {("notification", kind) for kind in ("process", "view", "reaction")}
+        wait_until(lambda: wanted <= list_spans_of_registration())
+
     @pytest.mark.exhaustive
     def test_online_case_runs_with_the_demonstration_keys(self, stack: StackProcess) -> None:
         assert run_cli(stack, *DEMO_CASE_ARGS, "--url", stack.url, "--channel", "portal")["channel"] == "portal"

@@ -42,14 +42,19 @@ class Prometheus:
         assert response.is_success, f"{expression}: {response.text}"
         return list(response.json()["data"]["result"])
 
-    async def wait_for(self, expression: str) -> None:
+    async def wait_for(self, expression: str) -> list[Any]:
+        """Return the first result that is not empty. A slow scrape makes a series vanish for a moment."""
+        result = list[Any]()
+
         async def has_result() -> bool:
-            return bool(await self.query(expression))
+            result.extend(await self.query(expression))
+            return bool(result)
 
         try:
             await eventually(has_result)
         except TimeoutError:
             pytest.fail(f"no data: {expression}")
+        return result
 
     async def list_rules(self) -> list[Any]:
         groups = (await self.http.get("/api/v1/rules")).json()["data"]["groups"]

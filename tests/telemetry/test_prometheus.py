@@ -161,5 +161,5 @@ class TestScrapedInstallation:
         series = f'reglament_commands_total{{service="intake", code="{refusal.json()["code"]}"}}'
         await prometheus.wait_for(f"count_over_time({series}[5m]) > 1")
         assert await prometheus.query(f"rate({series}[5m]) == 0")
-        [shown] = await prometheus.query(f"({REFUSALS_QUERY}) and on (service, code) {series}")
+        [shown] = await prometheus.wait_for(f"({REFUSALS_QUERY}) and on (service, code) {series}")
         assert float(shown["value"][1]) * WINDOW_SECONDS == pytest.approx(1)

@@ -75,6 +75,11 @@ class TestWithoutACollector:
         with record_spans(""):
             assert not is_exporting_spans()
 
+    def test_disabled_sdk_records_nothing(self, monkeypatch: pytest.MonkeyPatch) -> None:
+        monkeypatch.setenv("OTEL_SDK_DISABLED", "true")
+        with run_collector() as collected, record_spans(collected.url):
+            assert not is_recording_spans()
+
     def test_traces_endpoint_variable_alone_enables_export(self, monkeypatch: pytest.MonkeyPatch) -> None:
         with run_collector() as collected:
             monkeypatch.setenv("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", f"{collected.url}/own/traces")

@@ -410,6 +410,10 @@ spans-gone:
   kk: Бұл іздің өлшемдері сақталмаған. Олар ең көбі {0} сағат сақталады.
   ru: "Замеры этого следа не сохранились. Они хранятся не дольше {0} ч."
   en: No spans of this trace are kept. Spans stay for at most {0} hours.
+spans-may-lack:
+  kk: Әр сервис өз өлшемдерін өзі сақтайды. Жол болмаса, бұл жұмыс орындалмады дегенді білдірмейді.
+  ru: Каждый сервис хранит свои замеры сам. Если строки нет, это ещё не значит, что работа не выполнена.
+  en: Each service keeps its own spans. A missing line does not prove that the work was not done.
 spans-off:
   kk: Бұл жүйеде іздердің өлшемдері сақталмайды (TRACE_STORE_HOURS, TRACE_STORE_MB).
   ru: В этой установке замеры следов не хранятся (TRACE_STORE_HOURS, TRACE_STORE_MB).

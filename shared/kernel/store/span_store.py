@@ -13,14 +13,14 @@ from time import monotonic
 
 from pydantic_core import from_json, to_json
 
-from shared.kernel.postgres.connections import ALLOW_SEQSCAN_SQL
 from shared.kernel.postgres.pool import DbPool
 from shared.kernel.runtime.cancellation import raise_if_cancelled
 from shared.telemetry.kept_spans import KeptSpan, SpanBuffer
 from shared.telemetry.log import log
 
 WRITE_INTERVAL_SECONDS = 2.0
-WRITE_TIMEOUT_SECONDS = 2.0
+WRITE_TIMEOUT_SECONDS = 10.0
+LAST_WRITE_TIMEOUT_SECONDS = 0.5
 PRUNE_INTERVAL_SECONDS = 600.0
 PRUNE_AFTER_SHARE_OF_LIMIT = 1 / 20
 """A process also prunes when it has written this share of the size limit."""
@@ -55,6 +55,7 @@ class SpanStore:
         """Write the buffered spans every few seconds while there are any, and keep the table within its limits."""
         while True:
             await self.write_buffered_spans()
+            raise_if_cancelled()
             with suppress(TimeoutError):
                 async with asyncio.timeout(PRUNE_INTERVAL_SECONDS):
                     await self._buffer.has_spans.wait()
@@ -70,12 +71,17 @@ class SpanStore:
                         await self._insert_row(spans[start : start + SPANS_PER_ROW])
                     await self._prune_if_due()
             except Exception as error:
-                raise_if_cancelled()
                 if not self._is_failing:
                     log("spans-not-stored", level=logging.WARNING, error=type(error).__name__)
                 self._is_failing = True
             else:
                 self._is_failing = False
+
+    async def write_last_spans(self) -> None:
+        """Write what is left when the process stops, but do not hold up the stop."""
+        writing = asyncio.create_task(self.write_buffered_spans())  # the caller's task is already being cancelled
+        await asyncio.wait([writing], timeout=LAST_WRITE_TIMEOUT_SECONDS)
+        writing.cancel()
 
     async def find_spans(self, ids: Collection[str]) -> tuple[list[KeptSpan], bool]:
         """Return the newest spans with one of these trace ids or correlation ids, and whether they are all."""
@@ -107,16 +113,12 @@ class SpanStore:
     async def _prune_if_due(self) -> None:
         has_grown = self._bytes_since_pruning > PRUNE_AFTER_SHARE_OF_LIMIT * self._max_bytes
         if has_grown or monotonic() - self._pruned_at >= PRUNE_INTERVAL_SECONDS:
-            async with self._pool.acquire() as connection, connection.transaction():
-                await connection.execute(ALLOW_SEQSCAN_SQL)
-                await connection.execute(PRUNE_SPANS_SQL, self._max_age, self._max_bytes)
+            await self._pool.execute(PRUNE_SPANS_SQL, self._max_age, self._max_bytes)
             self._pruned_at, self._bytes_since_pruning = monotonic(), 0
 
     async def _scan(self, query: str, argument: object) -> list[bytes]:
         """Return a query's only column. The table has no index, because it is small and rarely read."""
-        async with self._pool.acquire() as connection, connection.transaction(readonly=True):
-            await connection.execute(ALLOW_SEQSCAN_SQL)
-            return [row[0] for row in await connection.fetch(query, self._max_age, argument)]
+        return [row[0] for row in await self._pool.fetch(query, self._max_age, argument)]
 
 
 def _parse_spans(text: str | bytes) -> Iterator[KeptSpan]:

@@ -13,6 +13,7 @@ from reglament.demo import playback
 from reglament.demo.clock_reservation import reserve_demo_clock
 from reglament.demo.stories.grant_office import GrantOfficeSender
 from services.notification.queues.sweep import escalate_overdue_actions
+from shared.telemetry.recording import record_spans
 from tests.browser.demo.waiting import follow_refreshes
 from tests.browser.page_checks import LayoutChecker, assert_page_is_small
 from tests.browser.plain_page import PlainPage
@@ -31,8 +32,9 @@ DEMONSTRATION = "/api/demonstration/v1"
 async def installation(
     mode: str, bootstrap: str | None, tmp_path_factory: pytest.TempPathFactory
 ) -> AsyncIterator[Installation]:
-    async with run_installation(mode, bootstrap, tmp_path_factory.mktemp("stories")) as installation:
-        yield installation
+    with record_spans(None):
+        async with run_installation(mode, bootstrap, tmp_path_factory.mktemp("stories")) as installation:
+            yield installation
 
 
 async def open_story(visitors: Visitors, person: str) -> PlainPage:
@@ -115,6 +117,8 @@ async def test_first_story_shows_the_cabinet_and_the_events_until_the_payment(
     assert "reglament.payment.confirmed.v1" in onlooker.read()
     await layout.assert_fits_and_is_accessible(onlooker)
     await onlooker.follow("a[href*=/traces/]")
+    assert "POST /api/" in onlooker.read(".waterfall")
+    await layout.assert_fits_and_is_accessible(onlooker)
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")

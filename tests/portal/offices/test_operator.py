@@ -132,6 +132,20 @@ NO_SPANS = {"items": [], "hours": 168, "complete": True}
 EVENT_OF_TRACE = {"subject": ACCOUNT, "meta": {"traceparent": f"00-{TRACE}-00f067aa0ba902b7-01"}}
 
 
+async def test_shown_trace_is_read_alone_if_others_crowd_it_out():
+    event = event_json("registered", 0) | {
+        "stream": "intake:1",
+        "type": "",
+        "title": "",
+        "readers": [],
+        "meta": EVENT_OF_TRACE["meta"],
+    }
+    api, requests = stub_api(parked=[], spans=NO_SPANS | {"complete": False}, **{ACCOUNT: [event]})
+    response = await portal_browser(api, session=fake_token(role="operator")).get(f"/traces/{ACCOUNT}?lang=en")
+    assert [path for _, path, _ in requests].count("/api/intake/v1/spans") == 2
+    assert "too many spans" in response.text
+
+
 async def test_dead_kafka_record_leads_to_the_trace_that_sent_it():
     header = b64encode(EVENT_OF_TRACE["meta"]["traceparent"].encode()).decode()
     parked = [{"record": "r1", "reason": "damaged", "kept": True, "at": "2026-12-01T10:00:11Z"}]

@@ -145,9 +145,10 @@ async def _choose_trace(visit: PortalRequestContext, events: Sequence[TracedEven
     if not traces:
         return "", NO_SPANS
     kept = await fetch_spans(visit, traces[:MAX_TRACES_IN_REQUEST])
-    if asked or parked or not kept.items:
-        return traces[0], kept
-    return max(reversed(kept.waterfalls.values()), key=lambda fall: (fall.is_failed, fall.is_slow)).trace, kept
+    shown = traces[0]
+    if kept.items and not (asked or parked):
+        shown = max(reversed(kept.waterfalls.values()), key=lambda fall: (fall.is_failed, fall.is_slow)).trace
+    return shown, kept if kept.is_complete else await fetch_spans(visit, [shown])  # a large trace crowds out others
 
 
 async def _fetch_trace(visit: PortalRequestContext, service: str, subject: str) -> ServiceTrace:
