@@ -107,7 +107,7 @@ services:
     command: [process, provision]
     environment: {<<: [*surroundings, *database], POSTGRES_ADMIN: "${POSTGRES_ADMIN:-postgres}"}
     secrets: [postgres-admin, postgres-intake, postgres-expertise, postgres-commission, postgres-notification, postgres-scoring,
-      postgres-demonstration, demonstration-operator]
+      postgres-demonstration, demonstration-operator, restore-pending]
     depends_on:
       postgres: {condition: service_healthy}
 
@@ -370,6 +370,7 @@ secrets:
   grafana-admin: {file: "${SECRETS_SOURCE:-./.reglament/secrets}/grafana-admin"}
   portal-secret: {file: "${SECRETS_SOURCE:-./.reglament/secrets}/portal-secret"}
   secret: {file: "${SECRETS_SOURCE:-./.reglament/secrets}/secret"}
+  restore-pending: {file: "${SECRETS_SOURCE:-./.reglament/secrets}/restore-pending"}
   signing-key.pem: {file: "${SECRETS_SOURCE:-./.reglament/secrets}/signing-key.pem"}
   signing-key.pub: {file: "${SECRETS_SOURCE:-./.reglament/secrets}/signing-key.pub"}
 

@@ -28,7 +28,8 @@ def read_port(default: int = DEFAULT_PORT) -> int:
 
 def read_host() -> str:
     """Return the HOST environment variable, or 127.0.0.1. An IPv6 address may be written with or without brackets."""
-    return (os.environ.get("HOST") or "127.0.0.1").removeprefix("[").removesuffix("]")
+    host = os.environ.get("HOST") or "127.0.0.1"
+    return host[1:-1] if host.startswith("[") and host.endswith("]") else host
 
 
 def bind_port(port: int) -> socket.socket:

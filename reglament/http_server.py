@@ -1,6 +1,7 @@
 """Run an ASGI app with Uvicorn on a socket that is already bound."""
 
 import asyncio
+import os
 import socket
 import ssl
 from collections.abc import AsyncIterator
@@ -42,7 +43,7 @@ def bind_socket(host: str, port: int) -> socket.socket:
 
     A name with addresses of both families gets its IPv4 address. The host `::` accepts both IPv6 and IPv4.
     """
-    found = socket.getaddrinfo(host.encode(), None, type=socket.SOCK_STREAM)
+    found = socket.getaddrinfo(os.fsencode(host), None, type=socket.SOCK_STREAM)
     family, _, _, _, (address, _, *ipv6_fields) = min(found, key=lambda entry: entry[0] != socket.AF_INET)
     listener = socket.socket(family)
     listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)

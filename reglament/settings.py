@@ -20,7 +20,7 @@ from shared.identity.tokens import load_private_key, load_public_key
 from shared.transport.cluster import KafkaCluster
 
 KeyT = TypeVar("KeyT")
-LISTEN_PATTERN = r"^([^:\[\]]+|\[[^\[\]]+\]):[0-9]{1,5}$"
+LISTEN_PATTERN = r"([^:\[\]]+|\[[^\[\]]+\]):[0-9]{1,5}"
 BROKER_ADDRESS_PATTERN = re.compile(r"[^,:]*(:[0-9]+)?|\[[^,\]]*\](:[0-9]+)?|[^,:]*:[^,:]*:[^,]*")
 """A host name, IPv4 address or IPv6 address, with an optional port."""
 
@@ -30,7 +30,7 @@ class Settings(BaseModel):
 
     model_config = ConfigDict(frozen=True, ignored_types=(cached_property,))
 
-    listen: str = Field("0.0.0.0:8000", pattern=LISTEN_PATTERN, description="host:port, or [IPv6 address]:port")
+    listen: str = "0.0.0.0:8000"
     listen_pem: FilePath | None = Field(None, description="the key and certificate chain for serving HTTPS")
     postgres_host: str = "postgres"
     postgres_port: int = Field(5432, ge=1, le=65535)
@@ -47,6 +47,13 @@ class Settings(BaseModel):
     demo: bool = False
     portal_interface: str = Field("http://front:8000", pattern="^https?://[^/]+$", description="the gateway's URL")
     otel_exporter_otlp_endpoint: str | None = None
+
+    @field_validator("listen")
+    @classmethod
+    def _require_host_and_port(cls, listen: str) -> str:
+        if not re.fullmatch(LISTEN_PATTERN, listen):
+            raise PydanticCustomError("listen", "write host:port, or [IPv6 address]:port")
+        return listen
 
     @field_validator("kafka_bootstrap")
     @classmethod

@@ -9,7 +9,7 @@ from rich.tree import Tree
 
 from reglament.client.client import Client
 from reglament.client.trace import WIDE, fetch_events
-from services.portal.offices.operator.causes import TRACE_ID_PATTERN, extract_trace_id
+from services.portal.offices.operator.causes import extract_trace_id, find_trace_or_request_id
 from services.portal.offices.operator.waterfall import MAX_TRACES_IN_REQUEST, Waterfall, build_waterfalls
 from shared.contracts.services import SERVICES
 
@@ -19,9 +19,9 @@ async def fetch_traces(client: Client, number_or_id: str) -> dict[str, Any]:
 
     Raises Answered if the API returns an error, or UnknownNumber if no application has this number.
     """
-    if id_match := TRACE_ID_PATTERN.fullmatch(number_or_id.strip().lower()):
-        ids = [id_match[1] or id_match[0]]
-        if not id_match[1]:
+    if pasted_id := find_trace_or_request_id(number_or_id):
+        ids = [pasted_id]
+        if "-" in pasted_id:
             requests = [span for answer in await _fetch_spans(client, ids) for span in answer["items"]]
             ids = sorted({span["trace"] for span in requests}) or ids
     else:

@@ -36,6 +36,7 @@ from reglament.storage import stores
 from reglament.storage.home import WrongInstallationKind
 from reglament.storage.installation_kind import REAL_STARTED_AS_DEMO, require_stored_kind
 from reglament.storage.passwords import DEMO_OPERATOR_TOKEN_FILE, POSTGRES_SERVICE_ROLES
+from reglament.storage.pending_restore import PENDING_RESTORE_FILE, PENDING_RESTORE_MESSAGE
 from services.intake.agencies.delivery.kafka import KafkaTransport
 from services.intake.main import begin
 from services.notification.settings import check_mail_settings
@@ -80,6 +81,8 @@ async def provision_databases(settings: Settings) -> None:
 
     Raises RequirementsNotMet or WrongInstallationKind.
     """
+    if settings.find_secret(PENDING_RESTORE_FILE):
+        raise RequirementsNotMet(PENDING_RESTORE_MESSAGE)
     demo_token = settings.find_secret(DEMO_OPERATOR_TOKEN_FILE)
     is_real_home = None if demo_token is None else not demo_token
     if is_real_home and settings.demo:

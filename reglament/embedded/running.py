@@ -25,6 +25,7 @@ from services.notification.settings import check_mail_settings
 from shared.environment import ConfigurationError
 from shared.procedure.editions import InvalidRegulation
 from shared.progress import track_progress
+from shared.telemetry.kept_spans import load_span_store_limits
 
 EXPECTED_ERRORS = (
     PostgresAlreadyRunning,
@@ -66,6 +67,7 @@ def run_embedded_installation(demonstration: bool, mode: str, greet: Greeting) -
         with track_progress("Checking the settings"):
             validate_operator_files_and_warn()
             check_mail_settings()
+            load_span_store_limits()
         chosen, is_new = parse_run_mode(mode), not os.access(find_data_folder() / "installation.json", os.F_OK)
         home = InstallationHome.open(None, demonstration)
         serve_installation(home, chosen, read_port(), run_after_server_starts)

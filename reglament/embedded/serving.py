@@ -25,6 +25,7 @@ from reglament.service_apps import load_demo
 from reglament.storage.external_postgres import find_external_postgres, prepare_external_postgres
 from reglament.storage.home import InstallationHome
 from reglament.storage.log_files import LogRotator
+from reglament.storage.pending_restore import require_no_pending_restore
 from shared.address import build_listener_url
 from shared.kernel.runtime.disk_space import HOME_DISK_MONITOR
 from shared.progress import track_progress
@@ -48,6 +49,7 @@ def serve_installation(
     `is_temporary` means that the data folder is deleted afterwards. Raises PostgresAlreadyRunning, PortUnavailable,
     KafkaUnavailable, ServerStartFailed, RequirementsNotMet or InstallationHomeUnusable.
     """
+    require_no_pending_restore(home.path)
     log_to_file(home.path / "reglament.log")
     HOME_DISK_MONITOR.watch(home.path)
     stop_on_sigterm()

@@ -62,7 +62,10 @@ def trace(
 
     from reglament.client import spans
     from reglament.client import trace as events
+    from services.portal.offices.operator.causes import find_trace_or_request_id
 
+    if not with_spans and find_trace_or_request_id(number):
+        raise typer.BadParameter("this is an id; add --spans to see its trace", param_hint="NUMBER")
     fetch, show = (spans.fetch_traces, spans.show) if with_spans else (events.trace, events.show)
     result = call_api(lambda client: fetch(client, number))
     if as_json:

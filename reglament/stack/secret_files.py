@@ -17,6 +17,7 @@ from reglament.storage.passwords import (
     write_postgres_passwords,
     write_secret,
 )
+from reglament.storage.pending_restore import PENDING_RESTORE_FILE, is_restore_pending
 from shared.contracts.topics import SERVICES
 
 SMTP_PASSWORD_FILE = "smtp-password"  # noqa: S105 - a file name
@@ -39,6 +40,7 @@ def write_secrets(home: InstallationHome, agencies: Iterable[str] = ()) -> Path:
     for name in (SMTP_PASSWORD_FILE, PLACEHOLDER_KEYSTORE_FILE):
         if not (folder / name).exists():
             write_secret(folder / name, "")
+    write_secret(folder / PENDING_RESTORE_FILE, "yes" if is_restore_pending(home.path) else "")
     write_secret(folder / "secret", home.secret.hex())
     write_secret(folder / "portal-secret", home.portal_form_signing_key)
     if not home.demonstration:

@@ -50,6 +50,7 @@ from reglament.stack.supervisor import (
 from reglament.storage.home import InstallationHome, WrongInstallationKind
 from reglament.storage.home_folder import InstallationHomeUnusable
 from reglament.storage.log_files import LogRotator
+from reglament.storage.pending_restore import require_no_pending_restore
 from services.notification.settings import check_mail_settings
 from shared.address import build_listener_url
 from shared.eds.trust import load_trust_config
@@ -57,6 +58,7 @@ from shared.environment import ConfigurationError, read_secret_file
 from shared.kernel.runtime.disk_space import HOME_DISK_MONITOR
 from shared.procedure.editions import InvalidRegulation
 from shared.progress import track_progress
+from shared.telemetry.kept_spans import load_span_store_limits
 from shared.telemetry.log import log_to_file
 from shared.web.connection_capacity import raise_open_file_limit
 
@@ -87,9 +89,11 @@ def run_stack(brokers: int, counts: Mapping[str, int]) -> int:
     raise_open_file_limit()
     try:
         validate_operator_files_and_warn()
+        load_span_store_limits()
         read_agency_passwords()  # Fail here, not in the log of the process that creates the Kafka users.
         listener = _load_agency_listener_and_warn(brokers)
         home, url = _open_data_folder(), _choose_gateway_url()
+        require_no_pending_restore(home.path)
         if not home.demonstration:
             load_trust_config()  # Fail here on a bad trust file, not in the logs of processes that cannot start.
         with ExitStack() as exit_stack:

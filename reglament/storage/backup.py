@@ -39,6 +39,7 @@ from reglament.storage.external_postgres import find_external_postgres, require_
 from reglament.storage.home import SECRET_LENGTH_BYTES, parse_demo_flag, read_demo_flag
 from reglament.storage.home_folder import TEMPORARY_FILE_SUFFIX, write_owner_only_file
 from reglament.storage.installation_kind import read_stored_kind
+from reglament.storage.pending_restore import require_no_pending_restore
 from reglament.storage.postgres import open_postgres
 from shared.contracts.services import SERVICES
 from shared.identity.tokens import load_private_key
@@ -128,6 +129,7 @@ def _use_staging_folder(folder: Path) -> Iterator[Path]:
 def require_installation(home: Path) -> None:
     if not (home / "installation.json").exists():
         raise BackupOrRestoreError(f"{home} holds no installation")
+    require_no_pending_restore(home)
 
 
 def are_secrets_intact(content_by_file_name: Mapping[str, bytes]) -> bool:

@@ -30,11 +30,12 @@ from reglament.storage.external_postgres import (
     require_own_databases,
     require_usable_server,
 )
-from reglament.storage.home import RUNNING_SERVER_INFO_FILE, SAMPLE_CASE_PLAYED_MARKER_FILE, InstallationHome
+from reglament.storage.home import SAMPLE_CASE_PLAYED_MARKER_FILE, InstallationHome
 from reglament.storage.home_folder import write_owner_only_file
 from reglament.storage.installation_kind import find_kind, read_stored_kind, store_kind
 from reglament.storage.moved_stores import reapply_personal_data_erasures, repair_event_store_after_cluster_move
-from reglament.storage.passwords import SECRETS_FOLDER
+from reglament.storage.passwords import SECRETS_FOLDER, write_secret
+from reglament.storage.pending_restore import PENDING_RESTORE_FILE, is_restore_pending, require_no_pending_restore
 from reglament.storage.postgres import open_postgres
 from shared.contracts.topics import READERS, SERVICES
 from shared.progress import track_progress
@@ -51,7 +52,9 @@ async def restore_full_backup(home: Path, folder: Path, key_file: Path | None = 
     The databases go into `home`, or onto the server in POSTGRES_HOST. In the second case, `home` may come from
     `restore_keys`. A failure leaves nothing behind. `key_file` opens an encrypted backup. Raises BackupOrRestoreError.
     """
-    has_keys = bool(os.environ.get("POSTGRES_HOST")) and _holds_only_keys(home)
+    if not os.environ.get("POSTGRES_HOST"):
+        require_no_pending_restore(home)
+    has_keys = is_restore_pending(home)
     home = home if has_keys else _resolve_empty_data_folder(home)
     backup = BackupFolder.open(folder, key_file)
     files = find_restorable_dumps(backup)
@@ -63,6 +66,9 @@ async def restore_full_backup(home: Path, folder: Path, key_file: Path | None = 
                 await require_usable_server(cluster)
             await restore_databases(cluster, backup, files, target)
         write_owner_only_file(target / SAMPLE_CASE_PLAYED_MARKER_FILE, "")
+    if (secret := home / SECRETS_FOLDER / PENDING_RESTORE_FILE).exists():
+        write_secret(secret, "")
+    (home / PENDING_RESTORE_FILE).unlink(missing_ok=True)
     return list(files)
 
 
@@ -74,8 +80,8 @@ def restore_keys(home: Path, folder: Path, key_file: Path | None = None) -> None
     home = _resolve_empty_data_folder(home)
     backup = BackupFolder.open(folder, key_file)
     find_restorable_dumps(backup)
-    with _build_home_folder(backup, home):
-        pass
+    with _build_home_folder(backup, home) as staging:
+        write_owner_only_file(staging / PENDING_RESTORE_FILE, "")
 
 
 @contextmanager
@@ -89,12 +95,6 @@ def _build_home_folder(backup: BackupFolder, home: Path) -> Iterator[Path]:
         staging.rename(home)
     finally:
         shutil.rmtree(staging, ignore_errors=True)
-
-
-def _holds_only_keys(home: Path) -> bool:
-    """Return True if `home` has keys, but neither databases, Kafka's data nor the record of a database server."""
-    names = {path.name for path in home.iterdir()} if home.is_dir() else set()
-    return names - {SECRETS_FOLDER, RUNNING_SERVER_INFO_FILE} == set(SECRET_FILES)
 
 
 def _require_keys_of_backup(backup: BackupFolder, home: Path) -> None:
@@ -118,6 +118,7 @@ async def restore_service(home: Path, folder: Path, service: str, key_file: Path
     backup.require_intact_files([file])
     if not (home / "installation.json").exists():
         raise BackupOrRestoreError(f"{home} holds no installation; restore all services into it")
+    require_no_pending_restore(home)
     _require_backup_of_same_installation(backup, home)
     if pid := find_pid_holding_data_folder_lock(home):
         raise BackupOrRestoreError(f"{home} is in use by a running installation (process {pid}); stop it first")

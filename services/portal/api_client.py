@@ -92,7 +92,8 @@ class ApiError(Exception):
 
 def encode_path_segment(text: str | None) -> str:
     """Percent-encode a form's value, so that it stays one segment of an API path."""
-    return quote(text or "", safe="")
+    encoded = quote(text or "", safe="")
+    return encoded.replace(".", "%2E") if encoded in (".", "..") else encoded
 
 
 def _fill_route(route: str, values: dict[str, Any]) -> str:

@@ -1,6 +1,7 @@
 """What the span store keeps of a span, and for how long. Only these fields are kept, and none holds personal data."""
 
 import asyncio
+import os
 from collections import deque
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple, Protocol
@@ -8,6 +9,7 @@ from typing import Any, NamedTuple, Protocol
 from opentelemetry.trace import SpanContext
 from pydantic import BaseModel, Field
 
+from shared.environment import load_settings
 from shared.telemetry import attributes as names
 
 SLOW_SPAN_SECONDS = 1.0
@@ -25,6 +27,11 @@ class SpanStoreLimits(BaseModel):
     @property
     def is_on(self) -> bool:
         return bool(self.hours and self.mb)
+
+
+def load_span_store_limits() -> SpanStoreLimits:
+    """Raises ConfigurationError."""
+    return load_settings(SpanStoreLimits, os.environ, "TRACE_STORE_")
 
 
 class FinishedSpan(Protocol):

@@ -4,8 +4,7 @@ import os
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
 
-from shared.environment import load_settings
-from shared.telemetry.kept_spans import SpanStoreLimits
+from shared.telemetry.kept_spans import SpanStoreLimits, load_span_store_limits
 from shared.telemetry.spans import set_span_recorder
 
 FlushSpansFunction = Callable[[], object]
@@ -21,7 +20,7 @@ def record_spans(endpoint: str | None) -> Iterator[FlushSpansFunction]:
     Raises ConfigurationError if a limit of the span store is invalid.
     """
     address = os.environ.get("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT") or (endpoint and f"{endpoint.rstrip('/')}/v1/traces")
-    limits = load_settings(SpanStoreLimits, os.environ, "TRACE_STORE_")
+    limits = load_span_store_limits()
     if os.environ.get("OTEL_SDK_DISABLED", "").strip().lower() == "true":
         address, limits = None, SpanStoreLimits(hours=0)
     from shared.telemetry.recorder import SpanRecorder  # imported late, like the sender: both slow down a cold start

@@ -11,11 +11,13 @@ import pytest
 from deploy.postgres.embedded import EmbeddedPostgres
 from deploy.postgres.session import open_session
 from deploy.requirements import RequirementsNotMet
+from reglament.distributed.processes import provision_databases
 from reglament.embedded.backup_check import check_backup
+from reglament.embedded.serving import serve_installation
 from reglament.settings import Settings
 from reglament.stack.secret_files import write_secrets
 from reglament.storage import stores
-from reglament.storage.backup import create_backup
+from reglament.storage.backup import create_backup, require_installation
 from reglament.storage.backup_encryption import BackupOrRestoreError
 from reglament.storage.backup_folder import BackupFolder
 from reglament.storage.external_postgres import (
@@ -237,13 +239,23 @@ class TestOnServer:
         self, tmp_path: Path, variables: pytest.MonkeyPatch, old_backup: Path
     ) -> None:
         variables.setenv("POSTGRES_PREFIX", "lost_")
+        (other := InstallationHome.open(tmp_path / "other").path).joinpath("restore-pending").touch()
         with pytest.raises(BackupOrRestoreError, match="other keys than the backup"):
-            await restore_full_backup(InstallationHome.open(tmp_path / "other").path, old_backup)
+            await restore_full_backup(other, old_backup)
         restore_keys(home := tmp_path / "home", old_backup)
-        write_secrets(InstallationHome.open(home))
+        container = Settings(secrets=write_secrets(InstallationHome.open(home)))
+        with pytest.raises(RequirementsNotMet, match="only a backup's keys"):
+            await provision_databases(container)
+        for start in (
+            require_installation,
+            lambda _: serve_installation(InstallationHome.open(home), "embedded", 0, None),
+        ):
+            with pytest.raises(InstallationHomeUnusable, match="only a backup's keys"):
+                start(home)
         variables.setattr("reglament.storage.restore.restore_databases", restore_databases := AsyncMock())
         await restore_full_backup(home, old_backup)
         assert restore_databases.call_args.args[-1] == home
+        assert container.find_secret("restore-pending") == ""
         with pytest.raises(BackupOrRestoreError, match="is not empty"):
             await restore_full_backup(home, old_backup)
 

@@ -389,6 +389,7 @@ trace: {kk: "Не неден туындады", ru: "Что из чего сле
 trace-events: {kk: "Барлық оқиғалар", ru: "Все события", en: "All events"}
 trace-spans: {kk: "Уақыт қайда кетті", ru: "На что ушло время", en: "Where the time went"}
 traces-recent: {kk: "Соңғы баяу және сәтсіз іздер", ru: "Недавние медленные и неудачные следы", en: "Recent slow and failed traces"}
+traces-same-request: {kk: "Осы нөмірмен бұрынғы сұраулар", ru: "Прежние запросы с тем же номером", en: "Earlier requests with the same id"}
 traces-recent-none:
   kk: Сақталған іздерде қате де, бір секундтан ұзақ жұмыс та жоқ.
   ru: В сохранённых следах нет ни ошибок, ни работы дольше секунды.

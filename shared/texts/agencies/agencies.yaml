@@ -74,9 +74,9 @@ problems:
       ru: Право портала и его настройки указываются вместе
       en: The right “portal” and its settings go together
     fix:
-      kk: Құқықты, токен шығарушыны, алушыны және кілттерді түгел көрсетіңіз немесе бәрін алып тастаңыз.
-      ru: Укажите право, издателя токенов, получателя и ключи либо уберите всё это.
-      en: Give the right, the issuer, the audience and the keys, or none of them.
+      kk: Құқықты, токен шығарушыны, алушыны және кілттерді түгел көрсетіңіз немесе бәрін, ЖСН өрісін де, алып тастаңыз.
+      ru: Укажите право, издателя токенов, получателя и ключи либо уберите всё это, как и поле с ИИН.
+      en: Give the right, the issuer, the audience and the keys, or none of them and no claim for the IIN.
   list-still-being-granted:
     title:
       kk: Тізім бекітілді, бірақ ондағы адамдарға көмек әлі тағайындалып жатыр

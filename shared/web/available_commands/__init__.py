@@ -6,6 +6,7 @@ this caller may run it now. Each candidate is therefore sent to its own route as
 Why: docs/decisions/0025-find-available-commands-by-dry-run.md
 """
 
+import re
 from collections.abc import Iterable
 from zoneinfo import ZoneInfo
 
@@ -31,8 +32,8 @@ HTTP_STATUS_FOR_INVALID_EXAMPLE_INPUT = 422
 
 The command is still available.
 """
-MINIMAL_RESPONSE_PREFERENCE = "return=minimal"
-"""With this in the Prefer header (RFC 7240), commands are listed without `body_schema`."""
+MINIMAL_RESPONSE_PATTERN = re.compile(r'\breturn\s*=\s*"?minimal\b', re.IGNORECASE)
+"""With `return=minimal` in the Prefer header (RFC 7240), commands are listed without `body_schema`."""
 
 
 async def filter_available_commands(
@@ -45,7 +46,7 @@ async def filter_available_commands(
     """
     language = choose_locale(request.headers.get("accept-language"))
     zone = cases[0].calendar.zone if cases else zone
-    wants_body_schemas = MINIMAL_RESPONSE_PREFERENCE not in request.headers.get("prefer", "")
+    wants_body_schemas = not any(map(MINIMAL_RESPONSE_PATTERN.search, request.headers.getlist("prefer")))
     commands: list[AvailableCommandResponse] = []
     for offer, route, form, result in await dry_run_candidate_commands(request, offers, language):
         is_shown_as_blocked = isinstance(result, OfficialBarredFromCase) or (

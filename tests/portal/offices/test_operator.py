@@ -146,6 +146,21 @@ async def test_shown_trace_is_read_alone_if_others_crowd_it_out():
     assert "too many spans" in response.text
 
 
+async def test_request_id_that_was_used_twice_shows_both_requests():
+    request = {"service": "intake", "id": "1", "parent": None, "name": "POST /x", "seconds": 0.1, "fact": None}
+    request |= {"slow": False, "failed": False, "error": None}
+    items = [request | {"trace": digit * 32, "started_at": f"2026-12-01T10:00:0{digit}Z"} for digit in "12"]
+    api, _ = stub_api(facts=[EVENT_OF_TRACE], spans=NO_SPANS | {"items": items})
+    text = (await portal_browser(api, session=fake_token(role="operator")).get("/traces", params={"of": ACCOUNT})).text
+    assert (f"<code>{'2' * 32}" in text, f"/traces?of={'1' * 32}" in text) == (True, True)
+
+
+async def test_dot_as_a_record_does_not_reach_the_list_of_records():
+    api, _ = stub_api(parked=[])
+    operator = portal_browser(api, session=fake_token(role="operator"))
+    assert (await operator.get("/traces?service=intake&record=.")).status_code == 404
+
+
 async def test_dead_kafka_record_leads_to_the_trace_that_sent_it():
     header = b64encode(EVENT_OF_TRACE["meta"]["traceparent"].encode()).decode()
     parked = [{"record": "r1", "reason": "damaged", "kept": True, "at": "2026-12-01T10:00:11Z"}]
@@ -170,6 +185,11 @@ async def test_empty_list_of_slow_traces_says_why(hours, text):
         (TRACE, f"/traces/{ACCOUNT}?trace={TRACE}"),
         (f"00-{TRACE}-00f067aa0ba902b7-01", f"/traces/{ACCOUNT}?trace={TRACE}"),
         (ACCOUNT, f"/traces/{ACCOUNT}?trace={TRACE}"),
+        (f'X-Correlation-Id: "{ACCOUNT.upper()}".', f"/traces/{ACCOUNT}?trace={TRACE}"),
+        (
+            f'{{"correlation": "{ACCOUNT}", "traceparent": "00-{TRACE}-{"1" * 16}-00"}}',
+            f"/traces/{ACCOUNT}?trace={TRACE}",
+        ),
     ],
 )
 async def test_trace_is_found_by_case_number_trace_id_or_correlation_id(search_text, location):

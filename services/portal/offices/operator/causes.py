@@ -10,10 +10,8 @@ from typing import TYPE_CHECKING, TypeAlias, TypeVar
 if TYPE_CHECKING:  # The command line imports this module, and should not wait for all the types.
     from services.portal.api_types import WebOperationsFactShown
 
-TRACE_ID_PATTERN = re.compile(
-    r"(?:[0-9a-f]{2}-)?([0-9a-f]{32})(?:-[0-9a-f]{16}-[0-9a-f]{2})?|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
-)
-"""Matches a trace id, a full traceparent, or a correlation id."""
+TRACE_ID_PATTERN = re.compile(r"(?<![0-9a-z])[0-9a-f]{32}(?![0-9a-z])")
+REQUEST_ID_PATTERN = re.compile(r"(?<![0-9a-z])[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}(?![0-9a-z])")
 EventJson: TypeAlias = "WebOperationsFactShown"
 """An event as the services' operations API returns it."""
 EventT = TypeVar("EventT", bound=EventJson)
@@ -49,3 +47,9 @@ def extract_trace_id(event: EventJson) -> str | None:
     """Return the trace id from the event's W3C traceparent, if it has one."""
     traceparent = event["meta"].get("traceparent")
     return traceparent.split("-")[1] if traceparent else None
+
+
+def find_trace_or_request_id(text: str) -> str | None:
+    """Return the trace id in a pasted text, such as a log line, or else the correlation id. Only the latter has dashes."""
+    found = TRACE_ID_PATTERN.search(text.lower()) or REQUEST_ID_PATTERN.search(text.lower())
+    return found[0] if found else None

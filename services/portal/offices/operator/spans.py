@@ -38,8 +38,7 @@ async def fetch_spans(visit: PortalRequestContext, ids: Sequence[str]) -> KeptSp
 async def fetch_slow_or_failed_traces(visit: PortalRequestContext) -> KeptSpans:
     """Return one span for each of the newest slow or failed traces."""
     found = await _fetch_slow_or_failed_spans(visit, ALL_SERVICES, None)
-    newest = sorted(_choose_one_span_per_trace(found.items), key=_get_start, reverse=True)
-    return replace(found, items=newest[:MAX_LISTED_TRACES])
+    return replace(found, items=list_one_span_per_trace(found.items))
 
 
 async def fetch_work_that_delayed(visit: PortalRequestContext, waterfall: Waterfall | None) -> list[SpanResponse]:
@@ -53,7 +52,7 @@ async def fetch_work_that_delayed(visit: PortalRequestContext, waterfall: Waterf
         for span in found.items
         if span["trace"] != waterfall.trace and any(_ran_during_wait(span, line) for line in delayed)
     )
-    return _choose_one_span_per_trace(overlapping)[:MAX_LISTED_TRACES]
+    return list_one_span_per_trace(overlapping)
 
 
 async def _fetch_slow_or_failed_spans(
@@ -75,10 +74,10 @@ def _combine(services: Sequence[str], answers: Sequence[SpansResponse | None]) -
     )
 
 
-def _choose_one_span_per_trace(spans: Iterable[SpanResponse]) -> list[SpanResponse]:
-    """Prefer a failed span, and then the longest."""
-    ordered = sorted(spans, key=lambda span: (span["failed"], span["seconds"]))
-    return list({span["trace"]: span for span in ordered}.values())
+def list_one_span_per_trace(spans: Iterable[SpanResponse]) -> list[SpanResponse]:
+    """Return a failed span, or else the longest, for each of the newest traces."""
+    chosen = {span["trace"]: span for span in sorted(spans, key=lambda span: (span["failed"], span["seconds"]))}
+    return sorted(chosen.values(), key=_get_start, reverse=True)[:MAX_LISTED_TRACES]
 
 
 def _ran_during_wait(span: SpanResponse, line: Line) -> bool:

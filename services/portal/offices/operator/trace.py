@@ -11,13 +11,19 @@ from typing import NamedTuple
 from starlette.responses import Response
 
 from services.portal.api_client import ALL_SERVICES, ApiError
-from services.portal.api_types import HeldBackEventResponse, WebOperationsFactShown
-from services.portal.offices.operator.causes import TRACE_ID_PATTERN, EventJson, extract_trace_id, group_events_by_cause
+from services.portal.api_types import HeldBackEventResponse, SpanResponse, WebOperationsFactShown
+from services.portal.offices.operator.causes import (
+    EventJson,
+    extract_trace_id,
+    find_trace_or_request_id,
+    group_events_by_cause,
+)
 from services.portal.offices.operator.spans import (
     KeptSpans,
     fetch_slow_or_failed_traces,
     fetch_spans,
     fetch_work_that_delayed,
+    list_one_span_per_trace,
 )
 from services.portal.offices.operator.waterfall import MAX_TRACES_IN_REQUEST
 from services.portal.outages import none_if_service_down
@@ -57,8 +63,8 @@ async def trace_search_page(visit: PortalRequestContext) -> Response:
     search_text = asked.get("of", "").strip()
     if asked.get("record") and asked.get("service") in ALL_SERVICES:
         search_text = await _read_traceparent_of_record(visit, asked["service"], asked["record"]) or "-"
-    if id_match := TRACE_ID_PATTERN.fullmatch(search_text.lower()):
-        return await _show_trace_or_request(visit, search_text, id_match[1] or id_match[0])
+    if pasted_id := find_trace_or_request_id(search_text):
+        return await _show_trace_or_request(visit, search_text, pasted_id)
     if not search_text:
         return visit.render_page("offices/operator/traces.html", of="", recent=await fetch_slow_or_failed_traces(visit))
     found = await visit.api.read("/api/intake/v1/applications", number=keep_only_case_numbers(search_text) or "-")
@@ -72,8 +78,7 @@ async def _read_traceparent_of_record(visit: PortalRequestContext, service: str,
     """Return the trace in which a dead-lettered Kafka record was sent, if its header names one."""
     raw = await visit.api.read("/api/{service}/v1/records/parked/{record}", service=service, record=record)
     header = b64decode(next((value for name, value in raw["headers"] if name == "traceparent"), ""))
-    found = TRACE_ID_PATTERN.fullmatch(header.decode(errors="replace"))
-    return (found and found[1]) or ""
+    return find_trace_or_request_id(header.decode(errors="replace")) or ""
 
 
 async def _show_trace_or_request(visit: PortalRequestContext, search_text: str, wanted_id: str) -> Response:
@@ -82,10 +87,11 @@ async def _show_trace_or_request(visit: PortalRequestContext, search_text: str, 
     answers = await asyncio.gather(*map(none_if_service_down, reads))
     events = [event for answer in answers for event in answer or ()]
     subjects, trace = list(dict.fromkeys(event["subject"] for event in events)), wanted_id
-    if "-" in wanted_id:  # a request's id
-        requests = (await fetch_spans(visit, [wanted_id])).waterfalls
-        trace = next(reversed(requests), None) or next(filter(None, map(extract_trace_id, events)), "")
-    if len(subjects) == 1:
+    requests = list[SpanResponse]()
+    if "-" in wanted_id:  # a request's id, which a client may have used several times
+        requests = list_one_span_per_trace((await fetch_spans(visit, [wanted_id])).items)
+        trace = requests[0]["trace"] if requests else next(filter(None, map(extract_trace_id, events)), "")
+    if len(subjects) == 1 and len(requests) <= 1:
         return visit.redirect(f"/traces/{subjects[0]}", **({"trace": trace} if trace else {}))
     kept = await fetch_spans(visit, [trace]) if trace else NO_SPANS
     waterfall = kept.waterfalls.get(trace)
@@ -96,6 +102,7 @@ async def _show_trace_or_request(visit: PortalRequestContext, search_text: str, 
         200 if subjects or waterfall else 404,
         of=search_text,
         subjects=subjects,
+        other_requests=requests[1:],
         trace=trace,
         kept=kept,
         waterfall=waterfall,
@@ -139,7 +146,7 @@ async def _choose_trace(visit: PortalRequestContext, events: Sequence[TracedEven
     It is the one that the address asks for, or that of a dead letter, or the newest that failed, or was slow, or was kept.
     """
     newest = [event for event in reversed(events) if event["trace"]]
-    asked = [event for event in newest if event["trace"] == visit.request.query_params.get("trace")]
+    asked = [event for event in newest if event["trace"] == visit.request.query_params.get("trace", "").lower()]
     parked = [event for event in newest if any(item["error"] for item in event["held"])]
     traces = list(dict.fromkeys(str(event["trace"]) for event in (*asked, *parked, *newest)))
     if not traces:
