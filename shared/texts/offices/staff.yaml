@@ -10,6 +10,12 @@ commands:
       file:
         title: {kk: "Кесте (XLSX немесе CSV)", ru: "Таблица (XLSX или CSV)", en: "Table (XLSX or CSV)"}
         hint: {kk: "Бағандары: ЖСН, аты-жөні, рөлі, мекеме", ru: "Столбцы: ИИН, ФИО, роль, учреждение", en: "Columns: IIN, full name, role, office"}
+      first_day:
+        title: {kk: "Алғашқы жұмыс күні", ru: "Первый рабочий день", en: "First working day"}
+        hint:
+          kk: "Кодтарды алдын ала басып шығарсаңыз, көрсетіңіз: олар осы күннен кейін тағы жеті күн жарамды болады"
+          ru: "Укажите, если печатаете коды заранее: они будут действовать ещё семь дней после этого дня"
+          en: "Name it if you print the codes in advance: they then last for seven days after that day"
       new_codes:
         title:
           kk: "Кодтар жазылған парақ жоғалды: пайдаланылмаған кодтарды жаңасына ауыстыру"
@@ -51,6 +57,10 @@ problems:
       kk: Мұны басқа оператор жасайды.
       ru: Это может сделать другой оператор.
       en: Another operator can do it.
+  first-day-too-far:
+    title: {kk: "Алғашқы жұмыс күні тым алыс", ru: "До первого рабочего дня слишком далеко", en: "The first working day is too far ahead"}
+    detail: {kk: "Оған дейінгі күн саны ең көбі: {days}.", ru: "Наибольшее число дней до него: {days}.", en: "It may be at most {days} days ahead."}
+    fix: {kk: "Күнді тексеріңіз немесе кестені кейінірек жүктеңіз.", ru: "Проверьте дату или загрузите таблицу позже.", en: "Check the date, or upload the table later."}
   wrong-staff-table:
     title: {kk: "Кестеде қате бар, ешкім қосылған жоқ", ru: "В таблице есть ошибки, никто не добавлен", en: "The table has mistakes, and nobody was added"}
     detail: {kk: "Қате саны: {problems}.", ru: "Ошибок: {problems}.", en: "Mistakes: {problems}."}

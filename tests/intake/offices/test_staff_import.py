@@ -1,6 +1,6 @@
 """Tests of adding officials from a table."""
 
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from io import BytesIO
 from pathlib import Path
 from typing import Any
@@ -193,6 +193,18 @@ class TestImporting:
         assert (await counter.post("/accounts/passwords", body)).is_success
         renewed = (await send_table(counter, table, same_people=IINS[0], new_codes="true")).json()["accounts"]
         assert (renewed[0]["code"] not in (None, known["code"]), renewed[1]["code"]) == (True, None)
+
+    async def test_codes_printed_in_advance_work_on_the_first_working_day(self, counter: IntakeClient) -> None:
+        table, today = build_table(f"executor;{PROVIDER}"), counter.node.clock.at.date()
+        too_far = await send_table(counter, table, first_day=str(today + timedelta(days=40)))
+        assert too_far.json()["code"] == "first-day-too-far"
+        await send_table(counter, table)
+        first_day = str(today + timedelta(days=8))
+        [person], [again] = [(await send_table(counter, table, first_day=first_day)).json()["accounts"] for _ in "12"]
+        assert (person["code_until"], again["code"]) == (str(today + timedelta(days=15)), None)
+        counter.node.clock.at += timedelta(days=8)
+        body = {"number": IINS[0], "code": person["code"], "password": "жеті өзен бір көпір"}
+        assert (await counter.post("/accounts/passwords", body)).is_success
 
     @pytest.mark.real_subprocess
     async def test_self_grant_under_separate_duties_refuses_the_whole_table(self, counter: IntakeClient) -> None:

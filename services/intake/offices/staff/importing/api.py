@@ -2,6 +2,7 @@
 
 import asyncio
 from collections import Counter
+from datetime import date
 from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -59,6 +60,12 @@ async def import_staff_table(
     language: RequestLanguage,
     file: Annotated[UploadFile, File()],
     new_codes: Annotated[bool, Form(description="Also replace one-time codes that are still valid")] = False,
+    first_day: Annotated[
+        date | None,
+        Form(
+            description="The officials' first working day. Codes last a week from it, and any that end before it are replaced"
+        ),
+    ] = None,
     same_people: IinsConfirmedDespiteNameMismatch = "",
 ) -> StaffImportResponse:
     """Open accounts and grant roles from an XLSX or CSV file with each official's IIN, name, role and office.
@@ -71,7 +78,7 @@ async def import_staff_table(
         raise DryRunSucceeded(would_write=True)
     try:
         checked, rows_by_iin = await _read_staff_spreadsheet(by, file)
-        table = handlers.StaffImport(rows_by_iin, parse_confirmed_iins(same_people), new_codes)
+        table = handlers.StaffImport(rows_by_iin, parse_confirmed_iins(same_people), new_codes, first_day)
         accepted = await by.execute(handlers.import_staff, table)
     except TableHasInvalidRows as wrong:
         refused = WrongStaffTable(problems=len(wrong.checked.problems))

@@ -7,6 +7,7 @@ never removes a role, changes a name or sets a password.
 import json
 from collections.abc import Sequence
 from dataclasses import dataclass
+from datetime import date, datetime, time, timedelta
 from typing import Literal, NamedTuple
 from uuid import uuid4
 
@@ -16,8 +17,10 @@ from services.intake.identity.account.grants import require_no_self_grant
 from services.intake.identity.account.handlers import emit_official_named_event_if_changed
 from services.intake.identity.account.notices import save_account
 from services.intake.identity.account.password_codes import PASSWORD_CODE_LIFETIME
+from services.intake.offices.staff.importing.refusals import FirstDayTooFar
 from services.intake.offices.staff.importing.table import StaffRow
 from services.intake.offices.staff.lookup import must_hide_name_and_email_of_account
+from shared.calendar.today import DEFAULT_TIME_ZONE
 from shared.case.policies import SelfGrantForbidden
 from shared.contracts.personal import Personal
 from shared.identity.names import can_be_same_person, measure_name_fullness
@@ -25,6 +28,9 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.tables.check import TableErrorWithLocation, TableHasInvalidRows, TableValidationResult
 from shared.tables.people import NameDiffersFromKnown
 from shared.web.commands import ActorContext
+
+MAX_DAYS_UNTIL_FIRST_DAY = 31
+"""A printed code opens an official's account, so it must not lie around for months."""
 
 
 @dataclass(frozen=True)
@@ -34,11 +40,13 @@ class StaffImport:
     - `rows_by_iin`: each person's rows, in the spreadsheet's order.
     - `confirmed_iins`: the IINs that the operator confirmed as correct, although their accounts have a different name.
     - `new_codes`: whether to replace one-time codes that are still valid, for example because their printout was lost.
+    - `first_day`: the day on which the officials start, if the codes are printed in advance.
     """
 
     rows_by_iin: dict[str, list[StaffRow]]
     confirmed_iins: set[str]
     new_codes: bool
+    first_day: date | None
 
 
 class PersonImportResult(NamedTuple):
@@ -61,6 +69,7 @@ async def import_staff(work: UnitOfWork, acting: ActorContext, table: StaffImpor
 
     Raise TableHasInvalidRows if any cells conflict with existing accounts.
     """
+    needed_until = _compute_end_of_first_day(table.first_day, work.now)
     await work.prefetch_events((), [accounts.account_stream_id(acting.secret, iin) for iin in table.rows_by_iin])
     problems = [
         problem
@@ -73,13 +82,24 @@ async def import_staff(work: UnitOfWork, acting: ActorContext, table: StaffImpor
     await work.prefetch_events([str(account.account) for account in opened])
     outcomes = []
     for account, (iin, rows) in zip(opened, table.rows_by_iin.items(), strict=True):
+        is_confirmed = iin in table.confirmed_iins
         outcomes.append(
-            _grant_roles_and_issue_one_time_code(work, account, rows, iin in table.confirmed_iins, table.new_codes)
+            _grant_roles_and_issue_one_time_code(account, rows, is_confirmed, table.new_codes, needed_until)
         )
         if not outcomes[-1].name_differs:
             await emit_official_named_event_if_changed(work, account)
             await save_account(work, account)
     return json.dumps(outcomes)
+
+
+def _compute_end_of_first_day(first_day: date | None, now: datetime) -> datetime:
+    """Return the time until which a code must work at least. A new code's lifetime starts then."""
+    today = now.astimezone(DEFAULT_TIME_ZONE).date()
+    if first_day is None or first_day < today:
+        return now
+    if first_day > today + timedelta(days=MAX_DAYS_UNTIL_FIRST_DAY):
+        raise FirstDayTooFar(days=MAX_DAYS_UNTIL_FIRST_DAY)
+    return datetime.combine(first_day, time(23, 59, 59), DEFAULT_TIME_ZONE)
 
 
 async def _find_conflicts_with_account(
@@ -115,7 +135,7 @@ def _does_account_have_different_name(account: Account, name: str) -> bool:
 
 
 def _grant_roles_and_issue_one_time_code(
-    work: UnitOfWork, account: Account, rows: Sequence[StaffRow], is_confirmed: bool, new_codes: bool
+    account: Account, rows: Sequence[StaffRow], is_confirmed: bool, new_codes: bool, needed_until: datetime
 ) -> PersonImportResult:
     """Grant one person the roles in their spreadsheet rows, and issue a one-time code if they have no password.
 
@@ -130,9 +150,9 @@ def _grant_roles_and_issue_one_time_code(
         account.set_name(Personal(person=account.account, text=name), account.language)
     for grant in (grant for row in rows for grant in row.grants):
         account.grant_role(grant)
-    code, has_valid_code = None, account.password_code is not None and work.now <= account.password_code.until
+    code, has_valid_code = None, account.password_code is not None and needed_until <= account.password_code.until
     if account.credential is None and (new_codes or not has_valid_code):
-        account.issue_password_code(code := uuid4(), work.now + PASSWORD_CODE_LIFETIME)
+        account.issue_password_code(code := uuid4(), needed_until + PASSWORD_CODE_LIFETIME)
     change: Literal["created", "updated", "unchanged"] = (
         "created" if is_new else "unchanged" if account.grants == held else "updated"
     )

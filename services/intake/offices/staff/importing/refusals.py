@@ -12,6 +12,14 @@ class WrongStaffTable(Refused):
     param_names = ("problems",)
 
 
+class FirstDayTooFar(Refused):
+    """The first working day is more than `days` days ahead, and one-time codes must not stay valid for that long."""
+
+    status = 422
+    field = "/first_day"
+    param_names = ("days",)
+
+
 class UnknownStaffRole(TableImportError):
     """A role cell in the staff spreadsheet holds neither the code nor the title of a role."""
 
