@@ -12,6 +12,7 @@ from services.portal.agencies.questions import COMMANDS_SHOWING_AGENCY_ANSWERS, 
 from services.portal.api_client import CASE_HANDLING_SERVICES, ApiError, none_if_forbidden_or_not_found
 from services.portal.api_types import AvailableCommandResponse, Problem
 from services.portal.cases.known_applicant import offer_known_applicant
+from services.portal.cases.receipt_time import REGISTERING_COMMANDS, ask_for_one_date
 from services.portal.cases.state import fetch_case_commands, fetch_case_state
 from services.portal.document_ids import find_document
 from services.portal.expertise.forms import (
@@ -142,13 +143,11 @@ async def render_command_form(
         none_if_forbidden_or_not_found(subject) if problem else subject,  # Input outlives the loss of access.
         _fetch_import_progress(visit, offer),
     )
-    prefill_from_query(form["fields"], visit.request.query_params)
+    if offer["name"] in REGISTERING_COMMANDS:
+        form["fields"] = ask_for_one_date(visit, form["fields"], submitted, problem)
+    await _fill_fields(visit, offer, form["fields"], submitted)
     if submitted:
-        restore_submitted_values(form["fields"], submitted)
-        advance_untouched_times(form["fields"], visit.api.now, offer["zone"])
         form["key"] = submitted.get("key", [form["key"]])[0]
-    if offer["name"] == "register":
-        await offer_known_applicant(visit, form["fields"], submitted)
     form["fields"] = drop_unneeded_override_checkboxes(form["fields"], problem or {})
     summary = attach_errors_to_fields(form["fields"], problem) if problem else []
     return visit.render_page(
@@ -167,6 +166,17 @@ async def render_command_form(
         **(context or {}),
         **form,
     )
+
+
+async def _fill_fields(
+    visit: PortalRequestContext, offer: AvailableCommandResponse, fields: list[FormField], submitted: SubmittedForm
+) -> None:
+    prefill_from_query(fields, visit.request.query_params)
+    if submitted:
+        restore_submitted_values(fields, submitted)
+        advance_untouched_times(fields, visit.api.now, offer["zone"])
+    if offer["name"] == "register":
+        await offer_known_applicant(visit, fields, submitted)
 
 
 async def _fetch_import_progress(visit: PortalRequestContext, offer: AvailableCommandResponse) -> object:

@@ -17,6 +17,7 @@ from services.portal.cases.known_applicant import (
     KNOWN_APPLICANT_BUTTON_NAMES,
     list_inputs_of_another_person,
 )
+from services.portal.cases.receipt_time import REGISTERING_COMMANDS, choose_registration_time
 from services.portal.command import find_available_command, find_same_command, render_command_form
 from services.portal.expertise.forms import (
     DRAFT_DIGEST_INPUT,
@@ -140,6 +141,8 @@ async def _send_form(
         return await _render_stale_form(visit, offer, present, submitted, back)
     if not present.changed:
         _refuse_emptied_fields(visit, offer, fields, submitted)
+    if offer["name"] in REGISTERING_COMMANDS and not dry_run:
+        body |= choose_registration_time(visit, offer, body, submitted)
     if is_draft:
         return await keep_draft(visit, offer["name"], body, submitted.get(DRAFT_DIGEST_INPUT, [None])[0])
     try:

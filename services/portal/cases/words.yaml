@@ -156,6 +156,19 @@ office-head_post-hint:
   kk: Құжаттарда қолтаңбаның жанында тұрады. Толтырмасаңыз, «Басшы» деп жазылады.
   ru: Стоит рядом с подписью на документах. Если не заполнить, будет «Руководитель».
   en: It stands beside the signature on documents. If you leave it empty, they say “Head”.
+on-paper-question: {kk: "Іс сол күні қағазда тіркелді ме?", ru: "Дело в тот день уже зарегистрировали на бумаге?", en: "Was the case already registered on paper on that day?"}
+on-paper-missing:
+  kk: Құжаттар бүгіннен бұрын қабылданған. Іс сол күні қағазда тіркелген-тіркелмегенін көрсетіңіз
+  ru: Документы приняты не сегодня. Укажите, было ли дело тогда зарегистрировано на бумаге
+  en: The documents were received before today. Say whether the case was registered on paper then
+on-paper-yes:
+  kk: Иә. Барлық мерзім мен нөмірдегі жыл сол күннен алынады, өткен қадамдарды өз күндерімен енгізуге болады
+  ru: Да. Все сроки и год в номере берутся от того дня, а прошлые шаги можно внести их датами
+  en: Yes. All time limits and the number's year follow from that day, and past steps can be entered with their dates
+on-paper-no:
+  kk: Жоқ, бүгін тіркеледі. Сол күннен тек қабылдаудан басталатын мерзімдер есептеледі
+  ru: Нет, оно регистрируется сегодня. От того дня идут только сроки, которые считаются от приёма
+  en: No, it is registered today. Only the time limits that run from the receipt start on that day
 office-eligibility: {kk: "Қызметті кім ала алады", ru: "Кто может получить услугу", en: "Who qualifies for a service"}
 office-eligibility-hint:
   kk: Қарапайым сөзбен жазыңыз, мәтін қызмет бетінде шығады. Толтыру міндетті емес.
