@@ -322,6 +322,23 @@ value-share-of: {kk: "«{0}» көрсеткішінен алынады.", ru: "
 value-figure-later: {kk: "Оның мөлшерін актінің бетінде енгізесіз.", ru: "Его размер вносят на странице акта.", en: "You enter that figure on the act's page."}
 value-required: {kk: "Онсыз өтініш қабылданбайды", ru: "Без него заявление не примут", en: "Needed to apply"}
 value-add-benefit: {kk: "Көмектің өз түрін қосу", ru: "Добавить свой вид помощи", en: "Add a kind of help"}
+values-grounds: {kk: "Бас тарту негіздері", ru: "Основания отказа", en: "Grounds for refusal"}
+values-filing: {kk: "Өтінішті кім және қалай береді", ru: "Кто и как подаёт заявление", en: "Who applies and how"}
+value-add-ground: {kk: "Негіз қосу", ru: "Добавить основание", en: "Add a ground"}
+value-more-ground: {kk: "Мәтіні мен тармағы", ru: "Текст и пункт", en: "Wording and paragraph"}
+value-online: {kk: "Кабинет арқылы беруге болады", ru: "Можно подать через кабинет", en: "Applicants may file in their cabinet"}
+value-text-kk: {kk: "Қазақша мәтіні", ru: "Текст на казахском", en: "Text in Kazakh"}
+value-text-ru: {kk: "Орысша мәтіні", ru: "Текст на русском", en: "Text in Russian"}
+value-text-en: {kk: "Ағылшынша мәтіні", ru: "Текст на английском", en: "Text in English"}
+value-eligibility-how:
+  kk: Бұл мәтін қызмет бетінде көрсетіледі. Мекеме өз мәліметтерінде басқа мәтін жазса, сол көрсетіледі.
+  ru: Этот текст виден на странице услуги. Если учреждение вписало в своих сведениях другой, показывается он.
+  en: The service's page shows this text, unless the office has entered another in its own details.
+value-units: {kk: "Әр жолға біреуден: қазақша / орысша / ағылшынша", ru: "По одному в строке: на казахском / русском / английском", en: "One per line: in Kazakh / Russian / English"}
+value-units-how:
+  kk: Тізім актінің барлық қызметіне ортақ. Атауын өзгерткенде үш атаудың бірін қалдырыңыз, сонда қызметкерлердің рөлдері сақталады.
+  ru: Список общий для всех услуг акта. При переименовании оставьте одно из трёх названий прежним, тогда сотрудники сохранят роли.
+  en: All services of the act share this list. To rename a settlement, keep one of its three names, so that its officials keep their roles.
 value-add-document: {kk: "Құжат қосу", ru: "Добавить документ", en: "Add a document"}
 value-new: {kk: "Жаңа жол", ru: "Новая строка", en: "New entry"}
 value-bin: {kk: "БСН", ru: "БИН", en: "BIN"}

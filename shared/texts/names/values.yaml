@@ -19,6 +19,21 @@ valid: {kk: "қолданылу мерзімі – {term}", ru: "срок дей
 threshold: {kk: "{percent}\_%, есептеу кезеңі – {period}", ru: "{percent}\_%, расчётный период – {period}", en: "{percent}%, averaged over {period}"}
 required: {kk: "міндетті", ru: "обязателен", en: "required"}
 optional: {kk: "бар болса", ru: "если есть", en: "optional"}
+no-paragraph: {kk: "тармағы көрсетілмеген", ru: "пункт не указан", en: "no paragraph is cited"}
+no-text: {kk: "мәтін жоқ", ru: "текста нет", en: "no text"}
+eligibility: {kk: "Кім ала алады", ru: "Кто может получить", en: "Who qualifies"}
+channels: {kk: "Өтінішті үйден беру", ru: "Подача заявления из дома", en: "Filing from home"}
+online: {kk: "болады", ru: "разрешена", en: "allowed"}
+counter-only: {kk: "болмайды, тек кеңседе", ru: "нет, только в канцелярии", en: "no, only at the counter"}
+units: {kk: "Елді мекендер", ru: "Населённые пункты", en: "Settlements"}
+units-removed:
+  kk: "Алып тасталады: {names}. Олардың қызметкерлері басталған істерді аяқтайды, бірақ жаңа іс алмайды."
+  ru: "Будут убраны: {names}. Их сотрудники закончат начатые дела, но новых не получат."
+  en: "To be removed: {names}. Their officials finish the running cases, but get no new ones."
+units-added:
+  kk: "Қосылады: {names}. Жариялаған соң олардың қызметкерлеріне рөл беріңіз."
+  ru: "Будут добавлены: {names}. После публикации выдайте роли их сотрудникам."
+  en: "To be added: {names}. After publishing, grant roles to their officials."
 not-set: {kk: "белгіленбеген", ru: "не ограничивается", en: "no limit"}
 blank: {kk: "толтырылмаған", ru: "не заполнены", en: "not filled in"}
 

@@ -18,6 +18,12 @@ problems:
   last-benefit-removed:
     title: {kk: "Көмектің бірде-бір түрі қалмады", ru: "Не осталось ни одного вида помощи", en: "No kind of help is left"}
     fix: {kk: "Кемінде біреуін қалдырыңыз немесе өзіңіздікін қосыңыз.", ru: "Оставьте хотя бы один или добавьте свой.", en: "Keep at least one, or add your own."}
+  last-ground-removed:
+    title: {kk: "Бас тартудың бірде-бір негізі қалмады", ru: "Не осталось ни одного основания отказа", en: "No ground for refusal is left"}
+    fix: {kk: "Кемінде біреуін қалдырыңыз немесе өзіңіздікін қосыңыз.", ru: "Оставьте хотя бы одно или добавьте своё.", en: "Keep at least one, or add your own."}
+  last-settlement-removed:
+    title: {kk: "Бірде-бір елді мекен қалмады", ru: "Не осталось ни одного населённого пункта", en: "No settlement is left"}
+    fix: {kk: "Кемінде біреуін жазыңыз.", ru: "Впишите хотя бы один.", en: "Enter at least one."}
   document-needed-by-step:
     title: {kk: "Бұл құжатты әкелу – қызметтің жеке қадамы", ru: "Принести этот документ – отдельный шаг услуги", en: "Bringing this document is a step of the service"}
     fix: {kk: "Оны қалдырыңыз немесе актінің файлдарында қадамды алып тастаңыз.", ru: "Оставьте его или уберите шаг в файлах акта.", en: "Keep it, or remove the step in the act's files."}

@@ -44,6 +44,7 @@ async def test_district_introduces_its_own_amount_and_its_staff(
     await change_amount(page, layout, installation)
     code = await import_staff(page, layout, POSTS if exhaustive else POSTS[-9:])
     await amend_time_limit(page, visitors)
+    await amend_texts(page, layout)
     await hide_title_of_benefit_that_has_only_one(page, installation)
     official = await visitors.open_plain("", "/password", "ru")
     await official.submit({"number": IINS[0], "code": code, "password": DEMO_PASSWORD})
@@ -110,6 +111,27 @@ async def import_staff(page: PlainPage, layout: LayoutChecker, posts: list[tuple
         assert len(page.select(selector)) == count
     await layout.assert_fits_and_is_accessible(page)
     return page.read(".slips strong")
+
+
+async def amend_texts(page: PlainPage, layout: LayoutChecker) -> None:
+    await page.goto("/acts/aqsuat-2026/hardship/values")
+    await page.submit(button="Добавить основание")
+    added = page.find("[value=new]").attrib["name"].removesuffix("row")
+    typed = {
+        f"{added}title.ru": "Помощь уже оказана областью",
+        f"{added}paragraph": "24.4",
+        "hardship/refusal_grounds/not-resident/drop": "on",
+        "hardship/channels/online": "on",
+        "hardship/eligibility/text.ru": "Жители Аксуатского района.\r\n\r\nИ их дети.",
+        "hardship/units/names": "\r\n".join([*SETTLEMENTS, "Жаңатұрмыс"]),
+    }
+    await page.submit(typed)
+    assert len(page.select("#changes li")) == 5
+    await layout.assert_fits_and_is_accessible(page)
+    await page.submit()
+    await page.goto("/services/aqsuat-2026/hardship")
+    assert "И их дети." in page.read()
+    assert "Созак" not in page.read("main")
 
 
 async def amend_time_limit(page: PlainPage, visitors: Visitors) -> None:

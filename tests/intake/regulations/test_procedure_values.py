@@ -2,28 +2,41 @@
 
 import io
 import json
+import re
 from pathlib import Path
 from typing import Any
 from zipfile import ZipFile
 
+import pytest
 from httpx import Response
 
+from services.intake.regulations.act.commands import CopyLegalActForRegion
+from services.intake.regulations.act.regional_copy import write_regional_copy_of_act
 from services.intake.regulations.act.values.changes import (
     apply_requested_values_to_procedure,
     drop_keys_specific_to_original_act,
 )
-from services.intake.regulations.act.values.commands import ProcedureValues
+from services.intake.regulations.act.values.commands import ProcedureValues, SettlementsValue
 from services.intake.regulations.act.values.current import dump_editable_settings
+from services.intake.regulations.act.values.files import write_regional_values_into_copied_act
+from services.intake.regulations.act.values.settlements import update_settlements
 from services.intake.regulations.act.yaml_files import update_yaml_text
 from shared.documents.published import load_act_document_settings
 from shared.identity.roles import Role
-from shared.procedure.editions import PublishedEdition
+from shared.procedure.basics import TrilingualName
+from shared.procedure.editions import PublishedEdition, list_procedure_files
 from shared.texts.strict_yaml import load_yaml
 from tests.intake.archives import copy_act, zip_act
 from tests.intake.intake_client import BIN, IDEAS_PROCEDURE, IntakeClient, package_body
 from tests.intake.regulations.publishing import REGION_DETAILS, count_published_events, get_as_operator, upload_act
 
 HARDSHIP = "sozak-2015/hardship"
+TEMPLATES = sorted(path.parent for path in (Path(__file__).parents[3] / "shared/regulations").glob("*/act.yaml"))
+TEMPLATES_PLACES_AND_DECISIONS = re.compile(
+    "sozak|соза[кқ]|karaganda|[кқ]ара[гғ]анд|atyrau|атырау|shymkent|шымкент|ulgi|улги|үлгі (ауд|обл|қал)|south.kazakh"
+    "|южно-каз|maslikhat|м[аә]слихат|taukent|таукент|bastau|село бастау|1995",
+    re.IGNORECASE,
+)
 TITLE = {"kk": "Көмір", "ru": "Уголь", "en": "Coal"}
 
 
@@ -53,6 +66,35 @@ def test_other_paragraphs_that_agreed_with_a_time_limit_follow_it(procedures: di
     values = ProcedureValues(terms={code: {"term": {"days": 4}}})
     action = apply_requested_values_to_procedure(json.loads(published.text)["procedure"], values).actions[1]
     assert {place.term.days for place in action.legal_descriptions if place.term} == {4}
+
+
+@pytest.mark.parametrize(
+    "template", [path for path in TEMPLATES if path.name != "evaluation-2022"], ids=lambda p: p.name
+)
+def test_own_act_does_not_quote_its_templates_district(template: Path, tmp_path: Path) -> None:
+    """Pages and documents take an act's texts from these files. The request has only what the page requires."""
+    first, *others = (load_yaml(path.read_text())["code"] for path in list_procedure_files(template))
+    own = {"also": others, "units": "Ақсуат", "offices": {"akimat": TITLE}}
+    command = CopyLegalActForRegion(**REGION_DETAILS, **own)
+    write_regional_copy_of_act(template, first, command, tmp_path)
+    write_regional_values_into_copied_act(tmp_path, first, command)
+    texts = {path.name: path.read_text() for path in tmp_path.rglob("*.*")}
+    assert [
+        (name, line)
+        for name, text in texts.items()
+        for line in text.splitlines()
+        if TEMPLATES_PLACES_AND_DECISIONS.search(line)
+    ] == []
+
+
+def test_renamed_settlement_keeps_its_code_and_a_new_one_never_takes_it() -> None:
+    current = {"abai-shu": TrilingualName(kk="Шу", ru="Чу", en="Chu"), "abai-old": TrilingualName(**TITLE)}
+    typed = SettlementsValue(names="Шу!\nЖаңа Шу / Новый Чу / Chu\nАқсуат")
+    assert {code: names.kk for code, names in update_settlements(current, typed, "abai").items()} == {
+        "abai-shu-2": "Шу!",
+        "abai-shu": "Жаңа Шу",
+        "abai-aqsuat": "Ақсуат",
+    }
 
 
 class TestEditingYaml:
@@ -98,7 +140,8 @@ class TestChecking:
         assert "add up to 11–31 working days" in checked["lines"]["total"]["findings"][0]
 
     async def test_wrong_values_are_refused_at_their_fields(self, counter: IntakeClient) -> None:
-        benefits = (await get_as_operator(counter, f"/procedures/{HARDSHIP}/values"))["values"]["gives"]
+        current = (await get_as_operator(counter, f"/procedures/{HARDSHIP}/values"))["values"]
+        benefits, grounds = current["gives"], current["refusal_grounds"]
         for values, pointer, code in (
             ({"gives": {"cattle": {"mci": "1,500"}}}, "gives/cattle/mci", "ambiguous-multiple"),
             ({"gives": {"cattle": {"mci": "0"}}}, "gives/cattle/mci", None),
@@ -109,6 +152,9 @@ class TestChecking:
             ({"gives": {"cattle": {"times": 3}}}, "gives/cattle", "value-contradicts-procedure"),
             ({"gives": {"catle": {"mci": "1"}}}, "gives/catle/title", "value-needs-title"),
             ({"gives": dict.fromkeys(benefits)}, "gives", "last-benefit-removed"),
+            ({"refusal_grounds": dict.fromkeys(grounds)}, "refusal_grounds", "last-ground-removed"),
+            ({"refusal_grounds": {"own": {}}}, "refusal_grounds/own/title", "value-needs-title"),
+            ({"units": {"names": " "}}, "units", "last-settlement-removed"),
             ({"asks": {"mci": "1"}}, "asks", "value-not-in-procedure"),
             ({"terms": {"register": {"term": {"days": 1}}}}, "terms/register", "value-not-in-procedure"),
             ({"means": {"paragraph": "nine"}}, "means/paragraph", "invalid-paragraph"),
@@ -144,7 +190,7 @@ async def test_takeover_publishes_the_regions_values_without_the_originals_contr
     assert (tenge["gives/low-income"], tenge["gives/coal"], "gives/hiv" in tenge) == ("50500.00", "50000.00", False)
     assert (shown["values"]["terms"], shown["values"]["means"]) == (values["terms"], values["means"])
     text = await read_file(counter, "abai-2019", "hardship.yaml")
-    assert ("contradictions" in text, "\ngives:\n" in text, "refusal_grounds: # taken over" in text) == (
+    assert ("contradictions" in text, "\ngives:\n" in text, "body: # taken over" in text) == (
         False,
         True,
         True,
@@ -156,6 +202,31 @@ async def test_takeover_publishes_the_regions_values_without_the_originals_contr
 
 
 class TestAmending:
+    async def test_texts_grounds_settlements_and_channels_start_a_new_edition(self, counter: IntakeClient) -> None:
+        own, text = "abai-2019/hardship", dict.fromkeys(TITLE, "Жители района.\n\nИ их дети: «все» # до 18 лет")
+        await post(counter, f"{HARDSHIP}/takeover", REGION_DETAILS | {"units": "Ақсуат / Аксуат / Aksuat\nКиндикти"})
+        before = (await counter.get(f"/procedures/{own}", on="2019-12-31")).json()
+        ground = {"title": TITLE, "paragraph": "§44.2"}
+        values = {
+            "refusal_grounds": {"not-resident": None, "no-need": ground, "own": ground},
+            "channels": {"online": True},
+            "eligibility": {"text": text},
+            "units": {"names": "Жаңа Ақсуат / Аксуат / Aksuat\nОйшилик"},
+        }
+        amended = await post(counter, f"{own}/amendments", {"values": values, "since": "2020-01-01"})
+        assert amended.status_code == 200, amended.text
+        shown = (await get_as_operator(counter, f"/procedures/{own}/values"))["values"]
+        assert [shown["refusal_grounds"].get(code) for code in values["refusal_grounds"]] == [None, ground, ground]
+        assert (shown["channels"], shown["eligibility"]) == (values["channels"], values["eligibility"])
+        assert [*load_yaml(await read_file(counter, "abai-2019", "act.yaml"))["units"]] == [
+            "abai-aqsuat",
+            "abai-oishilik",
+        ]
+        earlier = (await counter.get(f"/procedures/{own}", on="2019-12-31")).json()
+        assert (earlier["edition"], earlier["procedure"]) == (before["edition"], before["procedure"])
+        assert (await post(counter, f"{own}/amendments", {"values": {"eligibility": None}})).status_code == 200
+        assert (await get_as_operator(counter, f"/procedures/{own}/values"))["values"]["eligibility"] is None
+
     async def test_diagnosis_stays_on_the_public_page(self, counter: IntakeClient) -> None:
         own, diabetes = "abai-2019/hardship", {"kk": "Диабет", "ru": "Диабет", "en": "Diabetes"}
         cited = {"public_title": diabetes, "mci": "5", "paragraph": "9.13"}

@@ -82,7 +82,7 @@ def write_regional_copy_of_act(source: Path, procedure: str, command: CopyLegalA
         )
     words = wording.select_used_display_names(load_legal_act_display_names(source), *copied)
     if "repealed_by" in act:
-        words = _replace_official_service_names_with_short_names(words)
+        words = remove_eligibility(_replace_official_service_names_with_short_names(words))
     if wording_data := words.model_dump(mode="json", exclude_unset=True, exclude={"providers"}):
         _write_yaml_with_review_comments(target / wording.DISPLAY_NAMES_FILE, wording_data, ())
     _copy_document_templates(source, target, codes)
@@ -102,6 +102,11 @@ def _replace_official_service_names_with_short_names(words: wording.DisplayNames
     """
     names = {code: words.procedures.get(code, name) for code, name in words.services.items()}
     return words.model_copy(update={"services": names}) if names else words
+
+
+def remove_eligibility(words: wording.DisplayNamesFile) -> wording.DisplayNamesFile:
+    """A repealed act's text about who qualifies cites its own paragraphs and laws of its time, so a copy starts without it."""
+    return wording.DisplayNamesFile(**{part: getattr(words, part) for part in words.model_fields_set - {"eligibility"}})
 
 
 def _prefix_office_code_with_new_provider(code: str, copied: Procedure, command: CopyLegalActForRegion) -> str:

@@ -14,15 +14,15 @@ from shared.texts.paragraphs import format_paragraph_reference
 from shared.texts.pasted import normalize_pasted_text
 
 Inputs = dict[str, str]
-MULTI_ROW_SECTIONS = ("gives", "terms", "documents", "requisites")
-SINGLE_ROW_SECTIONS = ("asks", "means", "total")
+MULTI_ROW_SECTIONS = ("gives", "terms", "documents", "refusal_grounds", "requisites")
+SINGLE_ROW_SECTIONS = ("asks", "means", "total", "eligibility", "channels", "units")
 TIME_LIMIT_FIELDS = ("term", "valid", "within")
-TITLE_FIELDS = ("title", "public_title", "name", "to")
+TITLE_FIELDS = ("title", "public_title", "name", "to", "text")
 NEW_ROW_MARKER = "new"
 """The value of a row's hidden `row` input if the user is adding that row to the procedure."""
 COLLAPSED_ROW_MARKER = "folded"
 """The value of a row's hidden `row` input if the row is collapsed. Its details are not sent, so they stay unchanged."""
-COLLAPSIBLE_SECTIONS = ("gives", "documents")
+COLLAPSIBLE_SECTIONS = ("gives", "documents", "refusal_grounds")
 COLLAPSED_ROW_INPUTS = ("row", "amount", "unit", "valid.count", "valid.unit", "required")
 
 
@@ -56,7 +56,7 @@ def _iter_row_inputs(row: FormValues, language: Language) -> Iterator[tuple[str,
 
 
 def collapse_rows(inputs: Inputs) -> Inputs:
-    """Return the form inputs with each benefit and document row collapsed to its main fields.
+    """Return the form inputs with each benefit, document and ground collapsed to its main fields.
 
     The omitted fields include titles in three languages, which would double the size of the page.
     """
@@ -94,9 +94,18 @@ def convert_form_inputs_to_regional_values(inputs: Inputs) -> FormValues:
         values[part] = {code: None if "drop" in row else _read_row(part, row) for code, row in rows.items()}
     for part in SINGLE_ROW_SECTIONS:
         if row := select_inputs_by_name_prefix(inputs, part):
-            is_set = part == "means" or row.get("amount") or row.get("term.count")
-            values[part] = _read_row(part, row) if is_set else None
+            values[part] = _read_single_row(part, row)
     return values
+
+
+def _read_single_row(part: str, row: Inputs) -> FormValues | None:
+    """Return None for a value that was left empty, which removes it."""
+    if part == "channels":
+        return {"online": "online" in row}
+    if part == "units":
+        return {"names": "\n".join(row.get("names", "").splitlines())}
+    fields = _read_row(part, row)
+    return fields if part == "means" or row.get("amount") or row.get("term.count") or fields.get("text") else None
 
 
 def select_inputs_by_name_prefix(inputs: Inputs, key: str) -> Inputs:
@@ -133,7 +142,10 @@ def _read_row(part: str, row: Inputs) -> FormValues:
             fields[name] = None if is_left_out else {row.get(f"{name}.unit", ""): _read_integer(count)}
     for name in TITLE_FIELDS:
         if f"{name}.kk" in row:
-            texts = {language: " ".join(row.get(f"{name}.{language}", "").splitlines()) for language in LANGUAGES}
+            line_break = "\n" if name == "text" else " "
+            texts = {
+                language: line_break.join(row.get(f"{name}.{language}", "").splitlines()) for language in LANGUAGES
+            }
             first = next(filter(None, texts.values()), None)
             fields[name] = first and {language: text or first for language, text in texts.items()}
     return fields | _choose_benefit_titles(row, fields) if part == "gives" else fields

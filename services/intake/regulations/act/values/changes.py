@@ -45,7 +45,7 @@ def drop_keys_specific_to_original_act(data: Values) -> None:
 def apply_requested_values_to_procedure(data: Values, values: ProcedureValues, pointer: str = "/values") -> Procedure:
     """Write the requested settings, such as amounts, into a procedure's YAML data. Return the changed procedure.
 
-    `data` is changed in place. Requisites and public titles are not written, because they are in other files.
+    `data` is changed in place. Requisites, public texts and settlements are not written, because they are in other files.
     All errors are raised together, each attached to its request field under the JSON pointer `pointer`.
     """
     procedure = Procedure.model_validate(data)
@@ -55,7 +55,10 @@ def apply_requested_values_to_procedure(data: Values, values: ProcedureValues, p
     if "gives" in current:
         _update_list_entries_by_code(data["gives"]["what"], current["gives"], given.get("gives", {}))
         give_neutral_titles(data["gives"]["what"], current["gives"], values)
-    _update_list_entries_by_code(data["documents"], current["documents"], given.get("documents", {}))
+    for part in ("documents", "refusal_grounds"):
+        _update_list_entries_by_code(data[part], current[part], given.get(part, {}))
+    if values.channels and given["channels"] != current["channels"]:
+        data["channels"] = ["paper", "portal"] if values.channels.online else ["paper"]
     for key, start in (("asks", {}), ("total", {"from": {"moment": "receipt"}})):
         if given.get(key) is not None:
             data[key] = data.get(key) or start
@@ -90,10 +93,10 @@ def _raise_field_errors_with_path_prefix(pointer: str, errors: Iterator[tuple[st
 
 
 def _iter_errors_for_unknown_settings(current: Values, given: Values) -> Iterator[tuple[str, Refused]]:
-    for part in ("gives", "asks", "means"):
+    for part in ("gives", "asks", "means", "channels"):
         if given.get(part) and part not in current:
             yield f"/{part}", refusals.ValueNotInProcedure()
-    for part in ("gives", "documents"):  # A mistyped code must not pass for a removal.
+    for part in ("gives", "documents", "refusal_grounds"):  # A mistyped code must not pass for a removal.
         removed = {code for code, fields in given.get(part, {}).items() if fields is None}
         for code in sorted(removed - current.get(part, {}).keys()):
             yield f"/{part}/{code}", refusals.ValueNotInProcedure()
@@ -166,7 +169,10 @@ def _iter_errors_for_missing_or_conflicting_settings(
     benefits = data["gives"]["what"] if before.gives else []
     if before.gives and not benefits:
         yield "/gives", refusals.LastBenefitRemoved()
-    for part, entries in (("gives", benefits), ("documents", data["documents"])):
+    if not data["refusal_grounds"]:
+        yield "/refusal_grounds", refusals.LastGroundRemoved()
+    lists = {"gives": benefits, "documents": data["documents"], "refusal_grounds": data["refusal_grounds"]}
+    for part, entries in lists.items():
         yield from ((f"/{part}/{e['code']}/title", refusals.ValueNeedsTitle()) for e in entries if "title" not in e)
     amounts = {f"/gives/{entry['code']}": entry for entry in benefits} | {"/asks": data.get("asks")}
     for field, entry in amounts.items():
@@ -205,8 +211,10 @@ def _yaml_path_to_request_json_pointer(data: Values, loc: YamlKeyPath) -> str:
     match tuple(loc):
         case ("gives", "what", int(index), *_):
             return f"/gives/{data['gives']['what'][index]['code']}"
-        case ("documents" | "actions" as part, int(index), *_):
+        case ("documents" | "refusal_grounds" | "actions" as part, int(index), *_):
             return f"/{'terms' if part == 'actions' else part}/{data[part][index]['code']}"
-        case ("gives" | "asks" | "means" | "total" | "documents" as part, *_):
+        case ("fee", "ground"):
+            return f"/refusal_grounds/{data['fee']['ground']}"
+        case ("gives" | "asks" | "means" | "total" | "documents" | "refusal_grounds" | "channels" as part, *_):
             return f"/{part}"
     return ""

@@ -71,6 +71,7 @@ Tenge = Annotated[
 _PrintedText = Annotated[str, StringConstraints(strip_whitespace=True, min_length=1, pattern=STORABLE_TEXT_PATTERN)]
 TitleText = Annotated[_PrintedText, Field(max_length=1000), PRINTABLE_TEXT_VALIDATOR]
 OrganisationDetailText = Annotated[_PrintedText, Field(max_length=200), PRINTABLE_TEXT_VALIDATOR]
+EligibilityText = Annotated[_PrintedText, Field(max_length=4000)]
 TimeLimitKey = Annotated[str, StringConstraints(max_length=200)]
 
 
@@ -143,6 +144,43 @@ class DocumentValue(SourcedValue):
     required: bool = True
 
 
+class RefusalGroundValue(SourcedValue):
+    """A ground for refusing an application. A newly added ground needs a title."""
+
+    title: ValueTitle | None = None
+
+
+class ChannelsValue(Command):
+    """How applications are filed."""
+
+    online: bool = Field(description="Whether applicants may file from home. If not, they file at the counter")
+
+
+class EligibilityTranslations(Command):
+    """A text of one or more paragraphs, in Kazakh, Russian and English."""
+
+    kk: EligibilityText
+    ru: EligibilityText
+    en: EligibilityText
+
+
+class EligibilityValue(Command):
+    """Who qualifies, as the service's public page says it."""
+
+    text: EligibilityTranslations
+
+
+class SettlementsValue(Command):
+    """The act's settlements, which all of its procedures share."""
+
+    names: str = Field(
+        max_length=50_000,
+        pattern=STORABLE_TEXT_PATTERN,
+        description="One per line. A settlement keeps its code, and so its officials, if one of its names stays",
+        examples=["Ақсуат / Аксуат / Aksuat"],
+    )
+
+
 class RequisitesValue(Command):
     """The official details of an organisation that signs documents, or of the higher body that hears complaints."""
 
@@ -177,6 +215,12 @@ class ProcedureValues(Command):
     documents: dict[Code, DocumentValue | None] = Field(
         {}, max_length=MAX_ENTRIES_PER_FIELD, description="Documents by code. Null removes one, and a new code adds one"
     )
+    refusal_grounds: dict[Code, RefusalGroundValue | None] = Field(
+        {}, max_length=MAX_ENTRIES_PER_FIELD, description="Grounds by code. Null removes one, and a new code adds one"
+    )
+    channels: ChannelsValue | None = None
+    eligibility: EligibilityValue | None = Field(None, description="It is kept in `words.yaml`. Null removes it")
+    units: SettlementsValue | None = Field(None, description="A takeover ignores it, and uses its own `units`")
     requisites: dict[Code, RequisitesValue] = Field(
         {}, max_length=10, description="By party, such as `provider` or `complaints`"
     )

@@ -74,6 +74,8 @@ def dump_editable_settings(procedure: Procedure, requisites: Mapping[str, PartyO
         values["asks"] = procedure.asks and _dump_editable_fields(procedure.asks, commands.AmountValue)
     if means := procedure.means:
         values["means"] = {"percent": means.at_most.percent, "months": means.months, "paragraph": means.paragraph}
+    if not procedure.people:
+        values["channels"] = {"online": "portal" in procedure.channels}
     return values | {
         "terms": {
             key: {"term": limit.term.model_dump()} | ({"paragraph": limit.rule.paragraph} if limit.rule else {})
@@ -81,6 +83,10 @@ def dump_editable_settings(procedure: Procedure, requisites: Mapping[str, PartyO
         },
         "total": procedure.total and _dump_editable_fields(procedure.total, commands.TimeLimitValue),
         "documents": {item.code: _dump_editable_fields(item, commands.DocumentValue) for item in procedure.documents},
+        "refusal_grounds": {
+            ground.code: _dump_editable_fields(ground, commands.RefusalGroundValue)
+            for ground in procedure.refusal_grounds
+        },
         "requisites": {
             party: _dump_editable_organisation_details(party, requisites.get(party, PartyOfficialDetails()))
             for party in list_organisations_printed_on_documents(procedure)

@@ -20,7 +20,9 @@ from services.intake.regulations.act.values.changes import (
 )
 from services.intake.regulations.act.values.commands import ProcedureValues
 from services.intake.regulations.act.values.current import Values, dump_editable_settings
+from services.intake.regulations.act.values.eligibility import update_eligibility
 from services.intake.regulations.act.values.refusals import ValueNotInProcedure
+from services.intake.regulations.act.values.settlements import update_settlements
 from services.intake.regulations.act.yaml_files import load_yaml_file, update_yaml_file
 from services.intake.regulations.lint.coverage import find_invalid_citations
 from services.intake.regulations.lint.finding import ProcedureLintInput
@@ -93,11 +95,14 @@ def write_procedure_settings_to_yaml(
         folder, after.provider.code, merge_organisation_details(dump_organisation_details(current, requisites), values)
     )
     _update_display_names(folder, before, after, values)
+    if not is_new_copy:
+        _write_settlements(folder, after.provider.code, values)
     _increase_act_paragraph_counts_to_cover_citations(folder, before, after)
     confirmed = review_marks.list_yaml_keys_confirmed_by_operator(current, values)
     review_marks.remove_confirmed_review_comments(path, lambda part: values.compared or part in confirmed)
-    for file in _list_files_shared_by_all_procedures(folder) if values.compared else ():
-        review_marks.remove_confirmed_review_comments(file, bool)
+    shared = values.model_fields_set & ({"eligibility"} if is_new_copy else {"eligibility", "units"})
+    for file in _list_files_shared_by_all_procedures(folder) if values.compared or shared else ():
+        review_marks.remove_confirmed_review_comments(file, lambda part: values.compared or part in shared)
 
 
 def dump_organisation_details(current: Values, requisites: Mapping[str, PartyOfficialDetails]) -> Values:
@@ -129,8 +134,16 @@ def _write_organisation_details_file(folder: Path, provider: str, changed: Value
         update_yaml_file(path, data)
 
 
+def _write_settlements(folder: Path, provider: str, values: ProcedureValues) -> None:
+    data = load_yaml_file(folder / ACT_FILE_NAME)
+    current = LegalAct.model_validate(data).units
+    if (units := update_settlements(current, values.units, provider)) != current:
+        data["units"] = {code: names.model_dump() for code, names in units.items()}
+        update_yaml_file(folder / ACT_FILE_NAME, data)
+
+
 def _update_display_names(folder: Path, before: Procedure, after: Procedure, values: ProcedureValues) -> None:
-    """Write the benefits' public names, and remove the names of what was removed and of documents with a new title.
+    """Write the public page's texts, and remove the names of what was removed and of documents with a new title.
 
     Pages show a display name instead of the title, so an old display name would hide the new title.
     """
@@ -141,8 +154,11 @@ def _update_display_names(folder: Path, before: Procedure, after: Procedure, val
     retitled = {d.code for d in after.documents if old_titles.get(d.code, d.title) != d.title}
     documents = {document.code for procedure in procedures for document in procedure.documents} - retitled
     benefits = {benefit.code for procedure in procedures if procedure.gives for benefit in procedure.gives.what}
-    public = update_public_names(DisplayNamesFile.model_validate(old_words).benefits, before, values)
+    names_file = DisplayNamesFile.model_validate(old_words)
+    public = update_public_names(names_file.benefits, before, values)
+    eligibility = update_eligibility(names_file.eligibility, after.code, values)
     parts = {
+        "eligibility": {code: text.model_dump() for code, text in eligibility.items()},
         "documents": {code: name for code, name in old_words.get("documents", {}).items() if code in documents},
         "benefits": {code: name.model_dump(exclude_none=True) for code, name in public.items() if code in benefits},
     }

@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+from datetime import date
 from decimal import Decimal
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -13,6 +14,7 @@ from services.intake.regulations.act.handlers import publish_legal_act
 from services.intake.regulations.act.parsing import parse_act_archive
 from services.intake.regulations.act.regional_copy import (
     PROCEDURE_KEYS_EXEMPT_FROM_REVIEW,
+    remove_eligibility,
     use_regional_reference_for_income_limit,
 )
 from services.intake.regulations.act.values import files
@@ -28,9 +30,11 @@ from services.intake.regulations.act.values.current import (
     dump_editable_settings,
     list_organisations_printed_on_documents,
 )
+from services.intake.regulations.act.values.eligibility import update_eligibility
 from services.intake.regulations.act.values.lines import ProcedureValuesDescriber
 from services.intake.regulations.act.values.refusals import ActNotAmendable, AmendmentOutsideAct
 from services.intake.regulations.act.values.schemas import ProcedureValuesResponse
+from services.intake.regulations.act.values.settlements import format_settlements, update_settlements
 from shared.case.money.figures import load_entered_reference_amounts
 from shared.documents.published import load_act_document_settings
 from shared.documents.requisites import PartyOfficialDetails, find_party_official_details
@@ -65,13 +69,13 @@ async def preview_procedure_values(
     procedure = await asyncio.to_thread(apply_requested_values_to_procedure, data, check.values)
     requisites = {} if check.takeover else await _load_printed_organisation_details(work, latest.edition)
     values = dump_editable_settings(procedure, _apply_organisation_detail_changes(procedure, requisites, check.values))
-    today = act.get_local_date(work.now)
     describer = ProcedureValuesDescriber(
-        _build_changed_edition(latest.edition, procedure, check.values),
+        _build_changed_edition(latest.edition, procedure, check),
         {} if check.takeover else await load_entered_reference_amounts(work, act.code),
-        max(today, check.since or (today if check.takeover else act.in_force.since)),
+        _choose_day_of_rates(check, act.get_local_date(work.now), act.in_force.since),
         language,
     )
+    values = _add_public_texts(values, describer.edition)
     return ProcedureValuesResponse(
         procedure=code,
         title=getattr(get_display_names(latest.edition).short, language),
@@ -80,22 +84,39 @@ async def preview_procedure_values(
         since=act.in_force.since,
         for_list=procedure.people is not None,
         mci=describer.convert_to_tenge(Decimal(1)),
-        values=_add_public_titles(values, describer.edition),
-        lines=describer.describe_each_setting(values),
+        values=values,
+        lines=describer.describe_each_setting(values, act.units),
         uncompared=describer.build_headings_of_settings_to_review(marked or ()),
     )
 
 
+def _choose_day_of_rates(check: CheckProcedureValues, today: date, in_force_since: date) -> date:
+    return max(today, check.since or (today if check.takeover else in_force_since))
+
+
 def _build_changed_edition(
-    edition: RegulationEdition, procedure: Procedure, values: ProcedureValues
+    edition: RegulationEdition, procedure: Procedure, check: CheckProcedureValues
 ) -> RegulationEdition:
+    """A copy for another region has no settlements here, because the takeover itself names them."""
+    words, values = get_custom_display_names(edition), check.values
+    if check.takeover and edition.act.repealed_by:
+        words = remove_eligibility(words)
+    texts = {
+        "benefits": update_public_names(words.benefits, edition.procedure, values),
+        "eligibility": update_eligibility(words.eligibility, procedure.code, values),
+    }
+    units = {} if check.takeover else update_settlements(edition.act.units, values.units, procedure.provider.code)
+    act = edition.act.model_copy(update={"units": units})
+    return edition.model_copy(update={"act": act, "procedure": procedure, "words": words.model_copy(update=texts)})
+
+
+def _add_public_texts(values: Values, edition: RegulationEdition) -> Values:
+    """Add the values that are kept outside the procedure's own file."""
     words = get_custom_display_names(edition)
-    words = words.model_copy(update={"benefits": update_public_names(words.benefits, edition.procedure, values)})
-    return edition.model_copy(update={"procedure": procedure, "words": words})
-
-
-def _add_public_titles(values: Values, edition: RegulationEdition) -> Values:
-    names = get_custom_display_names(edition).benefits
+    names, eligibility = words.benefits, words.eligibility.get(edition.procedure.code)
+    values["eligibility"] = eligibility and {"text": eligibility.model_dump()}
+    if edition.act.units:
+        values["units"] = {"names": format_settlements(edition.act.units)}
     for code, benefit in values.get("gives", {}).items():
         benefit["public_title"] = names[code].title.model_dump() if code in names else None
     return values
@@ -157,7 +178,8 @@ def _list_yaml_keys_to_review_in_regional_copy(edition: RegulationEdition) -> li
     Their values are copied unchanged, so they may disagree with that region's legal text.
     """
     keys = [key for key, value in edition.procedure if value and key not in PROCEDURE_KEYS_EXEMPT_FROM_REVIEW]
-    has_eligibility = edition.procedure.code in get_custom_display_names(edition).eligibility
+    texts = {} if edition.act.repealed_by else get_custom_display_names(edition).eligibility
+    has_eligibility = edition.procedure.code in texts
     return [*(["eligibility"] if has_eligibility else ()), *keys, *(["offices"] if edition.act.offices else ())]
 
 

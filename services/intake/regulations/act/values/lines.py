@@ -14,6 +14,7 @@ from services.intake.regulations.act.values.commands import format_plain_number
 from services.intake.regulations.act.values.current import TimeLimitEntry, Values, list_time_limits
 from services.intake.regulations.act.values.review_marks import ACTION_YAML_PATH_PREFIX
 from services.intake.regulations.act.values.schemas import ValueLineResponse
+from services.intake.regulations.act.values.settlements import Settlements
 from services.intake.regulations.lint.durations import convert_time_limit_to_duration
 from services.intake.regulations.lint.finding import ProcedureLintInput
 from services.intake.regulations.lint.report import lint_procedure
@@ -32,6 +33,7 @@ from shared.procedure.figures import (
 from shared.procedure.format import PrescribedAction
 from shared.texts.amounts import format_money
 from shared.texts.languages import Language
+from shared.texts.paragraphs import format_paragraph_reference
 from shared.texts.sentences import message_in_language
 from shared.texts.texts import load_display_names
 
@@ -58,7 +60,7 @@ class ProcedureValuesDescriber:
     day: date
     language: Language
 
-    def describe_each_setting(self, values: Values) -> dict[str, ValueLineResponse]:
+    def describe_each_setting(self, values: Values, former_units: Settlements) -> dict[str, ValueLineResponse]:
         """Return a readable description of each setting of the procedure, keyed by the setting's path in `values`.
 
         `values` must have been read from `self.edition`.
@@ -82,6 +84,8 @@ class ProcedureValuesDescriber:
             lines[f"documents/{document.code}"] = ValueLineResponse(
                 title=getattr(document.title, self.language), says=says
             )
+        lines |= self._describe_refusal_grounds() | self._describe_filing(values)
+        lines |= {"units": self._describe_settlements(former_units)} if "units" in values else {}
         for party, details in values["requisites"].items():
             texts = [text[self.language] if isinstance(text, dict) else text for text in details.values() if text]
             title = self._render_text(party) if party in ("provider", "complaints") else self._get_party_title(party)
@@ -145,6 +149,37 @@ class ProcedureValuesDescriber:
         if (name := get_custom_display_names(self.edition).benefits.get(benefit.code)) is None:
             return None
         return ". ".join(getattr(text, self.language) for text in (name.title, name.hint) if text)
+
+    def _describe_refusal_grounds(self) -> dict[str, ValueLineResponse]:
+        return {
+            f"refusal_grounds/{ground.code}": ValueLineResponse(
+                title=getattr(ground.title, self.language),
+                says=format_paragraph_reference(ground.paragraph, self.language)
+                if ground.paragraph
+                else self._render_text("no-paragraph"),
+            )
+            for ground in self.edition.procedure.refusal_grounds
+        }
+
+    def _describe_filing(self, values: Values) -> dict[str, ValueLineResponse]:
+        text = values["eligibility"]["text"][self.language] if values["eligibility"] else self._render_text("no-text")
+        lines = {"eligibility": ValueLineResponse(title=self._render_text("eligibility"), says=text)}
+        if channels := values.get("channels"):
+            says = self._render_text("online" if channels["online"] else "counter-only")
+            lines["channels"] = ValueLineResponse(title=self._render_text("channels"), says=says)
+        return lines
+
+    def _describe_settlements(self, former: Settlements) -> ValueLineResponse:
+        units = self.edition.act.units
+        changes = {
+            "units-removed": [getattr(names, self.language) for code, names in former.items() if code not in units],
+            "units-added": [getattr(names, self.language) for code, names in units.items() if code not in former],
+        }
+        return ValueLineResponse(
+            title=self._render_text("units"),
+            says=", ".join(getattr(names, self.language) for names in units.values()),
+            findings=[self._render_text(text, names=", ".join(names)) for text, names in changes.items() if names],
+        )
 
     def _describe_max_requested_amount(self) -> dict[str, ValueLineResponse]:
         asks = self.edition.procedure.asks

@@ -15,7 +15,7 @@ class ValueNotInProcedure(Refused):
 
 
 class ValueNeedsTitle(Refused):
-    """A new benefit or document cannot be added to the procedure without a title."""
+    """A new benefit, document or ground for refusal cannot be added to the procedure without a title."""
 
     status = 422
     field = "/values"
@@ -26,6 +26,20 @@ class ValueNeedsOneAmount(Refused):
 
     Give the amount either in tenge or in monthly calculation indices.
     """
+
+    status = 422
+    field = "/values"
+
+
+class LastGroundRemoved(Refused):
+    """A procedure needs at least one ground for refusal, because every refusal names one."""
+
+    status = 422
+    field = "/values"
+
+
+class LastSettlementRemoved(Refused):
+    """An act that has an office in each settlement needs at least one settlement."""
 
     status = 422
     field = "/values"

@@ -38,11 +38,15 @@ def list_yaml_keys_confirmed_by_operator(current: Values, values: ProcedureValue
 
     A list, such as the benefits, counts only if values were submitted for all of its entries.
     """
-    lists = {"gives": set(values.gives), "documents": set(values.documents)}
+    lists = {
+        "gives": set(values.gives),
+        "documents": set(values.documents),
+        "refusal_grounds": set(values.refusal_grounds),
+    }
     unnamed_actions = {key.partition(":")[0] for key in current["terms"].keys() - values.terms.keys()}
     return {
         *(part for part, given in lists.items() if given and given >= set(current.get(part, ()))),
-        *(values.model_fields_set & {"asks", "means", "total"}),
+        *(values.model_fields_set & {"asks", "means", "total", "channels"}),
         *(ACTION_YAML_PATH_PREFIX + key for key in values.terms.keys() - unnamed_actions),
     }
 
