@@ -29,22 +29,16 @@ async def trace(client: Client, number: str) -> dict[str, Any]:
 
     Raises Answered if the API returns an error, or UnknownNumber if no application has this number.
     """
-    subject, events = await fetch_events(client, number)
+    subject = await application(client, number)
+    events: dict[str, EventJson] = {}
+    for service in SERVICES:
+        events |= {f["id"]: f for f in await client.get(f"/api/{service}/v1/facts/{subject}") if f["id"] not in events}
     children_by_parent = group_events_by_cause(events)
     return {
         "number": number,
         "application": subject,
         "facts": [_describe_event(event, children_by_parent) for event in children_by_parent.get(None, [])],
     }
-
-
-async def fetch_events(client: Client, number: str) -> tuple[str, dict[str, EventJson]]:
-    """Return the id of the application with this number, and its events from all services by their ids."""
-    subject = await application(client, number)
-    events: dict[str, EventJson] = {}
-    for service in SERVICES:
-        events |= {f["id"]: f for f in await client.get(f"/api/{service}/v1/facts/{subject}") if f["id"] not in events}
-    return subject, events
 
 
 def tree(told: dict[str, Any]) -> Tree:

@@ -5,9 +5,16 @@ it is built, so it runs its own subscription. This interface lets the operator's
 kinds.
 """
 
+from collections.abc import Iterable
+from contextlib import AbstractContextManager
+from datetime import UTC, datetime, timedelta
 from typing import Protocol
 
 from shared.kernel.checks.finding import ConsistencyProblem
+from shared.kernel.store.event_store import EventRow
+from shared.telemetry.spans import EventSpanSpec, trace_events
+
+MAX_AGE_OF_TRACED_EVENT = timedelta(seconds=10)
 
 
 class SequentialReadModel(Protocol):
@@ -30,3 +37,9 @@ class SequentialReadModel(Protocol):
 
     async def retry(self, subject: str) -> None:
         """Retry the deferred or failed events of one subject, such as a case."""
+
+
+def trace_recent_events(name: str, rows: Iterable[EventRow]) -> AbstractContextManager[object]:
+    """Record a span for each recent event. Older ones come from a first build or a rebuild, which delayed no command."""
+    since = datetime.now(UTC) - MAX_AGE_OF_TRACED_EVENT
+    return trace_events(EventSpanSpec(row, f"view {name} {row.type}") for row in rows if row.at > since)

@@ -72,6 +72,11 @@ class KeptSpan(NamedTuple):
     correlation: str | None = None
 
     @property
+    def search_keys(self) -> tuple[str, str | None, str | None]:
+        """A number finds only requests and commands. The work on an event is found through the event's trace."""
+        return self.trace, self.correlation, None if self.event else self.number
+
+    @property
     def is_slow(self) -> bool:
         return self.end - self.start >= SLOW_SPAN_SECONDS * 1e9
 

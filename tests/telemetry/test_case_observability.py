@@ -476,6 +476,13 @@ class TestTracePage:
         page = await open_operators_page(installation, address, "ApplicationAdmitted KeyError")
         assert page.select("tr.failed", "view cabinet, queue ApplicationAdmitted")
 
+    async def test_case_lists_a_refused_command_that_wrote_no_event(self, observed) -> None:
+        installation, trace = observed.installation, uuid4().hex
+        filing = await create_registered_application(installation)
+        await installation.send(filing.applicant, f"{filing.path}/admission", {}, headers=build_trace_headers(trace))
+        page = await open_operators_page(installation, f"/traces/{filing.id}", "wrong-role")
+        assert page.select(f"a[href*={trace}]", "/admission")
+
     async def test_id_of_a_page_finds_its_failed_read_but_quick_reads_are_not_kept(self, observed, monkeypatch) -> None:
         installation, cookie = observed.installation, {"Cookie": f"session={observed.installation.operator.token}"}
         monkeypatch.setattr(request_span, "SLOW_SPAN_SECONDS", TEST_TIMEOUT_SECONDS)

@@ -374,9 +374,9 @@ nobody: {kk: "Ешкім жоқ", ru: "Никого нет", en: "Nobody"}
 sat-before: {kk: "Бұрынғы құрамы", ru: "Кто был раньше", en: "Former members"}
 find-trace: {kk: "Істің ізін табу", ru: "Найти след дела", en: "Trace a case"}
 find-trace-how:
-  kk: Өтініштің нөмірін немесе журналдағы, қате туралы хабардағы із нөмірін жазыңыз.
-  ru: Введите номер заявления или номер следа из журнала либо сообщения об ошибке.
-  en: Enter an application number, or a trace id from a log or an error message.
+  kk: Өтініштің нөмірін немесе журналдағы, қате туралы хабардағы із не сұрау нөмірін жазыңыз.
+  ru: Введите номер заявления, следа или запроса из журнала либо сообщения об ошибке.
+  en: Enter an application number, or a trace's or a request's id from a log or an error message.
 number-or-trace: {kk: "Өтініш не із нөмірі", ru: "Номер заявления или следа", en: "Application or trace"}
 several-found: {kk: "Бұл із бірнеше жерде бар", ru: "Этот след есть в нескольких местах", en: "This trace leads to several places"}
 nothing-recorded: {kk: "Ештеңе жазылмаған", ru: "Ничего не записано", en: "Nothing was recorded"}
@@ -390,6 +390,10 @@ trace-events: {kk: "Барлық оқиғалар", ru: "Все события",
 trace-spans: {kk: "Уақыт қайда кетті", ru: "На что ушло время", en: "Where the time went"}
 traces-recent: {kk: "Соңғы баяу және сәтсіз іздер", ru: "Недавние медленные и неудачные следы", en: "Recent slow and failed traces"}
 traces-same-request: {kk: "Осы нөмірмен бұрынғы сұраулар", ru: "Прежние запросы с тем же номером", en: "Earlier requests with the same id"}
+traces-eventless:
+  kk: Осы іс бойынша қабылданбаған, сәтсіз және баяу сұраулар
+  ru: Отклонённые, неудачные и медленные запросы по этому делу
+  en: Refused, failed and slow requests about this case
 traces-recent-none:
   kk: Сақталған іздерде қате де, бір секундтан ұзақ жұмыс та жоқ.
   ru: В сохранённых следах нет ни ошибок, ни работы дольше секунды.

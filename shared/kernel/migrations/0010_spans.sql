@@ -1,5 +1,5 @@
 -- Recent tracing spans. A row holds what one process recorded in about two seconds, as compressed JSON.
--- `ids` lists its trace ids and correlation ids, and `slow_or_failed` repeats those spans for the operator's list.
+-- `ids` lists its trace ids, correlation ids and applications' numbers. `slow_or_failed` repeats such spans.
 -- The table is unlogged, so that writing it waits for no disk. A crash of PostgreSQL empties it.
 create unlogged table spans(
   at timestamptz not null default now(), size int not null, ids text not null, slow_or_failed text, content bytea not null

@@ -84,13 +84,13 @@ class SpanStore:
         writing.cancel()
 
     async def find_spans(self, ids: Collection[str]) -> tuple[list[KeptSpan], bool]:
-        """Return the newest spans with one of these trace ids or correlation ids, and whether they are all."""
+        """Return the newest spans with one of these trace ids, correlation ids or numbers, and whether they are all."""
         await self.write_buffered_spans()
         contents, found = await self._scan(SELECT_SPANS_SQL, list(ids)), list[KeptSpan]()
         for content in contents:
             await asyncio.sleep(0)  # let commands run between the rows
             spans = _parse_spans(zlib.decompress(content))
-            found += reversed([span for span in spans if span.trace in ids or span.correlation in ids])
+            found += reversed([span for span in spans if any(key in ids for key in span.search_keys)])
             if len(found) > MAX_SPANS_IN_ANSWER:
                 return found[:MAX_SPANS_IN_ANSWER], False
         return found, len(contents) < MAX_ROWS_SEARCHED
@@ -102,8 +102,8 @@ class SpanStore:
         return [span for row in rows for span in _parse_spans(row)][:MAX_SLOW_OR_FAILED_SPANS]
 
     async def _insert_row(self, spans: Sequence[KeptSpan]) -> None:
-        ids = " ".join({span.trace for span in spans} | {span.correlation for span in spans if span.correlation})
-        notable = {(span.trace, span.error): span for span in spans if span.is_slow or span.is_failed}
+        ids = " ".join({key for span in spans for key in span.search_keys if key})
+        notable = {(span.trace, span.start, span.error): span for span in spans if span.is_slow or span.is_failed}
         listed = to_json(list(notable.values())[-MAX_SLOW_OR_FAILED_SPANS:]).decode() if notable else None
         content = zlib.compress(to_json(spans), level=1)
         size = ROW_OVERHEAD_BYTES + len(ids) + len(listed or "") + len(content)

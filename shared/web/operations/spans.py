@@ -54,12 +54,17 @@ async def _list_spans(
     request: Request,
     _: OperatorOrAuditorCaller,
     of: Annotated[
-        list[TraceOrCorrelationId], Query(max_length=MAX_IDS_IN_REQUEST, description="Trace ids or correlation ids")
-    ],
+        tuple[TraceOrCorrelationId, ...],
+        Query(max_length=MAX_IDS_IN_REQUEST, description="Trace ids or correlation ids"),
+    ] = (),
+    number: Annotated[str | None, Query(pattern=r"^\S{1,20}/[0-9]{4}/[0-9]{6}$", examples=["KRG/2019/000001"])] = None,
 ) -> SpansResponse:
-    """Return this service's spans of these traces, newest first. A correlation id finds the spans of its requests."""
-    store = _find_span_store(request)
-    return _build_response(request, *(await store.find_spans(set(of)) if store else ([], True)))
+    """Return this service's spans of these traces, newest first.
+
+    A correlation id finds the spans of its requests, and an application's `number` those of its requests and commands.
+    """
+    store, keys = _find_span_store(request), {*of, number} if number else {*of}
+    return _build_response(request, *(await store.find_spans(keys) if store else ([], True)))
 
 
 async def _list_slow_or_failed_spans(

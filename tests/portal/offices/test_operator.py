@@ -148,7 +148,7 @@ async def test_shown_trace_is_read_alone_if_others_crowd_it_out():
 
 async def test_request_id_that_was_used_twice_shows_both_requests():
     request = {"service": "intake", "id": "1", "parent": None, "name": "POST /x", "seconds": 0.1, "fact": None}
-    request |= {"slow": False, "failed": False, "error": None}
+    request |= {"slow": False, "failed": False, "error": None, "outcome": "200"}
     items = [request | {"trace": digit * 32, "started_at": f"2026-12-01T10:00:0{digit}Z"} for digit in "12"]
     api, _ = stub_api(facts=[EVENT_OF_TRACE], spans=NO_SPANS | {"items": items})
     text = (await portal_browser(api, session=fake_token(role="operator")).get("/traces", params={"of": ACCOUNT})).text

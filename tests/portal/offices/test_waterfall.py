@@ -16,6 +16,7 @@ def span(id, name, start, seconds, parent=None, service="intake", fact=None, err
         "trace": "t",
         "started_at": started_at,
         "error": error,
+        "outcome": None,
         "failed": error is not None,
         "slow": seconds >= 1,
         **fields,
@@ -65,3 +66,24 @@ def test_cabinet_that_is_opened_later_does_not_lengthen_the_trace():
 def test_hour_before_a_retry_is_drawn_as_long_as_the_work_before_it():
     spans = [span("first", "reaction X", 0, 1, fact="e"), span("again", "reaction X", 3600, 2, fact="e")]
     assert build_waterfalls(spans)["t"].list_bars() == [pytest.approx((0, 25)), pytest.approx((50, 50))]
+
+
+def test_only_what_ran_in_that_service_during_the_wait_is_blamed():
+    waterfall = build_waterfalls([*COMMAND, span("v", "view cabinet X", 5, 0.02, **RECEIVED)])["t"]
+    others = [
+        span(id, "reaction Y", start, 2, service=service) | {"trace": "other"}
+        for id, start, service in [
+            ("before", -3, "notification"),
+            ("during", 2, "notification"),
+            ("elsewhere", 2, "intake"),
+        ]
+    ]
+    assert [cause["id"] for cause in waterfall.select_work_that_delayed(others)] == ["during"]
+
+
+def test_retry_of_a_dead_letter_has_not_waited_for_the_service():
+    spans = [
+        span("first", "reaction X", 0.02, 0.01, error="KeyError", **RECEIVED),
+        span("again", "reaction X", 99, 0.01, **RECEIVED),
+    ]
+    assert build_waterfalls([*COMMAND, *spans])["t"].services_waited_for == []

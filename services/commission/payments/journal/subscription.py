@@ -20,6 +20,7 @@ from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
 from shared.kernel.node import ServiceNode
 from shared.kernel.postgres.pool import DbConnection
 from shared.kernel.projections.sequential import CheckpointWatcher
+from shared.kernel.sequential_read_model import trace_recent_events
 from shared.kernel.store.event_store import START_POSITION, EventStorePosition
 from shared.kernel.subscriptions import held_events
 from shared.kernel.subscriptions.held_events import EventHoldBackRequest
@@ -32,7 +33,6 @@ from shared.kernel.subscriptions.subscription import (
     run_subscriptions,
 )
 from shared.refusal import DatabaseUnavailable, Refused
-from shared.telemetry.spans import EventSpanSpec, trace_events
 
 PAUSE_BETWEEN_BATCHES_SECONDS = 0.25
 """The pause makes batches larger, so that a case's consecutive commands are posted together."""
@@ -95,8 +95,7 @@ class Journal:
         is_behind = len(batch.rows) == BATCH_SIZE
         BYPASS_CACHE.set(is_behind)
         subjects = await self._find_changed_subjects(batch)
-        traced = [row for row in batch.rows if row.subject in subjects and not is_behind]
-        with trace_events(EventSpanSpec(row, f"view {self.name} {row.type}") for row in traced):
+        with trace_recent_events(self.name, (row for row in batch.rows if row.subject in subjects)):
             await self._post(batch, subjects)
         self.checkpoint.announce_commit()
         if not is_behind:

@@ -23,12 +23,12 @@ from shared.case.projections import ProjectionContext, load_projection_context
 from shared.contracts.people import PeopleListed
 from shared.kernel.commands.cache import BYPASS_CACHE
 from shared.kernel.projections.fold import start_worker_process_pool
+from shared.kernel.sequential_read_model import trace_recent_events
 from shared.kernel.store.event_store import START_POSITION, EventRow, EventStore, EventStorePosition
 from shared.kernel.store.read_sql import READ_EVENTS_BY_SUBJECT_SQL, SELECT_EVENTS_SQL
 from shared.kernel.store.vault import KeyVault
 from shared.kernel.subscriptions.held_events import find_held_back_events_to_recheck
 from shared.kernel.subscriptions.subscription import BATCH_SIZE, SubscriptionBatch
-from shared.telemetry.spans import EventSpanSpec, trace_events
 
 FEED_INPUT_EVENTS_FILTER_SQL = f"(subject is not null or starts_with(stream, '{RETRY_STREAM_PREFIX}'))"
 READ_SUBJECT_EVENTS_SQL = f"""select * from (
@@ -72,8 +72,7 @@ class FeedBuilder:
         newest = await self._find_changed_subjects(batch)
         row_version, folded = await projections.read_feed_progress_of_subjects(self.store, batch.after, list(newest))
         subjects = [subject for subject, position in newest.items() if position > folded.get(subject, START_POSITION)]
-        traced = () if is_behind else batch.rows
-        with trace_events(EventSpanSpec(row, f"view {projections.FEED_NAME} {row.type}") for row in traced):
+        with trace_recent_events(projections.FEED_NAME, batch.rows):
             tasks, context = await load_feed_row_inputs(self.store, self.vault, subjects, folded)
             await projections.commit_feed_rows_and_checkpoint(
                 self.store, batch, row_version, await self._compute_feed_rows(tasks, context)

@@ -3,12 +3,12 @@
 import asyncio
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
-from datetime import datetime, timedelta
+from datetime import datetime
 from functools import cached_property
 
 from services.portal.api_client import ALL_SERVICES
 from services.portal.api_types import SpanResponse, SpansResponse
-from services.portal.offices.operator.waterfall import Line, Waterfall, build_waterfalls
+from services.portal.offices.operator.waterfall import Waterfall, build_waterfalls
 from services.portal.outages import none_if_service_down
 from services.portal.visit import PortalRequestContext
 
@@ -35,6 +35,14 @@ async def fetch_spans(visit: PortalRequestContext, ids: Sequence[str]) -> KeptSp
     return _combine(ALL_SERVICES, await asyncio.gather(*map(none_if_service_down, reads)))
 
 
+async def fetch_requests_about(visit: PortalRequestContext, number: str | None) -> list[SpanResponse]:
+    """Return the spans of an application's requests and commands, also of those that wrote no event about it."""
+    if number is None:
+        return []
+    reads = (visit.api.read("/api/{service}/v1/spans", service=service, number=number) for service in ALL_SERVICES)
+    return _combine(ALL_SERVICES, await asyncio.gather(*map(none_if_service_down, reads))).items
+
+
 async def fetch_slow_or_failed_traces(visit: PortalRequestContext) -> KeptSpans:
     """Return one span for each of the newest slow or failed traces."""
     found = await _fetch_slow_or_failed_spans(visit, ALL_SERVICES, None)
@@ -43,16 +51,10 @@ async def fetch_slow_or_failed_traces(visit: PortalRequestContext) -> KeptSpans:
 
 async def fetch_work_that_delayed(visit: PortalRequestContext, waterfall: Waterfall | None) -> list[SpanResponse]:
     """Return other traces' slow or failed spans that ran in a service while this trace waited for that service."""
-    if waterfall is None or not (delayed := [line for line in waterfall.lines if line.waited]):
+    if waterfall is None or not waterfall.services_waited_for:
         return []
-    services = sorted({line.span["service"] for line in delayed})
-    found = await _fetch_slow_or_failed_spans(visit, services, waterfall.started_at)
-    overlapping = (
-        span
-        for span in found.items
-        if span["trace"] != waterfall.trace and any(_ran_during_wait(span, line) for line in delayed)
-    )
-    return list_one_span_per_trace(overlapping)
+    found = await _fetch_slow_or_failed_spans(visit, waterfall.services_waited_for, waterfall.started_at)
+    return waterfall.select_work_that_delayed(found.items)
 
 
 async def _fetch_slow_or_failed_spans(
@@ -78,12 +80,6 @@ def list_one_span_per_trace(spans: Iterable[SpanResponse]) -> list[SpanResponse]
     """Return a failed span, or else the longest, for each of the newest traces."""
     chosen = {span["trace"]: span for span in sorted(spans, key=lambda span: (span["failed"], span["seconds"]))}
     return sorted(chosen.values(), key=_get_start, reverse=True)[:MAX_LISTED_TRACES]
-
-
-def _ran_during_wait(span: SpanResponse, line: Line) -> bool:
-    until = _get_start(line.span)
-    since, end = until - timedelta(seconds=line.waited or 0), _get_start(span) + timedelta(seconds=span["seconds"])
-    return span["service"] == line.span["service"] and _get_start(span) < until and end > since
 
 
 def _get_start(span: SpanResponse) -> datetime:

@@ -20,6 +20,7 @@ from services.portal.offices.operator.causes import (
 )
 from services.portal.offices.operator.spans import (
     KeptSpans,
+    fetch_requests_about,
     fetch_slow_or_failed_traces,
     fetch_spans,
     fetch_work_that_delayed,
@@ -125,7 +126,10 @@ async def trace_page(visit: PortalRequestContext) -> Response:
     lines = [build_causal_chain(event, children) for event in children[None]]
     problem_count = sum(bool(event["held"] or (event["missing"] and event["late"])) for event in events.values())
     in_order = sorted(events.values(), key=lambda event: event["recorded_at"])
-    shown, kept = await _choose_trace(visit, in_order)
+    with_events = {event["trace"] for event in in_order}
+    requests = (span for span in await fetch_requests_about(visit, number) if span["trace"] not in with_events)
+    eventless = list_one_span_per_trace(span for span in requests if span["failed"] or span["slow"] or span["refusal"])
+    shown, kept = await _choose_trace(visit, in_order, eventless)
     return visit.render_page(
         "offices/operator/trace.html",
         number=number,
@@ -136,25 +140,33 @@ async def trace_page(visit: PortalRequestContext) -> Response:
         wanted=shown,
         wanted_title=next((event["title"] for event in in_order if event["trace"] == shown), None),
         kept=kept,
+        eventless=eventless,
         meanwhile=await fetch_work_that_delayed(visit, kept.waterfalls.get(shown)),
     )
 
 
-async def _choose_trace(visit: PortalRequestContext, events: Sequence[TracedEvent]) -> tuple[str, KeptSpans]:
-    """Return the trace to show, and the spans of the events' newest traces.
+async def _choose_trace(
+    visit: PortalRequestContext, events: Sequence[TracedEvent], eventless: Sequence[SpanResponse]
+) -> tuple[str, KeptSpans]:
+    """Return the trace to show, and the spans of the subject's newest traces.
 
-    It is the one that the address asks for, or that of a dead letter, or the newest that failed, or was slow, or was kept.
+    It is the one that the address asks for, or that of a stuck event, or the newest that failed or was slow, or the newest.
     """
     newest = [event for event in reversed(events) if event["trace"]]
     asked = [event for event in newest if event["trace"] == visit.request.query_params.get("trace", "").lower()]
-    parked = [event for event in newest if any(item["error"] for item in event["held"])]
-    traces = list(dict.fromkeys(str(event["trace"]) for event in (*asked, *parked, *newest)))
+    stuck = [e for e in newest if any(item["error"] for item in e["held"]) or (e["missing"] and e["late"])]
+    troubled = [span["trace"] for span in eventless if span["failed"] or span["slow"]]
+    traces = list(
+        dict.fromkeys([*(str(e["trace"]) for e in (*asked, *stuck)), *troubled, *(str(e["trace"]) for e in newest)])
+    )
     if not traces:
         return "", NO_SPANS
-    kept = await fetch_spans(visit, traces[:MAX_TRACES_IN_REQUEST])
-    shown = traces[0]
-    if kept.items and not (asked or parked):
-        shown = max(reversed(kept.waterfalls.values()), key=lambda fall: (fall.is_failed, fall.is_slow)).trace
+    kept, shown = await fetch_spans(visit, traces[:MAX_TRACES_IN_REQUEST]), traces[0]
+    falls = list(reversed(kept.waterfalls.values()))
+    if not asked and any(event["held"] for event in stuck):  # a read model's dead letter may name an earlier event
+        shown = next((fall.trace for fall in falls if fall.is_failed), shown)
+    elif falls and not (asked or stuck):
+        shown = max(falls, key=lambda fall: fall.is_failed or fall.is_slow).trace
     return shown, kept if kept.is_complete else await fetch_spans(visit, [shown])  # a large trace crowds out others
 
 

@@ -10,6 +10,7 @@ if TYPE_CHECKING:  # The command line imports this module, and should not wait f
 
 MAX_TRACES_IN_REQUEST = 25
 """How many ids to send to `GET /spans` at once. They fit into one part of a batched read."""
+MAX_LISTED_CAUSES = 10
 MIN_SHOWN_WAIT_SECONDS = 0.1
 MIN_DELAY_SECONDS = 1.5
 """Under load, the read models pause for up to a second on purpose."""
@@ -50,6 +51,24 @@ class Waterfall:
     def is_slow(self) -> bool:
         return any(line.span["slow"] or line.is_delayed for line in self.lines)
 
+    @property
+    def services_waited_for(self) -> list[str]:
+        return sorted({line.span["service"] for line in self.lines if line.waited})
+
+    def select_work_that_delayed(self, spans: Iterable["SpanResponse"]) -> list["SpanResponse"]:
+        """Return the longest of other traces' spans that ran in a service while this trace waited for that service."""
+        waits = [(line.span["service"], _get_start(line.span), line.waited) for line in self.lines if line.waited]
+        overlapping = [
+            span
+            for span in spans
+            if span["trace"] != self.trace
+            and any(
+                span["service"] == service and _get_start(span) < until and _get_end(span) > until - seconds
+                for service, until, seconds in waits
+            )
+        ]
+        return sorted(overlapping, key=lambda span: span["seconds"], reverse=True)[:MAX_LISTED_CAUSES]
+
     def list_bars(self) -> list[tuple[float, float]]:
         """Return each line's left edge and width, in percent."""
         left_by_offset, busy_until, cut = dict[float, float](), 0.0, 0.0
@@ -84,11 +103,14 @@ def _arrange(spans: Sequence["SpanResponse"]) -> list[Line]:
         else:
             parent = receptions.get((span["service"], span["fact"]), parent)
         children.setdefault(parent, []).append(span)
-    lines, start = list[Line](), _get_start(spans[0])
+    lines, start, tried = list[Line](), _get_start(spans[0]), set[tuple[str, str | None]]()
     pending: list[tuple[SpanResponse, int, float | None]] = [(span, 0, None) for span in reversed(children[None])]
     while pending:
         span, depth, ready_at = pending.pop()
-        waited = _get_start(span) - ready_at if ready_at and span["fact"] else 0
+        is_retry = (span["service"], span["fact"]) in tried  # it waited for the operator or for other events
+        waited = _get_start(span) - ready_at if ready_at and span["fact"] and not is_retry else 0
+        if span["failed"] or span["outcome"] == "deferred":
+            tried.add((span["service"], span["fact"]))
         lines.append(Line(span, depth, _get_start(span) - start, waited if waited >= MIN_SHOWN_WAIT_SECONDS else None))
         pending += [(child, depth + 1, _get_end(span)) for child in reversed(children.get(span["id"], []))]
     return lines
