@@ -24,6 +24,7 @@ from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.people.read_access import CaseAccessScope, CasePart, require_may_read_case_part
 from shared.case.people.representation import can_act_for_applicant
+from shared.case.takeover import has_taken_over_grant
 from shared.contracts.commission import ApplicationDetermined, ProtocolDrawn
 from shared.contracts.people import ListPaid
 from shared.documents.issuing import require_latest_document_version
@@ -132,7 +133,11 @@ def _iter_official_decision_documents(case: Case, caller: Caller, is_applicant: 
     Those who may read bank accounts also get the table of payees for the bank.
     """
     determination = case.get_latest_event(ApplicationDetermined)
-    if determination is None or (is_applicant and not is_decision_visible_to_applicant(case)):
+    if (
+        determination is None
+        or has_taken_over_grant(case)
+        or (is_applicant and not is_decision_visible_to_applicant(case))
+    ):
         return
     with suppress(Refused):
         if not is_applicant:

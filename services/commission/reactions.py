@@ -2,6 +2,7 @@
 
 from services.commission.benefits.entitlement.corrections import when_payment_details_are_corrected_then_change_them
 from services.commission.benefits.entitlement.handlers import revoke_benefit
+from services.commission.benefits.entitlement.spending import when_spending_is_taken_over_then_count_it
 from services.commission.benefits.grant_budget.budget import release_money_if_no_longer_granted
 from services.commission.benefits.recipient_list.granting import (
     when_recipient_batch_is_granted_then_grant_next,
@@ -20,10 +21,12 @@ from services.commission.revocations import (
     when_revocation_is_quashed_then_restore_grant,
 )
 from services.commission.sitting.withdrawal import take_case_off_agenda
+from services.commission.takeover import reverse_taken_over_grant, take_over_grant
 from shared.case.annulment import is_annulment_pending_or_done
 from shared.case.case import Case
 from shared.case.erasure import when_a_person_is_erased_then_remove_their_documents
 from shared.case.loading import load_case
+from shared.case.takeover import has_taken_over_grant
 from shared.case.withdrawal import answer_withdrawal_requests, get_events_that_trigger_withdrawal_check
 from shared.contracts.commission import ApplicationDetermined, ContractSigned, GrantStopped
 from shared.contracts.complaints import ComplaintDecided
@@ -33,6 +36,7 @@ from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetai
 from shared.contracts.payment_orders import ContractBalanceChanged
 from shared.contracts.people import ListPaid, PeopleGranted, PeopleHeld
 from shared.contracts.revocations import GrantRevoked
+from shared.contracts.takeover import SpendingTakenOver
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
 from shared.kernel.subscriptions.reactions import Reaction
@@ -45,6 +49,7 @@ async def when_case_changes_then_answer_withdrawal_request(work: UnitOfWork, row
     this service or another, release its sum in the budgets.
     """
     case = await load_case(work, row.subject or "")
+    await take_over_grant(work, case)
     await answer_withdrawal_requests(work, case, _undo_work_on_withdrawn_case)
     await close_contract_if_decision_was_cancelled(work, case)
     if case.progress.ended:
@@ -61,7 +66,9 @@ async def _undo_work_on_withdrawn_case(work: UnitOfWork, case: Case) -> None:
     """Take a withdrawn case off its sitting's agenda. If the case was annulled after a grant, revoke that benefit too."""
     await take_case_off_agenda(work, case)
     determined = case.get_latest_event(ApplicationDetermined)
-    if determined and determined.gives and case.procedure.gives and is_annulment_pending_or_done(case):
+    if has_taken_over_grant(case):
+        await reverse_taken_over_grant(work, case)
+    elif determined and determined.gives and case.procedure.gives and is_annulment_pending_or_done(case):
         await revoke_benefit(work, case, case.procedure.gives, determined.happened_at)
 
 
@@ -92,6 +99,7 @@ REACTIONS_BY_EVENT_NAME: dict[str, Reaction] = {
     PaymentDetailsChanged.name(): _combine(when_account_changes_then_update_contract_money),
     GrantRevoked.name(): _combine(when_grant_is_revoked_then_stop_paying),
     ComplaintDecided.name(): _combine(when_complaint_is_decided_then_carry_it_out),
+    SpendingTakenOver.name(): when_spending_is_taken_over_then_count_it,
     PeopleGranted.name(): when_recipient_batch_is_granted_then_grant_next,
     **dict.fromkeys((ListPaid.name(), PeopleHeld.name()), when_list_is_paid_then_hold_next_batch),
     ApplicantErased.name(): when_a_person_is_erased_then_remove_their_documents,

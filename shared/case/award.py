@@ -3,6 +3,7 @@
 from datetime import date
 
 from shared.case.case import Case
+from shared.case.takeover import has_taken_over_grant
 from shared.case.withdrawal import PROTOCOL_STEP_KINDS
 from shared.contracts.commission import ApplicationDecided, ApplicationScheduled
 from shared.contracts.hearing import RefusalIntended
@@ -24,7 +25,7 @@ def is_decision_to_grant_in_force(case: Case) -> bool:
     if progress.ended and progress.ended.outcome in CASE_OUTCOMES_WITHOUT_GRANT:
         return False
     decisions = [done for done in progress.done if done.step.kind in ("decide", "determine")]
-    return bool(case.standing_vote and decisions and decisions[-1].outcome == "granted")
+    return bool((case.standing_vote or has_taken_over_grant(case)) and decisions and decisions[-1].outcome == "granted")
 
 
 def find_day_of_vote(case: Case) -> date | None:

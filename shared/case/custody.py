@@ -24,6 +24,10 @@ def get_service_to_hand_case_over_to(procedure: Procedure, events: CaseEventSet,
     done = event.step
     if done is None or done.undone:
         return None
+    if events.takeover and event is events.takeover[0]:
+        reached = events.takeover[1].reached
+        service = get_service_responsible_for_step_kind(procedure.steps[reached][1].kind) if reached else "commission"
+        return None if service == event.source else service
     outcome = done.outcome if done.part is None else _find_step_outcome_as_of_event(procedure, events, done.step, event)
     return _find_next_responsible_service(procedure, events, event, done.step, outcome) if outcome else None
 
@@ -83,6 +87,9 @@ def _find_step_outcome_as_of_event(
     A step with several parts, such as signatures, is complete only if all parts belong to the same round. For example,
     a new protocol must be signed again by everybody.
     """
+    if events.takeover and code in events.takeover[1].passed:
+        is_skipped = _is_step_skipped(procedure, events, procedure.steps[code][1], event)
+        return None if is_skipped else events.takeover[1].passed[code]
     step_events = _list_step_events_as_of_event(events, code, event)
     newest = step_events[-1] if step_events else None
     if newest is None or newest.step is None or newest.step.undone:

@@ -8,6 +8,8 @@ from uuid import UUID
 from pydantic_core import from_json
 
 from shared.contracts.common import CaseFact
+from shared.contracts.intake import AnyRegistered
+from shared.contracts.takeover import Takeover
 
 
 class CaseEvent:
@@ -67,6 +69,14 @@ class CaseEventSet:
         for event in self.ordered:
             if event.step:
                 self._events_by_step.setdefault(event.step.step, []).append(event)
+
+    @cached_property
+    def takeover(self) -> tuple[CaseEvent, Takeover] | None:
+        """The registration and its takeover, if the case began outside Reglament. A draft registration does not count."""
+        for event in self.ordered:
+            if event.step and isinstance(event.body, AnyRegistered):
+                return (event, event.body.takeover) if event.body.takeover else None
+        return None
 
     def get_events_for_step(self, step: str) -> list[CaseEvent]:
         return self._events_by_step.get(step, [])

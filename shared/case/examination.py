@@ -41,7 +41,7 @@ def summarize_examination(case: Case) -> ExaminationSummary | None:
     """Return None if the case has not reached an examination."""
     codes = [s.code for s in case.get_steps_of_kind(EXAMINATION_STEP_KIND)]
     open_step = next((o for o in case.progress.open_steps if o.step.code in codes), None)
-    done = [c for code in codes if (c := case.progress.get_step_completion(code))]
+    done = [c for code in codes if (c := case.progress.get_step_completion(code)) and not c.passed_at]
     named, answers = case.get_latest_event(ExpertsNamed), case.get_latest_event(ExpertAnswered)
     if not (open_step or done or named):
         return None

@@ -26,9 +26,11 @@ from shared.case.custody import (
 from shared.case.events import CaseEvent, CaseEventSet, combine_step_outcomes, get_event_time_sort_key
 from shared.contracts.case import ApplicationWithdrawn
 from shared.contracts.common import ExtendsTerm, StartsClock, StopsClock
+from shared.contracts.takeover import BenefitTakenOver, ContractTakenOver, Takeover
 from shared.procedure.format import PrescribedAction, Procedure, ProcedureStep, StepPrecondition, TimeLimitStartPoint
 
 SKIPPED_STEP_OUTCOME = "passed-over"
+TAKEN_OVER_GRANT_TYPES = (BenefitTakenOver, ContractTakenOver)
 TIME_LIMIT_STARTS_WHEN_STEP_OPENS = TimeLimitStartPoint(moment="ready")
 
 
@@ -37,6 +39,7 @@ class StepCompletion:
     """A completed step, with its outcome and the events that completed it (one event, or one for each part).
 
     A step that does not apply to this case is `skipped`. Its events are then those of the steps that it waited for.
+    A step that was done before a takeover has `passed_at`. Its event is the one that reports the takeover.
     """
 
     step: ProcedureStep
@@ -44,10 +47,11 @@ class StepCompletion:
     events: tuple[CaseEvent, ...]
     outcome: str
     skipped: bool = False
+    passed_at: datetime | None = None
 
     @property
     def at(self) -> datetime:
-        return max(e.at for e in self.events)
+        return self.passed_at or max(e.at for e in self.events)
 
 
 @dataclass(frozen=True, slots=True)
@@ -149,7 +153,8 @@ def calculate_progress(procedure: Procedure, events: Iterable[CaseEvent]) -> Cas
     ended = evaluator.find_explicit_case_end(late_events) or evaluator.find_case_end_from_completed_steps()
     timely_events = [e for e in event_set.ordered if e not in late_events]
     custodian, handover = find_service_responsible_for_case(procedure, event_set, handovers, effective_events)
-    open_steps = () if ended else tuple(o for code in procedure.steps if (o := evaluator.get_open_step(code)))
+    is_closed = ended or (event_set.takeover and event_set.takeover[1].reached is None)
+    open_steps = () if is_closed else tuple(o for code in procedure.steps if (o := evaluator.get_open_step(code)))
     return CaseProgress(
         done=tuple(sorted((c for c in completions if not c.skipped), key=lambda c: c.at)),
         skipped=tuple(c for c in completions if c.skipped),
@@ -252,6 +257,8 @@ class StepEvaluator:
         action, step = self.procedure.steps[code]
         if not self.is_step_applicable(step):
             return self._compute_skipped_step_completion(action, step)
+        if self.events.takeover and code in self.events.takeover[1].passed:
+            return self._compute_passed_step_completion(action, step, *self.events.takeover)
         events, parts = self.get_step_events_still_in_effect(code), self.get_step_parts(step)
         if parts is None:
             return None
@@ -261,6 +268,15 @@ class StepEvaluator:
                 return None
             events = events or [e for a in step.after for e in self.get_step_events_still_in_effect(a.step)]
         return StepCompletion(step, action, tuple(events), combine_step_outcomes(events)) if events else None
+
+    def _compute_passed_step_completion(
+        self, action: PrescribedAction, step: ProcedureStep, registration: CaseEvent, takeover: Takeover
+    ) -> StepCompletion | None:
+        """The steps of an old grant count only once commission has recorded the grant, so no case ends without it."""
+        grants = (e for e in self.events.ordered if isinstance(e.body, TAKEN_OVER_GRANT_TYPES))
+        event = registration if takeover.reached else next(grants, None)
+        outcome = takeover.passed[step.code]
+        return StepCompletion(step, action, (event,), outcome, passed_at=takeover.passed_at) if event else None
 
     def _compute_skipped_step_completion(self, action: PrescribedAction, step: ProcedureStep) -> StepCompletion | None:
         """Return a completion marked as skipped for a step that does not apply, once all its prerequisites are
@@ -334,6 +350,8 @@ class StepEvaluator:
         """Return every time at which the step was completed, in order, including completions that are no longer
         effective.
         """
+        if self.events.takeover and (done := self.get_step_completion(code)) and done.passed_at:
+            return [done.passed_at]
         step = self.procedure.steps[code][1]
         events = [
             e

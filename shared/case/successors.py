@@ -15,10 +15,11 @@ from shared.contracts.commission import ApplicationDecided, ApplicationDetermine
 from shared.contracts.complaints import ComplaintDecided
 from shared.contracts.intake import AnyRegistered, ApplicationRefused
 from shared.contracts.successors import DecisionCancelled, GrantReinstated, GrantReplaced
+from shared.contracts.takeover import ContractTakenOver
 from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
 
 FIRST_DECISION_TIME_KEY = "first-decision"
-DECISION_EVENT_TYPES = (ApplicationDetermined, ApplicationRefused, ApplicationDecided)
+DECISION_EVENT_TYPES = (ApplicationDetermined, ApplicationRefused, ApplicationDecided, ContractTakenOver)
 
 
 def find_decision_cancelled_event(case: Case) -> DecisionCancelled | None:

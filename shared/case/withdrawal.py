@@ -10,6 +10,7 @@ from datetime import datetime
 from shared.case.annulment import is_annulled, is_annulment_pending_or_done
 from shared.case.case import Case
 from shared.case.events import CaseEvent, get_event_time_sort_key
+from shared.case.takeover import find_first_act_since_takeover, has_taken_over_grant
 from shared.contracts.case import ApplicationWithdrawn, WithdrawalDeclined
 from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.common import CaseFact
@@ -46,7 +47,8 @@ async def answer_withdrawal_requests(work: UnitOfWork, case: Case, on_withdrawal
             return
         if _is_sitting_protocol_awaited(case) and not find_event_that_blocks_withdrawal(case):
             return
-        if case.is_this_service_responsible and (find_event_that_blocks_withdrawal(case) or not case.progress.ended):
+        is_answerable = find_event_that_blocks_withdrawal(case) or not case.progress.ended or has_taken_over_grant(case)
+        if case.is_this_service_responsible and is_answerable:
             reply = decide_withdrawal(case, request, work.now)
             if on_withdrawal and isinstance(reply, ApplicationWithdrawn):
                 await on_withdrawal(work, case)
@@ -91,8 +93,13 @@ def find_event_that_blocks_annulment(case: Case) -> CaseEvent | None:
     """Return the event that made it too late to annul the case, if any.
 
     It is the event that blocks a withdrawal, with one exception. An official's decision about one person can be taken
-    back until the notice is sent, as it can be corrected until then.
+    back until the notice is sent, as it can be corrected until then. A case that was taken over can be annulled until
+    somebody acts on it, even if it holds a grant.
     """
+    if case.registered.takeover and (
+        (act := find_first_act_since_takeover(case)) is None or has_taken_over_grant(case)
+    ):
+        return act
     cutoff, progress = find_event_that_blocks_withdrawal(case), case.progress
     if cutoff is None or not isinstance(cutoff.body, ApplicationDetermined) or case.procedure.people or progress.ended:
         return cutoff

@@ -70,6 +70,10 @@ class CaseRegisteredData(CaseEventData):
 
     due: Instant | None = Field(description="The deadline of the whole service, if the act sets one")
     anew_of: AnewOf = None
+    taken_over_at: Instant | None = Field(
+        None, description="Only in a case that began outside Reglament: when it was imported from the office's table"
+    )
+    taken_over_from: str | None = Field(None, description="Only in such a case: the SHA-256 of the imported file")
 
 
 class CaseEndedData(CaseEventData):

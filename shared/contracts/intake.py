@@ -27,6 +27,7 @@ from shared.contracts.personal import PaperCodes, Personal
 from shared.contracts.schema_names import published_as
 from shared.contracts.sensitive import DataOwner, FreeText, Sensitive, SensitiveModel, SensitiveText
 from shared.contracts.successors import HeldGrant, Predecessor
+from shared.contracts.takeover import OldRecord, Takeover
 
 Language = Literal["kk", "ru", "en"]
 
@@ -220,6 +221,9 @@ class AnyRegistered(CaseFact, SensitiveModel):
     - `predecessors`: all earlier cases of this application, from the first one to `anew_of`.
     - `after_complaint`: whether the applicant's own complaint led to the cancellation.
     - `held`: what the earlier cases had granted, if anything.
+
+    A case that began outside Reglament has `takeover` and `old_record`. It is dated on the day of its receipt, and has no
+    documents. The applicant was not asked for consent here.
     """
 
     version: ClassVar[int] = 2
@@ -244,6 +248,8 @@ class AnyRegistered(CaseFact, SensitiveModel):
     predecessors: tuple[Predecessor, ...] = ()
     after_complaint: bool = False
     held: Annotated[HeldGrant | None, Sensitive(None)] = None
+    takeover: Takeover | None = None
+    old_record: Annotated[OldRecord | None, Sensitive(None, is_free_text=True)] = None
 
     @classmethod
     def name(cls) -> str:

@@ -33,7 +33,9 @@ ContractTask = Literal["conflict", "withheld", "due", "owed"]
 - `due`: money is due, and is ordered once the account is entered again.
 - `owed`: the payee must repay money.
 """
-ContractBalanceCause = Literal["ordered", "paid", "returned", "repaid", "reversed", "account", "revoked", "restored"]
+ContractBalanceCause = Literal[
+    "ordered", "paid", "returned", "repaid", "reversed", "account", "revoked", "restored", "taken-over"
+]
 
 
 def build_contract_order_path(application: UUID, number: int = 1) -> str:

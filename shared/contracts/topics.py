@@ -26,6 +26,7 @@ from shared.contracts import (
     revocations,
     scoring,
     successors,
+    takeover,
 )
 from shared.contracts.common import PublicFact
 from shared.contracts.services import SERVICES as SERVICES
@@ -80,6 +81,8 @@ OWNED: dict[str, tuple[type[PublicFact], ...]] = {
         intake.ActPapersPublished,
         intake.FigureSet,
         intake.PolicySet,
+        takeover.ImportChanged,
+        takeover.SpendingTakenOver,
         offices.OfficeDetailsSet,
         scoring.SheetRecipientsNamed,
     ),
@@ -102,6 +105,8 @@ OWNED: dict[str, tuple[type[PublicFact], ...]] = {
         commission.VoteReopened,
         commission.ApplicationSentBack,
         commission.ApplicationDetermined,
+        takeover.BenefitTakenOver,
+        takeover.ContractTakenOver,
         people.PeopleGranted,
         people.ListPaid,
         people.PeopleHeld,

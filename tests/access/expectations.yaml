@@ -260,6 +260,14 @@ intake:
   POST /applications/{application}/revocation: head
   GET /applications/{application}/revocation/paper: applicant officials auditor no-example
   POST /applications/{application}/annulment: provider-officials clerk@settlement
+  POST /applications/{application}/takeover/reversal: head
+  POST /providers/{provider}/imports/checks: head
+  POST /providers/{provider}/imports: head
+  GET /providers/{provider}/imports: account-readers
+  GET /providers/{provider}/imports/{key}: account-readers no-example
+  POST /providers/{provider}/imports/{key}/approval: executor head
+  POST /providers/{provider}/imports/{key}/rejection: executor head
+  POST /providers/{provider}/spendings/{record}/reversal: head
   POST /applications/{application}/corrections: clerk clerk@settlement
   POST /applications/{application}/password-code: clerk clerk@settlement
   POST /applications/{application}/counter-requests/confirmations: clerk head

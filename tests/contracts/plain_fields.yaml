@@ -16,6 +16,10 @@ The path of a payment order, its provider and the codes of its procedures: >
   BankReport.order Entitlement.BenefitPaid.order PaymentMade.order
   ContractBalanceChanged.order ContractSum.provider
 
+An import's provider and file digest, the codes of passed steps, and the keyed digests of its rows: >
+  ImportChanged.digest ImportSummary.digest ProviderSecret.provider SpendingTakenOver.edition SpendingTakenOver.procedure
+  Takeover.digest Takeover.passed Takeover.reached RowKey.KeyTaken.content RowKey.KeyTaken.key RowKey.KeyTakenAgain.content
+
 The provider of an erased person's totals, which name no person or case: >
   GrantedSumsKept.provider KeptTotals.TotalsKept.provider
 

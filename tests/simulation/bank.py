@@ -4,10 +4,11 @@ from collections import defaultdict
 from dataclasses import dataclass, field
 from decimal import Decimal
 
+from shared.case.takeover import get_old_grant
 from tests.faults.bank import get_event_name
 from tests.simulation.office import Json
 from tests.simulation.violations import require
-from tests.simulation.world import World
+from tests.simulation.world import KnownCase, World
 from tests.support.agencies import AGENCIES_API
 
 SIGN_BY_FEED_EVENT = {
@@ -59,8 +60,15 @@ class Bank:
             name = get_event_name(event)
             if name == "payment.ordered":
                 await self._pay_order(event["data"]["order"], is_at_once)
+            elif name == "case.ended":
+                await self._count_payments_before_takeover(self.world.find_case(event["subject"]), event["data"])
             elif sign := SIGN_BY_FEED_EVENT.get(name):
                 self.received[self.world.find_case(event["subject"]).chain] += sign * Decimal(event["data"]["sum"])
+
+    async def _count_payments_before_takeover(self, known: KnownCase, end: Json) -> None:
+        """The bank believes the office's table, until its row is reversed."""
+        if grant := get_old_grant(await self.world.load(known)):
+            self.received[known.chain] = Decimal(0 if end["outcome"] == "withdrawn" else grant.paid)
 
     async def _pay_order(self, order: str, is_at_once: bool) -> None:
         require(all(transfer.order != order for transfer in self.transfers), "order-repeated", order)

@@ -4,6 +4,7 @@ import json
 from collections import Counter
 from dataclasses import dataclass, field
 from datetime import datetime
+from decimal import Decimal
 from itertools import chain
 from random import Random
 from typing import Any, NamedTuple
@@ -17,11 +18,13 @@ from tests.simulation.bank import Bank
 from tests.simulation.forms import PEOPLE, Variations, fill_plainly
 from tests.simulation.moves import Move
 from tests.simulation.office import INTAKE, Json
+from tests.simulation.takeover import import_rows, reverse_spending
 from tests.simulation.violations import Violation, require
 from tests.simulation.world import World
 from tests.support.body_schemas import find_body_violations
 
 MAX_INPUTS_TRIED = 200
+TAKEOVER_LAGS = 4
 COMMANDS_THAT_MAY_REPEAT_AN_ENTRY = {
     "vote", "score", "discuss", "propose-help", "propose-sum", "opine", "complete-contract", "object-to-sheet",
 }  # fmt: skip
@@ -215,4 +218,28 @@ class Player:
                 return await self._repeat_request(move.enter["command"], move.nth)
             case "bank":
                 return await self.bank.report(move.nth, move.enter["outcome"])
+            case "take-over":
+                return await self._take_over(move)
+            case "spend":
+                return await self._import_spending(move)
+        return True
+
+    async def _take_over(self, move: Move) -> bool:
+        """Deliver all events in the end, because the case gets its name only once it is registered."""
+        office, row = self.world.office, self.world.resolve(move.enter)
+        path = await import_rows(office, row, is_rejected=row.pop("is_rejected", False))
+        for turn in range(TAKEOVER_LAGS if move.lag else 0):
+            await office.system.lag(Random(move.lag + turn))
+        await office.system.settle()
+        return path is not None
+
+    async def _import_spending(self, move: Move) -> bool:
+        row = {"of": move.enter["of"], "kind": "spending", "spent_on": "2026-04-01", "sum": move.enter["sum"]}
+        if (path := await import_rows(self.world.office, row)) is None:
+            return False
+        await self.world.office.system.settle()
+        if move.enter.get("is_reversed"):
+            await reverse_spending(self.world.office, path)
+        else:
+            self.bank.received["spent"] += Decimal(row["sum"])
         return True

@@ -16,6 +16,7 @@ from tests.simulation.office import EXPERTS, Json
 from tests.simulation.player import COMMANDS_THAT_CHOOSE_A_BENEFIT, Player, needs_confirmation
 from tests.simulation.progress import ACTORS_BY_STEP_KIND, FORWARD_COMMANDS, OFFICIALS, Progress
 from tests.simulation.system import FAILPOINTS
+from tests.simulation.takeover import choose_row
 from tests.simulation.undoing import UNDOING_COMMANDS
 from tests.simulation.world import KnownCase
 
@@ -40,6 +41,7 @@ MAX_OPENING_STEPS = 40
 MOVES_PER_ROUND = 30
 MIN_COMMANDS_PER_ROUND = 4
 SWITCHED_OFF_SHARE = 0.3
+TAKEOVER_CHANCE = 0.3
 UNDO_CHANCE = 0.15
 EVALUATION_CHANCE = 0.25
 DETOUR_CHANCE = 0.6
@@ -49,7 +51,9 @@ WEIGHT_BY_COMMAND = {
     **dict.fromkeys(("ask-applicant", "answer-expert", "keep-draft"), 0.3),
     **dict.fromkeys(("replace-documents", "name-executor", "register-again", "remove-scan", "correct-note"), 0.03),
     **dict.fromkeys(("withdraw", "annul-registration", "cancel-sitting", "take-off-item", "set-budget"), 0.15),
-    **dict.fromkeys(("correct-registration", "take-stop-back", "record-court-decision", "drop-revocation"), 0.3),
+    **dict.fromkeys(
+        ("correct-registration", "reverse-takeover", "take-stop-back", "record-court-decision", "drop-revocation"), 0.3
+    ),
 }
 """These are nearly always on offer. The first ones touch no step and no money, and the last ones end what was built."""
 Choice = tuple[Move, Json | None]
@@ -66,6 +70,7 @@ class Scheduler:
 
     def __post_init__(self) -> None:
         self.world, self.progress, self.random = self.player.world, Progress(self.player), Random(self.seed)
+        self.takeovers = Random(f"{self.seed} takeovers")
         self.kinds = self.random.choices(
             list(KIND_WEIGHTS), list(KIND_WEIGHTS.values()), k=self.random.choice((1, 1, 2))
         )
@@ -81,6 +86,9 @@ class Scheduler:
                 yield Move("policy", enter={policy: True}), None
         if days := self.random.choice((0, 0, 30, 50)):
             yield Move("wait", enter={"days": days}), None
+        if self.takeovers.random() < TAKEOVER_CHANCE:
+            spent = {"of": "direct", "sum": self.takeovers.choice(SUMS), "is_reversed": self.takeovers.random() < 0.3}
+            yield Move("spend", enter=spent), None
         async for choice in self._open():
             yield choice
         enough = len(self.player.sent) // 2 + self.commands
@@ -173,6 +181,10 @@ class Scheduler:
         elif kind != "list":
             enter |= {"applicant.kind": "legal-entity", "project.amount": choose(SUMS[2:])}
         name = ascii_uppercase[count]
+        if kind != "list" and self.takeovers.random() < TAKEOVER_CHANCE:
+            row = choose_row(kind, enter["applicant.number"], self.takeovers)
+            rejection = {"is_rejected": True} if self.takeovers.random() < 0.1 else {}
+            return Move("take-over", enter=row | rejection, name=name, lag=self.takeovers.choice((0, self.seed + 1)))
         return Move("register", at=f"counter {kind}", enter=enter | {"project.title": name}, name=name)
 
     async def _go_forward(self, case: KnownCase) -> Choice | None:

@@ -73,6 +73,7 @@ class World:
             elif case := self.find_case(data.get("application", row.subject)):
                 case.sitting = data.get("sitting") or case.sitting
                 case.is_granted |= row.type == "ApplicationDetermined" and data["step"]["outcome"] == "granted"
+                case.is_granted |= row.type == "BenefitTakenOver"
                 case.is_withdrawn |= row.type == "ApplicationWithdrawn" and case.name == case.chain
                 if row.type == "ShareChanged" and data["entitlement"] not in case.shares:
                     case.shares.append(data["entitlement"])

@@ -31,6 +31,8 @@ def is_contract_visible(case: Case, contract: GrantContract, *, to_applicant: bo
     notice to the applicant. That the contract is stored is not enough, because the decision may still be corrected or
     the case may end.
     """
+    if contract.is_taken_over:
+        return False
     step = case.get_current_step(SIGN_CONTRACT_STEP)
     if contract.signatures or contract.end_state or case.progress.get_open_step(step.code):
         return True

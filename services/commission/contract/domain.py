@@ -155,6 +155,17 @@ class GrantContract(Aggregate):
         by: UUID | None
         at: datetime
 
+    class TakenOver(Aggregate.Event, ContractSum):
+        """The contract was signed at `at`, before the takeover, and has no text here. `sum` had been paid by `on`."""
+
+        on: date
+        reference: Personal
+        by: UUID
+        at: datetime
+
+    class TakeoverReversed(Aggregate.Event):
+        at: datetime
+
     class EntryRecorded(Aggregate.Event, ContractSum):
         kind: EntryKind
         order: int | None
@@ -205,7 +216,7 @@ class GrantContract(Aggregate):
         self.end_state: Literal["declined", "closed"] | None = None
         self.orders: dict[int, ContractOrder] = {}
         self.entries: dict[int, MoneyEntry] = {}
-        self.is_revoked = False
+        self.is_revoked = self.is_taken_over = False
 
     @property
     def entered_requisites(self) -> Mapping[str, Mapping[str, str]]:
@@ -291,6 +302,17 @@ class GrantContract(Aggregate):
         self, number: int, provider: str, sum: str, to: PaymentDetails | None, by: UUID | None, at: datetime
     ) -> None:
         self.orders[number] = ContractOrder(number, Decimal(sum), at, to)
+
+    @event(TakenOver)
+    def take_over(self, provider: str, sum: str, on: date, reference: Personal, by: UUID, at: datetime) -> None:
+        """What was paid stands as the first order, which is closed. The rest is due, and needs an order of its own."""
+        self.in_force = self.is_taken_over = True
+        self.orders[1] = ContractOrder(1, Decimal(sum), at)
+        self.entries[1] = MoneyEntry(1, "paid", 1, Decimal(sum), on, reference.text or "", "", 0)
+
+    @event(TakeoverReversed)
+    def reverse_takeover(self, at: datetime) -> None:
+        self.in_force, self.orders, self.entries, self.end_state = False, {}, {}, "closed"
 
     @event(EntryRecorded)
     def record_entry(
@@ -397,6 +419,8 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "contract.declined": GrantContract.DeclinedByApplicant,
     "contract.closed": GrantContract.UnsignedContractClosed,
     "contract.payment-ordered": GrantContract.PaymentOrdered,
+    "contract.taken-over": GrantContract.TakenOver,
+    "contract.takeover-reversed": GrantContract.TakeoverReversed,
     "contract.entry-recorded": GrantContract.EntryRecorded,
     "contract.entry-reversed": GrantContract.EntryReversed,
     "contract.revoked": GrantContract.ContractRevoked,

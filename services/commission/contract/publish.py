@@ -29,7 +29,9 @@ def contract_event_to_integration_events(
 
 def _to_integration_events(event: DomainEvent, contract: GrantContract, work: UnitOfWork) -> Iterable[PublicFact]:
     match event:
-        case GrantContract.ContractDrafted(at=at) | GrantContract.ContractRedrafted(at=at):
+        case GrantContract.ContractDrafted(at=at) | GrantContract.ContractRedrafted(at=at) if (
+            not contract.is_taken_over
+        ):
             yield ContractDrawn(happened_at=at, parties=contract.terms.parties, digest=contract.digest)
         case GrantContract.SignedByParty(party=party, signature=signature, at=at) if not contract.in_force:
             step = _build_signature_step_data(contract, party, at, work)

@@ -28,6 +28,10 @@ from services.intake.cases.recipient_list import api as recipient_list_api
 from services.intake.cases.recipient_list import domain as recipient_list_domain
 from services.intake.cases.recipient_list import handlers as recipient_list_handlers
 from services.intake.cases.recipient_list.publish import recipient_event_to_integration_events
+from services.intake.cases.takeover import api as takeover_api
+from services.intake.cases.takeover import domain as takeover_domain
+from services.intake.cases.takeover import handlers as takeover_handlers
+from services.intake.cases.takeover.publish import publish_import, publish_spending
 from shared.web.area import Area
 
 AREA = Area(
@@ -53,6 +57,8 @@ AREA = Area(
         removal.router,
         recipient_list_api.router,
         recipient_list_handlers.router,
+        takeover_api.router,
+        takeover_handlers.router,
     ),
     event_classes=(
         application_domain.EVENT_CLASSES_BY_STORED_NAME,
@@ -60,12 +66,15 @@ AREA = Area(
         conversation_domain.EVENT_CLASSES_BY_STORED_NAME,
         incomplete_domain.EVENT_CLASSES_BY_STORED_NAME,
         recipient_list_domain.EVENT_CLASSES_BY_STORED_NAME,
+        takeover_domain.EVENT_CLASSES_BY_STORED_NAME,
     ),
     publishers={
         application_domain.Application: application_event_to_integration_events,
         conversation_domain.Conversation: conversation_event_to_integration_events,
         recipient_list_domain.BenefitRecipientList: recipient_event_to_integration_events,
         recipient_list_domain.RecipientListBatch: recipient_event_to_integration_events,
+        takeover_domain.Import: publish_import,
+        takeover_domain.Spending: publish_spending,
     },
     document_finders=documents_api.VERIFIABLE_DOCUMENT_LOADERS | incomplete_api.VERIFIABLE_DOCUMENT_LOADERS,
 )

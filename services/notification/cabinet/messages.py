@@ -64,6 +64,7 @@ from shared.contracts.money import GrantResumed, PaymentReturnCancelled, Repayme
 from shared.contracts.notification import ActionEscalated, ApplicantNotified, EscalationWithdrawn
 from shared.contracts.payment_details import PaymentHeld
 from shared.contracts.result import ResultIssued
+from shared.contracts.takeover import ContractTakenOver, Takeover
 from shared.procedure.display_names import get_display_names, get_participant_title
 from shared.procedure.format import Procedure
 from shared.procedure.messages import load_built_in_messages
@@ -166,6 +167,8 @@ def build_message_content(procedure: Procedure, template: str, params: MessageTe
 
 def _select_message_template(case: Case, event: CaseEvent, body: CaseFact) -> tuple[str, MessageTemplateParams] | None:
     match body:
+        case AnyRegistered(takeover=Takeover()) | ContractTakenOver():
+            return None
         case AnyRegistered():
             return "registered", {
                 "number": body.number,

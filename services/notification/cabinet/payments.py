@@ -77,7 +77,7 @@ def describe_grant_payment(case: Case) -> dict[str, Any] | None:
         return {"outcome": "paid", "sum": news.sum, "reason": None, **fields}
     if isinstance(news, ContractPaymentReturned):
         return {"outcome": "returned", "sum": news.sum, "reason": news.reason or None, **fields}
-    if news.outcome is None:
+    if news.outcome is None or (news.outcome == "paid" and not Decimal(news.paid)):  # taken over with nothing paid
         return None
     amount = news.paid if news.outcome == "paid" else get_contract_sum(case)
     debt = {"owed": news.owed, "disputed": is_overpayment_debt_disputed(case)} if Decimal(news.owed) else {}

@@ -27,6 +27,7 @@ from shared.case.money.carry_out import PaymentDueResponse
 from shared.case.money.payment_details import PaymentHoldReason
 from shared.case.people.officials import Official
 from shared.case.reports import ReportAttachmentResponse
+from shared.case.takeover import TakeoverResponse
 from shared.contracts.schema_names import published_as
 from shared.texts.languages import Language
 from shared.web.codes import CaseFinalStatusCode, CaseStatusCode, RoleCode, StepKindCode, StepOutcomeCode
@@ -412,6 +413,7 @@ class ApplicationStateResponse(BaseModel):
     total_because: list[str]
     total_why: list[str]
     succession: SuccessionResponse | None = Field(None, description="Set if the case is or has a successor")
+    takeover: TakeoverResponse | None = Field(None, description="Set if the case began outside Reglament")
     sitting: ScheduledSittingResponse | None
     way: list[Stop]
     path: CasePath

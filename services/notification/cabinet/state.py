@@ -54,6 +54,7 @@ from shared.case.people.assignees import get_involved_offices_except_provider
 from shared.case.people.representation import get_representative, get_representative_name
 from shared.case.progress import OpenStep
 from shared.case.reports import ReportHistory, collect_reports, list_report_attachments
+from shared.case.takeover import describe_takeover, has_taken_over_grant
 from shared.case.withdrawal import list_unanswered_withdrawal_requests
 from shared.contracts.commission import (
     ApplicationDecided,
@@ -88,6 +89,7 @@ def build_application_state(case: Case) -> JsonObject:
         ],
         **_build_overall_deadline_fields(case),
         "succession": describe_predecessor_and_successor_cases(case),
+        "takeover": describe_takeover(case),
         "sitting": build_scheduled_sitting_json(case),
         "way": build_action_timeline(case, build_display_name_placeholder),
         "path": describe_case_step_states_and_ending(case),
@@ -381,7 +383,7 @@ def build_case_result_json(case: Case) -> JsonObject | None:
             "papers": {paper: numbers.get(paper) for paper in ended.ending_event.body.papers},
             "href": RESULT_DOCUMENTS_URL_PATH + case.subject,
         }
-    if isinstance(ended.ending_event.body, ContractSigned):
+    if isinstance(ended.ending_event.body, ContractSigned) and not has_taken_over_grant(case):
         fields |= {"papers": {"contract": None}, "href": CONTRACTS_URL_PATH + case.subject}
     for body in (f.body for f in case.events.values() if f in case.progress.effective_events):
         if isinstance(body, ApplicationRefused | ApplicationDetermined) and body.ground:

@@ -19,6 +19,7 @@ from shared.case.case import Case
 from shared.case.deadlines.limits import TimeLimit, list_time_limits, list_time_limits_without_open_step
 from shared.case.deadlines.overdue import was_reopened_step_completed_on_time
 from shared.case.progress import OpenStep
+from shared.case.takeover import was_due_before_takeover
 from shared.contracts.notification import ActionEscalated, EscalationWithdrawn
 from shared.procedure.kinds import CODES_OF_DEADLINES_WITHOUT_STEP
 
@@ -94,7 +95,11 @@ def find_time_limit_to_escalate(case: Case, limits_beyond_open_steps: Sequence[T
     received. It is escalated only when its own step is open.
     """
     fixed_days = {action.code for action in case.procedure.actions if action.until}
-    limits = [limit for limit in limits_beyond_open_steps if limit.action not in fixed_days]
+    limits = [
+        limit
+        for limit in limits_beyond_open_steps
+        if limit.action not in fixed_days and not was_due_before_takeover(case, limit.due)
+    ]
     if not limits or is_any_time_limit_escalated(case, limits):
         return None
     return None if any(is_step_escalated(case, o) for o in case.progress.open_steps) else limits[0]
@@ -107,7 +112,8 @@ def is_any_time_limit_escalated(case: Case, limits: Sequence[TimeLimit]) -> bool
 def list_unescalated_deadlines(case: Case, opened: OpenStep) -> list[tuple[datetime, str | None]]:
     """Return the deadlines of an open step that may still need an escalation, earliest first.
 
-    Deadlines that were already met or escalated are left out. Each result is a pair (deadline, outcome). The outcome is
+    Deadlines that were already met or escalated, or passed before a takeover, are left out.
+    Each result is a pair (deadline, outcome). The outcome is
     None unless the deadline applies to only one outcome, such as a refusal.
     """
     remaining = [
@@ -115,6 +121,7 @@ def list_unescalated_deadlines(case: Case, opened: OpenStep) -> list[tuple[datet
         for due, outcome in _iter_step_deadlines(case, opened)
         if not was_reopened_step_completed_on_time(case, opened, due)
         and not is_action_escalated(case, opened.action.code, due)
+        and not was_due_before_takeover(case, due)
     ]
     return sorted(remaining, key=lambda limit: limit[0])
 

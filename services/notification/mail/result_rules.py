@@ -8,6 +8,7 @@ from shared.case.annulment import is_annulment_pending_or_done
 from shared.case.case import Case
 from shared.case.events import CaseEvent
 from shared.case.successors import find_decision_cancelled_event, find_pending_decision_cancellation
+from shared.case.takeover import has_taken_over_grant
 from shared.contracts.commission import ApplicationDetermined, ContractSigned
 from shared.contracts.common import CaseFact
 from shared.contracts.intake import ApplicationRefused
@@ -37,6 +38,8 @@ def find_service_storing_result_documents(case: Case) -> ResultIssuer | None:
     """
     ended = case.progress.ended
     if ended is None or ended.outcome in OUTCOMES_WITHOUT_RESULT_DOCUMENTS or is_emailing_case_result_forbidden(case):
+        return None
+    if has_taken_over_grant(case):
         return None
     bodies = [event.body for event in case.progress.effective_events]
     if any(isinstance(body, ApplicationRefused) for body in (*bodies, ended.ending_event.body)):

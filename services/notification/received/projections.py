@@ -12,6 +12,7 @@ from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.intake import WithdrawalRequested
 from shared.contracts.money import ShareChanged
 from shared.contracts.people import PeopleGranted, PeopleListed
+from shared.contracts.takeover import BenefitTakenOver
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.store.event_store import EventRow, EventStore
 from shared.kernel.subscriptions.subscription import EventDependencyMissing
@@ -27,7 +28,8 @@ create index on {table}(person, day desc);
 """
 SELECT_BENEFITS_BY_PERSON_SQL = "select * from views.received where person = $1 order by day desc limit 100"
 BATCH_EVENT_NAMES = {PeopleGranted.name(), ShareChanged.name()}
-CASE_EVENT_NAMES = {ApplicationDetermined.name(), WithdrawalRequested.name(), WithdrawalDeclined.name()}
+GRANT_EVENT_NAMES = {ApplicationDetermined.name(), BenefitTakenOver.name()}
+CASE_EVENT_NAMES = {*GRANT_EVENT_NAMES, WithdrawalRequested.name(), WithdrawalDeclined.name()}
 """An annulment is a request to withdraw the application."""
 
 
@@ -38,7 +40,7 @@ def affects_received_benefits(row: EventRow) -> bool:
 def build_benefit_read_model_rows(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
     if any(row.type in BATCH_EVENT_NAMES for row in rows):
         return _build_rows_for_recipient_batch(subject, rows, context)
-    if not any(row.type == ApplicationDetermined.name() for row in rows):
+    if not any(row.type in GRANT_EVENT_NAMES for row in rows):
         return []
     case = context.get_case("notification", subject, rows)
     determination = case.get_latest_event(ApplicationDetermined)

@@ -19,7 +19,13 @@ COMMANDS_WITH_INLINE_FORM = (
     "replace-documents",
     "add-note",
 )
-MISTAKE_CORRECTION_COMMANDS = ("correct-registration", "remove-scan", "annul-registration", "register-again")
+MISTAKE_CORRECTION_COMMANDS = (
+    "correct-registration",
+    "remove-scan",
+    "annul-registration",
+    "register-again",
+    "reverse-takeover",
+)
 COMMANDS_SHOWN_IN_OWN_PAGE_SECTIONS = frozenset(
     (*COMMANDS_WITH_INLINE_FORM, *MISTAKE_CORRECTION_COMMANDS, "keep-draft")
 )

@@ -115,6 +115,12 @@ unsettled-successor-annulled:
   ru: Дело, открытое для повторного рассмотрения, аннулировано, поэтому нового решения нет. Свяжитесь с заявителем.
   en: The case that was to decide the application again was annulled, so no new decision stands. Contact the applicant.
 review-repeated-payments: {kk: "Бір ай үшін бірнеше рет жіберілген", ru: "Отправлено несколько раз за один месяц", en: "Sent more than once for one month"}
+review-imports: {kk: "Кестелерден көшірілгені", ru: "Перенесено из таблиц", en: "Taken over from tables"}
+review-import-sums: {kk: "Жолдар: {0}. Бұрын төленгені: {1}, төленетіні: {2}.", ru: "Строк: {0}. Выплачено ранее: {1}, предстоит выплатить: {2}.", en: "Rows: {0}. Paid earlier: {1}, still to pay: {2}."}
+review-import-officials: {kk: "Қызметкерлер туралы жолдар: {0}", ru: "Строк о сотрудниках: {0}", en: "Rows about officials: {0}"}
+review-import-awaiting-approval: {kk: "Екінші қызметкерді күтуде", ru: "Ждёт второго сотрудника", en: "Awaits a second official"}
+review-import-running: {kk: "Көшірілуде", ru: "Переносится", en: "Running"}
+review-import-rejected: {kk: "Қабылданбады", ru: "Отклонён", en: "Rejected"}
 review-undone-returns: {kk: "Банк қайтарды деген жазбаның күші жойылған", ru: "Отменена запись о возврате банком", en: "A return by the bank was undone"}
 review-shared-accounts: {kk: "Бірнеше алушыға ортақ шоттар", ru: "Один счёт у нескольких получателей", en: "Accounts shared by several recipients"}
 review-changed-accounts: {kk: "Өзгертілген шоттар", ru: "Изменённые счета", en: "Changed accounts"}

@@ -26,7 +26,7 @@ def list_action_durations(case: Case) -> list[ActionDuration]:
     """
     times = []
     for action in case.procedure.actions:
-        done = [c for c in case.progress.done if c.action is action and not c.step.automatic]
+        done = [c for c in case.progress.done if c.action is action and not (c.step.automatic or c.passed_at)]
         periods = sorted((opened_at, c.at) for c in done if (opened_at := _find_when_step_became_open(case, c)))
         if periods and get_timeline_action_state(case, action) == "done":
             spans = (
@@ -39,7 +39,7 @@ def list_action_durations(case: Case) -> list[ActionDuration]:
 
 def _find_when_step_became_open(case: Case, done: StepCompletion) -> datetime | None:
     earlier = (case.progress.get_step_completion_or_skip(after.step) for after in done.step.after)
-    return max((event.at for completion in earlier if completion for event in completion.events), default=None)
+    return max((completion.at for completion in earlier if completion), default=None)
 
 
 def _remove_overlaps_between_periods(periods: list[tuple[datetime, datetime]]) -> Iterator[tuple[datetime, datetime]]:

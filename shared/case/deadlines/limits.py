@@ -117,7 +117,7 @@ def _iter_time_limits_of_action(case: Case, evaluator: StepEvaluator, action: Pr
     progress, remaining = case.progress, _list_remaining_steps_of_action(case, action)
     done = [c for c in progress.done if c.action is action and not c.step.automatic]
     steps = [*(c.step for c in done), *remaining]
-    if all(step.role == Role.APPLICANT for step in steps):
+    if all(step.role == Role.APPLICANT for step in steps) or (not remaining and done[-1].passed_at):
         return
     last_step, started = steps[-1], _build_step_as_if_open(evaluator, action, (remaining or steps)[0])
     completions = _list_step_completion_events(evaluator, last_step)

@@ -59,7 +59,7 @@ def _get_step_state(
 ) -> tuple[StepStateCode | None, datetime | None]:
     progress = case.progress
     if done := progress.get_step_completion_or_skip(step.code):
-        return ("not-taken", None) if done.skipped else ("done", done.at)
+        return ("not-taken", None) if done.skipped else ("done", None if done.passed_at else done.at)
     if progress.ended:
         return ("stopped", progress.ended.at) if step.code in stopped else ("not-taken", None)
     if progress.get_open_step(step.code):

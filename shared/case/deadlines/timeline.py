@@ -24,7 +24,7 @@ TimelineActionState = Literal["done", "now", "ahead"]
 class Stop(BaseModel):
     """One entry on a case's timeline: an action that the legal act prescribes.
 
-    - `at`: when the action was done.
+    - `at`: when the action was done. It is null if that was before a takeover.
     - `due`: its deadline.
     - `term`: its time limit in the act, such as "2 working days".
     """
@@ -180,7 +180,8 @@ def get_timeline_action_state(case: Case, action: PrescribedAction) -> TimelineA
 def _build_timeline_entry(
     case: Case, action: PrescribedAction, state: TimelineActionState, resolve_name: DisplayNameResolver
 ) -> dict[str, Any]:
-    done = [c.at for s in action.steps if not s.automatic and (c := case.progress.get_step_completion(s.code))]
+    completions = (case.progress.get_step_completion(s.code) for s in action.steps if not s.automatic)
+    done = [c.at for c in completions if c and not c.passed_at]
     open_step = next((o for o in case.progress.open_steps if o.action is action), None)
     due = case.calculate_deadline(open_step) if open_step and state == "now" else None
     if action.until and (day := case.registered.moments.get("day")):
@@ -191,7 +192,7 @@ def _build_timeline_entry(
         "who": resolve_name("who", action.responsible_actor),
         "paragraph": action.paragraph,
         "state": state,
-        "at": case.format_local_time(max(done)) if state == "done" else None,
+        "at": case.format_local_time(max(done)) if state == "done" and done else None,
         "due": case.format_local_time(due.at) if due and state != "done" else None,
         "term": resolve_name("term", action.code) if action.term else None,
     }

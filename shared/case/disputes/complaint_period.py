@@ -11,6 +11,7 @@ from shared.contracts.commission import ApplicationDecided, ApplicationDetermine
 from shared.contracts.intake import ApplicationRefused
 from shared.contracts.notification import ApplicantNotified
 from shared.contracts.result import ResultIssued, ResultPrepared
+from shared.contracts.takeover import ContractTakenOver
 from shared.procedure.general_law import find_complaint_time_limits
 from shared.procedure.kinds import DECISION_OUTCOMES
 
@@ -40,7 +41,7 @@ def find_decision_event(case: Case) -> CaseEvent | None:
     if ended and isinstance(ended.ending_event.body, ApplicationRefused):
         return ended.ending_event
     events = _list_events_of_completed_steps(case)
-    for kind in (ApplicationDetermined, ApplicationRefused, ApplicationDecided):
+    for kind in (ApplicationDetermined, ApplicationRefused, ApplicationDecided, ContractTakenOver):
         if event := max((e for e in events if isinstance(e.body, kind)), key=lambda e: e.version, default=None):
             return event
     return None

@@ -64,6 +64,8 @@ def require_applicable_refusal_ground(case: Case, code: str, at: datetime) -> No
 def _is_refusal_ground_applicable(case: Case, ground: LegalGroundForRefusal) -> bool:
     if ground.shown_by is None:
         return True
+    if case.registered.takeover and ground.shown_by.step in case.registered.takeover.passed:
+        return True  # Only the paper file tells that step's outcome.
     outcome = _find_current_step_outcome(case, ground.shown_by.step)
     return outcome is not None and ground.shown_by.outcome in (None, outcome)
 

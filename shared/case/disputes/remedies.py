@@ -18,6 +18,7 @@ from shared.case.disputes.complaint_period import (
 )
 from shared.case.disputes.refusal_grounds import find_refusal_ground
 from shared.case.money.benefit_texts import TextByLanguage
+from shared.case.takeover import has_taken_over_grant
 from shared.procedure.basics import TrilingualName
 from shared.procedure.display_names import format_time_limit
 from shared.procedure.general_law import GeneralGroundForRefusal, find_complaint_time_limits
@@ -40,7 +41,7 @@ class Refusal(NamedTuple):
 def find_refusal(case: Case) -> Refusal | None:
     """Return the refusal that is in force in the case, or None if the case is undecided or was granted."""
     event = find_decision_event(case)
-    if event is None or (event.step and event.step.outcome != "refused"):
+    if event is None or has_taken_over_grant(case) or (event.step and event.step.outcome != "refused"):
         return None
     step = event.step.step if event.step else case.get_current_step("check").code  # an unpaid fee completes no step
     return Refusal(step, getattr(event.body, "ground", None) or None, event.at)

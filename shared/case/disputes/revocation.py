@@ -35,7 +35,8 @@ def has_revocable_grant(case: Case) -> bool:
     if ended := case.progress.ended:
         held = case.registered.held
         is_held = bool(held and held.is_in_force and not ended.is_annulment)
-        return is_held or bool(get_granted_benefit(case) or case.get_latest_event(ContractSigned))
+        is_signed = case.get_latest_event(ContractSigned) and not ended.is_annulment
+        return is_held or bool(get_granted_benefit(case) or is_signed)
     decided, decision = find_decision_event(case), find_contestable_decision(case)
     is_told = decided and decided.step and decided.step.outcome == "granted" and decision and decision.told_at
     return bool(is_told) and any(opened.step.kind == "sign-contract" for opened in case.progress.open_steps)

@@ -16,6 +16,7 @@ from shared.case.successors import (
     get_year_that_grant_counts_for,
     is_closed_after_successful_complaint,
 )
+from shared.case.takeover import has_taken_over_grant
 from shared.contracts.commission import Giving
 from shared.contracts.successors import HeldGrant
 from shared.refusal import Refused
@@ -60,6 +61,7 @@ def find_grant_already_awarded_to_applicant(case: Case) -> HeldGrant | None:
     if ended is None:
         return earlier
     is_granted = bool(decision and decision.step and decision.step.outcome == "granted" and ended.outcome != "refused")
+    is_granted |= has_taken_over_grant(case)
     is_unsigned = ended.outcome in CASE_OUTCOMES_WITHOUT_CONTRACT
     if (
         (is_unsigned or not is_granted)

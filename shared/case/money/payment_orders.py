@@ -5,6 +5,8 @@ from typing import NamedTuple
 from shared.case.case import Case
 from shared.case.money.payment_status import ZERO_TENGE, is_granted_in_kind
 from shared.case.successors import get_contract_sum
+from shared.case.takeover import has_taken_over_grant
+from shared.contracts.case import ApplicationWithdrawn
 from shared.contracts.commission import ContractSigned
 from shared.contracts.payment_orders import (
     ContractBalanceChanged,
@@ -34,7 +36,7 @@ def find_payment_order_of_case(case: Case) -> CasePaymentOrder | None:
     The order's `sum` is None if the applicant's data was erased. The registered sum cannot be used then, because an
     erased correction may have changed it.
     """
-    if case.get_latest_event(ContractSigned) and case.procedure.asks_for_amount:
+    if case.get_latest_event(ContractSigned) and case.procedure.asks_for_amount and not has_taken_over_grant(case):
         amount = None if case.is_erased else get_contract_sum(case)
         return (
             None if amount == ZERO_TENGE else CasePaymentOrder(build_contract_order_path(case.application), 1, amount)
@@ -49,6 +51,8 @@ def find_latest_news_of_contract_money(
     case: Case,
 ) -> ContractBalanceChanged | ContractPaymentReturned | PaymentConfirmed | None:
     """Return the latest event about a contract's money. Earlier releases published only a treasury's reports."""
+    if has_taken_over_grant(case) and any(isinstance(e.body, ApplicationWithdrawn) for e in case.events.values()):
+        return None
     news = [
         (event.version, body)
         for event in case.events.values()

@@ -5,19 +5,28 @@
 #set par(leading: 0.45em)
 
 #letterhead()
-#titled([Құжаттардың қабылданғаны туралы қолхат № #said.number], [Расписка о приёме документов])
+#let old = said.at("takeover", default: none)
+#if old == none { titled([Құжаттардың қабылданғаны туралы қолхат № #said.number], [Расписка о приёме документов]) } else {
+  titled([Істің көшірілгені туралы қолхат № #said.number], [Расписка о переносе дела])
+}
 #values(width: 46mm,
   (both([Мемлекеттік қызмет], [Государственная услуга]), pair(said.service)),
   (both([Өтініш беруші], [Заявитель]), [#said.applicant.name, #said.applicant.number.kk]),
-  (both([Құжаттар қабылданды], [Документы приняты]), pair(said.received)),
-  (both([Тіркелді], [Зарегистрировано]), pair(said.registered)),
+  ..if old == none {(
+    (both([Құжаттар қабылданды], [Документы приняты]), pair(said.received)),
+    (both([Тіркелді], [Зарегистрировано]), pair(said.registered)),
+  )} else {(
+    (both([Іс көшірілді], [Дело перенесено]), pair(old.at)),
+    (both([Файл], [Файл]), old.file),
+    (both([Бұрынғы нөмірі], [Прежний номер]), old.number),
+  )},
 )
 
-#part([Қабылданған құжаттар], [Принятые документы])
-#table(columns: (8mm, 1fr, 42mm), align: (center, left, left),
+#if old == none { part([Қабылданған құжаттар], [Принятые документы]) }
+#if old == none { table(columns: (8mm, 1fr, 42mm), align: (center, left, left),
   columns-of(([№], []), ([Құжат], [Документ]), ([Түрі], [Вид])),
   ..numbered(said.documents.map(d => (pair(d.title),
-    if d.sheets == none { both("электрондық көшірме" + files-of(d).kk, "электронная копия" + files-of(d).ru) } else { both([#d.sheets парақ], [#d.sheets л.]) }))))
+    if d.sheets == none { both("электрондық көшірме" + files-of(d).kk, "электронная копия" + files-of(d).ru) } else { both([#d.sheets парақ], [#d.sheets л.]) })))) }
 
 #if said.documents.len() > 0 and said.documents.all(d => d.compared) {
   both([Әр құжат түпнұсқасымен салыстырылды, түпнұсқалар қайтарылды.], [Каждый документ сверен с оригиналом, оригиналы возвращены.])
@@ -44,6 +53,6 @@
   ]
 }
 
-#if said.clerk != none { signers((said.clerk,)) } else {
+#if said.clerk != none { signers((said.clerk,)) } else if old == none {
   both([Құжаттар портал арқылы берілді, оларды жүйе тіркеді.], [Документы поданы через портал и зарегистрированы системой.])
 }

@@ -53,6 +53,10 @@ DebtDisputeChanged: {kk: "Басқа істегі шағымға байланы�
 RevocationNoticeDelivered: {kk: "Күшін жою туралы хабарламаның табыс етілген күні жазылды", ru: "Записан день вручения уведомления об отмене", en: "The delivery of the notice of revocation was recorded"}
 RevocationDropped: {kk: "Берілгені күшінде қалдырылды", ru: "Назначенное оставлено в силе", en: "The grant was left in force"}
 GrantRevoked: {kk: "Берілгеннің күші жойылды", ru: "Назначенное отменено", en: "The grant was cancelled"}
+ImportChanged: {kk: "Істерді көшірудің күйі өзгерді", ru: "Изменилось состояние переноса дел", en: "An import of old work changed"}
+SpendingTakenOver: {kk: "Бұрынғы шығыс көшірілді", ru: "Перенесён прежний расход", en: "Money spent earlier was taken over"}
+BenefitTakenOver: {kk: "Бұрын тағайындалған көмек көшірілді", ru: "Перенесена ранее назначенная помощь", en: "A benefit granted earlier was taken over"}
+ContractTakenOver: {kk: "Бұрын жасалған шарт көшірілді", ru: "Перенесён ранее подписанный договор", en: "A contract signed earlier was taken over"}
 DecisionCancelled: {kk: Шешімнің күші жойылды, ru: Решение отменено, en: The decision was cancelled}
 GrantReplaced: {kk: Көмек жаңа шешіммен ауыстырылды, ru: Помощь заменена новым решением, en: A new decision replaced the benefit}
 GrantReinstated: {kk: Бұрынғы көмек қалпына келтірілді, ru: Прежняя помощь восстановлена, en: The earlier benefit goes on}

@@ -46,6 +46,7 @@ change-how:
   kk: Айдағы минус қалдықтың азайғанын білдіреді, мысалы, бұрын тағайындалған ақша жіберілді немесе қарыз қайтарылды.
   ru: Минус в месяце означает, что остаток уменьшился, например отправили назначенное раньше или вернули долг.
   en: A minus in a month means that the sum fell, for example because an earlier grant was sent or a debt was repaid.
+opening-balance: {kk: "Кестеден көшірілген бастапқы қалдық", ru: "Входящий остаток, перенесён из таблицы", en: "Opening balance, taken over from a table"}
 treasury: {kk: Қазынашылық, ru: Казначейство, en: The treasury}
 unknown-benefit: {kk: "Түрі белгісіз: деректер жойылған", ru: "Вид неизвестен: данные удалены", en: "Unknown benefit: the data was erased"}
 behind:

@@ -28,7 +28,7 @@ ZERO_GRANT_SHARE = GrantShare(Decimal(0), is_final=True)
 class YearlyBudget(Aggregate):
     """A provider's budget for one year. Each sum is reserved when it is granted, so no grant exceeds the budget.
 
-    Only a bank can overdraw it, by paying a contract twice, or after its money was freed and granted again.
+    Only a takeover or a bank can overdraw it, the bank by paying a contract twice, or after its money was granted again.
 
     The sums are encrypted with the provider's key (`key_id`), not the recipient's, so that they still add up after a
     recipient's data is erased.
@@ -112,6 +112,10 @@ class YearlyBudget(Aggregate):
         if needed > (left := max(self.available_amount, Decimal(0))):
             raise InsufficientBudget(year=self.year, left=f"{left:.2f}", needed=f"{needed:.2f}")
         self._record_money_reserved(application, f"{needed:.2f}")
+
+    def reserve_spent_money(self, application: UUID, amount: Decimal) -> None:
+        """Reserve money that was granted before a takeover. That is a fact, so it may overdraw the budget."""
+        self._record_money_reserved(application, f"{amount:.2f}")
 
     def release_reserved_money(self, application: UUID, amount: Decimal) -> None:
         self._record_reserved_money_released(application, f"{amount:.2f}")

@@ -130,6 +130,18 @@ class Entitlement(EntitlementBalance, Aggregate):
         order: str | None = None
         reference: Personal | None = None
 
+    class PaymentsBeforeTakeoverCounted(Aggregate.Event, SensitiveModel):
+        """These months had been paid by `at`, before the takeover. They count as one payment, which can still come back."""
+
+        months: Annotated[tuple[date, ...], Sensitive(())]
+        by: UUID
+        at: datetime
+
+    class TakeoverReversed(Aggregate.Event):
+        """The imported row was wrong, so neither the grant nor its payments count."""
+
+        at: datetime
+
     class PaymentReturnedByBank(Aggregate.Event):
         """The bank sent a payment back, so that month is due again.
 
@@ -416,6 +428,15 @@ class Entitlement(EntitlementBalance, Aggregate):
     def annul_grant(self) -> None:
         self.months, self.annulled = [], True
         self.earlier_sums, self.earlier_reservations = {}, {}
+
+    @event(PaymentsBeforeTakeoverCounted)
+    def count_payments_before_takeover(self, months: tuple[date, ...], by: UUID, at: datetime) -> None:
+        self.sent_payments = [SentPayment(month, at, None, Decimal(self.gives.sum), 1) for month in months]
+        self.unreturned_payments, self.paid_at = list(self.sent_payments), at
+
+    @event(TakeoverReversed)
+    def reverse_takeover(self, at: datetime) -> None:
+        self.months, self.annulled, self.sent_payments, self.unreturned_payments = [], True, [], []
 
     @event(EarlierBenefitTakenOver)
     def _record_earlier_benefit_taken_over(self, reserved: dict[str, Decimal]) -> None:

@@ -30,6 +30,8 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "entitlement.handed-over": Entitlement.BenefitHandedOver,
     "entitlement.reinstated": Entitlement.BenefitReinstated,
     "entitlement.paid": Entitlement.BenefitPaid,
+    "entitlement.paid-before-takeover": Entitlement.PaymentsBeforeTakeoverCounted,
+    "entitlement.takeover-reversed": Entitlement.TakeoverReversed,
     "entitlement.sent-back": Entitlement.PaymentReturnedByBank,
     "entitlement.sent-back-contradicted": Entitlement.ReturnContradicted,
     "entitlement.sent-back-confirmed": Entitlement.ReturnConfirmed,

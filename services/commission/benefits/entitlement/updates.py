@@ -66,6 +66,12 @@ async def notify_recipient_if_payment_is_on_hold(work: UnitOfWork, case: Case, e
             entitlement.tell_recipient_of_hold(work.now)
 
 
+async def load_or_open_budget(work: UnitOfWork, stream: str, by: UUID) -> YearlyBudget:
+    """Open a missing budget with no money, so that what a takeover brings counts once the head enters the amount."""
+    provider, _, year = stream.removeprefix("budget:").rpartition(":")
+    return await work.find_aggregate(YearlyBudget, stream) or YearlyBudget(provider, int(year), "0.00", by, work.now)
+
+
 async def save_budget(work: UnitOfWork, budget: YearlyBudget) -> None:
     await work.load_person_keys([budget.key_id])
     work.save_aggregate(budget)

@@ -13,7 +13,7 @@ from collections.abc import Iterable, Mapping
 from decimal import Decimal
 
 from services.commission.benefits.entitlement.budget import ZERO_GRANT_SHARE, GrantShare, YearlyBudget
-from services.commission.benefits.entitlement.updates import save_budget
+from services.commission.benefits.entitlement.updates import load_or_open_budget, save_budget
 from services.commission.benefits.grant_budget.calls import record_granted_sums_in_call_budgets
 from services.commission.benefits.grant_budget.shares import load_sums_taken_from_budget_by_case
 from shared.case.award import is_money_grant_in_force
@@ -24,6 +24,7 @@ from shared.case.money.sum_ceiling import require_sum_within_ceiling
 from shared.case.successors import get_contract_sum, is_closed_after_successful_complaint
 from shared.case.withdrawal import PROTOCOL_STEP_KINDS
 from shared.contracts.commission import ApplicationDecided
+from shared.contracts.takeover import ContractTakenOver
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
@@ -63,6 +64,17 @@ async def record_moved_money_in_budgets(work: UnitOfWork, case: Case) -> None:
     if any(case.application in budget.grants for budget in budgets.values()):
         overdrafts = {budget.id: budget.overdraft for budget in budgets.values()}
         await _record_granted_sum_in_yearly_budgets(work, case, shares[case], overdrafts, may_overdraw=True)
+
+
+async def record_taken_over_contract_in_budgets(work: UnitOfWork, case: Case, amount: Decimal) -> None:
+    """Set what a contract that was signed before the takeover takes from its year. It may overdraw the budgets."""
+    takeover, share = case.registered.takeover, GrantShare(amount, is_final=True)
+    assert takeover
+    await record_granted_sums_in_call_budgets(work, {case: share}, may_overdraw=True)
+    stream = YearlyBudget.create_id(case.registered.provider, _list_years_of_votes(case)[-1])
+    budget = await load_or_open_budget(work, stream, takeover.by)
+    budget.set_grant_share(case.application, share, budget.overdraft + amount)
+    await save_budget(work, budget)
 
 
 async def _record_granted_sums_in_budgets(work: UnitOfWork, shares: Mapping[Case, GrantShare]) -> None:
@@ -122,4 +134,5 @@ async def _load_kept_sums_by_year(work: UnitOfWork, case: Case) -> dict[int, Dec
 
 def _list_years_of_votes(case: Case) -> list[int]:
     events = sorted(case.events.values(), key=lambda event: event.version)
-    return [case.calendar.to_local_date(e.at).year for e in events if isinstance(e.body, ApplicationDecided)]
+    votes = (event for event in events if isinstance(event.body, ApplicationDecided | ContractTakenOver))
+    return [case.calendar.to_local_date(event.at).year for event in votes]

@@ -25,6 +25,7 @@ from shared.case.people.read_access import (
     require_may_read_case_part,
 )
 from shared.case.people.representation import can_act_for_applicant
+from shared.case.takeover import has_taken_over_grant
 from shared.contracts.commission import ApplicationDetermined
 from shared.documents.decisions import build_grant_decision_document, build_refusal_document
 from shared.documents.issuing import build_document_location
@@ -114,7 +115,7 @@ async def build_printable_decision(work: UnitOfWork, case: Case, specimen: bool)
     """
     case.require_not_erased()
     latest = case.get_latest_event(ApplicationDetermined)
-    if latest is None:
+    if latest is None or has_taken_over_grant(case):
         raise NotFound
     determination = await work.load_aggregate(
         OfficialDecision, OfficialDecision.create_id(case.application, len(list_official_decisions(case)))

@@ -25,6 +25,7 @@ from services.commission.decisions.determination.handlers import (
     NOT_A_RENEWAL_CHOICE,
     OFFICIAL_DECISION_STEP_KIND,
     get_benefit_proposed_by_commission,
+    is_benefit_chosen_by_official,
 )
 from services.commission.decisions.determination.referral import find_advisory_commission_sitting, send_application_back
 from services.commission.decisions.determination.refusals import SumDiffersFromVote
@@ -70,7 +71,7 @@ async def offer_grant_or_refuse_commands(work: UnitOfWork, case: Case, language:
     path_params, gives = {"application": case.application}, case.procedure.gives
     day = get_benefit_occasion_date(case) if case.procedure.people else case.calendar.to_local_date(work.now)
     summary = await _build_summary_for_deciding_official(work, case, day, language)
-    form = _build_benefit_fields_of_grant_form(case.procedure, language)
+    form = _build_benefit_fields_of_grant_form(case, language)
     _add_sum_confirmation_fields(form, case.procedure, summary)
     rights = await find_renewable_non_cash_benefits(work, case)
     grounds = {"ground": get_applicable_refusal_ground_titles(case, language, work.now)}
@@ -128,7 +129,9 @@ def _add_set_budget_command(
         example=EXAMPLE_BUDGET_FOR_DRY_RUN,
         summary_values={"budget_year": str(year), **({"left": left} if left else {})},
     )
-    can_be_granted = not case.procedure.body or get_benefit_proposed_by_commission(case)
+    can_be_granted = (
+        not case.procedure.body or is_benefit_chosen_by_official(case) or get_benefit_proposed_by_commission(case)
+    )
     if can_be_granted and (left is None or Decimal(str(left)) < needed):
         return [replace(budget_command, step_kind=OFFICIAL_DECISION_STEP_KIND), *offers]
     return [*offers, budget_command]
@@ -151,14 +154,14 @@ def _add_benefit_renewal_choice(
     )
 
 
-def _build_benefit_fields_of_grant_form(procedure: Procedure, language: Language) -> dict[str, Any]:
+def _build_benefit_fields_of_grant_form(case: Case, language: Language) -> dict[str, Any]:
     """Configure the form fields in which an official chooses the benefit to grant and its quantity.
 
     Return arguments for `CandidateCommand`: preset values, choices, required fields and values for the dry run.
     """
-    gives = procedure.gives
+    gives = case.procedure.gives
     preset_fields: dict[str, Any] = {} if gives and gives.in_kind else {"in_kind": None}
-    if gives is None or procedure.body or procedure.people:
+    if gives is None or not is_benefit_chosen_by_official(case):
         return {"preset_fields": {"what": None, "count": None, **preset_fields}}
     up_to = [what.up_to for what in gives.what]
     if up_to == [False]:

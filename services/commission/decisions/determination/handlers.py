@@ -52,6 +52,7 @@ from shared.case.loading import load_case
 from shared.case.money.carry_out import should_escalate_late_payment
 from shared.case.money.held_grant import forbid_refusal_if_granted_before_complaint
 from shared.case.people.officials import load_official_name
+from shared.case.takeover import was_step_passed_before_takeover
 from shared.contracts.commission import ApplicationDecided, Giving, Proposed
 from shared.contracts.personal import Personal
 from shared.documents.decisions import build_grant_decision_document, build_refusal_document
@@ -227,7 +228,7 @@ def _choose_benefit_to_grant(case: Case, gives: BenefitRules, command: GrantAppl
     A list of recipients or a commission's conclusion may already fix it. Otherwise the official's choice applies.
     Raises CommissionFoundNoNeedForAssistance, UnknownBenefit, BenefitAmountFixedByLaw, or an error from validating the choice.
     """
-    if not (case.procedure.people or case.procedure.body):
+    if is_benefit_chosen_by_official(case):
         return validate_benefit_proposal(gives, command.what, command.count)
     benefit = (
         validate_benefit_proposal(gives, case.registered.what, None)
@@ -241,6 +242,11 @@ def _choose_benefit_to_grant(case: Case, gives: BenefitRules, command: GrantAppl
     if command.count not in (None, Decimal(benefit.count)):
         raise BenefitAmountFixedByLaw(count=benefit.count)
     return benefit
+
+
+def is_benefit_chosen_by_official(case: Case) -> bool:
+    """The official also enters the benefit if the commission concluded on paper, before the case was taken over."""
+    return not case.procedure.people and (not case.procedure.body or was_step_passed_before_takeover(case, "decide"))
 
 
 def get_benefit_proposed_by_commission(case: Case) -> Proposed | None:

@@ -65,6 +65,8 @@ class ContractBalance:
             reports = outcomes.list_outcomes(path) if outcomes else []
             self.orders[number] = OrderState(order, path, reports, latest_by_order.get(number))
         self.granted = contract.orders[1].sum if contract.orders else ZERO
+        if contract.is_taken_over and contract.terms.amount:
+            self.granted = Decimal(contract.terms.amount)
         self.entitled = ZERO if contract.is_revoked else self.granted
         self.sent, self.paid, self.returned = map(self._sum_orders, (None, "paid", "returned"))
         self.repaid = sum((entry.sum for entry in standing if entry.kind == "repaid"), ZERO)

@@ -4,6 +4,7 @@ from uuid import UUID
 
 from shared.case.money.payment_orders import find_contract_task, is_contract_money_on_its_way
 from shared.case.projections import ProjectionContext, load_projection_context
+from shared.contracts.case import ApplicationWithdrawn
 from shared.contracts.commission import ContractSigned
 from shared.contracts.payment_orders import ContractBalanceChanged, ContractPaymentReturned, PaymentConfirmed
 from shared.kernel.projections.projection import Projection, ReadModelRows
@@ -19,7 +20,7 @@ COUNT_TASKS_SQL = """select count(*) filter (where not is_ordered) as contracts,
 from views.contract_tasks where provider = (select $1::text)"""
 LIST_TASKS_SQL = """select subject from views.contract_tasks where provider = $1 and is_ordered = $2
 order by number limit $3 offset $4"""
-MONEY_EVENTS = (ContractSigned, ContractBalanceChanged, ContractPaymentReturned, PaymentConfirmed)
+MONEY_EVENTS = (ContractSigned, ContractBalanceChanged, ContractPaymentReturned, PaymentConfirmed, ApplicationWithdrawn)
 MONEY_EVENT_NAMES = frozenset(event.name() for event in MONEY_EVENTS)
 
 

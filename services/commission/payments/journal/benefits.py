@@ -22,6 +22,8 @@ from services.commission.payments.journal.posting import (
 from services.commission.payments.journal.sources import Step
 from services.commission.payments.outcome.domain import PaymentOutcomes
 
+PAYING_EVENTS = (Entitlement.BenefitPaid, Entitlement.PaymentsBeforeTakeoverCounted)
+
 
 def post_entitlement(ledger: Ledger, earlier: Entitlement | None = None, year: int | None = None) -> Entitlement | None:
     """Post the ledger's entitlement, if it has one, and return it. `earlier` is the one that it replaced.
@@ -74,7 +76,7 @@ class _Replay:
         payment, order = event.ordinal if is_return else None, None
         if isinstance(event, PaymentOutcomes.OutcomeReported):
             payment, order = self._locate(event.order), event.order
-        elif isinstance(event, Entitlement.BenefitPaid) and entitlement.sent_payments:
+        elif isinstance(event, PAYING_EVENTS) and entitlement.sent_payments:
             payment = entitlement.sent_payments[-1].ordinal
         details = {"payment": payment, "order_path": order or entitlement.payment_orders.get(payment or 0)}
         self.ledger.post(

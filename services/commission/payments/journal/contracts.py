@@ -85,7 +85,7 @@ class _Replay:
             {"earmarked": earmarked, **self._calculate_position(after, reserved)},
             is_return=after.returned != (before.returned if before else 0),
             payment=state and state.order.number,
-            order_path=state and state.path,
+            order_path=None if isinstance(step.event, GrantContract.TakenOver) else state and state.path,
         )
 
     def _select_shares(self, *, is_final: bool) -> Sums:

@@ -16,6 +16,7 @@ from services.commission.payments.order.recipient_lists import LINE_SOURCE_EVENT
 from shared.case.case import Case
 from shared.case.excerpts import load_case_excerpts
 from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER, load_names_of_officials
+from shared.case.takeover import get_old_grant
 from shared.contracts.payment_orders import ORDERS_PATH
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
@@ -57,12 +58,17 @@ def _describe_origin(
 ) -> dict[str, Any]:
     """Return nothing for an erased person, even if the journal has not yet replaced their entries."""
     if entry.application is None:
+        if entry.reference:  # a spending, whose reference begins with the imported file
+            return {"day": entry.day, "reference": entry.reference, "reason": _name_opening_balance(language)}
         return {"day": entry.day} if entry.kind == "budget" else {}
     case = cases[entry.application]
     payee = listed.get(entry.key, get_applicant_name(case)) if entry.key else None
     if payee == "" and (entry.key in listed or case.data_owner.is_private):
         return {}
     stop = find_stop_ground(case, entry.ground) if entry.ground else None
+    grant = get_old_grant(case)
+    is_opening = grant and entry.sum > 0 and entry.day <= grant.paid_on and not entry.order_path
+    opening = _name_opening_balance(language) if is_opening else None
     return {
         "day": entry.day,
         "chain": entry.chain,
@@ -73,8 +79,12 @@ def _describe_origin(
         "order_title": _name_order(entry.order_path, language) if entry.order_path else None,
         "payment": entry.payment,
         "reference": entry.reference,
-        "reason": entry.reason or (getattr(stop.title, language) if stop else None),
+        "reason": entry.reason or (getattr(stop.title, language) if stop else opening),
     }
+
+
+def _name_opening_balance(language: Language) -> str:
+    return get_display_name_for_code("statement", "opening-balance", language)
 
 
 def _name_order(path: str, language: Language) -> str:

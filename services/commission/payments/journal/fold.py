@@ -11,13 +11,14 @@ from pydantic_core import from_json
 
 from services.commission.benefits.entitlement.budget import YearlyBudget
 from services.commission.benefits.entitlement.chain import BenefitChain, ChainLink
+from services.commission.benefits.entitlement.spending import CountedSpending
 from services.commission.payments.journal import lists
 from services.commission.payments.journal.benefits import post_entitlement
 from services.commission.payments.journal.contracts import post_contract
 from services.commission.payments.journal.domain import KeptTotals
 from services.commission.payments.journal.entries import ZERO, Entry
 from services.commission.payments.journal.findings import iter_findings
-from services.commission.payments.journal.posting import Ledger, build_entry, get_fund_of_budget
+from services.commission.payments.journal.posting import Fund, Ledger, build_entry, get_fund_of_budget
 from services.commission.payments.journal.sources import Sources
 from shared.calendar.today import DEFAULT_TIME_ZONE
 from shared.case.case import Case
@@ -70,6 +71,8 @@ def _fold(subject: str, _: list[EventRow], sources: Sources) -> list[dict[str, A
             entries = list(_post_budget(sources, subject))
         case "kept-totals":
             entries = list(_post_kept_totals(sources, subject))
+        case "spent":
+            entries = list(_post_spending(sources, subject))
         case "granted":
             entries = lists.post_batch(sources, subject, sources.list_cases(subject)[0])
         case "paid-list":
@@ -90,6 +93,16 @@ def _post_budget(sources: Sources, subject: str) -> Iterator[Entry]:
         day, amount = step.event.at.astimezone(sources.zones.get(provider, DEFAULT_TIME_ZONE)).date(), step.event.amount
         yield build_entry(step, "budget", fund, Decimal(amount) - before, provider=provider, day=day)
         before = Decimal(amount)
+
+
+def _post_spending(sources: Sources, subject: str) -> Iterator[Entry]:
+    """A reversal keeps the day of the spending, so that its month adds up again."""
+    steps = sources.parse(CountedSpending, subject)
+    spent, fund = steps[0].event.spent, Fund(steps[0].event.spent.on.year, steps[0].event.is_budgeted)
+    fields = spent.model_dump(include={"provider", "procedure", "edition", "benefit", "reference"})
+    for step, sign in zip(steps, (1, -1), strict=False):
+        for kind in ("committed", "sent"):
+            yield build_entry(step, kind, fund, sign * Decimal(spent.sum), day=spent.on, **fields)
 
 
 def _post_kept_totals(sources: Sources, subject: str) -> Iterator[Entry]:

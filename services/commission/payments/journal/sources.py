@@ -4,7 +4,7 @@ A subject is the unit whose entries are computed together:
 
 - A chain of cases, named by its first application.
 - A person on a list of recipients, named by their entitlement's key.
-- A budget, a list's batch, a list's payment or an erased person's kept totals, named by its stream.
+- A budget, a list's batch, a list's payment, an imported spending or an erased person's kept totals, named by its stream.
 """
 
 from collections import defaultdict
@@ -30,7 +30,7 @@ from shared.kernel.store.read_sql import READ_EVENTS_BY_SUBJECT_SQL, SELECT_EVEN
 from shared.kernel.store.vault import KeyRing
 
 PAYEE_STREAM_KINDS = ("entitlement", "contract", "payment-outcomes", "journal-kept")
-WHOLE_STREAM_KINDS = ("granted", "paid-list", "kept-totals")
+WHOLE_STREAM_KINDS = ("granted", "paid-list", "kept-totals", "spent")
 BUDGET_AMOUNT_EVENTS = ("budget.opened", "budget.changed")
 BUDGET_SHARE_EVENTS = ("budget.reserved", "budget.freed", "budget.grant-set")
 EVENTS_WITHOUT_MONEY = frozenset(

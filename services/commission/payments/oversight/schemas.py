@@ -15,6 +15,7 @@ from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.money.payment_details import get_payment_details_filed_with_application, pays_by_contract
 from shared.case.people.officials import load_official_name
+from shared.case.takeover import ImportResponse, list_imports
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 
@@ -75,6 +76,9 @@ class PaymentReviewResponse(BaseModel):
     repeated_payments: list[RepeatedPaymentFinding]
     shared_accounts: list[SharedAccountFinding]
     undone_returns: list[ReviewedRecipient] = Field(description="An official made a returned payment count again")
+    imports: list[ImportResponse] = Field(
+        description="Imports of old work, which create claims. Only on the first page"
+    )
     page: int
     more: bool
 
@@ -109,6 +113,7 @@ async def build_review_of_suspicious_payments(
             )
             for application, key in undone[:size]
         ],
+        imports=await list_imports(work, provider) if page == 1 else [],
         page=page,
         more=any(len(findings) > size for findings in (changed, repeated, undone, shared)),
     )

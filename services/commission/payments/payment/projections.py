@@ -28,6 +28,7 @@ from shared.case.projections import ProjectionContext, is_case_event, load_proje
 from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.money import ShareChanged, Standing
 from shared.contracts.payment_details import PaymentDetails
+from shared.contracts.takeover import BenefitTakenOver
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.projections.totals import Totals
 from shared.kernel.store.event_store import EventRow, EventStore
@@ -173,7 +174,7 @@ def project_entitlements(subject: str, rows: list[EventRow], context: Projection
         for s in get_latest_payment_change_per_recipient(rows, context.keys).values()
         if context.keys.has_key(s.person)
     ]
-    if any(row.type == ApplicationDetermined.name() for row in rows):
+    if any(row.type in (ApplicationDetermined.name(), BenefitTakenOver.name()) for row in rows):
         case = context.get_case("commission", subject, rows)
         if (gives := get_granted_benefit(case)) and gives.payments:
             identity = {

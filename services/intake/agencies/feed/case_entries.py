@@ -150,6 +150,7 @@ class CaseFeedEntryBuilder:
                     at,
                     feed.CaseRegisteredData,
                     due=body.total_due,
+                    **_describe_takeover(body),
                     **_build_replaced_case_id_field(self.case),
                 )
             case ActionEscalated():
@@ -272,6 +273,11 @@ def _describe_case_outcome_and_sum(case: Case) -> dict[str, Any]:
     ended = case.progress.ended
     is_granted = get_case_status_for_register(case) == "granted" and not case.is_erased
     return {"outcome": ended and ended.outcome, "sum": get_granted_sum(case) if is_granted else None}
+
+
+def _describe_takeover(registered: AnyRegistered) -> dict[str, Any]:
+    takeover = registered.takeover
+    return {"taken_over_at": takeover.at, "taken_over_from": takeover.digest} if takeover else {}
 
 
 def _build_replaced_case_id_field(case: Case) -> dict[str, Any]:

@@ -53,7 +53,12 @@ def build_receipt(case: Case, clerk: str | None, code: OneTimeCodeOnReceipt | No
         if at_the_counter
         else None,
     }
-    return PdfDocument("receipt", case.edition, _to_local_date(case, registered.happened_at), values, specimen)
+    issued_at = registered.happened_at
+    if takeover := registered.takeover:  # No clerk received any documents here.
+        record, issued_at = registered.old_record, takeover.at
+        old = {"file": record.file if record else "–", "number": (record and record.number) or "–"}
+        values |= {"clerk": None, "takeover": {"at": format_datetime_in_case_time_zone(case, takeover.at), **old}}
+    return PdfDocument("receipt", case.edition, _to_local_date(case, issued_at), values, specimen)
 
 
 def build_unsigned_application_pdf(case: Case, specimen: bool) -> PdfDocument:

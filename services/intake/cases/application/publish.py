@@ -149,6 +149,8 @@ def build_application_registered_event(registration: StoredApplicationRegistrati
     completed_step = case.build_step_completion_data(
         step.code, outcome=taken_by if taken_by in step.outcomes else "done", at=registration.happened_at
     )
+    if registration.takeover:  # Nobody knows whether it was registered on time.
+        completed_step = completed_step.model_copy(update={"since": None, "due": None, "because": ()})
     return registration_to_integration_event(registration).model_copy(
         update={
             "step": completed_step,

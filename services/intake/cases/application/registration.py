@@ -14,6 +14,7 @@ from shared.contracts.common import Instant
 from shared.contracts.personal import Personal
 from shared.contracts.sensitive import Sensitive, SensitiveModel
 from shared.contracts.successors import HeldGrant, Predecessor
+from shared.contracts.takeover import OldRecord, Takeover
 from shared.texts.languages import Language
 
 COMMON_APPLICATION_FORM_FIELDS = ("title", "kind_of_activity", "amount")
@@ -139,3 +140,5 @@ class StoredApplicationRegistration(CorrectableRegistrationFields, SensitiveMode
     predecessors: tuple[Predecessor, ...] = ()
     after_complaint: bool = False
     held: Annotated[HeldGrant | None, Sensitive(None)] = None
+    takeover: Takeover | None = None
+    old_record: Annotated[OldRecord | None, Sensitive(None, is_free_text=True)] = None

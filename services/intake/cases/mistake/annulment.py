@@ -55,12 +55,16 @@ async def annul_registration(
         raise SuccessorNotAnnullable(number=predecessors[-1].number)
     if cutoff := find_event_that_blocks_annulment(case):
         raise AnnulmentTooLate(decided_at=case.format_local_time(cutoff.at))
+    await request_annulment(work, case, command.reason)
+    return case.subject
+
+
+async def request_annulment(work: UnitOfWork, case: Case, reason: str) -> None:
     application = await work.load_aggregate(Application, Application.create_id(case.application))
-    application.request_annulment(command.reason, work.now)
+    application.request_annulment(reason, work.now)
     work.save_aggregate(application)
     await answer_withdrawal_requests(work, case)
     await remove_case_from_account_if_annulled(work, case)
-    return case.subject
 
 
 async def remove_case_from_account_if_annulled(work: UnitOfWork, case: Case) -> None:

@@ -12,6 +12,7 @@ from services.intake.cases.application.registration import APPLICATION_FORM_DOCU
 from services.intake.cases.application.schemas import get_corrected_form_answers, get_corrected_registration_fields
 from services.intake.cases.application.submission import PORTAL_CHANNEL
 from services.intake.cases.mistake import annulment, removal
+from services.intake.cases.takeover.handlers import reverse_takeover
 from services.intake.regulations.edition.editions import load_edition_in_force
 from services.intake.regulations.edition.refusals import LegalActNotInForce
 from shared.case.annulment import is_annulment_pending_or_done
@@ -28,6 +29,7 @@ from shared.case.people.address import get_applicant_address
 from shared.case.people.read_access import CaseAccessScope, CasePart, can_read_case_part
 from shared.case.people.representation import get_representative, get_representative_name
 from shared.case.reports import collect_reports, get_attachment_title, list_report_attachments
+from shared.case.takeover import has_taken_over_grant
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.display_names import get_display_names
@@ -43,6 +45,8 @@ async def list_commands_that_undo_mistakes(
         return []
     offers = list(_iter_scan_removal_commands(case, language))
     if not is_annulment_pending_or_done(case):
+        if case.registered.takeover:
+            offers.append(CandidateCommand("reverse-takeover", reverse_takeover, {"application": case.subject}))
         return [
             *offers,
             CandidateCommand("annul-registration", annulment.annul_registration, {"application": case.subject}),
@@ -50,7 +54,7 @@ async def list_commands_that_undo_mistakes(
     with suppress(LegalActNotInForce):
         offers += (
             [await _build_register_again_command(work, case, caller, language)]
-            if is_counter_clerk(caller, case)
+            if is_counter_clerk(caller, case) and not has_taken_over_grant(case)
             else []
         )
     return offers

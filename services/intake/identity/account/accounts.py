@@ -3,7 +3,7 @@
 An account's stream is named by the keyed digest of its IIN or BIN. Lookups by id and by role use indexes.
 """
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from uuid import UUID, uuid4
 
@@ -119,7 +119,16 @@ async def get_or_open_accounts(
 
     Raise Conflict if one of the people is erased concurrently.
     """
-    streams = [account_stream_id(secret, number) for number in numbers]
+    holders = [compute_iin_or_bin_digest(secret, number) for number in numbers]
+    by_holder = await get_or_open_accounts_by_holder(work, dict(zip(holders, numbers, strict=True)), listed_in)
+    return [by_holder[holder] for holder in holders]
+
+
+async def get_or_open_accounts_by_holder(
+    work: UnitOfWork, numbers_by_holder: Mapping[str, str], listed_in: tuple[UUID, int] | None = None
+) -> dict[str, Account]:
+    """Do the same for a caller that has the digests of the IINs, but not the installation's secret."""
+    streams = [Account.create_id(holder) for holder in numbers_by_holder]
     await work.prefetch_events((), streams)
     existing = [await work.find_aggregate(Account, stream) for stream in streams]
     persons = [account.account if account and not account.erased else uuid4() for account in existing]
@@ -130,16 +139,15 @@ async def get_or_open_accounts(
     await work.load_person_keys(persons)
     if not all(work.key_ring.has_key(person) for person in persons):
         raise Conflict
-    entries = zip(numbers, persons, existing, strict=True)
-    return [_open_or_reopen_account(secret, *entry, listed_in) for entry in entries]
+    entries = zip(numbers_by_holder, numbers_by_holder.values(), persons, existing, strict=True)
+    return {entry[0]: _open_or_reopen_account(*entry, listed_in) for entry in entries}
 
 
 def _open_or_reopen_account(
-    secret: bytes, number: str, person: UUID, existing: Account | None, listed_in: tuple[UUID, int] | None = None
+    holder: str, number: str, person: UUID, existing: Account | None, listed_in: tuple[UUID, int] | None = None
 ) -> Account:
     personal_number = Personal(person=person, text=number)
     if existing is None:
-        holder = compute_iin_or_bin_digest(secret, number)
         return Account(holder=holder, account=person, number=personal_number, listed_in=listed_in)
     existing.reopen_erased_account(person, personal_number)
     if listed_in:
@@ -163,4 +171,4 @@ async def get_or_open_account(work: UnitOfWork, secret: bytes, number: str, pers
         return existing
     person = person or uuid4()
     await work.create_person_key(person)
-    return _open_or_reopen_account(secret, number, person, existing)
+    return _open_or_reopen_account(compute_iin_or_bin_digest(secret, number), number, person, existing)

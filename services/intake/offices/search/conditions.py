@@ -8,7 +8,7 @@ from services.intake.identity.account import accounts
 from services.intake.identity.account.login import get_installation_secret
 from services.intake.numbers import extract_application_numbers
 from services.intake.offices.search.normalization import build_tsquery, extract_iin_or_bin
-from services.intake.offices.search.projections import WORDS_MATCH_SQL, SearchCondition
+from services.intake.offices.search.projections import WORDS_MATCH_SQL, SearchCondition, query_numbers_by_old_number
 from shared.case.people.read_access import CasePart, list_roles_reading_all_office_cases
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -21,7 +21,10 @@ NUMBER_IN_LIST_SQL = "number = any({}::text[])"
 
 
 async def build_application_number_condition(work: UnitOfWork, text: str) -> SearchCondition:
-    return SearchCondition(NUMBER_IN_LIST_SQL, await extract_application_numbers(work, text))
+    """A text that looks like an application's number can also be the old number of a case that was taken over."""
+    numbers = await extract_application_numbers(work, text)
+    taken_over = await query_numbers_by_old_number(work.store, text) if numbers else []
+    return SearchCondition(NUMBER_IN_LIST_SQL, [*numbers, *taken_over])
 
 
 async def build_search_condition(request: Request, work: UnitOfWork, text: str) -> SearchCondition:

@@ -51,6 +51,11 @@ def _find_parted_patronymics(text: str) -> list[tuple[str, str]]:
     return [(name, ending) for name, ending in pairwise(split_into_search_words(text)) if is_patronymic_ending(ending)]
 
 
+def join_old_number(number: str) -> str:
+    """Return a number from an office's old books as one word, whatever separates its parts."""
+    return "0x" + "x".join(split_into_search_words(number))
+
+
 def build_tsquery(search_text: str) -> str:
     """Return a PostgreSQL tsquery that requires every word as a prefix, or an empty string if there are no words.
 

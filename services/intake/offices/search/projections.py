@@ -10,7 +10,11 @@ from datetime import UTC, datetime
 from typing import NamedTuple
 
 from services.intake.offices.search.context import load_register_projection_context
-from services.intake.offices.search.normalization import extract_words_for_search_index
+from services.intake.offices.search.normalization import (
+    extract_search_words,
+    extract_words_for_search_index,
+    join_old_number,
+)
 from services.intake.offices.search.refusals import TooManySearchResults
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.annulment import is_left_out_of_register
@@ -43,6 +47,7 @@ create index on {table}(number);
 create index on {table}(person);
 create index on {table} using gin (array_to_tsvector(words))"""
 WORDS_MATCH_SQL = "array_to_tsvector(words) @@ {}::text::tsquery"
+NUMBERS_BY_WORD_SQL = f"select number from views.applications where {WORDS_MATCH_SQL.format('$1')} limit 100"
 MAX_COUNTED_APPLICATIONS = 1_000
 MAX_SEARCH_MATCHES = 20_000
 BEFORE_ALL_DATES, NO_DEADLINE, AFTER_ALL_DATES = (datetime(year, 1, 1, tzinfo=UTC) for year in (1, 9998, 9999))
@@ -168,10 +173,20 @@ def _get_title_and_applicant(case: Case) -> tuple[str | None, str | None]:
 
 
 def list_search_words(cases: Iterable[Case]) -> list[str]:
-    """Return the words by which these cases are found: of their titles, applicants and serial numbers."""
-    return extract_words_for_search_index(
-        text for case in cases for text in (*_get_title_and_applicant(case), case.registered.number.rpartition("/")[2])
-    )
+    """Return the words by which these cases are found: of their titles, applicants, serial numbers and old numbers."""
+    return extract_words_for_search_index(text for case in cases for text in _list_searched_texts(case))
+
+
+def _list_searched_texts(case: Case) -> list[str | None]:
+    record = case.registered.old_record
+    old = [record.number, join_old_number(record.number)] if record and record.number else []
+    return [*_get_title_and_applicant(case), case.registered.number.rpartition("/")[2], *old]
+
+
+async def query_numbers_by_old_number(store: EventStore, text: str) -> list[str]:
+    """Return the numbers of the cases that had exactly this number before their takeover."""
+    words = extract_search_words([join_old_number(text)])
+    return [row["number"] for row in await store.pool.fetch(NUMBERS_BY_WORD_SQL, f"'{words[0]}'")] if words else []
 
 
 def build_application_search_index_rows(

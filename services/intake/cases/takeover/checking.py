@@ -1,0 +1,205 @@
+"""Checks rows against their procedures, each other and all that is stored. Nothing is written here."""
+
+import asyncio
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
+from uuid import UUID
+
+from services.intake.cases.application.publish import registration_to_integration_event
+from services.intake.cases.application.registering import build_provisional_case
+from services.intake.cases.takeover import grants, refusals
+from services.intake.cases.takeover.claims import Claim, find_claim
+from services.intake.cases.takeover.domain import RowKey, Spending, split_into_batches
+from services.intake.cases.takeover.drafts import (
+    CaseDraft,
+    ImportOrigin,
+    check_row_against_procedure,
+    get_day_of_receipt,
+)
+from services.intake.cases.takeover.keys import KeyedRow
+from services.intake.cases.takeover.rows import CaseRow, RunningCaseRow, SignedContractRow, SpendingRow
+from services.intake.identity.account.domain import Account
+from services.intake.regulations.edition.editions import load_regulation_editions, select_current_edition
+from shared.case.annulment import is_annulled
+from shared.case.loading import load_case
+from shared.case.money.figures import load_entered_reference_amounts
+from shared.contracts.takeover import OldGrant
+from shared.identity.names import can_be_same_person
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.editions import PublishedEdition
+from shared.procedure.figures import OperatorEnteredReferenceAmounts
+from shared.refusal import Refused
+
+UNASSIGNED_ID = UUID(int=0)
+
+
+@dataclass
+class CheckedRow:
+    """A problem blocks the import, and a warning does not. `is_repeated` says that the row was imported earlier."""
+
+    keyed: KeyedRow
+    published: PublishedEdition | None = None
+    draft: CaseDraft | None = None
+    problems: list[Refused] = field(default_factory=list)
+    warnings: list[Refused] = field(default_factory=list)
+    is_repeated: bool = False
+
+    @property
+    def is_new(self) -> bool:
+        return not (self.problems or self.is_repeated)
+
+    @property
+    def paid(self) -> Decimal:
+        if isinstance(row := self.keyed.row, SpendingRow):
+            return row.sum
+        return Decimal(self.draft.grant.paid if self.draft and self.draft.grant else 0)
+
+    @property
+    def due(self) -> Decimal:
+        return self.draft.due if self.draft else Decimal(0)
+
+
+@dataclass
+class RowChecker:
+    """Checks the rows of one file. `importer` is the digest of the IIN of the head who imports it, if that is known."""
+
+    work: UnitOfWork
+    provider: str
+    origin: ImportOrigin
+    importer: str | None = None
+    _editions: dict[str, list[PublishedEdition]] = field(default_factory=dict)
+    _entered_amounts: dict[str, OperatorEnteredReferenceAmounts] = field(default_factory=dict)
+    _rows_by_key: dict[str, int] = field(default_factory=dict)
+    _claims_by_holder: defaultdict[str, list[tuple[int, Claim]]] = field(default_factory=lambda: defaultdict(list))
+
+    async def check_rows(self, rows: Sequence[KeyedRow]) -> list[CheckedRow]:
+        checked = []
+        for batch in split_into_batches(rows):
+            await self._prefetch(batch)
+            for keyed in batch:
+                await asyncio.sleep(0)  # let requests run in between
+                checked.append(await self._check_row(keyed))
+        return checked
+
+    async def _prefetch(self, batch: Sequence[KeyedRow]) -> None:
+        accounts = [Account.create_id(keyed.holders[0]) for keyed in batch if keyed.holders]
+        await self.work.prefetch_events((), [*accounts, *(RowKey.create_id(key) for one in batch for key in one.keys)])
+        known = [await self.work.find_aggregate(Account, stream) for stream in accounts]
+        await self.work.prefetch_events(str(one) for account in known if account for one in account.applications)
+
+    async def _check_row(self, keyed: KeyedRow) -> CheckedRow:
+        row, checked = keyed.row, CheckedRow(keyed)
+        day = row.spent_on if isinstance(row, SpendingRow) else get_day_of_receipt(row)
+        if (published := await self._find_edition(row.procedure, day)) is None:
+            return CheckedRow(keyed, problems=[refusals.ProcedureCannotTakeRow()])
+        checked.published, today = published, published.edition.act.get_local_date(self.work.now)
+        if isinstance(row, SpendingRow):
+            checked.problems += _check_spending(row, published, today)
+        else:
+            checked.problems += check_row_against_procedure(row, published, today)
+            await self._draft_case(checked, row, published, today)
+        await self._check_keys(checked)
+        if checked.draft and checked.is_new:
+            await self._check_person(checked, checked.draft)
+        return checked
+
+    async def _find_edition(self, procedure: str, day: date) -> PublishedEdition | None:
+        """Return the edition of that day or, if Reglament has none, the latest."""
+        if procedure not in self._editions:
+            editions = await load_regulation_editions(self.work.store, procedure)
+            self._editions[procedure] = [
+                one for one in editions if one.edition.procedure.provider.code == self.provider
+            ]
+        editions = self._editions[procedure]
+        return select_current_edition(editions, self.work.now, day)[0] if editions else None
+
+    async def _draft_case(self, checked: CheckedRow, row: CaseRow, published: PublishedEdition, today: date) -> None:
+        try:
+            grant = await self._build_grant(checked, row, published, today)
+        except Refused as problem:
+            checked.problems.append(problem if problem.field else problem.attach_to_field("/decided_on"))
+        else:
+            checked.draft = None if checked.problems else CaseDraft(checked.keyed, row, published, grant)
+
+    async def _build_grant(
+        self, checked: CheckedRow, row: CaseRow, published: PublishedEdition, today: date
+    ) -> OldGrant | None:
+        if isinstance(row, SignedContractRow):
+            return grants.build_contract_grant(row)
+        gives, act = published.edition.procedure.gives, published.edition.act.code
+        if isinstance(row, RunningCaseRow) or gives is None:
+            return None
+        if act not in self._entered_amounts:
+            self._entered_amounts[act] = await load_entered_reference_amounts(self.work, act)
+        most = grants.calculate_most_by_act(row, gives, self._entered_amounts[act])
+        if row.sum > Decimal(most.sum) or (row.sum < Decimal(most.sum) and not gives.get_benefit(row.benefit).up_to):
+            checked.warnings.append(refusals.RowSumDiffersFromAct(sum=most.sum))
+        return grants.build_benefit_grant(row, most, today)
+
+    async def _check_keys(self, checked: CheckedRow) -> None:
+        keyed = checked.keyed
+        fields = ("/sum",) if isinstance(keyed.row, SpendingRow) else ("/number", "/old_number")
+        for key, pointer in zip(keyed.keys, fields, strict=False):
+            if key in self._rows_by_key:
+                checked.problems.append(refusals.RowRepeatsRow(row=self._rows_by_key[key]).attach_to_field(pointer))
+                return
+            self._rows_by_key[key] = keyed.row.row
+            taken = await self.work.find_aggregate(RowKey, RowKey.create_id(key))
+            if taken is None or await is_record_reversed(self.work, taken.record, keyed.row.kind):
+                continue
+            if taken.content != keyed.content:
+                number = (await load_case(self.work, taken.record)).registered.number
+                checked.problems.append(refusals.RowDiffersFromImported(number=number).attach_to_field(pointer))
+                return
+            checked.is_repeated = True
+
+    async def _check_person(self, checked: CheckedRow, draft: CaseDraft) -> None:
+        row, holder = draft.row, draft.keyed.holders[0]
+        account = await self.work.find_aggregate(Account, Account.create_id(holder))
+        account = None if account is None or account.erased else account
+        if self.importer in draft.keyed.holders:
+            checked.problems.append(refusals.RowIsOwnClaim())
+        if repeated := await self._find_repeated_claim(draft, account):
+            checked.problems.append(repeated.attach_to_field("/number"))
+        if account and account.official_roles:
+            checked.warnings.append(refusals.RowNamesOfficial())
+        if account and account.name and not can_be_same_person(account.name.text or "", row.name):
+            checked.warnings.append(refusals.RowNameDiffers())
+        if draft.due and not (row.iban or row.cash):
+            checked.warnings.append(refusals.RowHasNoAccount())
+
+    async def _find_repeated_claim(self, draft: CaseDraft, account: Account | None) -> Refused | None:
+        registered = registration_to_integration_event(
+            draft.build_registration(self.origin, UNASSIGNED_ID, self.work.now)
+        )
+        claim = find_claim(build_provisional_case(self.work, UNASSIGNED_ID, registered, draft.published))
+        assert claim
+        earlier_rows = self._claims_by_holder[draft.keyed.holders[0]]
+        if row := next((row for row, other in earlier_rows if claim.repeats(other)), None):
+            return refusals.RowRepeatsRow(row=row)
+        earlier_rows.append((draft.row.row, claim))
+        for application in account.applications if account else ():
+            case = await load_case(self.work, application)
+            if case.registered.provider == self.provider and (other := find_claim(case)) and claim.repeats(other):
+                return refusals.RowRepeatsCase(number=case.registered.number)
+        return None
+
+
+def _check_spending(row: SpendingRow, published: PublishedEdition, today: date) -> Iterator[Refused]:
+    procedure = published.edition.procedure
+    if not (procedure.gives or procedure.awards_sum):
+        yield refusals.ProcedureCannotTakeRow()
+    elif row.benefit and not (procedure.gives and procedure.gives.find_benefit(row.benefit)):
+        yield refusals.BenefitCannotBeTakenOver()
+    if row.spent_on > today:
+        yield refusals.RowDayInFuture().attach_to_field("/spent_on")
+
+
+async def is_record_reversed(work: UnitOfWork, record: UUID, kind: str) -> bool:
+    """A case counts as reversed only once the service that has custody has annulled it."""
+    if kind == "spending":
+        return (await work.load_aggregate(Spending, Spending.create_id(record))).spent.is_reversed
+    return is_annulled(await load_case(work, record))

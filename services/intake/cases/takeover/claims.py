@@ -1,0 +1,57 @@
+"""Finds out whether a row states an application or a benefit that the same person already has."""
+
+from datetime import date
+from typing import NamedTuple
+
+from shared.calendar.deadline import add_months
+from shared.case.annulment import is_annulled
+from shared.case.case import Case
+from shared.case.money.payment_status import calculate_payment_status, list_payment_months
+from shared.case.successors import find_grant_replaced_event, get_year_that_grant_counts_for
+from shared.case.takeover import get_old_grant
+from shared.contracts.commission import ApplicationDetermined, Giving
+from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
+
+
+class Claim(NamedTuple):
+    """What one case holds. `year` is set for a benefit that is given once a year."""
+
+    procedure: str
+    received_on: date | None
+    benefit: str | None = None
+    year: int | None = None
+    months: frozenset[date] = frozenset()
+
+    def repeats(self, other: "Claim") -> bool:
+        if self.procedure != other.procedure:
+            return False
+        if self.benefit is None or other.benefit is None:
+            return self.received_on is not None and self.received_on == other.received_on
+        is_same_year = self.year is not None and self.year == other.year
+        return self.benefit == other.benefit and (is_same_year or bool(self.months & other.months))
+
+
+def find_claim(case: Case) -> Claim | None:
+    """Return None for a case that holds nothing any more."""
+    if is_annulled(case) or find_grant_replaced_event(case):
+        return None
+    takeover, record, grant = case.registered.takeover, case.registered.old_record, get_old_grant(case)
+    is_receipt_known = record is None or record.is_receipt_stated
+    claim = Claim(case.procedure.code, case.calendar.to_local_date(case.applied_at) if is_receipt_known else None)
+    decision = case.get_latest_event(ApplicationDetermined)
+    if takeover and grant and grant.gives:  # Commission may not have recorded it yet.
+        gives, decided_at = grant.gives, takeover.passed_at
+    elif decision and decision.gives:
+        gives, decided_at = decision.gives, decision.happened_at
+    else:
+        return claim
+    is_once_a_year = case.procedure.gives and case.procedure.gives.once_a_year
+    year = get_year_that_grant_counts_for(case, decided_at, gives) if is_once_a_year else None
+    return claim._replace(benefit=gives.what, year=year, months=_list_covered_months(case, gives))
+
+
+def _list_covered_months(case: Case, gives: Giving) -> frozenset[date]:
+    stopped_since = calculate_payment_status(case, gives).since or date.max
+    span = range(PAYMENT_INTERVAL_MONTHS[gives.every] if gives.every else 0)
+    months = (month for month in list_payment_months(gives) if month < stopped_since)
+    return frozenset(add_months(month, later) for month in months for later in span)

@@ -1,0 +1,94 @@
+"""Turns a row about a benefit, given help or a contract into the grant that its case records."""
+
+from datetime import date
+from decimal import Decimal
+
+from services.intake.cases.takeover import refusals
+from services.intake.cases.takeover.rows import BenefitRow, GivenHelpRow, SignedContractRow
+from shared.calendar.deadline import add_months
+from shared.case.money.benefit_calculation import calculate_benefit
+from shared.case.money.payment_status import list_payment_months
+from shared.contracts.commission import Giving, Proposed
+from shared.contracts.takeover import OldGrant
+from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS, BenefitDefinition, BenefitRules
+from shared.procedure.figures import OperatorEnteredReferenceAmounts
+
+TIYN = Decimal("0.01")
+
+
+def build_contract_grant(row: SignedContractRow) -> OldGrant:
+    return OldGrant(decision_number=row.decision_number, paid=f"{row.paid:.2f}", paid_on=row.paid_on or row.decided_on)
+
+
+def find_benefit_in_money(gives: BenefitRules | None, code: str) -> BenefitDefinition:
+    """Raises BenefitCannotBeTakenOver."""
+    definition = gives.find_benefit(code) if gives else None
+    if definition is None or definition.valid:
+        raise refusals.BenefitCannotBeTakenOver
+    return definition
+
+
+def calculate_most_by_act(
+    row: BenefitRow | GivenHelpRow, gives: BenefitRules, entered: OperatorEnteredReferenceAmounts
+) -> Giving:
+    """Return the largest benefit that the act gave on the row's day. Raises ReferenceAmountNotSet or a row's problem."""
+    definition = find_benefit_in_money(gives, row.benefit)
+    if definition.every and isinstance(row, GivenHelpRow):
+        raise refusals.RecurringBenefitNeedsMonths
+    starts_on = (row.first_month if isinstance(row, BenefitRow) else None) or row.received_on or row.decided_on
+    proposal = Proposed(what=definition.code, count=f"{definition.max_amount.normalize():f}")
+    return calculate_benefit(gives, proposal, starts_on, row.decided_on, None, entered, max(starts_on, row.decided_on))
+
+
+def build_benefit_grant(row: BenefitRow | GivenHelpRow, most: Giving, today: date) -> OldGrant:
+    """The row's sum and months count, and `most` supplies the rest. Raises RowDayTooEarly or RowMonthTooLate."""
+    months = list_payment_months(most)
+    if isinstance(row, GivenHelpRow):
+        paid_months, paid_on = months, row.paid_on or row.decided_on
+    else:
+        months = _limit_months(row, most, months) if most.every else months
+        paid_months = _select_paid_months(row, most, months)
+        paid_on = min(max([row.decided_on, *paid_months]), today)
+    sums = {"sum": f"{row.sum:.2f}", "payments": len(months), "total": f"{row.sum * len(months):.2f}"}
+    return OldGrant(
+        decision_number=row.decision_number,
+        gives=most.model_copy(update=sums | _express_in_units_of_act(row.sum, most)),
+        paid=f"{row.sum * len(paid_months):.2f}",
+        paid_months=tuple(paid_months),
+        paid_on=paid_on,
+    )
+
+
+def _get_last_covered_month(most: Giving, months: list[date]) -> date:
+    return add_months(months[-1], PAYMENT_INTERVAL_MONTHS[most.every] - 1) if most.every else months[-1]
+
+
+def _limit_months(row: BenefitRow, most: Giving, months: list[date]) -> list[date]:
+    if row.last_month is None:
+        return months
+    last = row.last_month.replace(day=1)
+    if last < months[0]:
+        raise refusals.RowDayTooEarly(earliest=months[0]).attach_to_field("/last_month")
+    if last > (latest := _get_last_covered_month(most, months)):
+        raise refusals.RowMonthTooLate(last=f"{latest:%m.%Y}").attach_to_field("/last_month")
+    return [month for month in months if month <= last]
+
+
+def _select_paid_months(row: BenefitRow, most: Giving, months: list[date]) -> list[date]:
+    if row.paid_through is None:
+        return []
+    through = row.paid_through.replace(day=1)
+    if through < months[0]:
+        raise refusals.RowDayTooEarly(earliest=months[0]).attach_to_field("/paid_through")
+    if most.every and through > (latest := _get_last_covered_month(most, months)):
+        raise refusals.RowMonthTooLate(last=f"{latest:%m.%Y}").attach_to_field("/paid_through")
+    return [month for month in months if month <= through]
+
+
+def _express_in_units_of_act(each: Decimal, most: Giving) -> dict[str, str | None]:
+    """Keep the index only if the sum is an exact multiple of it, so that no page shows a false calculation."""
+    if most.figure is None:
+        return {"count": f"{each.normalize():f}"}
+    count = (each / Decimal(most.figure)).quantize(TIYN)
+    is_exact = count * Decimal(most.figure) == each
+    return {"count": f"{count.normalize():f}", **({} if is_exact else {"figure": None, "source": None})}

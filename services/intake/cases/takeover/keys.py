@@ -1,0 +1,71 @@
+"""Gives each row the keyed digests by which its person and its repetitions are recognised.
+
+A reaction has no access to the installation's secret, so the command computes them and stores them with the rows.
+"""
+
+from pydantic import BaseModel
+
+from services.intake.cases.takeover.rows import (
+    CaseRow,
+    RunningCaseRow,
+    SignedContractRow,
+    SpendingRow,
+    TakeoverRow,
+)
+from shared.identity.digests import compute_iin_or_bin_digest, compute_keyed_digest, compute_person_pseudonym
+from shared.tables.iban import parse_iban
+
+FIELDS_THAT_MAY_DIFFER = {"row", "sheet", "name", "phone", "address", "language", "household", "title", "iban"}
+"""A repeated row may spell these differently. The account is compared separately, in its normal form."""
+
+
+class KeyedRow(BaseModel):
+    """- `keys`: what only one live row may have. The first names the row's fact, and a second its old number.
+    - `content`: tells a repeated row from one with other values.
+    - `holders` and `marks`: the digests and pseudonyms of the applicant and then of the household.
+    """
+
+    row: TakeoverRow
+    keys: tuple[str, ...]
+    content: str
+    holders: tuple[str, ...] = ()
+    marks: tuple[str, ...] = ()
+
+
+def add_keys_to_row(secret: bytes, provider: str, row: TakeoverRow) -> KeyedRow:
+    def digest(*parts: object) -> str:
+        """Leave the act out of the procedure's code, so that a row is still known under the act's replacement."""
+        return compute_keyed_digest(secret, "takeover", provider, row.procedure.rpartition("/")[2], *map(str, parts))
+
+    if isinstance(row, SpendingRow):
+        key = digest(row.kind, row.benefit, row.spent_on, f"{row.sum:.2f}", row.reference.casefold())
+        return KeyedRow(row=row, keys=(key,), content=key)
+    numbers = (row.number, *(member.number for member in row.household))
+    return KeyedRow(
+        row=row,
+        keys=tuple(digest(*identity) for identity in _list_identities(row)),
+        content=digest(*_list_compared_values(row)),
+        holders=tuple(compute_iin_or_bin_digest(secret, number) for number in numbers),
+        marks=tuple(compute_person_pseudonym(secret, number) for number in numbers),
+    )
+
+
+def _list_identities(row: CaseRow) -> list[tuple[object, ...]]:
+    """Offices start their numbers again each year, so an old number counts together with its year."""
+    if isinstance(row, RunningCaseRow):
+        fact, year = ("case", row.number, row.received_on), row.received_on.year
+    else:
+        what = "" if isinstance(row, SignedContractRow) else row.benefit
+        fact, year = (f"grant {what}", row.number, row.decided_on), (row.received_on or row.decided_on).year
+    old_number = "".join((row.old_number or "").casefold().replace("№", "").split())
+    return [fact, ("number", year, old_number)] if old_number else [fact]
+
+
+def _list_compared_values(row: CaseRow) -> list[str]:
+    values = {name: value for name, value in row if name not in (*FIELDS_THAT_MAY_DIFFER, "procedure")}
+    sums = {name: f"{values[name]:.2f}" for name in ("sum", "paid", "amount") if values.get(name) is not None}
+    months = {
+        name: f"{values[name]:%Y-%m}" for name in ("first_month", "last_month", "paid_through") if values.get(name)
+    }
+    normal = values | sums | months | {"iban": parse_iban(row.iban or "")}
+    return [f"{name}={value}" for name, value in sorted(normal.items()) if value]

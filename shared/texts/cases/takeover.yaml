@@ -1,0 +1,97 @@
+commands:
+  reverse-takeover:
+    routine: true
+    title: {kk: "Істі көшіруді болдырмау", ru: "Отменить перенос дела", en: "Reverse the takeover of the case"}
+    effect:
+      kk: Іс кабинеттен, журналдан және есептерден алынады, оның сомалары бюджеттен шығарылады. Содан кейін түзетілген жолды қайта жүктеуге болады.
+      ru: Дело исчезнет из кабинета, журнала и отчётов, а его суммы — из бюджета. Затем исправленную строку можно загрузить заново.
+      en: The case leaves the cabinet, the register and the reports, and its sums leave the budget. You can then import the corrected row.
+    done: {kk: "Көшіруді болдырмау жазылды", ru: "Отмена переноса записана", en: "The reversal is recorded"}
+    fields:
+      reason: {title: {kk: "Жолда не қате", ru: "Что в строке неверно", en: "What is wrong in the row"}}
+
+problems:
+  import-has-wrong-rows:
+    title: {kk: "Жолдарда қателер бар", ru: "В строках есть ошибки", en: "The rows have problems"}
+    detail: {kk: "Қателер саны: {problems}. Ештеңе көшірілген жоқ.", ru: "Ошибок: {problems}. Ничего не перенесено.", en: "Problems: {problems}. Nothing was imported."}
+    fix: {kk: "Кестені тексеріп, көрсетілген жолдарды түзетіңіз.", ru: "Проверьте таблицу и исправьте указанные строки.", en: "Check the table and correct the listed rows."}
+  too-many-rows-to-import:
+    title: {kk: "Жол тым көп", ru: "Слишком много строк", en: "There are too many rows"}
+    detail: {kk: "Бір ретте көшірілетін жолдардың ең көп саны: {most}.", ru: "Наибольшее число строк за один раз: {most}.", en: "One import takes at most {most} rows."}
+    fix: {kk: "Кестені бірнеше файлға бөліңіз.", ru: "Разделите таблицу на несколько файлов.", en: "Split the table into several files."}
+  nothing-new-to-import:
+    title: {kk: "Барлық жол бұрын көшірілген", ru: "Все строки уже перенесены", en: "Every row was imported earlier"}
+    fix: {kk: "Ештеңе істеудің қажеті жоқ.", ru: "Ничего делать не нужно.", en: "There is nothing to do."}
+  import-not-awaiting-approval:
+    title: {kk: "Бұл көшіру растауды күтіп тұрған жоқ", ru: "Этот перенос не ждёт подтверждения", en: "This import does not await approval"}
+    fix: {kk: "Оның күйін көру үшін бетті жаңартыңыз.", ru: "Обновите страницу, чтобы увидеть его состояние.", en: "Reload the page to see its state."}
+  import-needs-another-official:
+    title: {kk: "Көшіруді басқа қызметкер растауы керек", ru: "Перенос должен подтвердить другой сотрудник", en: "Another official must approve the import"}
+    detail: {kk: "Сіз оны өзіңіз бастадыңыз немесе оның жолдарында аталғансыз.", ru: "Вы сами его начали или названы в его строках.", en: "You started it yourself, or its rows name you."}
+    fix: {kk: "Басқа басшыға немесе орындаушыға жүгініңіз.", ru: "Обратитесь к другому руководителю или исполнителю.", en: "Ask another head or executor."}
+  case-was-not-taken-over:
+    title: {kk: "Бұл іс кестеден көшірілмеген", ru: "Это дело не перенесено из таблицы", en: "This case was not taken over from a table"}
+    fix: {kk: "Қатені іс бетінде түзетіңіз.", ru: "Исправьте ошибку на странице дела.", en: "Correct the mistake on the case's page."}
+  takeover-already-acted-on:
+    title: {kk: "Көшіруді енді болдырмауға болмайды", ru: "Отменить перенос уже нельзя", en: "It is too late to reverse the takeover"}
+    detail: {kk: "Іс бойынша әрекет жасалған: {at}.", ru: "По делу уже выполнено действие: {at}.", en: "Somebody has acted on the case: {at}."}
+    fix: {kk: "Деректерді іс бетінде түзетіңіз немесе төлемді тоқтатыңыз.", ru: "Исправьте данные на странице дела или прекратите выплату.", en: "Correct the details on the case's page, or stop the payments."}
+  procedure-cannot-take-row:
+    title: {kk: "Жол бұл қызметке сәйкес келмейді", ru: "Строка не подходит к этой услуге", en: "The row does not fit this service"}
+    detail: {kk: "Мекемеде мұндай қызмет жоқ немесе онда мұндай істер, төлемдер не шарттар болмайды.", ru: "У учреждения нет такой услуги, или в ней не бывает таких дел, выплат или договоров.", en: "The provider has no such service, or the service has no such cases, payments or contracts."}
+    fix: {kk: "Басқа қызметті немесе жолдың басқа түрін таңдаңыз.", ru: "Выберите другую услугу или другой вид строки.", en: "Choose another service or another kind of row."}
+  step-cannot-be-taken-over:
+    title: {kk: "Істі бұл қадамнан жалғастыруға болмайды", ru: "С этого шага дело продолжить нельзя", en: "A case cannot go on at this step"}
+    detail: {kk: "Мүмкін қадамдар: {steps}.", ru: "Возможные шаги: {steps}.", en: "The possible steps are: {steps}."}
+    fix: {kk: "Алдыңғы қадамды көрсетіңіз немесе істі қағазда аяқтап, тағайындалған көмек не шарт ретінде көшіріңіз.", ru: "Укажите более ранний шаг или завершите дело на бумаге и перенесите его как назначенную помощь или договор.", en: "Name an earlier step, or finish the case on paper and import it as a benefit or a contract."}
+  benefit-cannot-be-taken-over:
+    title: {kk: "Бұл қызметте мұндай ақшалай көмек жоқ", ru: "В этой услуге нет такой денежной помощи", en: "The service has no such benefit in money"}
+    fix: {kk: "Актідегі көмек түрін таңдаңыз.", ru: "Выберите вид помощи из акта.", en: "Choose one of the act's benefits."}
+  recurring-benefit-needs-months:
+    title: {kk: "Бұл көмек бірнеше рет төленеді", ru: "Эта помощь выплачивается не один раз", en: "This benefit is paid repeatedly"}
+    fix: {kk: "Оны тағайындалған көмек ретінде көшіріп, қай айға дейін төленгенін көрсетіңіз.", ru: "Перенесите её как назначенную помощь и укажите, по какой месяц она выплачена.", en: "Import it as a running benefit, with the last month that was paid."}
+  row-day-in-future:
+    title: {kk: "Бұл күн әлі келген жоқ", ru: "Этот день ещё не наступил", en: "This day has not come yet"}
+    fix: {kk: "Күн мен жылды тексеріңіз.", ru: "Проверьте дату и год.", en: "Check the date and its year."}
+  row-day-too-early:
+    title: {kk: "Жолдағы күндердің реті бұзылған", ru: "Даты в строке идут не по порядку", en: "The row's dates are out of order"}
+    detail: {kk: "Ең ерте мүмкін күн: {earliest}.", ru: "Самая ранняя возможная дата: {earliest}.", en: "The earliest possible day is {earliest}."}
+    fix: {kk: "Жолдағы күндерді тексеріңіз.", ru: "Проверьте даты в строке.", en: "Check the row's dates."}
+  row-month-too-late:
+    title: {kk: "Көмек бұл айға дейін аяқталады", ru: "Помощь заканчивается раньше этого месяца", en: "The benefit ends before this month"}
+    detail: {kk: "Соңғы мүмкін ай: {last}.", ru: "Последний возможный месяц: {last}.", en: "The last possible month is {last}."}
+    fix: {kk: "Айларды және шешім күнін тексеріңіз.", ru: "Проверьте месяцы и дату решения.", en: "Check the months and the day of the decision."}
+  row-needs-amount:
+    title: {kk: "Сұралған сома көрсетілмеген", ru: "Не указана запрошенная сумма", en: "The requested sum is missing"}
+    fix: {kk: "Өтініштегі соманы енгізіңіз.", ru: "Впишите сумму из заявления.", en: "Enter the sum from the application."}
+  row-paid-above-sum:
+    title: {kk: "Төленгені шарт сомасынан көп", ru: "Выплачено больше суммы договора", en: "More was paid than the contract's sum"}
+    fix: {kk: "Екі соманы да тексеріңіз.", ru: "Проверьте обе суммы.", en: "Check both sums."}
+  row-is-own-claim:
+    title: {kk: "Бұл жолда сіз өзіңіз аталғансыз", ru: "В этой строке названы вы сами", en: "This row names you"}
+    fix: {kk: "Жолды алып тастаңыз. Оны басқа басшы көшіре алады.", ru: "Уберите строку. Её может перенести другой руководитель.", en: "Remove the row. Another head can import it."}
+  row-repeats-row:
+    title: {kk: "Жол қайталанады", ru: "Строка повторяется", en: "The row repeats another"}
+    detail: {kk: "{row}-жолда дәл осы нөмір, іс, көмек немесе шығыс бар.", ru: "В строке {row} тот же номер, то же дело, та же помощь или тот же расход.", en: "Row {row} has the same number, case, benefit or spending."}
+    fix: {kk: "Артық жолды алып тастаңыз немесе оны түзетіңіз.", ru: "Уберите лишнюю строку или исправьте её.", en: "Remove one of the rows, or correct it."}
+  row-differs-from-imported:
+    title: {kk: "Бұл жол бұрын басқа деректермен көшірілген", ru: "Эта строка уже перенесена с другими данными", en: "This row was imported with other values"}
+    detail: {kk: "Ол {number} ісіне айналды.", ru: "Она стала делом {number}.", en: "It became case {number}."}
+    fix: {kk: "Бұрынғы деректер қате болса, алдымен сол істі көшіруді болдырмаңыз. Әйтпесе жолды алып тастаңыз.", ru: "Если прежние данные неверны, сначала отмените перенос того дела. Иначе уберите строку.", en: "If the earlier values are wrong, first reverse that case's takeover. Otherwise remove the row."}
+  row-repeats-case:
+    title: {kk: "Бұл адамда мұндай іс бар", ru: "У этого человека уже есть такое дело", en: "This person already has such a case"}
+    detail: {kk: "{number} ісінде дәл осы өтініш немесе сол кезеңге дәл осы көмек бар.", ru: "В деле {number} то же заявление или та же помощь за тот же период.", en: "Case {number} has the same application, or the same benefit for the same period."}
+    fix: {kk: "Жолды алып тастаңыз немесе оның күндерін тексеріңіз.", ru: "Уберите строку или проверьте её даты.", en: "Remove the row, or check its dates."}
+  row-sum-differs-from-act:
+    title: {kk: "Сома актіге сәйкес келмейді", ru: "Сумма расходится с актом", en: "The sum differs from the act"}
+    detail: {kk: "Акт бойынша бір төлем ең көбі {sum:money} теңге.", ru: "По акту одна выплата — не больше {sum:money} тенге.", en: "Under the act, one payment is at most {sum:money} tenge."}
+    fix: {kk: "Соманы шешіммен салыстырыңыз. Жолдағы сома көшіріледі.", ru: "Сверьте сумму с решением. Перенесена будет сумма из строки.", en: "Compare the sum with the decision. The row's sum will be imported."}
+  row-has-no-account:
+    title: {kk: "Банк шоты көрсетілмеген", ru: "Не указан банковский счёт", en: "The bank account is missing"}
+    fix: {kk: "Шотты қазір немесе кейін енгізіңіз. Оған дейін ақша жіберілмейді.", ru: "Впишите счёт сейчас или позже. До этого деньги не отправляются.", en: "Enter the account now or later. No money is sent until then."}
+  row-names-official:
+    title: {kk: "Бұл адам — қызметкер", ru: "Этот человек — сотрудник", en: "This person is an official"}
+    fix: {kk: "Жолды шешіммен салыстырыңыз. Мұндай жолдардың саны төлемдерді тексеру бетінде көрсетіледі.", ru: "Сверьте строку с решением. Число таких строк видно в проверке выплат.", en: "Compare the row with the decision. The review of payments counts such rows."}
+  row-name-differs:
+    title: {kk: "Бұл ЖСН немесе БСН басқа атпен белгілі", ru: "Этот ИИН или БИН известен под другим именем", en: "This IIN or BIN is known under another name"}
+    fix: {kk: "Нөмірді құжатпен салыстырыңыз.", ru: "Сверьте номер с документом.", en: "Compare the number with the person's document."}

@@ -1,0 +1,245 @@
+"""An office moves in. The simulated office is used because it is quick to reset and checks its own invariants."""
+
+from collections.abc import AsyncIterator
+from decimal import Decimal
+from uuid import UUID
+
+import pytest
+
+from services.intake.cases.takeover import domain
+from services.intake.cases.takeover.steps import list_reachable_steps
+from shared.identity.number import make_valid_iin_or_bin
+from tests.simulation.acts import SOURCE_BY_KIND, build_edition
+from tests.simulation.history import History, replay
+from tests.simulation.inspection import inspect_installation
+from tests.simulation.moves import Move, format_history
+from tests.simulation.office import COMMISSION, INTAKE, Json, Office, open_office
+from tests.simulation.system import FAILPOINTS, run_simulated_system
+from tests.simulation.takeover import IMPORTS, build_body, build_running_case, import_rows
+from tests.simulation.world import PAYMENTS, World
+from tests.support.variations import variations
+
+pytestmark = pytest.mark.server
+
+PERSON = {"of": "direct", "number": "person-1", "iban": "account-1"}
+BENEFIT = PERSON | {
+    "kind": "benefit",
+    "benefit": "taught-at-home",
+    "old_number": "17/2026",
+    "decided_on": "2026-03-20",
+    "sum": "17300",
+    "paid_through": "2026-11-01",
+}
+HELP = PERSON | {"kind": "help", "benefit": "hardship", "decided_on": "2026-05-12", "sum": "86500"}
+CONTRACT = PERSON | {"of": "grant", "number": "firm-1", "kind": "contract", "decided_on": "2026-06-01"}
+CONTRACT |= {"sum": "600000", "paid": "200000"}
+SPENDING = {"of": "direct", "kind": "spending", "spent_on": "2026-04-01", "sum": "1000000"}
+REACHABLE_STEPS = [
+    f"{kind} {step.code}"
+    for kind in SOURCE_BY_KIND
+    for step in list_reachable_steps(build_edition(kind).edition.procedure)
+]
+
+
+@pytest.fixture(scope="module")
+async def office(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Office]:
+    async with run_simulated_system(tmp_path_factory.mktemp("takeover")) as system:
+        yield await open_office(system)
+
+
+def take_over(row: Json, name: str = "A", **options) -> Move:
+    return Move("take-over", enter=row, name=name, **options)
+
+
+async def play(office: Office, *moves: Move, until: str = "moves") -> History:
+    history = await replay(office, list(moves), until)
+    assert history.violation is None, f"{history.violation}\n{format_history(history.moves)}"
+    assert history.moves == list(moves), history.player.refusals
+    return history
+
+
+async def start(office: Office, *moves: Move) -> World:
+    return (await play(office, *moves)).player.world
+
+
+async def check(world: World, *rows: Json) -> Json:
+    return await world.office.command("official", f"{IMPORTS}/checks", build_body(*world.resolve(list(rows))))
+
+
+def list_codes(problems: list[Json]) -> list[tuple[int, str, str]]:
+    return [(problem["row"], problem["field"], problem["code"]) for problem in problems]
+
+
+async def read_statement(office: Office) -> dict[str, Decimal]:
+    total = (await office.find("official", f"{PAYMENTS}/statement", year=2026))["total"]
+    return {name: Decimal(value) for name, value in total.items() if Decimal(value)}
+
+
+async def test_benefit_paid_through_november_puts_one_month_on_decembers_pay_list(office: Office) -> None:
+    moves = take_over(BENEFIT, lag=3), Move("wait", enter={"days": 30}), Move("draw-pay-list", at="payments")
+    history = await play(office, *moves)
+    assert [transfer.sum for transfer in history.player.bank.transfers] == [17300]
+    assert await read_statement(office) == {"committed": 173000, "sent": 173000}
+
+
+async def test_help_given_in_may_blocks_a_second_grant_that_year(office: Office) -> None:
+    register = Move("register", at="counter direct", enter={"applicant.number": "person-1"}, name="B")
+    world = await start(office, take_over(HELP), register)
+    path = f"{COMMISSION}/determinations/{world.cases['B'].id}/grant"
+    refused = await office.send(office.tokens["official"], "POST", path, json={"what": "hardship", "count": "1"})
+    assert refused.status_code == 409
+    assert (await world.fetch_state(world.cases["A"]))["number"] in refused.json()["detail"]
+
+
+async def test_takeover_invents_nothing(office: Office) -> None:
+    running = PERSON | {"of": "grant", "number": "firm-2"} | build_running_case("grant", "convene")
+    moves = take_over(BENEFIT), take_over(CONTRACT, "B"), take_over(running | {"reached_on": "2026-10-07"}, "C")
+    history = await play(office, *moves, Move("wait", enter={"days": 1}))
+    world = history.player.world
+    states = [await world.fetch_state(case) for case in world.cases.values()]
+    assert [(state["messages"], state["escalations"]) for state in states] == [([], [])] * 3
+    assert {entry["step"] for state in states for entry in state["timeline"]} == {"register"}
+    assert [state["takeover"]["file"] for state in states] == ["old.xlsx"] * 3
+    assert [step["overdue"] for step in states[2]["open"]] == [True]
+    feed = history.player.bank.events
+    assert {event["type"].split(".")[-3] for event in feed} == {"case"}
+    assert sum("taken_over_at" in event["data"] for event in feed) == 3
+    assert await read_statement(office) == {"committed": 773000, "sent": 355700, "paid": 200000, "due": 417300}
+    await inspect_installation(world)
+
+
+@pytest.mark.parametrize("text", ["17/2026", "№ 17-2026"])
+async def test_search_finds_the_old_number(office: Office, text: str) -> None:
+    world = await start(office, take_over(BENEFIT))
+    found = await office.command("official", f"{INTAKE}/applications/search", {"text": text})
+    assert [item["id"] for item in found["items"]] == [world.cases["A"].id]
+
+
+async def test_check_lists_every_problem_and_stores_nothing(office: Office) -> None:
+    world = await start(office, take_over(BENEFIT))
+    stored = len(office.system.network.published)
+    preview = await check(
+        world,
+        BENEFIT | {"name": "Spelt Otherwise", "sum": "17 300,00"},
+        BENEFIT | {"decided_on": "2026-04-20", "old_number": None},
+        BENEFIT | {"number": "person-2", "paid_through": "2027-01-01", "iban": "KZ00", "old_number": None},
+        HELP | {"number": make_valid_iin_or_bin("80010130000")},
+        HELP | {"number": "person-3", "decided_on": "2027-05-12"},
+        PERSON | {"of": "benefit"} | build_running_case("benefit", "decide"),
+        CONTRACT | {"paid": "600001"},
+        SPENDING,
+        SPENDING,
+        HELP | {"number": make_valid_iin_or_bin("80010130010"), "sum": "2000000"},
+    )
+    assert list_codes(preview["problems"]) == [
+        (3, "number", "row-repeats-case"),
+        (4, "iban", "not-an-account"),
+        (4, "paid_through", "row-month-too-late"),
+        (5, "number", "row-is-own-claim"),
+        (6, "decided_on", "row-day-in-future"),
+        (7, "step", "step-cannot-be-taken-over"),
+        (8, "paid", "row-paid-above-sum"),
+        (10, "sum", "row-repeats-row"),
+    ]
+    assert {code for row, _, code in list_codes(preview["warnings"]) if row == 11} == {
+        *("row-sum-differs-from-act", "row-names-official", "row-name-differs")
+    }
+    assert preview["totals"][0] == {"kind": "benefit", "rows": 1, "repeated": 1, "paid": "155700.00", "due": "17300.00"}
+    assert len(office.system.network.published) == stored
+
+
+@pytest.mark.parametrize("failpoint", variations(FAILPOINTS, always=FAILPOINTS[:1]))
+async def test_two_imports_with_a_crash_double_nothing(office: Office, monkeypatch, failpoint: str) -> None:
+    monkeypatch.setattr(domain, "ROWS_PER_BATCH", 2)
+    world = await start(office)
+    rows = world.resolve([BENEFIT, HELP, SPENDING])
+    paths = [await import_rows(office, *rows), await import_rows(office, *reversed(rows))]
+    office.system.failpoint = failpoint
+    await office.system.settle()
+    imports = [await office.find("official", path) for path in paths]
+    assert [one["state"] for one in imports] == ["finished"] * 2
+    assert sum(one["skipped"] for one in imports) == 3
+    assert await import_rows(office, *rows) is None
+    assert await read_statement(office) == {"committed": 1259500, "sent": 1242200, "due": 17300}
+
+
+async def test_four_eyes_needs_a_second_official_whom_no_row_names(office: Office) -> None:
+    world = await start(office, Move("policy", enter={"four-eyes": True}))
+    body = build_body(world.resolve(BENEFIT | {"number": make_valid_iin_or_bin("80010130010")}))
+    path = f"{IMPORTS}/{(await office.command('official', IMPORTS, body))['id']}"
+    await office.system.settle()
+    assert await read_statement(office) == {}
+    for official in ("official", "colleague"):
+        refused = await office.send(office.tokens[official], "POST", f"{path}/approval")
+        assert refused.json()["code"] == "import-needs-another-official"
+    assert (await office.find("substitute", path))["items"][0]["stated"]["old_number"] == "17/2026"
+    await office.command("substitute", f"{path}/approval", {})
+    await office.system.settle()
+    [line] = (await office.find("auditor", f"{PAYMENTS}/review"))["imports"]
+    assert (line["by"], line["second_official"], line["officials"], line["due"]) == (
+        "Official",
+        "Substitute",
+        1,
+        "17300.00",
+    )
+    assert not (await office.system.nodes["intake"].vault.load_keys([UUID(line["id"])])).has_key(UUID(line["id"]))
+
+
+@pytest.mark.parametrize(
+    "row", [BENEFIT, CONTRACT, PERSON | build_running_case("direct", "determine")], ids=lambda r: r["kind"]
+)
+async def test_reversed_row_can_be_imported_again(office: Office, row: Json) -> None:
+    world = await start(office, take_over(row), Move("reverse-takeover", at="intake A", lag=5))
+    assert await read_statement(office) == {}
+    assert (await office.find("official", PAYMENTS))["contracts"] == 0
+    await inspect_installation(world)
+    assert await import_rows(office, world.resolve(row | {"iban": "account-2"}))
+
+
+async def test_row_cannot_be_reversed_after_a_payment(office: Office) -> None:
+    world = await start(office, take_over(BENEFIT | {"paid_through": "2026-10-01"}))
+    await office.command("official", f"{PAYMENTS}/lists", {})
+    path = f"{INTAKE}/applications/{world.cases['A'].id}/takeover/reversal"
+    await office.command("official", path, {"reason": "Intake has not heard of the payment"})
+    await office.system.settle()
+    assert await read_statement(office) == {"committed": 173000, "sent": 155700, "due": 17300}
+    refused = await office.send(office.tokens["official"], "POST", path, json={"reason": "Typo"})
+    assert refused.json()["code"] == "takeover-already-acted-on"
+
+
+@pytest.mark.parametrize("place", variations(REACHABLE_STEPS, always=["benefit determine", "grant convene"]))
+async def test_running_case_can_be_finished(office: Office, place: str) -> None:
+    kind, step = place.split()
+    number = "firm-1" if kind in ("competition", "grant") else "person-1"
+    row = PERSON | {"of": kind, "number": number} | build_running_case(kind, step)
+    world = await start(office, take_over(row, lag=2))
+    assert [opened["step"] for opened in (await world.fetch_state(world.cases["A"]))["open"]] == [step]
+    await inspect_installation(world)
+    world = (await play(office, take_over(row), until="ending")).player.world
+    assert (await world.load(world.cases["A"])).progress.ended.outcome in ("assistance", "contract")
+
+
+@pytest.mark.parametrize("row", [BENEFIT | {"sum": "4325"}, CONTRACT], ids=lambda row: row["kind"])
+async def test_complaint_leads_to_a_successor_that_pays_only_the_rest(office: Office, row: Json) -> None:
+    complaint = Move("complain", by="applicant", at="intake A"), Move("satisfy-complaint", at="intake A")
+    history = await play(office, take_over(row | {"decided_on": "2026-10-20"}), *complaint, until="inspection")
+    assert list(history.player.world.cases) == ["A", "A2"]
+
+
+async def test_stop_claims_back_months_that_were_paid_before_the_takeover(office: Office) -> None:
+    stop = Move("stop-payments", at="benefit A", enter={"ground": "moved-away", "since": "2026-10-15"})
+    await play(office, take_over(BENEFIT), stop)
+    assert (await read_statement(office))["owed"] == 34600
+
+
+async def test_month_paid_before_the_takeover_can_come_back(office: Office) -> None:
+    await play(office, take_over(BENEFIT), Move("record-sent-back", at="benefit A"), until="inspection")
+    assert (await read_statement(office))["returned"] >= 17300
+
+
+async def test_erasure_keeps_the_totals_of_given_help(office: Office) -> None:
+    world = await start(office, take_over(HELP | {"old_number": "5"}), Move("wait", enter={"days": 2200}))
+    await office.command("operator", f"{INTAKE}/persons/{world.cases['A'].applicant}/erasure", {})
+    await office.system.settle()
+    assert (await world.load(world.cases["A"])).registered.old_record is None
+    assert await read_statement(office) == {"committed": 86500, "sent": 86500}
