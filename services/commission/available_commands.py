@@ -62,6 +62,7 @@ async def offer_application_commands(
     if contract and is_contract_visible(case, contract, to_applicant=can_act_for_applicant(case, caller, work.now)):
         offers += await offer_to_enter_missing_contract_details(work, case, contract, caller, language)
         offers += offer_contract_commands(case, contract, caller)
+    if contract:
         offers += await offer_contract_money_commands(work, case, contract, language)
     offers += [offer async for offer in offer_result_document_commands(work, case, language, is_specimen=is_specimen)]
     offers += await offer_recipient_list_commands(work, case)

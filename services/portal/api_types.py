@@ -279,6 +279,19 @@ class CaseDeadline(TypedDict):
 
 
 @final
+class TakeoverResponse(TypedDict):
+    at: str
+    file: str | None
+    row: int
+    old_number: str | None
+    is_receipt_stated: bool
+    decided_on: str | None
+    decision_number: str | None
+    paid: str | None
+    paid_through: str | None
+
+
+@final
 class ScheduledSittingResponse(TypedDict):
     id: str
     starts_at: str
@@ -586,6 +599,7 @@ class ApplicationStateResponse(TypedDict):
     total_because: list[str]
     total_why: list[str]
     succession: SuccessionResponse | None
+    takeover: TakeoverResponse | None
     sitting: ScheduledSittingResponse | None
     way: list[CaseDeadlinesStop]
     path: CasePath
@@ -1213,11 +1227,28 @@ class SharedAccountFinding(TypedDict):
 
 
 @final
+class ImportResponse(TypedDict):
+    id: str
+    state: Literal["awaiting-approval", "running", "finished", "rejected"]
+    file: str
+    confirmed_at: str
+    by: str | None
+    second_official: str | None
+    rows: int
+    done: int
+    skipped: int
+    officials: int
+    paid: str
+    due: str
+
+
+@final
 class PaymentReviewResponse(TypedDict):
     changed_accounts: list[ChangedAccountFinding]
     repeated_payments: list[RepeatedPaymentFinding]
     shared_accounts: list[SharedAccountFinding]
     undone_returns: list[ReviewedRecipient]
+    imports: list[ImportResponse]
     page: int
     more: bool
 
@@ -3599,6 +3630,7 @@ class ApplicationStateForOfficialResponse(TypedDict):
     total_because: list[str]
     total_why: list[str]
     succession: SuccessionResponse | None
+    takeover: TakeoverResponse | None
     sitting: ScheduledSittingResponse | None
     way: list[CaseDeadlinesStop]
     path: CasePath

@@ -10,6 +10,7 @@ import httpx
 from reglament.client.client import Client
 from reglament.demo.people import make_valid_iin_or_bin
 from services.intake.main import publish_editions
+from shared.identity.digests import compute_iin_or_bin_digest
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import issue_token
 from shared.web.idempotency import DRY_RUN_HEADER
@@ -58,9 +59,12 @@ class Office:
         await self.system.restore_state()
         self.tokens["treasury"] = (await self.treasury.log_in()).token
 
-    def issue_token(self, account: str, *grants: AccountRoleGrant) -> str:
-        key = self.system.home.private_key
-        return issue_token(key, account=UUID(account), grants=grants, language="en", lifetime=TOKEN_LIFETIME)
+    def issue_token(self, account: str, *grants: AccountRoleGrant, number: str = "") -> str:
+        home = self.system.home
+        key, holder = home.private_key, compute_iin_or_bin_digest(home.secret, number) if number else None
+        return issue_token(
+            key, account=UUID(account), grants=grants, language="en", lifetime=TOKEN_LIFETIME, holder=holder
+        )
 
     async def send(
         self, token: str, method: str, path: str, is_dry_run: bool = False, **options: Any
@@ -125,7 +129,7 @@ async def _appoint_officials(office: Office) -> None:
             "grants": [grant.model_dump(mode="json", exclude_none=True) for grant in grants],
         }
         office.accounts[name] = (await office.command("operator", f"{INTAKE}/accounts", account))["id"]
-        office.tokens[name] = office.issue_token(office.accounts[name], *grants)
+        office.tokens[name] = office.issue_token(office.accounts[name], *grants, number=account["number"])
 
 
 async def _enter_figures_of_2027(office: Office) -> None:

@@ -6,14 +6,15 @@ from uuid import UUID
 
 import pytest
 
+from reglament.demo.people import make_valid_iin_or_bin
 from services.intake.cases.takeover import domain
 from services.intake.cases.takeover.steps import list_reachable_steps
-from shared.identity.number import make_valid_iin_or_bin
 from tests.simulation.acts import SOURCE_BY_KIND, build_edition
 from tests.simulation.history import History, replay
 from tests.simulation.inspection import inspect_installation
 from tests.simulation.moves import Move, format_history
 from tests.simulation.office import COMMISSION, INTAKE, Json, Office, open_office
+from tests.simulation.progress import LAST_RESORT_COMMANDS
 from tests.simulation.system import FAILPOINTS, run_simulated_system
 from tests.simulation.takeover import IMPORTS, build_body, build_running_case, import_rows
 from tests.simulation.world import PAYMENTS, World
@@ -101,6 +102,7 @@ async def test_takeover_invents_nothing(office: Office) -> None:
     assert {entry["step"] for state in states for entry in state["timeline"]} == {"register"}
     assert [state["takeover"]["file"] for state in states] == ["old.xlsx"] * 3
     assert [step["overdue"] for step in states[2]["open"]] == [True]
+    await history.player.bank.read_feed()
     feed = history.player.bank.events
     assert {event["type"].split(".")[-3] for event in feed} == {"case"}
     assert sum("taken_over_at" in event["data"] for event in feed) == 3
@@ -111,7 +113,7 @@ async def test_takeover_invents_nothing(office: Office) -> None:
 @pytest.mark.parametrize("text", ["17/2026", "№ 17-2026"])
 async def test_search_finds_the_old_number(office: Office, text: str) -> None:
     world = await start(office, take_over(BENEFIT))
-    found = await office.command("official", f"{INTAKE}/applications/search", {"text": text})
+    found = await office.command("official", f"{INTAKE}/applications/searches", {"sought": text})
     assert [item["id"] for item in found["items"]] == [world.cases["A"].id]
 
 
@@ -133,7 +135,7 @@ async def test_check_lists_every_problem_and_stores_nothing(office: Office) -> N
     )
     assert list_codes(preview["problems"]) == [
         (3, "number", "row-repeats-case"),
-        (4, "iban", "not-an-account"),
+        (4, "iban", "no-bank-account"),
         (4, "paid_through", "row-month-too-late"),
         (5, "number", "row-is-own-claim"),
         (6, "decided_on", "row-day-in-future"),
@@ -198,7 +200,7 @@ async def test_reversed_row_can_be_imported_again(office: Office, row: Json) -> 
 
 async def test_row_cannot_be_reversed_after_a_payment(office: Office) -> None:
     world = await start(office, take_over(BENEFIT | {"paid_through": "2026-10-01"}))
-    await office.command("official", f"{PAYMENTS}/lists", {})
+    await office.command("official", f"{PAYMENTS}/pay-lists", {})
     path = f"{INTAKE}/applications/{world.cases['A'].id}/takeover/reversal"
     await office.command("official", path, {"reason": "Intake has not heard of the payment"})
     await office.system.settle()
@@ -215,8 +217,8 @@ async def test_running_case_can_be_finished(office: Office, place: str) -> None:
     world = await start(office, take_over(row, lag=2))
     assert [opened["step"] for opened in (await world.fetch_state(world.cases["A"]))["open"]] == [step]
     await inspect_installation(world)
-    world = (await play(office, take_over(row), until="ending")).player.world
-    assert (await world.load(world.cases["A"])).progress.ended.outcome in ("assistance", "contract")
+    history = await play(office, take_over(row), until="ending")
+    assert {sent.move.do for sent in history.player.sent}.isdisjoint(LAST_RESORT_COMMANDS)
 
 
 @pytest.mark.parametrize("row", [BENEFIT | {"sum": "4325"}, CONTRACT], ids=lambda row: row["kind"])

@@ -119,7 +119,7 @@ async def case_page(visit: PortalRequestContext) -> Response:
             visit, application, state, view.after, with_history=view.is_whole or not state.get("result")
         ),
         fetch_conversation(visit, application),
-        fetch_contract_money(visit, application, is_signed=_has_signed_contract(state)),
+        fetch_contract_money(visit, application, is_signed=_has_contract_in_force(state)),
         view.fetch_result_sections(state),
     )
     command_sections = await _prepare_command_sections(visit, commands + notice_commands, person.application, money)
@@ -166,6 +166,12 @@ def _group_commands(commands: Commands) -> tuple[Commands, Commands, Commands, C
     of_hearing = [c for c in commands if c["name"] in HEARING_COMMANDS and c not in barred]
     rest = [c for c in commands if c not in barred and c not in of_hearing]
     return barred, of_hearing, [c for c in rest if c["step"]], [c for c in rest if not c["step"]]
+
+
+def _has_contract_in_force(state: CaseState) -> bool:
+    """A contract that was taken over has money here, but no text."""
+    events = ("ContractSigned", "ContractTakenOver")
+    return "result" in state and state["result"] is not None and state["result"]["event"] in events
 
 
 def _has_signed_contract(state: CaseState) -> bool:

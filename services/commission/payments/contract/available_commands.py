@@ -23,7 +23,7 @@ CONTRACT_MONEY_COMMANDS = (
 async def offer_contract_money_commands(
     work: UnitOfWork, case: Case, contract: GrantContract, language: Language
 ) -> list[CandidateCommand]:
-    if case.is_erased or not contract.signatures:
+    if case.is_erased or not (contract.signatures or contract.in_force):
         return []
     path = {"application": case.application}
     # A valid example might be the current account, and a command that changes nothing is not offered.

@@ -17,6 +17,7 @@ from shared.case.events import CaseEvent, get_event_time_sort_key
 from shared.case.money.granted_sum import get_granted_sum
 from shared.case.money.payment_orders import find_payment_order_of_case
 from shared.case.money.payment_status import find_money_movement
+from shared.case.progress import TAKEN_OVER_GRANT_TYPES
 from shared.case.questions import build_url_path_for_agency_answer
 from shared.contracts import agency_events as feed
 from shared.contracts.commission import ContractSigned, GrantStopped, MoneyReturned, PaymentMade, PaymentSentBack
@@ -83,6 +84,8 @@ class _CaseSnapshot:
         belongs to no step, or for a part of an open step that is not the last part, such as the first of two
         signatures.
         """
+        if isinstance(event.body, TAKEN_OVER_GRANT_TYPES):
+            return False
         if event.step is None or event.body.ends:
             return not event.body.ends
         missing = self._missing_parts_by_open_step.get(event.step.step, set())
