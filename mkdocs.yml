@@ -48,6 +48,7 @@ nav:
       - handbook/benefits.md
       - handbook/payments.md
       - handbook/statement.md
+      - handbook/takeover.md
       - handbook/disputes.md
       - handbook/deadlines.md
       - handbook/offices.md

@@ -1,6 +1,5 @@
 """Records the benefits and contracts that were granted before a takeover, with what had been paid for them."""
 
-from datetime import datetime, time
 from decimal import Decimal
 
 from services.commission.benefits.entitlement.domain import Entitlement
@@ -17,12 +16,11 @@ from services.commission.contract.domain import GrantContract, GrantContractTerm
 from services.commission.payments.contract.money import ContractMoney, save_contract_money
 from shared.case.case import Case
 from shared.case.progress import TAKEN_OVER_GRANT_TYPES
-from shared.case.takeover import get_old_grant
+from shared.case.takeover import find_time_of_old_payment, get_old_grant
 from shared.contracts.commission import Giving
 from shared.contracts.personal import Personal
 from shared.contracts.takeover import BenefitTakenOver, ContractTakenOver, OldGrant, Takeover
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.calls import local_time_to_instant
 
 
 async def take_over_grant(work: UnitOfWork, case: Case) -> None:
@@ -40,8 +38,8 @@ async def _take_over_benefit(work: UnitOfWork, case: Case, takeover: Takeover, g
     decided_at, rules = takeover.passed_at, case.procedure.gives
     year = case.calendar.to_local_date(decided_at).year
     entitlement = Entitlement(case.application, gives, decided_at, get_yearly_budget_stream_id(case, year))
-    if grant.paid_months:
-        entitlement.count_payments_before_takeover(grant.paid_months, takeover.by, _get_time_of_payment(case, grant))
+    if paid_at := find_time_of_old_payment(case):
+        entitlement.count_payments_before_takeover(grant.paid_months, takeover.by, paid_at)
     for stream, amount in entitlement.reservations.items():
         budget = await load_or_open_budget(work, stream, takeover.by)
         budget.reserve_spent_money(case.application, amount)
@@ -53,10 +51,6 @@ async def _take_over_benefit(work: UnitOfWork, case: Case, takeover: Takeover, g
     assert rules
     if recipient := await link_application_to_beneficiaries(work, case, rules.get_benefit(gives.what)):
         await apply_reasons_to_stop_benefit(work, case, entitlement, recipient.circumstances)
-
-
-def _get_time_of_payment(case: Case, grant: OldGrant) -> datetime:
-    return local_time_to_instant(datetime.combine(grant.paid_on, time.min), case.edition.act.zone)
 
 
 async def _take_over_contract(work: UnitOfWork, case: Case, takeover: Takeover, grant: OldGrant) -> None:

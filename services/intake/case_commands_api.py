@@ -10,6 +10,7 @@ from services.intake.cases.application.available_commands import list_available_
 from services.intake.cases.application.sum_ceiling import add_maximum_sum_hint_to_forms
 from services.intake.cases.conversation.available_commands import list_conversation_commands
 from services.intake.cases.mistake.available_commands import list_commands_that_undo_mistakes
+from services.intake.cases.takeover.available_commands import list_takeover_commands
 from services.intake.disputes.complaint.available_commands import list_complaint_commands
 from services.intake.disputes.hearing.available_commands import (
     build_announce_refusal_commands,
@@ -55,6 +56,7 @@ async def list_application_commands(
         *list_conversation_commands(case, caller, work.now, language),
         *await list_commands_to_ask_agencies(work, case, caller, language),
         *await list_commands_that_undo_mistakes(work, case, caller, language),
+        *list_takeover_commands(case),
         *list_commands_to_cancel_refusal(case, caller),
         *list_revocation_commands(case, caller, language),
     ]

@@ -1,6 +1,6 @@
 """Answers questions about a case that was taken over from an office's tables, and lists a provider's imports."""
 
-from datetime import datetime
+from datetime import datetime, time
 from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
@@ -59,6 +59,12 @@ def get_old_grant(case: Case) -> OldGrant | None:
     """Return None for an ordinary or a running case, and after an erasure."""
     record = case.registered.old_record
     return record.grant if record else None
+
+
+def find_time_of_old_payment(case: Case) -> datetime | None:
+    """Return when the case's benefit was last paid before the takeover, or None if it was not."""
+    grant = get_old_grant(case)
+    return datetime.combine(grant.paid_on, time.min, case.calendar.zone) if grant and grant.paid_months else None
 
 
 def was_step_passed_before_takeover(case: Case, kind: str) -> bool:

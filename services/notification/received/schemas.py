@@ -20,6 +20,7 @@ from shared.case.money.payment_status import (
     list_uncancelled_returns,
 )
 from shared.case.successors import find_grant_replaced_event
+from shared.case.takeover import find_time_of_old_payment
 from shared.contracts.commission import ApplicationDetermined, Giving, PaymentMade
 from shared.contracts.money import ShareChanged, Standing
 from shared.contracts.people import ListPaid
@@ -108,7 +109,7 @@ def build_benefit_response_for_applicant(case: Case, gives: Giving, language: La
         list_uncancelled_returns(case),
     )
     is_due_again = bool(returns) and returns[-1].month in status.due
-    paid_at = paid.happened_at if paid and not is_due_again else None
+    paid_at = None if is_due_again else paid.happened_at if paid else find_time_of_old_payment(case)
     extra_fields: dict[str, Any] = {"application": case.application, "day": None, "sent_back": is_due_again}
     extra_fields |= build_payment_fields_for_applicant(case) | {"disputed": is_overpayment_debt_disputed(case)}
     if replacement := find_grant_replaced_event(case):

@@ -12,7 +12,6 @@ from services.intake.cases.application.registration import APPLICATION_FORM_DOCU
 from services.intake.cases.application.schemas import get_corrected_form_answers, get_corrected_registration_fields
 from services.intake.cases.application.submission import PORTAL_CHANNEL
 from services.intake.cases.mistake import annulment, removal
-from services.intake.cases.takeover.handlers import reverse_takeover
 from services.intake.regulations.edition.editions import load_edition_in_force
 from services.intake.regulations.edition.refusals import LegalActNotInForce
 from shared.case.annulment import is_annulment_pending_or_done
@@ -45,8 +44,6 @@ async def list_commands_that_undo_mistakes(
         return []
     offers = list(_iter_scan_removal_commands(case, language))
     if not is_annulment_pending_or_done(case):
-        if case.registered.takeover:
-            offers.append(CandidateCommand("reverse-takeover", reverse_takeover, {"application": case.subject}))
         return [
             *offers,
             CandidateCommand("annul-registration", annulment.annul_registration, {"application": case.subject}),

@@ -1,5 +1,6 @@
 """Routes that check and confirm typed rows, and that show a provider's imports."""
 
+from collections.abc import Mapping
 from typing import Annotated
 from uuid import UUID
 
@@ -8,12 +9,14 @@ from fastapi import APIRouter, Depends, Query, Request
 from services.intake.access import INTAKE_API_PREFIX, OfficeHeadCaller
 from services.intake.cases.takeover import handlers
 from services.intake.cases.takeover.batches import read_stored_rows
-from services.intake.cases.takeover.checking import is_record_reversed
 from services.intake.cases.takeover.commands import ImportRows
-from services.intake.cases.takeover.domain import ImportBatch, RowResult
+from services.intake.cases.takeover.domain import ImportBatch, RowResult, Spending
+from services.intake.cases.takeover.rows import TakeoverRow
 from services.intake.cases.takeover.schemas import ImportDetails, ImportedRow, ImportPreview, build_preview
-from shared.case.loading import load_case
+from shared.case.case import Case
+from shared.case.excerpts import load_case_excerpts
 from shared.case.takeover import ImportResponse, list_imports
+from shared.contracts.case import ApplicationWithdrawn
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -45,7 +48,9 @@ async def check_import_rows(
 ) -> ImportPreview:
     work = await begin_unit_of_work_for_reading(request, caller)
     acting = ActorContext(caller, secret=request.app.state.secret)
-    return build_preview(await handlers.check_import(work, acting, provider, command.file, command.rows), language)
+    checked = await handlers.check_import(work, acting, provider, command.file, command.rows)
+    await log_data_access(request, caller, {one.known_account for one in checked if one.known_account})
+    return build_preview(checked, language)
 
 
 @router.post("", status_code=201, summary="Import rows of old work")
@@ -84,19 +89,27 @@ def _require_may_read_imports(caller: Caller, provider: str) -> None:
 
 
 async def _describe_rows(work: UnitOfWork, batch: ImportBatch) -> list[ImportedRow]:
-    if batch.results:
-        await work.prefetch_events(str(one.record) for one in batch.results if one.record and one.kind != "spending")
-        return [await _describe_result(work, result) for result in batch.results]
-    rows = (keyed.row for keyed in read_stored_rows(batch))
-    return [ImportedRow(sheet=row.sheet, row=row.row, kind=row.kind, state="waiting", stated=row) for row in rows]
+    if not batch.results:
+        return [_describe_waiting_row(keyed.row) for keyed in read_stored_rows(batch)]
+    applications = (one.record for one in batch.results if one.record and one.kind != "spending")
+    cases = await load_case_excerpts(work, applications, (ApplicationWithdrawn,))
+    return [await _describe_result(work, result, cases) for result in batch.results]
 
 
-async def _describe_result(work: UnitOfWork, result: RowResult) -> ImportedRow:
+def _describe_waiting_row(row: TakeoverRow) -> ImportedRow:
+    values = row.model_dump(mode="json", exclude={"row", "sheet", "kind", "household"}, exclude_defaults=True)
+    stated = {name: str(value) for name, value in values.items() if value is not None}
+    return ImportedRow(sheet=row.sheet, row=row.row, kind=row.kind, state="waiting", stated=stated)
+
+
+async def _describe_result(work: UnitOfWork, result: RowResult, cases: Mapping[UUID, Case]) -> ImportedRow:
     item = ImportedRow(sheet=result.sheet.text or "", row=result.row, kind=result.kind, state="skipped")
-    if record := result.record:
-        item.record, item.state = (
-            record,
-            "reversed" if await is_record_reversed(work, record, item.kind) else "imported",
-        )
-        item.number = None if item.kind == "spending" else (await load_case(work, record)).registered.number
+    if result.record is None:
+        return item
+    if case := cases.get(result.record):
+        withdrawn, item.number = case.get_latest_event(ApplicationWithdrawn), case.registered.number
+        is_reversed = withdrawn is not None and withdrawn.mistake
+    else:
+        is_reversed = (await work.load_aggregate(Spending, Spending.create_id(result.record))).spent.is_reversed
+    item.record, item.state = result.record, "reversed" if is_reversed else "imported"
     return item

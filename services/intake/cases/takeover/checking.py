@@ -38,7 +38,10 @@ UNASSIGNED_ID = UUID(int=0)
 
 @dataclass
 class CheckedRow:
-    """A problem blocks the import, and a warning does not. `is_repeated` says that the row was imported earlier."""
+    """A problem blocks the import, and a warning does not. `is_repeated` says that the row was imported earlier.
+
+    `known_account` is set if the check read that person's name and cases. A route writes it to the access log.
+    """
 
     keyed: KeyedRow
     published: PublishedEdition | None = None
@@ -46,6 +49,7 @@ class CheckedRow:
     problems: list[Refused] = field(default_factory=list)
     warnings: list[Refused] = field(default_factory=list)
     is_repeated: bool = False
+    known_account: UUID | None = None
 
     @property
     def is_new(self) -> bool:
@@ -148,7 +152,7 @@ class RowChecker:
                 return
             self._rows_by_key[key] = keyed.row.row
             taken = await self.work.find_aggregate(RowKey, RowKey.create_id(key))
-            if taken is None or await is_record_reversed(self.work, taken.record, keyed.row.kind):
+            if taken is None or await _is_record_reversed(self.work, taken.record, keyed.row.kind):
                 continue
             if taken.content != keyed.content:
                 number = (await load_case(self.work, taken.record)).registered.number
@@ -160,10 +164,11 @@ class RowChecker:
         row, holder = draft.row, draft.keyed.holders[0]
         account = await self.work.find_aggregate(Account, Account.create_id(holder))
         account = None if account is None or account.erased else account
+        checked.known_account = account.account if account else None
         if self.importer in draft.keyed.holders:
             checked.problems.append(refusals.RowIsOwnClaim())
         if repeated := await self._find_repeated_claim(draft, account):
-            checked.problems.append(repeated.attach_to_field("/number"))
+            checked.problems.append(repeated)
         if account and account.official_roles:
             checked.warnings.append(refusals.RowNamesOfficial())
         if account and account.name and not can_be_same_person(account.name.text or "", row.name):
@@ -198,7 +203,7 @@ def _check_spending(row: SpendingRow, published: PublishedEdition, today: date) 
         yield refusals.RowDayInFuture().attach_to_field("/spent_on")
 
 
-async def is_record_reversed(work: UnitOfWork, record: UUID, kind: str) -> bool:
+async def _is_record_reversed(work: UnitOfWork, record: UUID, kind: str) -> bool:
     """A case counts as reversed only once the service that has custody has annulled it."""
     if kind == "spending":
         return (await work.load_aggregate(Spending, Spending.create_id(record))).spent.is_reversed

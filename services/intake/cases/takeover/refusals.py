@@ -7,6 +7,7 @@ class ImportHasWrongRows(Refused):
     """Nothing was imported, because the rows have `problems` problems. A check lists them."""
 
     status = 422
+    field = "/rows"
     param_names = ("problems",)
 
 
@@ -14,6 +15,7 @@ class TooManyRowsToImport(Refused):
     """One import takes at most `most` rows."""
 
     status = 422
+    field = "/rows"
     param_names = ("most",)
 
 
@@ -39,107 +41,127 @@ class TakeoverAlreadyActedOn(Refused):
     param_names = ("at",)
 
 
-class RowRefused(Refused):
-    status = 422
-
-
-class ProcedureCannotTakeRow(RowRefused):
+class ProcedureCannotTakeRow(Refused):
     """The provider has no such procedure, or the procedure does not give what this kind of row states."""
 
+    status = 422
     field = "/procedure"
 
 
-class StepCannotBeTakenOver(RowRefused):
+class StepCannotBeTakenOver(Refused):
     """A case cannot go on at this step, because it needs a sitting or a document that Reglament does not have."""
 
+    status = 422
     field = "/step"
     param_names = ("steps",)
 
 
-class BenefitCannotBeTakenOver(RowRefused):
+class BenefitCannotBeTakenOver(Refused):
     """The procedure has no benefit in money with this code."""
 
+    status = 422
     field = "/benefit"
 
 
-class RecurringBenefitNeedsMonths(RowRefused):
+class RecurringBenefitNeedsMonths(Refused):
     """The benefit is paid repeatedly, so its row must say which months were paid."""
 
+    status = 422
     field = "/benefit"
 
 
-class RowDayInFuture(RowRefused):
+class RowDayInFuture(Refused):
     """The day has not come yet."""
 
+    status = 422
+    field = "/decided_on"
 
-class RowDayTooEarly(RowRefused):
+
+class RowDayTooEarly(Refused):
     """The day is before `earliest`, another day of the row that must precede it."""
 
+    status = 422
+    field = "/decided_on"
     param_names = ("earliest",)
 
 
-class RowMonthTooLate(RowRefused):
+class RowMonthTooLate(Refused):
     """The month is after `last`, the last month that the benefit can have."""
 
+    status = 422
+    field = "/paid_through"
     param_names = ("last",)
 
 
-class RowNeedsAmount(RowRefused):
+class RowNeedsAmount(Refused):
     """The procedure's applications ask for a sum, and the row has none."""
 
+    status = 422
     field = "/amount"
 
 
-class RowPaidAboveSum(RowRefused):
+class RowPaidAboveSum(Refused):
     """More was paid than the contract's sum."""
 
+    status = 422
     field = "/paid"
 
 
-class RowIsOwnClaim(RowRefused):
+class RowIsOwnClaim(Refused):
     """The row names the head who imports it, as the applicant or in the household."""
 
+    status = 422
     field = "/number"
 
 
-class RowRepeatsRow(RowRefused):
+class RowRepeatsRow(Refused):
     """The row `row` of the same file has the same old number, or states the same case, help or spending."""
 
+    status = 422
+    field = "/number"
     param_names = ("row",)
 
 
-class RowDiffersFromImported(RowRefused):
+class RowDiffersFromImported(Refused):
     """The same case or old number was imported as the case `number`, with other values."""
 
+    status = 422
+    field = "/number"
     param_names = ("number",)
 
 
-class RowRepeatsCase(RowRefused):
+class RowRepeatsCase(Refused):
     """The case `number` already holds this application, or grants this benefit for the same year or months."""
 
+    status = 422
+    field = "/number"
     param_names = ("number",)
 
 
-class RowSumDiffersFromAct(RowRefused):
+class RowSumDiffersFromAct(Refused):
     """A warning: the act gives `sum` tenge for this benefit, or at most that much."""
 
+    status = 422
     field = "/sum"
     param_names = ("sum",)
 
 
-class RowHasNoAccount(RowRefused):
+class RowHasNoAccount(Refused):
     """A warning: money is still to be paid, but the row has neither an account nor cash."""
 
+    status = 422
     field = "/iban"
 
 
-class RowNamesOfficial(RowRefused):
+class RowNamesOfficial(Refused):
     """A warning: the row's person is an official. The review of payments counts such rows."""
 
+    status = 422
     field = "/number"
 
 
-class RowNameDiffers(RowRefused):
+class RowNameDiffers(Refused):
     """A warning: this IIN or BIN is known under a wholly different name."""
 
+    status = 422
     field = "/name"

@@ -3,12 +3,12 @@
 from decimal import Decimal
 from typing import Annotated, Literal
 
-from pydantic import Field
+from pydantic import BaseModel, ConfigDict, Field
 
 from services.intake.cases.application.commands import AddressText, HouseholdMemberInput, Phone, ProcedureDefinedCode
 from services.intake.identity.account.commands import IinOrBin, NameText
 from shared.texts.languages import Language
-from shared.web.commands import PARSE_TENGE, Command, NonEmptyInputLine, PlausibleDate, ShortInputLine
+from shared.web.commands import PARSE_TENGE, NonEmptyInputLine, PlausibleDate, ShortInputLine
 
 RowKind = Literal["case", "benefit", "contract", "help", "spending"]
 PositiveTenge = Annotated[Decimal, Field(gt=0, max_digits=14, decimal_places=2, examples=["17300.00"]), PARSE_TENGE]
@@ -16,7 +16,9 @@ TengeOrZero = Annotated[Decimal, Field(ge=0, max_digits=14, decimal_places=2, ex
 AnyDayOfMonth = Annotated[PlausibleDate, Field(description="Any day of the month")]
 
 
-class BaseRow(Command):
+class BaseRow(BaseModel):
+    model_config = ConfigDict(frozen=True, extra="forbid")
+
     row: int = Field(ge=1, le=2_000_000, description="The row's number in its sheet")
     sheet: ShortInputLine = ""
     procedure: ShortInputLine = Field(examples=["example-2026/hardship"])

@@ -8,7 +8,7 @@ from uuid import UUID
 from pydantic import BaseModel, Field
 
 from services.intake.cases.takeover.checking import CheckedRow
-from services.intake.cases.takeover.rows import RowKind, TakeoverRow
+from services.intake.cases.takeover.rows import RowKind
 from shared.case.takeover import ImportResponse
 from shared.refusal import Refused
 from shared.texts.languages import Language
@@ -53,7 +53,7 @@ class ImportedRow(BaseModel):
     state: Literal["waiting", "imported", "reversed", "skipped"]
     record: UUID | None = Field(None, description="The id of the case, or of the spending")
     number: str | None = Field(None, description="Of the case")
-    stated: TakeoverRow | None = Field(None, description="The row's values, while it waits")
+    stated: dict[str, str] | None = Field(None, description="The row's values by field, while it waits")
 
 
 class ImportDetails(ImportResponse):
