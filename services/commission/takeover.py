@@ -18,7 +18,6 @@ from shared.case.case import Case
 from shared.case.progress import TAKEN_OVER_GRANT_TYPES
 from shared.case.takeover import find_time_of_old_payment, get_old_grant
 from shared.contracts.commission import Giving
-from shared.contracts.personal import Personal
 from shared.contracts.takeover import BenefitTakenOver, ContractTakenOver, OldGrant, Takeover
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
@@ -65,8 +64,7 @@ async def _take_over_contract(work: UnitOfWork, case: Case, takeover: Takeover, 
         edition=case.digest,
     )
     contract = GrantContract(terms, "", takeover.digest, "paper", case.person, signed_at)
-    reference = Personal(person=case.person, text=case.registered.old_record and case.registered.old_record.file)
-    contract.take_over(provider, grant.paid, grant.paid_on, reference, takeover.by, signed_at)
+    contract.take_over(provider, grant.paid, grant.paid_on, takeover.by, signed_at)
     work.record_integration_event(
         case.subject, ContractTakenOver(happened_at=signed_at, parties=(), digest=takeover.digest)
     )

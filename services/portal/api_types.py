@@ -957,6 +957,7 @@ class ContractOrderResponse(TypedDict):
     outcome: Literal["paid", "returned"] | None
     is_withheld: bool
     is_in_conflict: bool
+    is_before_takeover: bool
     reports: list[ReportedOutcomeResponse]
 
 
@@ -1007,6 +1008,7 @@ class BenefitPaymentResponse(TypedDict):
     months: list[str]
     order: str | None
     reference: str | None
+    is_before_takeover: bool
     returned: list[str]
     returns: list[BankReturnResponse]
     contradicted: bool

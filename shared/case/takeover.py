@@ -2,11 +2,13 @@
 
 from datetime import datetime, time
 from uuid import UUID
+from zoneinfo import ZoneInfo
 
 from pydantic import AwareDatetime, BaseModel, Field
 
 from shared.case.case import Case
 from shared.case.events import CaseEvent, get_event_time_sort_key
+from shared.case.loading import load_regulation_edition_contents
 from shared.case.people.officials import load_official_name
 from shared.case.progress import TAKEN_OVER_GRANT_TYPES
 from shared.contracts.case import WithdrawalDeclined
@@ -119,12 +121,16 @@ async def list_imports(work: UnitOfWork, provider: str) -> list[ImportResponse]:
     """Return the provider's imports, newest first."""
     rows = sorted(await work.load_events(get_subject_of_imports(provider)), key=lambda row: row.version)
     latest = {event.id: event for event in (work.parse_event(ImportChanged, row) for row in rows)}
-    return [await _describe_import(work, event) for event in reversed(latest.values())]
+    editions = await load_regulation_edition_contents(work.store) if latest else []
+    zone = next((ZoneInfo(one.act.zone) for one in editions if one.procedure.provider.code == provider), None)
+    return [await _describe_import(work, event, zone) for event in reversed(latest.values())]
 
 
-async def _describe_import(work: UnitOfWork, event: ImportChanged) -> ImportResponse:
+async def _describe_import(work: UnitOfWork, event: ImportChanged, zone: ZoneInfo | None) -> ImportResponse:
     officials = {
         "by": await load_official_name(work, event.by),
         "second_official": await load_official_name(work, event.second_official),
     }
-    return ImportResponse.model_validate(dict(event) | officials)
+    return ImportResponse.model_validate(
+        dict(event) | officials | {"confirmed_at": event.confirmed_at.astimezone(zone)}
+    )

@@ -9,7 +9,6 @@ from tests.simulation.office import INTAKE, Json, Office
 
 IMPORTS = f"{INTAKE}/providers/{PROVIDER}/imports"
 FILE = {"name": "old.xlsx", "digest": "ab" * 32}
-SETTLEMENT = "ulgi-district-bastau"
 
 
 def choose_row(kind: str, number: str, random: Random) -> Json:
@@ -34,7 +33,7 @@ def build_running_case(kind: str, step: str) -> Json:
         "received_on": CALLS[0]["opens"][:10] if kind == "competition" else "2026-10-05",
     }
     amount = {"amount": SUMS[2]} if kind in ("competition", "grant") else {}
-    return row | amount | ({"unit": SETTLEMENT} if kind == "benefit" else {})
+    return row | amount
 
 
 def build_body(*rows: Json) -> Json:

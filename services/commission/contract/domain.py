@@ -159,7 +159,6 @@ class GrantContract(Aggregate):
         """The contract was signed at `at`, before the takeover, and has no text here. `sum` had been paid by `on`."""
 
         on: date
-        reference: Personal
         by: UUID
         at: datetime
 
@@ -304,11 +303,11 @@ class GrantContract(Aggregate):
         self.orders[number] = ContractOrder(number, Decimal(sum), at, to)
 
     @event(TakenOver)
-    def take_over(self, provider: str, sum: str, on: date, reference: Personal, by: UUID, at: datetime) -> None:
+    def take_over(self, provider: str, sum: str, on: date, by: UUID, at: datetime) -> None:
         """What was paid stands as the first order, which is closed. The rest is due, and needs an order of its own."""
         self.in_force = self.is_taken_over = True
         self.orders[1] = ContractOrder(1, Decimal(sum), at)
-        self.entries[1] = MoneyEntry(1, "paid", 1, Decimal(sum), on, reference.text or "", "", 0)
+        self.entries[1] = MoneyEntry(1, "paid", 1, Decimal(sum), on, "", "", 0)
 
     @event(TakeoverReversed)
     def reverse_takeover(self, at: datetime) -> None:

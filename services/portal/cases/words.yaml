@@ -69,14 +69,14 @@ undo-mistake: {kk: "Қатені түзету", ru: "Исправить ошиб
 undo-details: {kk: "Аты-жөні, байланыс немесе өзге деректер", ru: "Имя, контакты или другие данные", en: "Name, contacts or other details"}
 undo-scan: {kk: "Бөтен құжатты алып тастау", ru: "Убрать чужой документ", en: "Remove a wrong document"}
 undo-takeover: {kk: "Кестеден қате көшірілген", ru: "Неверно перенесено из таблицы", en: "Wrongly taken over from a table"}
-takeover-on: {kk: "Іс көшірілген күн: {0}.", ru: "Дело перенесено {0}.", en: "Taken over on {0}."}
-takeover-file: {kk: "Файл: «{0}», {1}-жол.", ru: "Файл «{0}», строка {1}.", en: "File “{0}”, row {1}."}
-takeover-old-number: {kk: "Бұрынғы нөмірі: {0}.", ru: "Прежний номер: {0}.", en: "Old number: {0}."}
+takeover-on: {kk: "Іс көшірілген күн: {0}", ru: "Дело перенесено {0}", en: "Taken over on {0}"}
+takeover-file: {kk: "Файл: «{0}», {1}-жол", ru: "Файл «{0}», строка {1}", en: "File “{0}”, row {1}"}
+takeover-old-number: {kk: "Бұрынғы нөмірі: {0}", ru: "Прежний номер: {0}", en: "Old number: {0}"}
 takeover-no-receipt: {kk: "Кестеде қабылданған күн болмаған, сондықтан ол шамамен көрсетілген.", ru: "Даты приёма в таблице не было, поэтому она указана приблизительно.", en: "The table gave no day of receipt, so the one shown is approximate."}
-takeover-decided: {kk: "Шешім немесе шарт күні: {0}.", ru: "Дата решения или договора: {0}.", en: "Day of the decision or contract: {0}."}
-takeover-decision-number: {kk: "Нөмірі: {0}.", ru: "Номер: {0}.", en: "Number: {0}."}
-takeover-paid: {kk: "Көшіруге дейін төленгені: {0}.", ru: "До переноса выплачено: {0}.", en: "Paid before the takeover: {0}."}
-takeover-paid-through: {kk: "Соңғы төленген ай: {0}.", ru: "Последний оплаченный месяц: {0}.", en: "Last month paid: {0}."}
+takeover-decided: {kk: "Шешім немесе шарт күні: {0}", ru: "Дата решения или договора: {0}", en: "Day of the decision or contract: {0}"}
+takeover-decision-number: {kk: "Нөмірі: {0}", ru: "Номер: {0}", en: "Number: {0}"}
+takeover-paid: {kk: "Көшіруге дейін төленгені: {0}", ru: "До переноса выплачено: {0}", en: "Paid before the takeover: {0}"}
+takeover-paid-through: {kk: "Соңғы төленген ай: {0}", ru: "Последний оплаченный месяц: {0}", en: "Last month paid: {0}"}
 takeover-on-paper: {kk: "Бұрынғы қадамдардың құжаттары мекемедегі қағаз істе сақталады.", ru: "Документы прежних шагов хранятся в бумажном деле учреждения.", en: "The documents of the earlier steps are in the office's paper file."}
 undo-number: {kk: "ЖСН немесе БСН қате", ru: "Неверный ИИН или БИН", en: "Wrong IIN or BIN"}
 wrong-number: {kk: "Өтініш бөтен ЖСН-мен тіркелген", ru: "Заявление зарегистрировано на чужой ИИН", en: "Registered under another person's IIN"}

@@ -194,5 +194,5 @@ def _build_timeline_entry(
         "state": state,
         "at": case.format_local_time(max(done)) if state == "done" and done else None,
         "due": case.format_local_time(due.at) if due and state != "done" else None,
-        "term": resolve_name("term", action.code) if action.term else None,
+        "term": resolve_name("term", action.code) if action.term and (done or state != "done") else None,
     }

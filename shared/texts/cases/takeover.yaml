@@ -91,7 +91,7 @@ problems:
     fix: {kk: "Шотты қазір немесе кейін енгізіңіз. Оған дейін ақша жіберілмейді.", ru: "Впишите счёт сейчас или позже. До этого деньги не отправляются.", en: "Enter the account now or later. No money is sent until then."}
   row-names-official:
     title: {kk: "Бұл адам — қызметкер", ru: "Этот человек — сотрудник", en: "This person is an official"}
-    fix: {kk: "Жолды шешіммен салыстырыңыз. Мұндай жолдардың саны төлемдерді тексеру бетінде көрсетіледі.", ru: "Сверьте строку с решением. Число таких строк видно в проверке выплат.", en: "Compare the row with the decision. The review of payments counts such rows."}
+    fix: {kk: "Жолды шешіммен салыстырыңыз. Мұндай жолдардың саны төлемдерді бақылау бетінде көрсетіледі.", ru: "Сверьте строку с решением. Число таких строк видно на странице «Контроль выплат».", en: "Compare the row with the decision. The review of payments counts such rows."}
   row-name-differs:
     title: {kk: "Бұл ЖСН немесе БСН басқа атпен белгілі", ru: "Этот ИИН или БИН известен под другим именем", en: "This IIN or BIN is known under another name"}
     fix: {kk: "Нөмірді құжатпен салыстырыңыз.", ru: "Сверьте номер с документом.", en: "Compare the number with the person's document."}

@@ -29,6 +29,7 @@ class ContractOrderResponse(BaseModel):
     outcome: PaymentOutcome | None
     is_withheld: bool = Field(description="It has no outcome and must not be paid")
     is_in_conflict: bool = Field(description="The treasury contradicts an official. The order counts as paid")
+    is_before_takeover: bool = Field(description="It is no order, but stands for what was paid before the takeover")
     reports: list[ReportedOutcomeResponse]
 
 
@@ -117,6 +118,7 @@ def _build_order_responses(money: ContractMoney, reader: Caller) -> list[Contrac
             outcome=state.outcome,
             is_withheld=money.is_withheld(state),
             is_in_conflict=state.is_in_conflict,
+            is_before_takeover=money.contract.is_taken_over and number == 1,
             reports=build_payment_outcome_responses(state.reports),
         )
         for number, state in money.balance.orders.items()

@@ -48,7 +48,7 @@ async def load_payment_order_for_contract(
     )
     if (money := await find_contract_money(work, case)) is None:
         return await _load_order_whose_sum_was_erased(work, case, number, payee)
-    if (state := money.balance.orders.get(number)) is None:
+    if (state := money.balance.orders.get(number)) is None or (money.contract.is_taken_over and number == 1):
         raise NotFound
     payee = payee._replace(details=money.get_account_of_order(state.order))
     if payee.cash:

@@ -36,6 +36,7 @@ from shared.case.money.payment_status import (
     list_uncancelled_returns,
 )
 from shared.case.people.read_access import CaseAccessScope, CasePart, can_read_case_part
+from shared.case.takeover import find_time_of_old_payment
 from shared.contracts.commission import ApplicationDetermined, PaymentSentBack
 from shared.contracts.money import PaymentReturnCancelled
 from shared.contracts.schema_names import published_as
@@ -114,6 +115,7 @@ class BenefitPaymentResponse(BaseModel):
     months: list[date]
     order: str | None = Field(description="The path of its pay list, if that is known")
     reference: str | None = Field(description="The bank's document of a payment outside the pay lists")
+    is_before_takeover: bool = Field(description="It stands for all that was paid before, so `sent_on` is approximate")
     returned: list[date] = Field(description="The months that came back")
     returns: list[BankReturnResponse] = Field(description="Empty for a person on a list, or if no day was recorded")
     contradicted: bool = Field(description="The treasury reports it as paid, although its return is recorded")
@@ -288,6 +290,7 @@ def _list_payments(case: Case, entitlement: Entitlement) -> list[BenefitPaymentR
             months=[part.month for part in parts],
             order=entitlement.payment_orders.get(number),
             reference=entitlement.payment_references.get(number),
+            is_before_takeover=number == 1 and find_time_of_old_payment(case) is not None,
             returned=[part.month for part in entitlement.list_returned_parts_of_payment(number)],
             returns=_list_returns(case, number) if entitlement.share is None else [],
             contradicted=number in entitlement.contradicted_returns,

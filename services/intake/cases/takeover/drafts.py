@@ -29,6 +29,7 @@ from shared.case.money.payment_details import pays_by_contract, pays_money_to_ap
 from shared.contracts.personal import Personal
 from shared.contracts.takeover import OldGrant, OldRecord, Takeover
 from shared.identity.number import can_id_number_belong_to
+from shared.procedure.act import RegulationEdition
 from shared.procedure.calls import local_time_to_instant
 from shared.procedure.display_names import get_display_names
 from shared.procedure.editions import PublishedEdition
@@ -67,6 +68,7 @@ class CaseDraft:
         row, edition = self.row, self.published.edition
         receipt, outcomes = get_start_of_day(self.published, get_day_of_receipt(row)), self._find_outcomes()
         office = outcomes.pop(edition.procedure.registration_step.code)
+        unit = _get_settlement(row, edition) if has_separate_office_per_settlement(edition) else None
         is_other_office = office not in (steps.UNKNOWN_OUTCOME, PROVIDER_OFFICE_CODE)
         record = {"number": row.old_number, "is_receipt_stated": row.received_on is not None, "grant": self.grant}
         return StoredApplicationRegistration(
@@ -80,8 +82,8 @@ class CaseDraft:
             applicant=self._build_applicant(person),
             project=self._build_form_answers(),
             documents=(),
-            received_by=edition.act.get_role_scope_for_office(office, row.unit) if is_other_office else None,
-            unit=row.unit if has_separate_office_per_settlement(edition) else None,
+            received_by=edition.act.get_role_scope_for_office(office, unit) if is_other_office else None,
+            unit=unit,
             household=self._build_household(person),
             takeover=self._build_takeover(origin, outcomes, now),
             old_record=OldRecord.model_validate({"file": origin.file.name, **record}),
@@ -160,6 +162,12 @@ def get_start_of_day(published: PublishedEdition, day: date) -> datetime:
     return local_time_to_instant(min(openings, default=datetime.combine(day, time.min)), act.zone)
 
 
+def _get_settlement(row: CaseRow, edition: RegulationEdition) -> str | None:
+    """Even a grant needs one, because the settlement's offices would work on its successor."""
+    units = list(edition.act.units)
+    return row.unit or (units[0] if len(units) == 1 else None)
+
+
 def get_payment_input(row: CaseRow) -> PaymentInput | None:
     return PaymentInput(iban=row.iban, cash=row.cash) if row.iban or row.cash else None
 
@@ -170,8 +178,7 @@ def check_row_against_procedure(row: CaseRow, published: PublishedEdition, today
     if not any(can_id_number_belong_to(row.number, kind) for kind in procedure.applicants):
         wrong = check_iin_or_bin_fits_applicant_kind(row.number, procedure.applicants[0], procedure)
         yield from _attach_to_field(wrong, "/number")
-    if row.unit or isinstance(row, RunningCaseRow):
-        yield from _attach_to_field(check_applicant_settlement(row.unit, edition), "/unit")
+    yield from _attach_to_field(check_applicant_settlement(_get_settlement(row, edition), edition), "/unit")
     yield from _attach_to_field(check_household(row.household, row.number, procedure), "/household")
     yield from _attach_to_field(check_payment_details(get_payment_input(row)), "/iban")
     if isinstance(row, RunningCaseRow):
