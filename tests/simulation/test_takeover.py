@@ -14,7 +14,6 @@ from tests.simulation.history import History, replay
 from tests.simulation.inspection import inspect_installation
 from tests.simulation.moves import Move, format_history
 from tests.simulation.office import COMMISSION, INTAKE, Json, Office, open_office
-from tests.simulation.progress import LAST_RESORT_COMMANDS
 from tests.simulation.system import FAILPOINTS, run_simulated_system
 from tests.simulation.takeover import IMPORTS, build_body, build_running_case, import_rows
 from tests.simulation.world import PAYMENTS, World
@@ -218,7 +217,8 @@ async def test_running_case_can_be_finished(office: Office, place: str) -> None:
     assert [opened["step"] for opened in (await world.fetch_state(world.cases["A"]))["open"]] == [step]
     await inspect_installation(world)
     history = await play(office, take_over(row), until="ending")
-    assert {sent.move.do for sent in history.player.sent}.isdisjoint(LAST_RESORT_COMMANDS)
+    ended = (await history.player.world.load(history.player.world.cases["A"])).progress.ended
+    assert ended.outcome == "assistance" if step == "determine" else ended.ending_event.step
 
 
 @pytest.mark.parametrize("row", [BENEFIT | {"sum": "4325"}, CONTRACT], ids=lambda row: row["kind"])

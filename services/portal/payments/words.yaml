@@ -116,6 +116,7 @@ unsettled-successor-annulled:
   en: The case that was to decide the application again was annulled, so no new decision stands. Contact the applicant.
 review-repeated-payments: {kk: "Бір ай үшін бірнеше рет жіберілген", ru: "Отправлено несколько раз за один месяц", en: "Sent more than once for one month"}
 before-takeover: {kk: "Іс көшірілгенге дейін", ru: "До переноса дела", en: "Before the takeover"}
+statement-no-recipient: {kk: "Алушысы көрсетілмеген", ru: "Получатель не указан", en: "No recipient named"}
 review-imports: {kk: "Кестелерден көшірілгені", ru: "Перенесено из таблиц", en: "Taken over from tables"}
 review-import-sums: {kk: "Жолдар: {0}. Бұрын төленгені: {1}, төленетіні: {2}.", ru: "Строк: {0}. Выплачено ранее: {1}, предстоит выплатить: {2}.", en: "Rows: {0}. Paid earlier: {1}, still to pay: {2}."}
 review-import-officials: {kk: "Қызметкерлер туралы жолдар: {0}", ru: "Строк о сотрудниках: {0}", en: "Rows about officials: {0}"}
