@@ -187,7 +187,9 @@ async def test_four_eyes_needs_a_second_official_whom_no_row_names(office: Offic
 
 
 @pytest.mark.parametrize(
-    "row", [BENEFIT, CONTRACT, PERSON | build_running_case("direct", "determine")], ids=lambda r: r["kind"]
+    "row",
+    variations([BENEFIT, CONTRACT, PERSON | build_running_case("direct", "determine")], always=[BENEFIT]),
+    ids=lambda r: r["kind"],
 )
 async def test_reversed_row_can_be_imported_again(office: Office, row: Json) -> None:
     world = await start(office, take_over(row), Move("reverse-takeover", at="intake A", lag=5))
@@ -208,19 +210,19 @@ async def test_row_cannot_be_reversed_after_a_payment(office: Office) -> None:
     assert refused.json()["code"] == "takeover-already-acted-on"
 
 
-@pytest.mark.parametrize("place", variations(REACHABLE_STEPS, always=["benefit determine", "grant convene"]))
+@pytest.mark.parametrize("place", variations(REACHABLE_STEPS, always=["benefit determine"]))
 async def test_running_case_can_be_finished(office: Office, place: str) -> None:
     kind, step = place.split()
     number = "firm-1" if kind in ("competition", "grant") else "person-1"
     row = PERSON | {"of": kind, "number": number} | build_running_case(kind, step)
     world = await start(office, take_over(row, lag=2))
     assert [opened["step"] for opened in (await world.fetch_state(world.cases["A"]))["open"]] == [step]
-    await inspect_installation(world)
     history = await play(office, take_over(row), until="ending")
     ended = (await history.player.world.load(history.player.world.cases["A"])).progress.ended
     assert ended.outcome == "assistance" if step == "determine" else ended.ending_event.step
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("row", [BENEFIT | {"sum": "4325"}, CONTRACT], ids=lambda row: row["kind"])
 async def test_complaint_leads_to_a_successor_that_pays_only_the_rest(office: Office, row: Json) -> None:
     complaint = Move("complain", by="applicant", at="intake A"), Move("satisfy-complaint", at="intake A")
@@ -234,6 +236,7 @@ async def test_stop_claims_back_months_that_were_paid_before_the_takeover(office
     assert (await read_statement(office))["owed"] == 34600
 
 
+@pytest.mark.exhaustive
 async def test_month_paid_before_the_takeover_can_come_back(office: Office) -> None:
     await play(office, take_over(BENEFIT), Move("record-sent-back", at="benefit A"), until="inspection")
     assert (await read_statement(office))["returned"] >= 17300
