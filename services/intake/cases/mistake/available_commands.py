@@ -28,6 +28,7 @@ from shared.case.people.address import get_applicant_address
 from shared.case.people.read_access import CaseAccessScope, CasePart, can_read_case_part
 from shared.case.people.representation import get_representative, get_representative_name
 from shared.case.reports import collect_reports, get_attachment_title, list_report_attachments
+from shared.case.takeover import has_taken_over_grant
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.display_names import get_display_names
@@ -50,7 +51,7 @@ async def list_commands_that_undo_mistakes(
     with suppress(LegalActNotInForce):
         offers += (
             [await _build_register_again_command(work, case, caller, language)]
-            if is_counter_clerk(caller, case)
+            if is_counter_clerk(caller, case) and not has_taken_over_grant(case)
             else []
         )
     return offers

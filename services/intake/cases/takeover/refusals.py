@@ -1,0 +1,167 @@
+"""Errors of an import, and the problems and warnings of its rows. A row's `field` points into that row."""
+
+from shared.refusal import Refused
+
+
+class ImportHasWrongRows(Refused):
+    """Nothing was imported, because the rows have `problems` problems. A check lists them."""
+
+    status = 422
+    field = "/rows"
+    param_names = ("problems",)
+
+
+class TooManyRowsToImport(Refused):
+    """One import takes at most `most` rows."""
+
+    status = 422
+    field = "/rows"
+    param_names = ("most",)
+
+
+class NothingNewToImport(Refused):
+    """Every row was imported earlier."""
+
+
+class ImportNotAwaitingApproval(Refused):
+    """The import was already approved or rejected, or needed no second official."""
+
+
+class ImportNeedsAnotherOfficial(Refused):
+    """The second official can be neither the head who confirmed the import nor a person whom its rows name."""
+
+
+class CaseWasNotTakenOver(Refused):
+    """The case was registered in Reglament, so there is no import to reverse."""
+
+
+class TakeoverAlreadyActedOn(Refused):
+    """The row cannot be reversed, because somebody acted on its case at `at`."""
+
+    param_names = ("at",)
+
+
+class ProcedureCannotTakeRow(Refused):
+    """The provider has no such procedure, or the procedure does not give what this kind of row states."""
+
+    status = 422
+    field = "/procedure"
+
+
+class StepCannotBeTakenOver(Refused):
+    """A case cannot go on at this step, because it needs a sitting or a document that Reglament does not have."""
+
+    status = 422
+    field = "/step"
+    param_names = ("steps",)
+
+
+class BenefitCannotBeTakenOver(Refused):
+    """The procedure has no benefit in money with this code."""
+
+    status = 422
+    field = "/benefit"
+
+
+class RecurringBenefitNeedsMonths(Refused):
+    """The benefit is paid repeatedly, so its row must say which months were paid."""
+
+    status = 422
+    field = "/benefit"
+
+
+class RowDayInFuture(Refused):
+    """The day has not come yet."""
+
+    status = 422
+    field = "/decided_on"
+
+
+class RowDayTooEarly(Refused):
+    """The day is before `earliest`, another day of the row that must precede it."""
+
+    status = 422
+    field = "/decided_on"
+    param_names = ("earliest",)
+
+
+class RowMonthTooLate(Refused):
+    """The month is after `last`, the last month that the benefit can have."""
+
+    status = 422
+    field = "/paid_through"
+    param_names = ("last",)
+
+
+class RowNeedsAmount(Refused):
+    """The procedure's applications ask for a sum, and the row has none."""
+
+    status = 422
+    field = "/amount"
+
+
+class RowPaidAboveSum(Refused):
+    """More was paid than the contract's sum."""
+
+    status = 422
+    field = "/paid"
+
+
+class RowIsOwnClaim(Refused):
+    """The row names the head who imports it, as the applicant or in the household."""
+
+    status = 422
+    field = "/number"
+
+
+class RowRepeatsRow(Refused):
+    """The row `row` of the same file has the same old number, or states the same case, help or spending."""
+
+    status = 422
+    field = "/number"
+    param_names = ("row",)
+
+
+class RowDiffersFromImported(Refused):
+    """The same case or old number was imported as the case `number`, with other values."""
+
+    status = 422
+    field = "/number"
+    param_names = ("number",)
+
+
+class RowRepeatsCase(Refused):
+    """The case `number` already holds this application, or grants this benefit for the same year or months."""
+
+    status = 422
+    field = "/number"
+    param_names = ("number",)
+
+
+class RowSumDiffersFromAct(Refused):
+    """A warning: the act gives `sum` tenge for this benefit, or at most that much."""
+
+    status = 422
+    field = "/sum"
+    param_names = ("sum",)
+
+
+class RowHasNoAccount(Refused):
+    """A warning: money is still to be paid, but the row has neither an account nor cash."""
+
+    status = 422
+    field = "/iban"
+
+
+class RowNamesOfficial(Refused):
+    """A warning: the row's person is an official. The review of payments counts such rows."""
+
+    status = 422
+    field = "/number"
+
+
+class RowNameDiffers(Refused):
+    """A warning: this IIN or BIN is known under a wholly different name."""
+
+    status = 422
+    field = "/name"
