@@ -48,6 +48,7 @@ nav:
       - handbook/benefits.md
       - handbook/payments.md
       - handbook/statement.md
+      - handbook/new-year.md
       - handbook/disputes.md
       - handbook/deadlines.md
       - handbook/offices.md

@@ -10,7 +10,7 @@ from deploy.postgres.session import open_session
 from deploy.requirements import ServerRequirement
 from reglament.editions_check import check_published_benefit_amounts
 from shared.calendar.rules import InvalidCalendar
-from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS, Policy, PolicySettings
+from shared.case.policies import RECOMMENDED_POLICIES, SUBJECT_ID_OF_POLICY_EVENTS, Policy, PolicySettings
 from shared.contracts.intake import EditionPublished, PolicySet
 from shared.procedure.editions import parse_edition
 
@@ -39,7 +39,7 @@ async def check_policies_and_benefit_amounts(cluster: PostgresCluster) -> list[S
         return []
     providers = sorted({edition.procedure.provider.code for edition in editions})
     settings = PolicySettings.from_events(PolicySet.model_validate_json(row["data"]) for row in policy_rows)
-    policy_lines = [_describe_policy(policy, providers, settings) for policy in Policy if providers]
+    policy_lines = [_describe_policy(policy, providers, settings) for policy in RECOMMENDED_POLICIES if providers]
     return policy_lines + check_published_benefit_amounts(editions)
 
 

@@ -130,7 +130,10 @@ async def run_api(service: str, settings: Settings) -> None:
     """Serve the HTTP API of one service. Background work is left to the service's worker."""
     async with _open_service_node(service, settings) as node:
         notifications = partial(send_and_receive_commit_notifications, node.store)
-        node.start_background_loops({"bells": notifications, **node.loops_in_every_process})
+        await node.calendar_follower.load()
+        node.start_background_loops(
+            {"bells": notifications, "calendar": node.calendar_follower.run, **node.loops_in_every_process}
+        )
         answering = build_service_apps(node, settings, build_signature_verifier(node, settings.secret))
         await _serve_http(
             settings,

@@ -24,7 +24,9 @@ def switch_policy(
         typer.Argument(callback=_require_well_formed_provider_code, help="Provider code, as shown by `policy list`."),
     ],
     name: Annotated[
-        Literal["four-eyes", "separate-duties", "strong-login", "complete-contracts", "hearing"],
+        Literal[
+            "four-eyes", "separate-duties", "strong-login", "complete-contracts", "hearing", "budget-by-payment-year"
+        ],
         typer.Argument(help="The policy."),
     ],
     state: Annotated[Literal["on", "off"], typer.Argument(help="The new state.")],

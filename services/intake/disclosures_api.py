@@ -11,7 +11,7 @@ from services.intake.offices.search.projections import query_offices_by_applicat
 from shared.case.loading import load_registrations
 from shared.case.successors import get_original_id_from_registration
 from shared.contracts.counter_scope import CounterScope
-from shared.contracts.topics import READERS
+from shared.contracts.topics import CASE_SERVICES
 from shared.identity.digests import derive_id_for_person_without_account
 from shared.kernel.store.event_store import EventStore
 from shared.pagination import Cursor, PageSize
@@ -43,7 +43,7 @@ async def list_my_disclosures(
         work, caller.account, applications, language, cursor, limit, holder_id
     )
     signed = sign_application_ids(request.app.state.secret, caller, applications)
-    links = [f"/api/{service}/v1{DISCLOSURES_PATH}?applications={signed}" for service in READERS["intake"]]
+    links = [f"/api/{service}/v1{DISCLOSURES_PATH}?applications={signed}" for service in CASE_SERVICES[1:]]
     return DisclosuresPage(items=page.items, next=page.next, elsewhere=links)
 
 

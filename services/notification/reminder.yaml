@@ -5,3 +5,5 @@ from_working_days: 20
 days_before: 7
 # The time limits of complaints and payments are short. Their reminder comes in the morning, this many working days before the last day.
 beside_steps_working_days_before: 1
+# A recipient is reminded once, during this many last days of a recurring benefit or a right.
+benefit_end_days_before: 31

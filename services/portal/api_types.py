@@ -1059,6 +1059,29 @@ class UnbankedPeopleResponse(TypedDict):
 
 
 @final
+class NewYearBudget(TypedDict):
+    provider: str
+    title: str
+    is_set: bool
+    is_required: bool
+
+
+@final
+class OpenPayments(TypedDict):
+    provider: str
+    title: str
+    benefits: int
+    held: int
+    contracts: int
+
+
+@final
+class NewYearMoney(TypedDict):
+    budgets: list[NewYearBudget]
+    payments: list[OpenPayments]
+
+
+@final
 class LineOutcomesResponse(TypedDict):
     line: int
     application: str
@@ -1264,6 +1287,13 @@ class StatementMonth(TypedDict):
 
 
 @final
+class Commitment(TypedDict):
+    budget_year: int
+    payment_year: int
+    sum: str
+
+
+@final
 class UnsettledChain(TypedDict):
     finding: Literal["stopped-in-part", "two-accounts", "sent-too-much", "successor-annulled"]
     application: str
@@ -1282,6 +1312,7 @@ class YearlyStatement(TypedDict):
     total: StatementFigures
     benefits: list[StatementBenefit]
     months: list[StatementMonth]
+    commitments: list[Commitment]
     unsettled: list[UnsettledChain]
     is_behind: bool
 
@@ -2453,6 +2484,33 @@ class BackupStatusResponse(TypedDict):
 
 
 @final
+class CalendarDayResponse(TypedDict):
+    day: str
+    is_working: bool
+    reason: str
+
+
+@final
+class CalendarAmendmentResponse(TypedDict):
+    at: str
+    days_off: list[str]
+    working_days: list[str]
+    confirmed_year: int | None
+    source: str
+
+
+@final
+class CalendarYearResponse(TypedDict):
+    name: str
+    year: int
+    confirmed_by: str | None
+    days_off: list[str]
+    special_days: list[CalendarDayResponse]
+    amendments: list[CalendarAmendmentResponse]
+    overridden_days: list[str]
+
+
+@final
 class CounterRequestListItem(TypedDict):
     id: str
     change: Literal["password", "name"]
@@ -2543,6 +2601,28 @@ class InstallationStatusResponse(TypedDict):
 
 
 @final
+class YearFigureResponse(TypedDict):
+    code: str
+    title: str
+    procedure: str
+    provider_title: str
+    since: str
+    tenge: str | None
+
+
+@final
+class YearCalendarResponse(TypedDict):
+    name: str
+    is_confirmed: bool
+
+
+@final
+class YearRulesResponse(TypedDict):
+    figures: list[YearFigureResponse]
+    calendars: list[YearCalendarResponse]
+
+
+@final
 class TranslatedText(TypedDict):
     kk: str
     ru: str
@@ -2582,9 +2662,10 @@ class ProviderPolicyResponse(TypedDict):
     provider: str
     provider_title: str
     is_provider_active: bool
-    name: Literal["four-eyes", "separate-duties", "strong-login", "complete-contracts", "hearing"]
+    name: Literal["four-eyes", "separate-duties", "strong-login", "complete-contracts", "hearing", "budget-by-payment-year"]
     title: str
     effect: str
+    is_recommended: bool
     on: bool
     switched_off: PolicySwitchedOffResponse | None
 
@@ -3624,6 +3705,52 @@ class ApplicationStateForOfficialResponse(TypedDict):
     active_services: list[str]
 
 
+@final
+class MovedDeadline(TypedDict):
+    application: str
+    number: str
+    title: str
+    before: str
+    after: str
+    becomes_overdue: bool
+
+
+@final
+class CalendarPreview(TypedDict):
+    items: list[MovedDeadline]
+    count: int
+    checked_cases: int
+    open_cases: int
+
+
+@final
+class ExpiringBenefitCounts(TypedDict):
+    provider: str
+    title: str
+    total: int
+    not_applied: int
+
+
+@final
+class ExpiringBenefit(TypedDict):
+    application: str
+    number: str
+    applicant: str
+    title: str
+    last_day: str
+    apply_from: str
+    reminded_at: str | None
+    renewal: str | None
+    renewal_number: str | None
+    is_renewed: bool
+
+
+@final
+class PageExpiringBenefit(TypedDict):
+    items: list[ExpiringBenefit]
+    next: str | None
+
+
 class WebOperationsFactShown(TypedDict):
     id: str
     stream: str
@@ -4487,6 +4614,8 @@ class TypedRoutes:
         @overload
         async def read(self, route: Literal["/api/commission/v1/lists/{application}/unbanked"], /, *, application: PathValue, page: QueryValue = None) -> UnbankedPeopleResponse: ...
         @overload
+        async def read(self, route: Literal["/api/commission/v1/new-year/{year}"], /, *, year: PathValue) -> NewYearMoney: ...
+        @overload
         async def read(self, route: Literal["/api/commission/v1/orders/lists/{application}/outcomes"], /, *, application: PathValue, cursor: QueryValue = None, limit: QueryValue = None) -> OrderOutcomesResponse: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/orders/pay-lists/{provider}/{number}/outcomes"], /, *, provider: PathValue, number: PathValue, cursor: QueryValue = None, limit: QueryValue = None) -> OrderOutcomesResponse: ...
@@ -4597,6 +4726,8 @@ class TypedRoutes:
         @overload
         async def read(self, route: Literal["/api/intake/v1/backups"], /) -> BackupStatusResponse: ...
         @overload
+        async def read(self, route: Literal["/api/intake/v1/calendars/{name}/years/{year}"], /, *, name: PathValue, year: PathValue) -> CalendarYearResponse: ...
+        @overload
         async def read(self, route: Literal["/api/intake/v1/counter-requests"], /) -> list[CounterRequestListItem]: ...
         @overload
         async def read(self, route: Literal["/api/intake/v1/drafts"], /) -> list[DraftApplicationListItem]: ...
@@ -4612,6 +4743,8 @@ class TypedRoutes:
         async def read(self, route: Literal["/api/intake/v1/incomplete-packages/{package}"], /, *, package: PathValue) -> IncompletePackageResponse: ...
         @overload
         async def read(self, route: Literal["/api/intake/v1/installation"], /) -> InstallationStatusResponse: ...
+        @overload
+        async def read(self, route: Literal["/api/intake/v1/new-year/{year}"], /, *, year: PathValue) -> YearRulesResponse: ...
         @overload
         async def read(self, route: Literal["/api/intake/v1/offices"], /, *, provider: QueryValue = None) -> list[OfficeDetailsResponse]: ...
         @overload
@@ -4664,6 +4797,12 @@ class TypedRoutes:
         async def read(self, route: Literal["/api/notification/v1/applications/{application}"], /, *, application: PathValue, after: QueryValue = None) -> ApplicationStateForOfficialResponse: ...
         @overload
         async def read(self, route: Literal["/api/notification/v1/applications/{application}/channels"], /, *, application: PathValue) -> NoticeChannelsResponse: ...
+        @overload
+        async def read(self, route: Literal["/api/notification/v1/calendars/{name}/preview"], /, *, name: PathValue, days_off: QueryValue = None, working_days: QueryValue = None) -> CalendarPreview: ...
+        @overload
+        async def read(self, route: Literal["/api/notification/v1/expiring-benefits"], /, *, since: QueryValue, until: QueryValue) -> list[ExpiringBenefitCounts]: ...
+        @overload
+        async def read(self, route: Literal["/api/notification/v1/expiring-benefits/{provider}"], /, *, provider: PathValue, since: QueryValue, until: QueryValue, cursor: QueryValue = None, limit: QueryValue = None) -> PageExpiringBenefit: ...
         @overload
         async def read(self, route: Literal["/api/notification/v1/facts/{subject}"], /, *, subject: PathValue) -> list[WebOperationsFactShown]: ...
         @overload

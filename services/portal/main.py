@@ -37,6 +37,7 @@ from services.portal.identity.account import account_page
 from services.portal.identity.logs.disclosures import disclosures_page
 from services.portal.login import log_in, log_out
 from services.portal.offices import contacts as offices
+from services.portal.offices.new_year import pages as new_year
 from services.portal.offices.operator import pages as operator
 from services.portal.offices.overview import pages as overview
 from services.portal.offices.register import pages as register
@@ -87,6 +88,7 @@ ROUTES: tuple[PageRoute, ...] = (
     *selection.ROUTES,
     *offices.ROUTES,
     *overview.ROUTES,
+    *new_year.ROUTES,
     *region.ROUTES,
     *second_factor.ROUTES,
     *incomplete.ROUTES,

@@ -22,6 +22,11 @@ class Policy(StrEnum):
     STRONG_LOGIN = "strong-login"
     COMPLETE_CONTRACTS = "complete-contracts"
     HEARING = "hearing"
+    BUDGET_BY_PAYMENT_YEAR = "budget-by-payment-year"
+
+
+RECOMMENDED_POLICIES = tuple(policy for policy in Policy if policy != Policy.BUDGET_BY_PAYMENT_YEAR)
+"""The safeguards that every office should have. Which year's budget pays is for its accountant to decide."""
 
 
 @dataclass(frozen=True, slots=True)

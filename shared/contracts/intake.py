@@ -201,6 +201,19 @@ class CalendarPublished(PublicFact):
     rules: str
 
 
+class CalendarAmended(PublicFact):
+    """An operator moved days off or confirmed a year, and open deadlines are recalculated.
+
+    Amendments apply in their order, on top of the data of the latest `CalendarPublished`. `source` names the legal act.
+    """
+
+    calendar: str
+    days_off: tuple[date, ...] = ()
+    working_days: tuple[date, ...] = ()
+    confirmed_year: int | None = None
+    source: str
+
+
 class AnyRegistered(CaseFact, SensitiveModel):
     """An application was received and registered. The event states the time of receipt and the overall deadline.
 

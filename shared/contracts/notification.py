@@ -63,6 +63,10 @@ class ActionDueSoon(CaseFact):
     complaint: UUID | None = None
 
 
+class BenefitEndAnnounced(CaseFact):
+    """The recipient was reminded that their benefit ends soon, and continues only after a new application."""
+
+
 class NoticeDelivered(CaseFact):
     """The mail server accepted the e-mail copy of a message on the applicant's personal account page.
 

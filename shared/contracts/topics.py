@@ -34,6 +34,7 @@ OWNED: dict[str, tuple[type[PublicFact], ...]] = {
     "intake": (
         intake.EditionPublished,
         intake.CalendarPublished,
+        intake.CalendarAmended,
         intake.ApplicationRegistered,
         intake.AnyRegistered,
         intake.RegistrationCorrected,
@@ -146,6 +147,7 @@ OWNED: dict[str, tuple[type[PublicFact], ...]] = {
         notification.ActionEscalated,
         notification.EscalationWithdrawn,
         notification.ActionDueSoon,
+        notification.BenefitEndAnnounced,
         notification.NoticeDelivered,
         notification.NoticeNotDelivered,
         notification.ConvocationDelivered,
@@ -178,7 +180,7 @@ Such an event is published by the service that is responsible for the case at th
 the service that gave the data, and `ResultFileCopied` by the one that issued the document.
 """
 READERS: dict[str, tuple[str, ...]] = {
-    "intake": ("expertise", "commission", "notification"),
+    "intake": ("expertise", "commission", "notification", "scoring"),
     "expertise": ("intake", "commission", "notification"),
     "commission": ("intake", "expertise", "notification"),
     "notification": ("intake", "expertise", "commission", "scoring"),
@@ -189,7 +191,12 @@ READERS: dict[str, tuple[str, ...]] = {
 A consumer reads all of a publisher's events about a subject, so it should see every event version number. A number that
 stays missing means that an event was lost.
 """
-EVENTS_OF_PARTIAL_READERS = {("notification", "scoring"): (scoring.SheetMailed.name(),)}
+CASE_SERVICES = ("intake", "expertise", "commission", "notification")
+"""The services that work on cases. Each stores all events of the others."""
+EVENTS_OF_PARTIAL_READERS = {
+    ("intake", "scoring"): (intake.CalendarAmended.name(),),
+    ("notification", "scoring"): (scoring.SheetMailed.name(),),
+}
 """The only events that a reader gets from a publisher, by (publisher, reader). Scoring must store nothing about cases."""
 
 

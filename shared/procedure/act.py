@@ -1,7 +1,6 @@
 """Models of a legal act and of a regulation edition (one published procedure together with its legal act)."""
 
 from datetime import date, datetime
-from functools import cached_property
 from typing import Annotated, Self
 
 from pydantic import AfterValidator, Field, model_validator
@@ -160,7 +159,7 @@ class RegulationEdition(RegulationModel):
     def code(self) -> str:
         return f"{self.act.code}/{self.procedure.code}"
 
-    @cached_property
+    @property
     def provider_calendar(self) -> Calendar:
         """The working-day calendar in which the time limits of the service provider (government office) are counted."""
         return get_calendar(self.act.zone, self.act.calendar, self.act.working_time.get(self.procedure.provider.code))

@@ -312,6 +312,12 @@ payment-held:
     kk: "Ақша тағайындалды, бірақ оны жіберетін шот көрсетілмеген. Мекемеге банк шотыңызды хабарлаңыз немесе қолма-қол төлеуді сұраңыз. Ақшаңыз сақталады."
     ru: "Деньги назначены, но счёт для их отправки не указан. Сообщите в учреждение свой счёт в банке или попросите выплату наличными. Деньги за вами сохраняются."
     en: "The money was granted, but there is no account to send it to. Give the department your bank account, or ask to be paid in cash. The money stays due to you."
+benefit-ends:
+  title: {kk: Көмек мерзімі аяқталып келеді, ru: Срок помощи заканчивается, en: Your benefit ends soon}
+  text:
+    kk: "{number} өтініші бойынша көмектің соңғы күні: {day:day}. Ол өздігінен ұзартылмайды. Көмек әлі қажет болса, жаңа құжаттармен жаңа өтініш беріңіз. Оны беруге болатын алғашқы күн: {since:day}."
+    ru: "Последний день помощи по заявлению {number}: {day:day}. Сама она не продлевается. Если помощь ещё нужна, подайте новое заявление со свежими документами. Первый день для его подачи: {since:day}."
+    en: "The last day of the benefit under application {number} is {day:day}. It is not renewed automatically. If you still need it, file a new application with current documents, from {since:day}."
 account-changed:
   values: [account]
   title: {kk: Төлем үшін шот жазылды, ru: Записан счёт для выплат, en: An account was recorded for your payments}

@@ -167,6 +167,9 @@ intake:
   POST /procedures/{act}/{procedure}/amendments: operator
 
   GET /backups: overseers
+  GET /new-year/{year}: head* operator
+  GET /calendars/{name}/years/{year}: head* operator
+  POST /calendars/{name}/amendments: operator
   GET /policies: head* overseers
   PUT /providers/{provider}/policies/{name}: operator
 
@@ -402,6 +405,7 @@ commission:
 
   GET /budgets/{provider}/{year}: payment-readers
   PUT /budgets/{provider}/{year}: head
+  GET /new-year/{year}: head* operator
   GET /budgets: payment-readers* operator
   GET /budgets/{provider}/commands: payment-readers
   GET /payments: payment-readers*
@@ -472,6 +476,9 @@ notification:
   GET /letters: body*
   GET /queues/{role}: workers
   GET /work: workers
+  GET /calendars/{name}/preview: operator
+  GET /expiring-benefits: payment-readers* operator
+  GET /expiring-benefits/{provider}: payment-readers
   WEBSOCKET /work/live: workers
   GET /terms/next: operator
 

@@ -41,6 +41,7 @@ UNLISTED_COMMANDS = {
     r"intake/v1/(applications|register.*|incomplete-packages)/searches": "it is a POST only to keep the search text out of URLs",
     r"intake/v1/acts(/checks)?": "an act is uploaded as an archive, on its own page",
     r"intake/v1/procedures/.*/(amendments|values/checks)": "a procedure's values are checked and amended on their own page",
+    r"intake/v1/calendars/{name}/amendments": "the calendar has its own page, with a preview",
     r"intake/v1/providers/{provider}/policies/{name}": "policies are switched on their own page",
     r"commission/v1/sittings/{sitting}/results.*": "the sitting's page has a table for it",
     r"commission/v1/sittings/{sitting}/points": "the ranking's page has a table for points from paper",

@@ -52,6 +52,7 @@ The points that experts or members gave a project: >
 
 Published rules, or an office's own settings: >
   ActPapersPublished.requisites ActPapersPublished.templates CalendarPublished.confirmed CalendarPublished.corrected
+  CalendarAmended.calendar CalendarAmended.source
   CalendarPublished.release CalendarPublished.replaces CalendarPublished.rules CriterionPointRange.criterion
   EditionPublished.edition EditionPublished.procedure FigureSet.figure FigureSet.source FigureSet.tenge
   LegalActAggregate.CallForApplicationsAnnounced.call LegalActAggregate.CallForApplicationsAnnounced.procedure

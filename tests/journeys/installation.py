@@ -15,7 +15,7 @@ from reglament.storage.home import InstallationHome
 from services.intake.agencies.feed.projections import FEED_NAME
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.contracts.topics import READERS
+from shared.contracts.topics import CASE_SERVICES
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import issue_token
 from shared.kernel.node import ServiceNode
@@ -31,7 +31,6 @@ from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 RETRYABLE_ERROR_CODES = {"unknown-application", "step-not-open-yet", "not-open-yet", "not-told-yet", "not-found"}
 """The error codes that a service returns while the events it needs have not arrived yet."""
-CASE_SERVICES = ("intake", *READERS["intake"])
 """The services that work on cases."""
 SUBJECT_EVENTS_SQL = """select e.id, not exists(
     select from cursors c where c.name = any($2::text[]) and (c.tx, c.position) < (e.tx, e.position)

@@ -16,7 +16,10 @@ SOURCE_BY_KIND = {
     "competition": "example-2026/competition",
     "grant": "karaganda-2019/innovation-projects",
 }
-"""A `direct` benefit is decided by the head without a sitting, so a history reaches its payments in three commands."""
+"""A `direct` benefit is decided by the head without a sitting, so a history reaches its payments in three commands.
+
+Its `four-months` runs on into the next year.
+"""
 CALLS = (
     {"code": "autumn", "opens": "2026-11-02T09:00:00", "closes": "2026-11-06T18:00:00", "tenge": "1800000"},
     {"code": "winter", "opens": "2026-12-01T09:00:00", "closes": "2026-12-23T18:00:00", "tenge": "1800000"},
@@ -33,6 +36,8 @@ def build_edition(kind: str) -> PublishedEdition:
         shorten_hardship(procedure)
         procedure["code"] = "direct"
         act["sections"] = []
+        monthly = next(benefit for benefit in procedure["gives"]["what"] if benefit.get("every"))
+        procedure["gives"]["what"].append(monthly | {"code": "four-months", "mci": "2", "times": 4})
     if kind == "competition":
         procedure["calls"]["announced"] = [procedure["calls"]["announced"][0] | call for call in CALLS]
     if kind != "benefit":

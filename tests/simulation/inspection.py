@@ -5,7 +5,7 @@ import asyncio
 from reglament.client.client import Client
 from reglament.client.verify import Verification
 from shared.case.annulment import is_annulled
-from shared.contracts.topics import READERS
+from shared.contracts.topics import CASE_SERVICES
 from tests.simulation.acts import PROVIDER
 from tests.simulation.violations import require
 from tests.simulation.world import KnownCase, World
@@ -13,6 +13,8 @@ from tests.simulation.world import KnownCase, World
 
 async def inspect_installation(world: World) -> None:
     for path in ("/work", "/cases", *(f"/payments/{PROVIDER}{page}" for page in ("", "/review", "/statement"))):
+        await _open_page(world, world.office.tokens["official"], path)
+    for path in ("/new-year", f"/expiring/{PROVIDER}"):
         await _open_page(world, world.office.tokens["official"], path)
     for case in world.cases.values():
         await _open_pages_of_case(world, case)
@@ -45,7 +47,7 @@ async def _open_pages_of_case(world: World, case: KnownCase) -> None:
 
 async def _open_documents(world: World, case: KnownCase) -> None:
     office = world.office
-    for service in ("intake", *READERS["intake"]):
+    for service in CASE_SERVICES:
         for document in await office.find("official", f"/api/{service}/v1/applications/{case.id}/papers") or ():
             response = await office.send(office.tokens["official"], "GET", document["href"])
             require(response.is_success, "document", f"{document['href']} answered {response.text[:200]}")

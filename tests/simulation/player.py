@@ -195,6 +195,14 @@ class Player:
             require(received == self.bank.received, "return-repeated", f"the repeated {command} counted again")
         return True
 
+    async def _move_day(self, day: str) -> None:
+        """Make a working day a day off, or the reverse."""
+        office, path = self.world.office, f"{INTAKE}/calendars/kz-2015"
+        is_off = day in (await office.find("operator", f"{path}/years/{day[:4]}"))["days_off"]
+        body = {"working_days" if is_off else "days_off": [day], "source": "An invented resolution"}
+        await office.command("operator", f"{path}/amendments", body)
+        await office.system.follow_calendar()
+
     async def _make_other_move(self, move: Move) -> bool:
         office = self.world.office
         match move.do:
@@ -211,6 +219,8 @@ class Player:
                 await publish_editions(
                     office.system.nodes["intake"], [build_amended_edition(move.enter["of"], self.editions)]
                 )
+            case "calendar":
+                await self._move_day(self.world.resolve(move.enter["day"]))
             case "repeat":
                 return await self._repeat_request(move.enter["command"], move.nth)
             case "bank":

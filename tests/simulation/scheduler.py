@@ -30,8 +30,9 @@ MOVE_WEIGHTS = {
     "register": 2,
     "policy": 1,
     "edition": 0.5,
+    "calendar": 0.3,
 }
-POLICIES = ("four-eyes", "separate-duties", "hearing", "complete-contracts")
+POLICIES = ("four-eyes", "separate-duties", "hearing", "complete-contracts", "budget-by-payment-year")
 WAITS_IN_DAYS = (1, 1, 3, 7, 30)
 LAST_DAY = date(2027, 6, 1)
 EMPHASES = (0.3, 1, 1, 3)
@@ -124,7 +125,7 @@ class Scheduler:
 
     def _add_faults(self, move: Move) -> Move:
         lag = self.random.randrange(1, 1000) if self.random.random() < self.lag_chance else 0
-        may_crash = move.do not in ("wait", "edition")  # No client retries these.
+        may_crash = move.do not in ("wait", "edition", "calendar")  # No client retries these.
         crash = self.random.choice(FAILPOINTS) if may_crash and self.random.random() < self.crash_chance else ""
         undo = move.do in UNDOING_COMMANDS and self.random.random() < UNDO_CHANCE
         return replace(move, lag=lag, crash=crash, undo=undo)
@@ -155,6 +156,8 @@ class Scheduler:
                 return Move("wait", enter={"days": choose(WAITS_IN_DAYS)}), None
             case "policy":
                 return Move("policy", enter={choose(POLICIES): choose((True, False))}), None
+            case "calendar":
+                return Move("calendar", enter={"day": f"day+{choose(WAITS_IN_DAYS)}"}), None
             case "edition":
                 return Move("edition", enter={"of": choose(self.kinds)}), None
         return None

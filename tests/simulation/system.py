@@ -115,6 +115,11 @@ class SimulatedSystem(EmbeddedSystem):
         await escalate_overdue_actions(self.nodes["notification"])
         await send_due_reminders(self.nodes["notification"])
 
+    async def follow_calendar(self) -> None:
+        await self.settle()
+        for node in self.nodes.values():
+            await node.calendar_follower.catch_up()
+
     def advance_clock(self, **duration: float) -> None:
         self.clock.at += timedelta(**duration)
 
@@ -138,6 +143,8 @@ class SimulatedSystem(EmbeddedSystem):
             await loop.stop()
         for saved in self._saved_databases:
             await saved.restore()
+        for node in self.nodes.values():
+            await node.calendar_follower.load()
         clear_cache()
         recipient_lists._batch_end_line_numbers_cache.clear()
         self.network = Network(self.network.stores, dict(self._saved_positions))

@@ -1,6 +1,5 @@
 """Plays the shrunk histories and a few seeds. `make simulate` plays many more."""
 
-from collections.abc import AsyncIterator
 from pathlib import Path
 
 import pytest
@@ -8,9 +7,8 @@ import pytest
 from services.commission.benefits.entitlement.chain import BenefitChain
 from tests.simulation.history import History, play_seed, replay
 from tests.simulation.moves import Move, format_history, parse_history
-from tests.simulation.office import Office, open_office
+from tests.simulation.office import Office
 from tests.simulation.shrinking import Shrinker
-from tests.simulation.system import run_simulated_system
 from tests.support.variations import variations
 
 HISTORIES = Path(__file__).with_name("histories")
@@ -18,12 +16,6 @@ ENDING_WITH_A_REFUSED_MOVE = {"successor-stays-in-the-register"}
 FOUND_BY_THE_INSPECTION = {"annulled-grant-leaves-the-received-benefits", "return-that-stops-a-chain-is-reconciled"}
 
 pytestmark = pytest.mark.server
-
-
-@pytest.fixture(scope="module")
-async def office(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Office]:
-    async with run_simulated_system(tmp_path_factory.mktemp("simulation")) as system:
-        yield await open_office(system)
 
 
 def load_history(name: str) -> list[Move]:

@@ -13,7 +13,7 @@ from services.commission.payments.oversight import api as oversight_api
 from services.commission.payments.oversight.projections import PAYMENT_REVIEW_PROJECTION
 from services.commission.payments.payment import api as payment_api
 from services.commission.payments.payment import available_commands_api as payment_available_commands_api
-from services.commission.payments.payment import confirmation_api, confirming
+from services.commission.payments.payment import confirmation_api, confirming, new_year_api
 from services.commission.payments.payment import domain as payment_domain
 from services.commission.payments.payment.projections import ENTITLEMENTS_PROJECTION
 from shared.web.area import Area
@@ -21,6 +21,7 @@ from shared.web.area import Area
 AREA = Area(
     routers=(
         payment_api.router,
+        new_year_api.router,
         bank_table_api.router,
         payment_available_commands_api.router,
         confirmation_api.router,

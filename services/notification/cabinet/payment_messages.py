@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from decimal import Decimal
 from typing import Any
 
+from services.notification.expiring.domain import calculate_benefit_end
 from shared.case.case import Case
 from shared.case.disputes.complaints import is_overpayment_debt_disputed
 from shared.case.events import CaseEvent
@@ -11,6 +12,7 @@ from shared.case.money.payment_details import get_payment_details_filed_with_app
 from shared.case.money.payment_status import get_granted_benefit, is_granted_in_kind
 from shared.contracts.commission import PaymentMade, PaymentSentBack
 from shared.contracts.common import CaseFact
+from shared.contracts.notification import BenefitEndAnnounced
 from shared.contracts.payment_details import PaymentDetailsChanged, PaymentHeld
 from shared.contracts.payment_orders import ContractBalanceChanged, ContractPaymentReturned, PaymentConfirmed
 from shared.texts.amounts import format_money
@@ -41,6 +43,9 @@ def select_payment_message(case: Case, body: CaseFact) -> tuple[str, Mapping[str
             return ("cash-chosen", {}) if details.cash else ("account-changed", {"account": details.account_ending})
         case PaymentHeld():
             return "payment-held", {}
+        case BenefitEndAnnounced() if end := calculate_benefit_end(case):
+            days = {"day": end.last_day.isoformat(), "since": end.apply_from.isoformat()}
+            return "benefit-ends", {"number": case.registered.number, **days}
     return None
 
 

@@ -37,6 +37,9 @@ async def offer_known_applicant(visit: PortalRequestContext, fields: list[FormFi
     by_name = {field.name: field for field in list_all_fields(fields)}
     if (field := by_name.get(NUMBER_FIELD_NAME)) is None:
         return
+    if not submitted and (previous := visit.request.query_params.get("previous")):
+        field.value = await _fetch_applicant_number(visit, previous)
+        submitted = {NUMBER_FIELD_NAME: [field.value], USE_BUTTON_NAME: [""]}
     is_asked = not KNOWN_APPLICANT_BUTTON_NAMES.isdisjoint(submitted)
     number = submitted.get(NUMBER_FIELD_NAME, [""])[0]
     known, failure = await _search(visit, number) if is_asked or number else (None, None)
@@ -45,6 +48,12 @@ async def offer_known_applicant(visit: PortalRequestContext, fields: list[FormFi
         filled |= {NUMBER_FIELD_NAME: number, **_fill_untouched_fields(by_name, known["details"], submitted)}
     offer = _render_offer(visit, known, failure if is_asked else None, is_used, json.dumps(filled) if filled else "")
     field.schema = {**field.schema, "below": Markup(offer)}  # noqa: S704 (the template has escaped it)
+
+
+async def _fetch_applicant_number(visit: PortalRequestContext, application: str) -> str:
+    """A link names the previous application, because an IIN does not belong in a URL."""
+    found = await visit.api.read("/api/intake/v1/applications/{application}", application=application)
+    return found["applicant"]["number"] or ""
 
 
 def list_inputs_of_another_person(submitted: SubmittedForm) -> list[str]:

@@ -28,6 +28,8 @@ GUIDE_SECTIONS_BY_PATH: dict[str, dict[str, str]] = {
     "/services*": {"operator": "operator#acts", "chancellery": "clerk#register", ANY_ROLE: "applicant#choose"},
     "/drafts/*": {ANY_ROLE: "applicant#apply"},
     "/incomplete*": {"chancellery": "clerk#incomplete"},
+    "/new-year": {ANY_ROLE: "operator#new-year"},
+    "/calendars/*": {ANY_ROLE: "operator#new-year"},
     "/*/set-budget": {ANY_ROLE: "head#budget"},
     "/cases": {ANY_ROLE: "clerk#find"},
     "/cases/print": {ANY_ROLE: "clerk#find"},

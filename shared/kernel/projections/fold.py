@@ -15,6 +15,7 @@ from typing import Any, cast
 
 from pydantic_core import to_json
 
+from shared.calendar.amendments import Amendment, adopt_amendments, get_amendments
 from shared.kernel.commands.cache import BYPASS_CACHE
 from shared.kernel.store.event_store import START_POSITION, EventRow, NewEventRow
 from shared.kernel.subscriptions import held_events
@@ -73,7 +74,9 @@ def start_worker_process_pool(count: int) -> ProcessPoolExecutor:
 
     The workers are spawned, not forked, because this process has threads and open connections.
     """
-    return ProcessPoolExecutor(count, multiprocessing.get_context("spawn"), _initialize_worker)
+    return ProcessPoolExecutor(
+        count, multiprocessing.get_context("spawn"), _initialize_worker, (get_amendments().entries,)
+    )
 
 
 def to_picklable_events(events_by_subject: Mapping[str, Sequence[EventRow]]) -> dict[str, list[tuple[Any, ...]]]:
@@ -98,12 +101,13 @@ def compute_read_model_rows_in_worker(
     return json_rows, holds
 
 
-def _initialize_worker() -> None:
+def _initialize_worker(amendments: Sequence[Amendment]) -> None:
     """Set up a worker process for read model rebuilds.
 
     The worker ignores Ctrl-C, which is meant for the parent, and exits whenever the parent exits.
     """
     BYPASS_CACHE.set(True)
+    adopt_amendments("parent", amendments)
     gc.set_threshold(WORKER_GC_THRESHOLD)
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     parent = multiprocessing.parent_process()

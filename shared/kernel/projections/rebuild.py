@@ -10,6 +10,7 @@ from collections.abc import AsyncIterator
 from concurrent.futures import ProcessPoolExecutor
 from contextlib import asynccontextmanager, suppress
 
+from shared.calendar.amendments import get_amendments
 from shared.kernel.commands.cache import BYPASS_CACHE
 from shared.kernel.postgres import connections
 from shared.kernel.postgres.collation import enforce_code_point_collation
@@ -56,10 +57,21 @@ async def ensure_read_model_built(projector: Projector) -> None:
 
 async def is_read_model_built(projector: Projector) -> bool:
     """Return True if the read model's table exists and was built from the projection's current definition."""
-    return bool(
-        await projector.store.pool.fetchval(SELECT_PROJECTION_FINGERPRINT_SQL, projector.projection.name)
-        == projector.projection.definition_fingerprint
-    )
+    return (await _load_fingerprint(projector)).partition("+")[0] == projector.projection.definition_fingerprint
+
+
+async def has_current_amendments(projector: Projector) -> bool:
+    """Return whether the read model was built with all amendments of the calendar. Until it is, it still serves."""
+    return await _load_fingerprint(projector) == _format_fingerprint(projector)
+
+
+async def _load_fingerprint(projector: Projector) -> str:
+    return await projector.store.pool.fetchval(SELECT_PROJECTION_FINGERPRINT_SQL, projector.projection.name) or ""
+
+
+def _format_fingerprint(projector: Projector) -> str:
+    count = len(get_amendments().entries)
+    return projector.projection.definition_fingerprint + (f"+{count}" if count else "")
 
 
 async def rebuild_read_model(projector: Projector) -> int:
@@ -77,7 +89,7 @@ async def _build_and_swap_read_model(projector: Projector) -> int:
     """
     projection, store = projector.projection, projector.store
     name, shadow_table = projection.name, f"views_next.{projection.name}"
-    head = await store.get_head_position()
+    fingerprint, head = _format_fingerprint(projector), await store.get_head_position()
     await store.pool.execute(f"drop table if exists {shadow_table}")
     await store.pool.execute(projection.table_ddl.format(table=shadow_table, name=name))
     await enforce_code_point_collation(store.pool, "views_next", name)
@@ -95,7 +107,7 @@ async def _build_and_swap_read_model(projector: Projector) -> int:
             await connection.execute(projection.totals.format_swap_sql(name))
         await connection.execute(DELETE_HELD_BACK_EVENTS_SQL, name)
         await connection.execute(MOVE_HELD_BACK_EVENTS_TO_SUBSCRIPTION_SQL, name, shadow_table)
-        await connection.execute(SAVE_PROJECTION_FINGERPRINT_SQL, name, projection.definition_fingerprint)
+        await connection.execute(SAVE_PROJECTION_FINGERPRINT_SQL, name, fingerprint)
         await connection.execute(SET_CHECKPOINT_SQL, name, *head)
     store.notify_commit()  # the subscription must replay the events since `head`
     return count

@@ -1,5 +1,6 @@
 # Display names of the integration events, shown in a case's history.
 EditionPublished: {kk: Регламент жарияланды, ru: Опубликован регламент, en: The regulation was published}
+CalendarAmended: {kk: Жұмыс күнтізбесі өзгертілді, ru: Рабочий календарь изменён, en: The working calendar was amended}
 CalendarPublished: {kk: Күнтізбе жарияланды, ru: Опубликован календарь, en: The calendar was published}
 ApplicationRegistered: {kk: Өтініш тіркелді, ru: Заявление зарегистрировано, en: The application was registered}
 RegistrationCorrected: {kk: Тіркеудегі қате түзетілді, ru: Исправлена ошибка в регистрации, en: A mistake in the registration was corrected}
@@ -61,6 +62,7 @@ ApplicationDetermined: {kk: Лауазымды адам шешім қабылд�
 ApplicantDetailsGiven: {kk: Мекенжай немесе төлем тәсілі көрсетілді, ru: Указан адрес или способ выплаты, en: The address or the payment details were given}
 OfficeDetailsSet: {kk: Мекеменің байланыс деректері көрсетілді, ru: Указаны контакты учреждения, en: An office's details were set}
 PaymentDetailsChanged: {kk: Төлем деректемелері өзгерді, ru: Изменены реквизиты для выплаты, en: The payment details were changed}
+BenefitEndAnnounced: {kk: Көмектің аяқталатыны еске салынды, ru: Отправлено напоминание об окончании помощи, en: The recipient was reminded that the benefit ends}
 PaymentHeld: {kk: Төлем деректемелерді күтіп тұр, ru: Выплата ждёт реквизитов, en: The payment waits for payment details}
 PeopleHeld: {kk: Тізімдегі шоты жоқ адамдардың төлемі күтіп тұр, ru: Выплата людям из списка без счёта отложена, en: Listed people without an account stay due}
 PaymentMade: {kk: Төлем жіберілді, ru: Выплата отправлена, en: A payment was sent}

@@ -19,3 +19,7 @@ hearing:
   kk: Бас тарту алдында өтініш берушіге алдын ала шешім жіберіледі, ол қарсылық білдіре алады. Мерзім өткенше немесе ол тыңдаудан бас тартқанша бас тартуға болмайды. Заң мұны 2021 жылғы 1 шілдеден бастап талап етеді.
   ru: Перед отказом заявителю направляют предварительное решение, и он может возразить. Отказать нельзя, пока не пройдёт срок или он не откажется от заслушивания. Закон требует этого с 1 июля 2021 года.
   en: A refusal is announced first, and the applicant may object. It cannot be made until that time has passed or the applicant waives it. The law has required this since 1 July 2021.
+budget-by-payment-year:
+  kk: Келесі жылдың айлары үшін төлемдер сол жылдың бюджетінен алынады, сондықтан басшы оны алдын ала енгізуі керек. Ереже қосылып тұрған кезде тағайындалған көмекке ғана қатысты. Бұрын тағайындалған сомалар өз бюджетінде қалады.
+  ru: Выплаты за месяцы следующего года берутся из бюджета того года, поэтому руководитель должен внести его заранее. Это касается только помощи, назначенной при включённом правиле. Назначенные раньше суммы остаются в своём бюджете.
+  en: Payments for next year's months are charged to that year's budget, so the head must enter it in advance. This applies only to benefits granted while the policy is on. Sums granted earlier stay in their budget.

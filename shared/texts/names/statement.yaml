@@ -1,5 +1,7 @@
 # The yearly statement: its figures, the journal's kinds of entries and accounts, and the headings of its workbook.
 title: {kk: Жылдық қаржы есебі, ru: Годовой финансовый отчёт, en: Yearly statement}
+by-payment-year: {kk: Төлем жылы бойынша, ru: По году выплаты, en: By year of payment}
+commitment: {kk: "{payment} жылғы төлемдер, {budget} жылғы есепте", ru: "Выплаты {payment} года, учтены в {budget} году", en: "Payments of {payment}, charged to {budget}"}
 budget: {kk: Бюджет, ru: Бюджет, en: Budget}
 available: {kk: Бос қалдық, ru: Свободный остаток, en: Available}
 unbudgeted: {kk: Бюджеттен тыс тағайындалған, ru: Назначено вне бюджета, en: Granted outside the budget}

@@ -165,6 +165,21 @@ problems:
   act-registration-incomplete:
     title: {kk: "Актінің тіркелуі толық көрсетілмеген", ru: "Регистрация акта указана не полностью", en: "The act's registration is incomplete"}
     fix: {kk: "Тіркелген күнін де, нөмірін де енгізіңіз. Акт тіркелмесе, екеуін де бос қалдырыңыз.", ru: "Введите и дату, и номер регистрации. Если акт не регистрируется, оставьте оба поля пустыми.", en: "Enter both its day and its number. If the act needs no registration, leave both empty."}
+  calendar-amendment-empty:
+    title: {kk: Күнтізбеде ештеңе өзгермейді, ru: В календаре ничего не меняется, en: Nothing changes in the calendar}
+    fix: {kk: Күнді көрсетіңіз немесе әлі расталмаған жылды растаңыз., ru: Укажите день или подтвердите ещё не подтверждённый год., en: "Enter a day, or confirm a year that is not confirmed yet."}
+  calendar-year-too-far:
+    title: {kk: Бұл жылды өзгертуге болмайды, ru: Этот год изменить нельзя, en: This year cannot be amended}
+    detail: {kk: "Көрсетілген жыл: {year}.", ru: "Указан год {year}.", en: "The year entered is {year}."}
+    fix: {kk: "Өткен, ағымдағы немесе келесі жылды көрсетіңіз.", ru: "Укажите прошлый, текущий или следующий год.", en: "Enter last year, this year or next year."}
+  already-day-off:
+    title: {kk: Бұл күн онсыз да демалыс күні, ru: Этот день уже выходной, en: This day is already a day off}
+    detail: {kk: "Күні: {day}.", ru: "День: {day}.", en: "The day: {day}."}
+    fix: {kk: Күнді тексеріңіз немесе оны алып тастаңыз., ru: Проверьте дату или уберите её., en: "Check the date, or remove it."}
+  already-working-day:
+    title: {kk: Бұл күн онсыз да жұмыс күні, ru: Этот день уже рабочий, en: This day is already a working day}
+    detail: {kk: "Күні: {day}.", ru: "День: {day}.", en: "The day: {day}."}
+    fix: {kk: Күнді тексеріңіз немесе оны алып тастаңыз., ru: Проверьте дату или уберите её., en: "Check the date, or remove it."}
   missing-figure:
     title: {kk: Есептік көрсеткіш белгісіз, ru: Расчётный показатель неизвестен, en: A figure isn't known yet}
     detail: {kk: "Көрсеткіш: {figure}. Күні: {day}.", ru: "Показатель: {figure}. День: {day}.", en: "The figure: {figure}. The day: {day}."}

@@ -14,7 +14,14 @@ from pydantic_core import from_json, to_json
 from shared.case.erasure import build_redacted_events_of_erased_persons
 from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER, load_names_of_officials
 from shared.case.people.read_access import CasePart, can_read_every_case
-from shared.contracts.intake import ActPapersPublished, CalendarPublished, EditionPublished, FigureSet, PolicySet
+from shared.contracts.intake import (
+    ActPapersPublished,
+    CalendarAmended,
+    CalendarPublished,
+    EditionPublished,
+    FigureSet,
+    PolicySet,
+)
 from shared.contracts.offices import OfficeDetailsSet
 from shared.contracts.schema_names import published_as
 from shared.contracts.scoring import EvaluationApproved, SheetSent
@@ -38,7 +45,8 @@ TRACE_OR_CORRELATION_ID_PATTERN = "^(?:[0-9a-f]{2}-)?([0-9a-f]{32})(?:-[0-9a-f]{
 EVENT_TYPES_WITHOUT_PERSONAL_DATA = frozenset(
     event.name()
     for event in (
-        *(EditionPublished, CalendarPublished, ActPapersPublished, FigureSet, PolicySet, OfficeDetailsSet),
+        *(EditionPublished, CalendarPublished, CalendarAmended, ActPapersPublished),
+        *(FigureSet, PolicySet, OfficeDetailsSet),
         *(SheetSent, EvaluationApproved),
     )
 )

@@ -16,7 +16,14 @@ from tests.intake.archives import copy_act, zip_act
 from tests.intake.intake_client import IDEAS_PROCEDURE, IIN, OTHER_IIN, PREFIX, PROVIDER, IntakeClient, count_events
 from tests.intake.regulations.publishing import REGION_DETAILS
 
-ALL_POLICIES = ["four-eyes", "separate-duties", "strong-login", "complete-contracts", "hearing"]
+ALL_POLICIES = [
+    "four-eyes",
+    "separate-duties",
+    "strong-login",
+    "complete-contracts",
+    "hearing",
+    "budget-by-payment-year",
+]
 
 
 async def switch(

@@ -17,7 +17,7 @@ from reglament.examples.loading import load_example_case
 from reglament.service_apps import build_service_node
 from shared.contracts.intake import AnyRegistered
 from shared.contracts.sensitive import DataOwner, EncryptionContext
-from shared.contracts.topics import READERS
+from shared.contracts.topics import CASE_SERVICES
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.subscriptions.held_events import list_dead_letter_events
 from shared.transport.cluster import KafkaCluster
@@ -46,7 +46,6 @@ SECRETS = re.compile(
     r"|Category of §9\.3|Placed in a state"
 )
 """The planted title and reason, and the category, sums and ground as codes and as texts."""
-CASE_SERVICES = ("intake", *READERS["intake"])
 CASE_TOPICS = ("ApplicationRegistered.v2", "RegistrationCorrected", "ApplicationDecided", "ApplicationDetermined")
 MONEY_TOPICS = ("PaymentMade", "GrantStopped", "MoneyReturned")
 

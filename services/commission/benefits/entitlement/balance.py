@@ -57,6 +57,7 @@ class EntitlementBalance:
     gives: Giving
     months: list[date]
     budget: str | None
+    by_payment_year: bool
     annulled: bool
     paid_at: datetime | None
     sent_payments: list[SentPayment]
@@ -254,14 +255,45 @@ class EntitlementBalance:
         return self.spread_over_budgets(self.cost_to_budget - self._unrepaid_doubled_sum)
 
     def spread_over_budgets(self, amount: Decimal) -> dict[str, Decimal]:
-        """Charge an amount first to the reservations of the cancelled decisions, and the rest to this benefit's budget."""
+        """Charge an amount first to the reservations of the cancelled decisions, and the rest to this benefit's budget.
+
+        With `by_payment_year`, what exceeds the months up to that budget's year goes to the later years, in order.
+        """
         if self.budget is None:
             return {}
-        rest, shares = amount, {}
+        charged = self.charged_sum_by_month if self.by_payment_year else {}
+        shares = self.select_sums_of_later_budgets(charged)
+        excess = max(amount - sum(charged.values()) + sum(shares.values()), Decimal(0))
+        for budget in sorted(shares):
+            shares[budget] = min(excess, shares[budget])
+            excess -= shares[budget]
+        rest = amount - sum(shares.values())
         for budget, reserved in self.earlier_reservations.items():
-            shares[budget] = min(rest, reserved)
-            rest -= shares[budget]
+            if not (self.by_payment_year and budget > self.budget):
+                shares[budget] = min(rest, reserved)
+                rest -= shares[budget]
         return shares | {self.budget: shares.get(self.budget, 0) + rest}
+
+    @property
+    def due_sum_by_month(self) -> dict[date, Decimal]:
+        unpaid = self.unpaid_sum_by_month
+        return {month: unpaid[month] for month in self.get_months_due_for_payment(date.max)}
+
+    @property
+    def charged_sum_by_month(self) -> dict[date, Decimal]:
+        """What each month has got or will get, before repayments, and without money that was sent twice."""
+        parts = self.paid_sum_by_month, self.earlier_sums, self.due_sum_by_month
+        return {m: min(sum((p.get(m, 0) for p in parts), Decimal(0)), Decimal(self.gives.sum)) for m in self.months}
+
+    def select_sums_of_later_budgets(self, sums_by_month: Mapping[date, Decimal]) -> dict[str, Decimal]:
+        """Add up the months that a later year's budget pays for, by that budget's stream id."""
+        sums: dict[str, Decimal] = {}
+        if self.budget and self.by_payment_year:
+            prefix, _, own_year = self.budget.rpartition(":")
+            for month, amount in sums_by_month.items():
+                if month.year > int(own_year):
+                    sums[f"{prefix}:{month.year}"] = sums.get(f"{prefix}:{month.year}", 0) + amount
+        return sums
 
     @property
     def payment_status(self) -> Standing:

@@ -53,13 +53,17 @@ class Entitlement(EntitlementBalance, Aggregate):
     """
 
     class BenefitGranted(Aggregate.Created, SensitiveModel):
-        """A benefit was granted. `budget` is the stream id of the budget in which its cost is reserved."""
+        """A benefit was granted. `budget` is the stream id of the budget in which its cost is reserved.
+
+        With `by_payment_year`, the months of a later year are reserved in that year's budget instead.
+        """
 
         application: UUID
         gives: Annotated[Giving, Sensitive(BLANK_BENEFIT)]
         at: datetime
         budget: str | None = None
         share: RecipientListPersonEntry | None = None
+        by_payment_year: bool = False
 
     class GrantAnnulled(Aggregate.Event):
         """The granted benefit was annulled: the official's decision was a mistake, found before any notification or
@@ -74,6 +78,7 @@ class Entitlement(EntitlementBalance, Aggregate):
 
         gives: Annotated[Giving, Sensitive(BLANK_BENEFIT)]
         budget: str | None
+        by_payment_year: bool = False
 
     class EarlierBenefitTakenOver(Aggregate.Event, SensitiveModel):
         """This benefit replaced the benefit of a cancelled decision. `reserved` holds the old reservations, by budget
@@ -232,7 +237,9 @@ class Entitlement(EntitlementBalance, Aggregate):
         at: datetime,
         budget: str | None = None,
         share: RecipientListPersonEntry | None = None,
+        by_payment_year: bool = False,
     ) -> None:
+        self.by_payment_year = by_payment_year
         self.application, self.gives, self.budget, self.share = application, gives, budget, share
         self.key, self.months = make_entitlement_key(application, share), list_payment_months(gives)
         self.payment_details = share.payment_details if share else None
@@ -434,7 +441,8 @@ class Entitlement(EntitlementBalance, Aggregate):
         self.replaced_by = None
 
     @event(BenefitGrantedAgain)
-    def grant_benefit_again(self, gives: Giving, budget: str | None) -> None:
+    def grant_benefit_again(self, gives: Giving, budget: str | None, by_payment_year: bool = False) -> None:
+        self.by_payment_year = by_payment_year
         self.gives, self.budget, self.months, self.annulled = gives, budget, list_payment_months(gives), False
 
     @event(BankAccountSet)

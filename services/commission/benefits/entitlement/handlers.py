@@ -29,6 +29,7 @@ from services.commission.benefits.entitlement.succession import (
     replace_earlier_entitlement,
 )
 from services.commission.benefits.entitlement.updates import (
+    adjust_money_reserved_in_budgets,
     apply_reasons_to_stop_benefit,
     save_budget,
     save_entitlement_and_budget_on_exit,
@@ -36,6 +37,8 @@ from services.commission.benefits.entitlement.updates import (
 from shared.calendar.deadline import ONE_DAY
 from shared.case.case import Case
 from shared.case.money.held_grant import require_benefit_not_below_cancelled_grant
+from shared.case.money.payment_status import list_payment_months
+from shared.case.policies import Policy, load_policies
 from shared.case.successors import get_year_that_grant_counts_for
 from shared.contracts.commission import Giving, Proposed
 from shared.identity.roles import Role
@@ -125,29 +128,51 @@ async def _reserve_and_save_entitlement(
     difference.
     """
     year = case.calendar.to_local_date(at).year
+    later_years = await _list_later_budget_years(work, case, gives, benefit, year)
     if earlier := await find_earlier_entitlement(work, case):
         await _find_yearly_budget(work, case, gives, year)
         if received := sum(earlier[1].net_received_sum_by_month.values()):
             benefit = benefit.model_copy(update={"paid_before": f"{received:.2f}"})
-        entitlement = await _create_or_reuse_entitlement(work, case, benefit, at, year)
+        entitlement = await _create_or_reuse_entitlement(
+            work, case, benefit, at, year, by_payment_year=bool(later_years)
+        )
         await replace_earlier_entitlement(work, case, entitlement, *earlier, at)
         return entitlement
-    await reserve_money_in_budget(work, case, gives, benefit, year)
-    entitlement = await _create_or_reuse_entitlement(work, case, benefit, at, year)
-    if stopped_amount := Decimal(benefit.total) - entitlement.cost_to_budget:
-        await release_money_reserved_in_budget(work, case, gives, stopped_amount, year)
+    entitlement = await _create_or_reuse_entitlement(work, case, benefit, at, year, by_payment_year=bool(later_years))
+    if later_years:
+        await adjust_money_reserved_in_budgets(work, case.application, {}, entitlement.reservations)
+    else:
+        await reserve_money_in_budget(work, case, gives, benefit, year)
+        if stopped_amount := Decimal(benefit.total) - entitlement.cost_to_budget:
+            await release_money_reserved_in_budget(work, case, gives, stopped_amount, year)
     work.save_aggregate(entitlement)
     return entitlement
 
 
+async def _list_later_budget_years(
+    work: UnitOfWork, case: Case, gives: BenefitRules, benefit: Giving, year: int
+) -> list[int]:
+    """Return the years after `year` whose budgets pay for a part of the benefit. Raises NoBudgetForYear."""
+    later = sorted({month.year for month in list_payment_months(benefit) if month.year > year})
+    if not (later and gives.budget):
+        return []
+    if not (await load_policies(work)).is_on(Policy.BUDGET_BY_PAYMENT_YEAR, case.registered.provider):
+        return []
+    for needed in (year, *later):
+        await _find_yearly_budget(work, case, gives, needed)
+    return later
+
+
 async def _create_or_reuse_entitlement(
-    work: UnitOfWork, case: Case, benefit: Giving, at: datetime, year: int
+    work: UnitOfWork, case: Case, benefit: Giving, at: datetime, year: int, *, by_payment_year: bool
 ) -> Entitlement:
     """Create the case's entitlement. If a corrected decision left one behind, reuse it, so that its stops still apply."""
     if entitlement := await work.find_aggregate(Entitlement, Entitlement.create_id(case.application)):
-        entitlement.grant_benefit_again(benefit, get_yearly_budget_stream_id(case, year))
+        entitlement.grant_benefit_again(benefit, get_yearly_budget_stream_id(case, year), by_payment_year)
         return entitlement
-    return Entitlement(case.application, benefit, at, get_yearly_budget_stream_id(case, year))
+    return Entitlement(
+        case.application, benefit, at, get_yearly_budget_stream_id(case, year), by_payment_year=by_payment_year
+    )
 
 
 async def revoke_benefit(work: UnitOfWork, case: Case, gives: BenefitRules, at: datetime) -> None:

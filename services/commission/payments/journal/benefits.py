@@ -101,8 +101,29 @@ class _Replay:
         )
         counted = _add_up(entitlement.earlier_sums.values())
         posted = self._spread(self.earlier or entitlement, counted)
-        return split_balance(
+        position = split_balance(
             balance, add_sums(self._calculate_cost(), posted, -1), lambda own: self._spread(entitlement, counted + own)
+        )
+        return self._place_payments_in_their_years(position) if entitlement.by_payment_year else position
+
+    def _place_payments_in_their_years(self, position: Position) -> Position:
+        """Payments do not fill the years in order: December's may have come back while January's has arrived."""
+        entitlement, due, paid = self.entitlement, self.entitlement.due_sum_by_month, dict[date, Decimal]()
+        for payment in entitlement.unreturned_payments:
+            if payment.ordinal in self.confirmed:
+                paid[payment.month] = paid.get(payment.month, ZERO) + payment.sum
+        before_due = {month: amount - due.get(month, 0) for month, amount in entitlement.charged_sum_by_month.items()}
+        sent = add_sums(position["committed"], self._split_months(due, before_due), -1)
+        return {**position, "sent": sent, "paid": self._split_months(paid, entitlement.earlier_sums)}
+
+    def _split_months(self, sums: Mapping[date, Decimal], before: Mapping[date, Decimal]) -> Sums:
+        """Give each later year its own months. The other months fill the earlier funds, after those of `before`."""
+        entitlement = self.entitlement
+        later, later_before = map(entitlement.select_sums_of_later_budgets, (sums, before))
+        start = _add_up(before.values()) - _add_up(later_before.values())
+        end = start + _add_up(sums.values()) - _add_up(later.values())
+        return add_sums(
+            _name_funds(later), add_sums(self._spread(entitlement, end), self._spread(entitlement, start), -1)
         )
 
     def _calculate_cost(self) -> Sums:

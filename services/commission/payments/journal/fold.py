@@ -13,6 +13,7 @@ from services.commission.benefits.entitlement.budget import YearlyBudget
 from services.commission.benefits.entitlement.chain import BenefitChain, ChainLink
 from services.commission.payments.journal import lists
 from services.commission.payments.journal.benefits import post_entitlement
+from services.commission.payments.journal.carried import iter_carried_sums
 from services.commission.payments.journal.contracts import post_contract
 from services.commission.payments.journal.domain import KeptTotals
 from services.commission.payments.journal.entries import ZERO, Entry
@@ -30,7 +31,10 @@ ENTRY_ADAPTER = TypeAdapter(Entry)
 
 
 class Folded(NamedTuple):
-    """The new rows of `subjects`: entries, and findings, which have the key `finding`. Held subjects keep their old rows."""
+    """The new rows of `subjects`: entries, findings (with the key `finding`) and carried sums (with `payment_year`).
+
+    Held subjects keep their old rows.
+    """
 
     subjects: list[str]
     json_rows: JsonRows
@@ -124,7 +128,10 @@ def _post_chain(sources: Sources, subject: str) -> tuple[list[Entry], list[dict[
         links.append(ChainLink(case, entitlement))
         entries += ledger.entries
     kinds = iter_findings(BenefitChain(cases[-1], links), contracts)
-    return entries, [{"finding": kind, **_describe_case(cases[-1])} for kind in kinds]
+    notes = [{"finding": kind, **_describe_case(cases[-1])} for kind in kinds]
+    if earlier and (years := [entry.year for entry in entries if entry.kind == "committed"]):
+        notes += [{**one._asdict(), **_describe_case(cases[-1])} for one in iter_carried_sums(earlier, years[0])]
+    return entries, notes
 
 
 def _describe_case(case: Case) -> dict[str, Any]:

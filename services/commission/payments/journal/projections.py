@@ -12,9 +12,10 @@ from shared.kernel.projections.projection import SELECT_VALID_UUIDS_SQL
 from shared.kernel.projections.sequential import SequentialTables
 
 JOURNAL_NAME = "journal"
-JOURNAL_VERSION = 1
+JOURNAL_VERSION = 2
 """Increase this number when a code change alters the entries. The journal is then rebuilt at the next start."""
-CREATE_TABLES_SQL = """drop table if exists views.journal, views.journal_totals, views.journal_findings;
+CREATE_TABLES_SQL = """drop table if exists views.journal, views.journal_totals, views.journal_findings,
+  views.journal_carried;
 create table views.journal(
   subject text collate "C" not null, id uuid not null, source uuid not null, position bigint not null,
   provider text not null, year int not null, is_budgeted bool not null, day date not null, kind text not null,
@@ -30,6 +31,13 @@ create table views.journal_totals(
   provider text, year int, is_budgeted bool, month date, procedure text, edition text, benefit text, kind text,
   sum numeric not null, primary key (provider, year, is_budgeted, month, procedure, edition, benefit, kind)
 );
+create table views.journal_carried(
+  subject text collate "C" not null, provider text not null, year int not null, payment_year int not null,
+  sum numeric not null
+);
+create index on views.journal_carried(subject);
+create index on views.journal_carried(provider, year);
+create index on views.journal_carried(provider, payment_year);
 create table views.journal_findings(
   subject text collate "C" not null, finding text not null, provider text not null, application uuid not null,
   number text not null, payee uuid not null
@@ -47,6 +55,11 @@ REPLACE_ROWS_SQL = f"""with removed as (
 ), added as (
   insert into views.journal
   select * from json_populate_recordset(null::views.journal, $2::json) where kind is not null returning *
+), uncarried as (
+  delete from views.journal_carried where subject = any((select $1::text[])::text[])
+), carried as (
+  insert into views.journal_carried
+  select * from json_populate_recordset(null::views.journal_carried, $2::json) where payment_year is not null
 ), settled as (
   delete from views.journal_findings where subject = any((select $1::text[])::text[])
 ), found as (
@@ -70,7 +83,10 @@ ENTRIES_SQL = f"""select entry.* from unnest($3::text[]) kinds(name), lateral (
   order by day, position, id limit $9
 ) entry order by day, position, id limit $9"""
 COUNT_ENTRIES_SQL = "select count(*) from views.journal"
-YEARS_SQL = "select distinct year from views.journal_totals where provider = $1 and sum <> 0"
+YEARS_SQL = """select year from views.journal_totals where provider = $1 and sum <> 0
+  union select payment_year from views.journal_carried where provider = $1"""
+CARRIED_SUMS_SQL = """select year, payment_year, sum(sum) from views.journal_carried
+  where provider = $1 and (year = $2 or payment_year = $2) group by 1, 2 order by 1, 2"""
 UNSETTLED_SQL = """select finding, application, number from views.journal_findings where provider = $1
   order by number, finding limit 50"""
 

@@ -38,6 +38,14 @@ class StatementMonth(StatementFigures):
     month: date
 
 
+class Commitment(BaseModel):
+    """What the budget of `budget_year` holds for the payments of `payment_year`, whether they were sent or not."""
+
+    budget_year: int
+    payment_year: int
+    sum: str
+
+
 class UnsettledChain(BaseModel):
     """An application with a contradiction that an official has to settle. `application` is its latest case."""
 
@@ -65,6 +73,9 @@ class YearlyStatement(BaseModel):
     total: StatementFigures
     benefits: list[StatementBenefit]
     months: list[StatementMonth]
+    commitments: list[Commitment] = Field(
+        description="This year's `committed` by the year of payment, and what earlier years have committed for this one"
+    )
     unsettled: list[UnsettledChain] = Field(description="The first fifty, of any year")
     is_behind: bool = Field(description="The figures lack recent events, or a case that could not be posted")
 

@@ -6,8 +6,9 @@ from datetime import date
 from typing import NamedTuple
 
 from services.commission.payments.journal.entries import FIGURES, UNKNOWN_BENEFIT, Entry, FigureName, Total
-from services.commission.payments.journal.projections import UNSETTLED_SQL, YEARS_SQL
+from services.commission.payments.journal.projections import CARRIED_SUMS_SQL, UNSETTLED_SQL, YEARS_SQL
 from services.commission.payments.journal.schemas import (
+    Commitment,
     StatementBenefit,
     StatementFigures,
     StatementMonth,
@@ -51,9 +52,22 @@ async def build_statement(scope: StatementScope, totals: Sequence[Total], langua
         total=StatementFigures(**_format_columns(totals)),
         benefits=_build_benefit_lines(of_cases, await load_procedures(store, of_cases), language),
         months=[StatementMonth(month=month, **_format_columns(own)) for month, own in sorted(by_month.items())],
+        commitments=await _list_commitments(scope, totals),
         unsettled=[UnsettledChain(**row) for row in await store.pool.fetch(UNSETTLED_SQL, provider)],
         is_behind=scope.is_behind,
     )
+
+
+async def _list_commitments(scope: StatementScope, totals: Sequence[Total]) -> list[Commitment]:
+    rows = await scope.store.pool.fetch(CARRIED_SUMS_SQL, scope.provider, scope.year)
+    sums = {(row["year"], row["payment_year"]): row["sum"] for row in rows}
+    carried_out = sum(amount for (year, _), amount in sums.items() if year == scope.year)
+    sums[scope.year, scope.year] = FIGURES["committed"].add_up(totals) - carried_out
+    return [
+        Commitment(budget_year=year, payment_year=payment_year, sum=f"{amount:.2f}")
+        for (year, payment_year), amount in sorted(sums.items())
+        if amount
+    ]
 
 
 def _build_benefit_lines(

@@ -15,7 +15,7 @@ from services.commission.payments.journal.statement import COLUMN_FIGURES, State
 from shared.tables.xlsx import new_workbook, set_column_widths, write_row
 from shared.tables.xlsx_stream import AMOUNT_FORMAT, StreamedCellValue, StreamingXlsxWriter
 from shared.texts.languages import Language
-from shared.texts.texts import get_display_name_for_code
+from shared.texts.texts import get_display_name_for_code, load_display_names
 
 ENTRY_COLUMN_WIDTHS = {
     **{"day": 12, "kind": 24, "sum": 18, "from-account": 22, "to-account": 22, "benefit": 45, "case": 22},
@@ -46,6 +46,7 @@ async def stream_workbook(
         statement = await build_statement(scope, totals, language)
         _write_figures(benefits, statement, "benefit", [(line.title, line) for line in statement.benefits], language)
         _write_figures(months, statement, "month", [(f"{m.month:%m.%Y}", m) for m in statement.months], language)
+        _write_commitments(months, statement, language)
         yield stream.finish()
 
 
@@ -87,6 +88,18 @@ def _write_figures(
     for row, (code, amount) in enumerate(of_budget, len(lines) + 6):
         _write_sums(sheet, row, name(code), [amount], bold=False)
     write_row(sheet, len(lines) + len(of_budget) + 7, [name("change-how" if changing else "due-how")])
+
+
+def _write_commitments(sheet: Worksheet, statement: YearlyStatement, language: Language) -> None:
+    if all(one.budget_year == one.payment_year for one in statement.commitments):
+        return
+    first = sheet.max_row + 2
+    write_row(sheet, first, [get_display_name_for_code("statement", "by-payment-year", language)], bold=True)
+    for row, one in enumerate(statement.commitments, first + 1):
+        years = {"payment": str(one.payment_year), "budget": str(one.budget_year)}
+        _write_sums(
+            sheet, row, load_display_names("statement")["commitment"].render(language, years), [one.sum], bold=False
+        )
 
 
 def _write_sums(sheet: Worksheet, row: int, title: str, amounts: Iterable[str], *, bold: bool) -> None:

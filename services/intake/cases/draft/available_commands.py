@@ -44,7 +44,9 @@ def list_start_application_commands(edition: RegulationEdition) -> Iterator[Cand
     example data, not a real account.
     """
     if PORTAL_CHANNEL in edition.procedure.channels:
-        yield CandidateCommand("begin-application", handlers.start_draft, {}, {"procedure": edition.code})
+        yield CandidateCommand(
+            "begin-application", handlers.start_draft, {}, {"procedure": edition.code, "previous": None}
+        )
         yield CandidateCommand("give-first-code", issue_code_to_new_applicant, {}, example={"identity_seen": False})
 
 
@@ -56,7 +58,9 @@ def list_available_commands(
     """
     path_params, content, edition = {"draft": draft.id}, draft.content, draft.edition
     yield _build_applicant_details_command(draft, caller, language)
-    project = prefill_schema_defaults(build_application_form_schema(edition, language), content.project)
+    project = prefill_schema_defaults(
+        build_application_form_schema(edition, language), content.project or content.suggested.get("project")
+    )
     yield CandidateCommand(
         "give-project",
         handlers.set_form_answers,
@@ -107,27 +111,28 @@ def _build_set_representative_command(draft: LoadedDraftApplication) -> Candidat
 def _build_applicant_details_command(
     draft: LoadedDraftApplication, caller: Caller, language: Language
 ) -> CandidateCommand:
-    edition, entered, account = draft.edition, draft.content.applicant, draft.account
+    edition, account = draft.edition, draft.account
     email = None if caller.portal else account.get_visible_email(account.counter_scope)
     defaults = {
         "name": account.name and account.name.text,
         "email": email and email.text,
         "language": language,
     }
+    entered = draft.content.applicant or defaults | draft.content.suggested.get("applicant", {})
     field_schemas = get_request_body_schema(handlers.set_applicant_details)["properties"]
     schema = {
-        name: prefill_schema_defaults(field_schemas[name], (entered or defaults).get(name))
+        name: prefill_schema_defaults(field_schemas[name], entered.get(name))
         for name in ("kind", "name", "phone", "email", "language")
     }
     units, household = get_settlement_names(edition, language), needs_household_data(edition.procedure)
     if units:
-        schema["unit"] = prefill_schema_defaults({"type": "string"}, (entered or {}).get("unit"))
+        schema["unit"] = prefill_schema_defaults({"type": "string"}, entered.get("unit"))
     address = ADDRESS_FORM_SCHEMA | ({} if does_procedure_include_home_visit(edition) else {"required": []})
-    schema["address"] = prefill_schema_defaults(address, (entered or {}).get("address"))
+    schema["address"] = prefill_schema_defaults(address, entered.get("address"))
     if household:
-        schema["household"] = prefill_schema_defaults(HOUSEHOLD_SCHEMA, (entered or {}).get("household"))
+        schema["household"] = prefill_schema_defaults(HOUSEHOLD_SCHEMA, entered.get("household"))
     if pays := pays_money_to_applicant(edition.procedure):
-        schema["payment"] = prefill_schema_defaults(PAYMENT_FORM_SCHEMA, (entered or {}).get("payment"))
+        schema["payment"] = prefill_schema_defaults(PAYMENT_FORM_SCHEMA, entered.get("payment"))
     return CandidateCommand(
         "give-own-data",
         handlers.set_applicant_details,

@@ -5,6 +5,7 @@ changes.
 """
 
 from typing import Annotated, Literal
+from uuid import UUID
 
 from pydantic import Field
 
@@ -32,6 +33,11 @@ class StartDraftApplication(Command):
     """Start a draft application. An applicant has one draft per procedure, so an existing draft is resumed."""
 
     procedure: str = Field(max_length=130, examples=["karaganda-2019/new-business-ideas"])
+    previous: UUID | None = Field(
+        None,
+        description="An own earlier application. The draft's forms suggest its contacts, address, household and title."
+        " Documents, other answers, the bank account and the consent must be given anew",
+    )
 
 
 @published_as("ScanGiven")

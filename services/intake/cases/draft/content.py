@@ -49,7 +49,8 @@ class DraftContent(BaseModel):
     """The sections of a draft, as the applicant entered them.
 
     `documents` maps document codes to the digests of their files, in the same format as in the text that the applicant
-    signs. `refused` is the reason why a submitted draft was returned.
+    signs. `refused` is the reason why a submitted draft was returned. `suggested` holds values from an earlier
+    application, by section. They only prefill the forms, so none is filed until the applicant has saved its section.
     """
 
     model_config = ConfigDict(frozen=True)
@@ -58,6 +59,7 @@ class DraftContent(BaseModel):
     project: dict[str, str] | None = None
     documents: dict[str, OneOrSeveralDigests] = {}
     representative: dict[str, Any] | None = None
+    suggested: dict[str, dict[str, Any]] = {}
     handed_in: PendingSubmission | None = None
     refused: dict[Language, RenderedProblem] | None = None
 
@@ -67,7 +69,7 @@ class DraftContent(BaseModel):
 
     def compute_content_digest(self, part: str | None = None) -> str:
         """Return the digest of one section, or of all the content that will be filed."""
-        data = self.model_dump(mode="json", exclude={"handed_in", "refused"})
+        data = self.model_dump(mode="json", exclude={"suggested", "handed_in", "refused"})
         return digest_of(canonical({"said": data[part] if part else data}))
 
     def without_obsolete_documents(self, procedure: Procedure) -> "DraftContent":

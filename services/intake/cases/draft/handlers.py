@@ -28,6 +28,7 @@ from services.intake.cases.draft.commands import (
     UpdateDraftDocuments,
 )
 from services.intake.cases.draft.content import DraftContent
+from services.intake.cases.draft.previous import load_suggested_values
 from services.intake.cases.draft.refusals import DraftAlreadySubmitted, DraftChangedOnAnotherDevice
 from services.intake.identity.account import accounts, draft_store
 from services.intake.identity.account.domain import Account
@@ -93,10 +94,13 @@ async def start_draft(work: UnitOfWork, acting: ActorContext, command: StartDraf
         raise SubmissionChannelNotAllowed(channel=submission.PORTAL_CHANNEL, offered=procedure.channels)
     pool, scope = work.store.pool, acting.caller.counter_scope
     require_counter_password_still_valid(account, scope)
+    suggested = await load_suggested_values(work, acting.caller, command.previous) if command.previous else {}
     for stored in await _list_visible_drafts(work, acting.caller):
         if stored.procedure == command.procedure:
+            if suggested:
+                await save_draft(work, await load_editable_draft(work, acting, stored.id), suggested=suggested)
             return str(stored.id)
-    empty = DraftContent().model_dump_json().encode()
+    empty = DraftContent(suggested=suggested).model_dump_json().encode()
     return str(
         await draft_store.get_or_create_draft(pool, work.key_ring, account.account, command.procedure, empty, scope)
     )

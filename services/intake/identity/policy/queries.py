@@ -8,7 +8,7 @@ from pydantic_core import from_json
 from services.intake.identity.policy.schemas import PolicySwitchedOffResponse, ProviderPolicyResponse
 from shared.case.loading import load_regulation_edition_contents
 from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER, load_names_of_officials
-from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS, Policy, load_policies
+from shared.case.policies import RECOMMENDED_POLICIES, SUBJECT_ID_OF_POLICY_EVENTS, Policy, load_policies
 from shared.contracts.intake import PolicySet
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.display_names import get_display_names
@@ -35,6 +35,7 @@ async def list_provider_policies(work: UnitOfWork, language: Language) -> list[P
             name=policy,
             title=get_display_name_for_code("policies", policy, language),
             effect=get_display_name_for_code("policy-effects", policy, language),
+            is_recommended=policy in RECOMMENDED_POLICIES,
             on=settings.is_on(policy, provider),
             switched_off=switched_off.get((provider, policy)),
         )

@@ -25,5 +25,6 @@ class ProviderPolicyResponse(BaseModel):
     name: Policy
     title: str
     effect: str = Field(description="What changes for the officials while the policy is on")
+    is_recommended: bool = Field(description="False for a choice of accounting, which an office may well leave off")
     on: bool
     switched_off: PolicySwitchedOffResponse | None

@@ -14,7 +14,7 @@ from services.intake.regulations.act.figures import (
     list_reference_amount_codes,
 )
 from services.intake.regulations.act.refusals import LargeChangeOfFigure
-from shared.case.policies import Policy
+from shared.case.policies import RECOMMENDED_POLICIES, Policy
 from shared.procedure.act import LegalAct, RegulationEdition
 from shared.procedure.display_names import get_display_names
 from shared.procedure.figures import OperatorEnteredReferenceAmounts, get_reference_amount_title
@@ -118,7 +118,7 @@ def _build_copy_act_for_region_command(
             "policies": {policy: get_display_name_for_code("policies", policy, language) for policy in Policy},
         },
         example={"code": act},  # this act already exists, so a dry run writes nothing
-        schema=schemas | {"policies": {"type": "array", "default": [*Policy]}},
+        schema=schemas | {"policies": {"type": "array", "default": [*RECOMMENDED_POLICIES]}},
     )
 
 

@@ -74,7 +74,7 @@ async def _render_legal_acts_page(visit: PortalRequestContext, status: int = 200
         visit.api.read("/api/intake/v1/acts", examples="true"), visit.api.read("/api/intake/v1/policies")
     )
     acts, values["examples"] = [act for act in listed if act["published"]], [act for act in listed if act["example"]]
-    policy_titles = {policy["name"]: policy["title"] for policy in policies}
+    policy_titles = {policy["name"]: policy["title"] for policy in policies if policy["is_recommended"]}
     return visit.render_page("offices/operator/acts.html", status, acts=acts, policy_titles=policy_titles, **values)
 
 

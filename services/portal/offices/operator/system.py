@@ -12,6 +12,7 @@ from services.portal.agencies.pages import is_event_delivery_interrupted
 from services.portal.api_client import ALL_SERVICES, encode_path_segment
 from services.portal.api_types import ReadinessResponse
 from services.portal.formatting import PageFormatter
+from services.portal.offices.new_year.checklist import fetch_checklist_in_season
 from services.portal.offices.operator.bodies import (
     find_commissions_that_need_appointments,
 )
@@ -45,7 +46,11 @@ async def system_status_page(visit: PortalRequestContext) -> Response:
         services=services,
         standing=sorted((item for s in services for item in s["standing"]), key=lambda item: str(item["since"] or "")),
         backups=backups,
-        policies_off=[policy for policy in policies or () if policy["is_provider_active"] and not policy["on"]],
+        policies_off=[
+            policy
+            for policy in policies or ()
+            if policy["is_provider_active"] and policy["is_recommended"] and not policy["on"]
+        ],
         unreached=[agency for agency in agencies or () if is_event_delivery_interrupted(agency)],
         **setup,
     )
@@ -62,16 +67,34 @@ async def _fetch_setup(visit: PortalRequestContext) -> dict[str, object]:
     )
     acts, bodies, formatter = acts or [], bodies or [], PageFormatter(visit.language, visit.api.now, {})
     current = [p for act in acts for p in act["procedures"] if p["in_force"] or formatter.is_not_yet_in_force(p)]
-    unfunded = [p for p in budgets or () if p["grants_this_year"] and not p["years"][0]["is_set"]]
+    checklist = await fetch_checklist_in_season(visit)
+    new_year = checklist.year if checklist else None  # The checklist has the lines about that year.
+    unfunded = [
+        provider
+        for provider in budgets or ()
+        for this_year in provider["years"][:1]
+        if provider["grants_this_year"] and not this_year["is_set"] and this_year["year"] != new_year
+    ]
     missing_setup = {
         "budgets": [provider for provider in unfunded if provider["is_required"]],
-        "figures": [(act, figure) for act in acts for figure in act["figures"] if figure["lacking_from"]],
+        "figures": [
+            (act, figure)
+            for act in acts
+            for figure in act["figures"]
+            if figure["lacking_from"] not in (None, f"{new_year}-01-01")
+        ],
         "vacant": find_roles_with_no_user(posts or [], bodies, visit.api.today),
         "to_form": to_form or [],
         "incomplete": find_commissions_that_need_appointments(bodies, current),
     }
     unlimited = [provider for provider in unfunded if not provider["is_required"]]
-    return {"known": bool(acts), "acts": current, "lacking": missing_setup, "unlimited_grants": unlimited}
+    return {
+        "known": bool(acts),
+        "acts": current,
+        "lacking": missing_setup,
+        "unlimited_grants": unlimited,
+        "checklist": checklist,
+    }
 
 
 async def _retry_dead_letter(visit: PortalRequestContext, form: Mapping[str, str]) -> None:

@@ -16,6 +16,7 @@ from starlette.responses import Response
 from services.portal.api_client import INTAKE_API_PATH
 from services.portal.api_types import RegisterReportResponse
 from services.portal.formatting import DEFAULT_TIME_ZONE, PageFormatter
+from services.portal.offices.new_year.checklist import fetch_checklist_in_season
 from services.portal.offices.operator.policies import fetch_recently_switched_off_policies
 from services.portal.offices.overview.benefits import BENEFIT_FIGURES, add_benefit_sheet, fetch_benefit_sums
 from services.portal.offices.overview.chart import CASE_OUTCOMES_IN_CHART, build_chart
@@ -55,11 +56,12 @@ async def overview_page(visit: PortalRequestContext) -> Response:
     period, is_period_invalid = _choose_period(query, today)
     by = "ended" if query.get("by") == "ended" else "received"
     budget_holders = [p["provider"] for p in payers or () if p["provider"] == scope.get("provider", p["provider"])]
-    received, ended, benefits, grant_budgets, budgets = await asyncio.gather(
+    received, ended, benefits, grant_budgets, checklist, budgets = await asyncio.gather(
         visit.api.read("/api/intake/v1/register/report", **scope, **period.filters),
         visit.api.read("/api/intake/v1/register/report", **scope, **period.filters, by="ended"),
         fetch_benefit_sums(visit, scope | period.filters),
         _fetch_grant_budgets(visit, scope),
+        fetch_checklist_in_season(visit),
         asyncio.gather(*(_fetch_budget(visit, provider, today, running) for provider in budget_holders)),
     )
     report = ended if by == "ended" else received
@@ -74,6 +76,7 @@ async def overview_page(visit: PortalRequestContext) -> Response:
         chart=build_chart(report, period, today, visit.language) if report["by_week"] else None,
         budgets=[*filter(None, budgets), *grant_budgets],
         switched_off=switched_off,
+        checklist=checklist,
         load=await fetch_public_service_workload(visit, scope, (running, received, ended)),
         link_rows=partial(_build_filtered_case_list_url, scope),
     )

@@ -1,0 +1,64 @@
+"""Decides when a granted benefit ends, and when its recipient is reminded of that."""
+
+from collections.abc import Iterator
+from datetime import date, datetime, time, timedelta
+from typing import NamedTuple
+
+from services.notification.deadline.rules import load_reminder_rules
+from shared.calendar.deadline import ONE_DAY, add_months
+from shared.case.case import Case
+from shared.case.disputes.revocation import find_standing_revocation
+from shared.case.money.payment_status import calculate_payment_status, get_granted_benefit
+from shared.case.successors import get_year_that_grant_counts_for
+from shared.contracts.commission import ApplicationDetermined
+from shared.contracts.notification import BenefitEndAnnounced
+from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
+
+
+class BenefitEnd(NamedTuple):
+    """`apply_from` is the first day on which a new application can continue the benefit."""
+
+    benefit: str
+    last_day: date
+    apply_from: date
+
+
+def calculate_benefit_end(case: Case) -> BenefitEnd | None:
+    """Return the end that the decision gave a recurring benefit or a right, even if it was stopped since."""
+    gives, rules = get_granted_benefit(case), case.procedure.gives
+    determined = case.get_latest_event(ApplicationDetermined)
+    if case.is_erased or not (gives and rules and determined):
+        return None
+    if gives.last:
+        last_day = gives.last
+    elif gives.every:
+        last_day = (
+            add_months(gives.first.replace(day=1), gives.payments * PAYMENT_INTERVAL_MONTHS[gives.every]) - ONE_DAY
+        )
+    else:
+        return None
+    apply_from = gives.renew or last_day + ONE_DAY
+    if rules.once_a_year:
+        apply_from = max(apply_from, date(get_year_that_grant_counts_for(case, determined.happened_at) + 1, 1, 1))
+    return BenefitEnd(gives.what, last_day, apply_from)
+
+
+def find_end_of_standing_benefit(case: Case) -> BenefitEnd | None:
+    """Return None also for a benefit that is stopped or revoked, whose recipient must not be invited to renew it."""
+    end, gives = calculate_benefit_end(case), get_granted_benefit(case)
+    if not (end and gives) or calculate_payment_status(case, gives).ground or find_standing_revocation(case):
+        return None
+    return end
+
+
+def calculate_reminder_period(case: Case, end: BenefitEnd) -> tuple[datetime, datetime]:
+    """Return the half-open period in which the reminder is sent. It closes with the benefit's last day."""
+    until = datetime.combine(end.last_day + ONE_DAY, time(), case.calendar.zone)
+    return until - timedelta(days=load_reminder_rules().benefit_end_days_before), until
+
+
+def find_due_end_reminders(case: Case, now: datetime) -> Iterator[BenefitEndAnnounced]:
+    if (end := find_end_of_standing_benefit(case)) and not case.get_latest_event(BenefitEndAnnounced):
+        since, until = calculate_reminder_period(case, end)
+        if since <= now < until:
+            yield BenefitEndAnnounced(happened_at=now)

@@ -1,0 +1,63 @@
+"""Keeps a process's calendars, and the deadlines in its read models, in step with the operators' amendments."""
+
+import asyncio
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+
+from shared.calendar.amendments import Amendment, adopt_amendments
+from shared.contracts.intake import CalendarAmended
+from shared.kernel.commands.cache import clear_cache
+from shared.kernel.projections.projection import Projector
+from shared.kernel.projections.rebuild import has_current_amendments, rebuild_read_model
+from shared.kernel.store.event_store import EventRow, EventStore
+
+SUBJECT_ID_OF_AMENDMENTS = "calendar-amendments"
+POLL_SECONDS = 2.0
+
+
+def parse_amendments(rows: Iterable[EventRow]) -> tuple[Amendment, ...]:
+    events = (CalendarAmended.model_validate_json(row.data) for row in sorted(rows, key=lambda row: row.version))
+    return tuple(Amendment(e.calendar, e.days_off, e.working_days, e.confirmed_year, e.source) for e in events)
+
+
+@dataclass(eq=False)
+class CalendarFollower:
+    """`projectors` is empty in a process that only serves the API."""
+
+    store: EventStore
+    projectors: Sequence[Projector] = ()
+    _count: int = 0
+    _recalculated_count: int = 0
+
+    async def load(self) -> None:
+        """Adopt the stored amendments. Call this before the process calculates its first deadline."""
+        await self._read_amendments()
+        self._recalculated_count = self._count
+
+    async def run(self) -> None:
+        """First finish a recalculation that a crash interrupted, or that came while no worker was running."""
+        for projector in self.projectors if self._count else ():
+            if not await has_current_amendments(projector):
+                await rebuild_read_model(projector)
+        while True:
+            await asyncio.sleep(POLL_SECONDS)
+            await self.catch_up()
+
+    async def catch_up(self) -> None:
+        """Rebuild even if another worker already has, because this one may have written old deadlines since then."""
+        await self._read_amendments()
+        if (count := self._count) != self._recalculated_count:
+            for projector in self.projectors:
+                await rebuild_read_model(projector)
+            self._recalculated_count = count
+
+    def close(self) -> None:
+        self._adopt(())
+
+    async def _read_amendments(self) -> None:
+        self._adopt(parse_amendments(await self.store.read_stream(f"intake:{SUBJECT_ID_OF_AMENDMENTS}")))
+
+    def _adopt(self, amendments: Sequence[Amendment]) -> None:
+        self._count = len(amendments)
+        if adopt_amendments(self, amendments):
+            clear_cache()  # A cached case holds its calculated deadlines.

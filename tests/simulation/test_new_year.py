@@ -1,0 +1,209 @@
+"""The simulated office crosses from 2026 into 2027. `four-months` pays 8,650 tenge a month when granted in 2026."""
+
+import re
+from datetime import date
+from uuid import uuid4
+
+import httpx
+import pytest
+
+from services.intake.main import publish_calendars
+from shared.calendar import rules
+from shared.calendar.calendar import get_calendar
+from shared.identity.roles import AccountRoleGrant, Role
+from tests.simulation.acts import PROVIDER, build_edition
+from tests.simulation.history import History, replay
+from tests.simulation.inspection import inspect_installation
+from tests.simulation.moves import parse_history
+from tests.simulation.office import COMMISSION, INTAKE, Office
+
+pytestmark = pytest.mark.server
+
+DECEMBER = "- {do: wait, enter: {days: 30}}\n"
+POLICY_ON = "- {do: policy, enter: {budget-by-payment-year: true}}\n"
+POLICY_OFF = POLICY_ON.replace("true", "false")
+REGISTER = "- {do: register, at: counter direct, enter: {applicant.number: person-1, project.title: A}, name: A}\n"
+PAY = "- {do: draw-pay-list, at: payments}\n"
+CANCEL = "- {do: register-complaint, at: intake A}\n- {do: satisfy-complaint, at: intake A}\n"
+CALENDAR = "/calendars/kz-2015/2026"
+DIRECT = build_edition("direct").edition.code
+
+
+def grant(what: str, case: str = "A") -> str:
+    decision = f"- {{do: grant-service, at: commission {case}, enter: {{what: {what}, count: null}}}}\n"
+    return f"{decision}- {{do: notify, at: notification {case}}}\n"
+
+
+async def play(office: Office, text: str) -> History:
+    history = await replay(office, moves := parse_history(text), "moves")
+    assert (history.violation, history.moves) == (None, moves), history.player.refusals
+    return history
+
+
+async def go_on(history: History, text: str) -> None:
+    for move in parse_history(text):
+        assert await history.player.play(move), (move, history.player.refusals)
+
+
+async def open_page(office: Office, token: str, path: str, form: dict[str, str] | None = None) -> httpx.Response:
+    headers = {"Cookie": f"session={office.tokens.get(token, token)}", "Accept-Language": "en"}
+    response = await office.system.http.request("POST" if form else "GET", path, data=form, headers=headers)
+    office.system.http.cookies.clear()
+    return response
+
+
+async def read_years(office: Office, figure: str) -> list[float]:
+    """Also check that each statement agrees with its budget."""
+    figures = []
+    for year in (2026, 2027):
+        total = (await office.find("official", f"{COMMISSION}/payments/{PROVIDER}/statement", year=year))["total"]
+        budget = await office.find("official", f"{COMMISSION}/budgets/{PROVIDER}/{year}")
+        assert float(budget["reserved"]) == float(total["committed"]) - float(total["repaid"])
+        figures.append(float(total[figure]))
+    return figures
+
+
+async def read_commitments(office: Office, year: int) -> list[tuple[object, ...]]:
+    statement = await office.find("official", f"{COMMISSION}/payments/{PROVIDER}/statement", year=year)
+    return [tuple(one.values()) for one in statement["commitments"]]
+
+
+class TestBudgetYears:
+    async def test_statement_shows_next_years_payments_in_the_budget_of_the_grant(self, office: Office) -> None:
+        await play(office, DECEMBER + REGISTER + grant("four-months") + POLICY_ON)
+        assert await read_years(office, "committed") == [34600, 0]
+        assert await read_commitments(office, 2026) == [(2026, 2026, "8650.00"), (2026, 2027, "25950.00")]
+        assert await read_commitments(office, 2027) == [(2026, 2027, "25950.00")]
+        page = await open_page(office, "official", f"/payments/{PROVIDER}/statement?year=2027")
+        assert "Payments of 2027, charged to 2026" in page.text
+        assert (await open_page(office, "official", f"/payments/{PROVIDER}/statement.xlsx")).is_success
+
+    async def test_policy_keeps_each_month_in_its_year_through_a_return_and_a_stop(self, office: Office) -> None:
+        opening = POLICY_ON + DECEMBER + REGISTER + grant("four-months") + POLICY_OFF
+        history = await play(office, opening + PAY + "- {do: wait, enter: {days: 40}}\n" + PAY)
+        assert await read_years(office, "committed") == [8650, 25950]
+        assert await read_commitments(office, 2027) == [(2027, 2027, "25950.00")]
+        await go_on(history, "- {do: bank, nth: 0, enter: {outcome: returned}}")
+        assert (await read_years(office, "returned"), await read_years(office, "due")) == ([8650, 0], [8650, 17300])
+        await go_on(history, "- {do: send-registry, at: payments}")
+        assert (await read_years(office, "committed"), await read_years(office, "owed")) == ([8650, 8650], [0, 8650])
+        await inspect_installation(history.player.world)
+
+    @pytest.mark.parametrize(
+        ("first", "second", "committed"),
+        [(POLICY_OFF, POLICY_ON, [8650, 25950]), (POLICY_ON, POLICY_OFF, [8650, 25950])],
+        ids=["switched-on", "switched-off"],
+    )
+    async def test_successor_agrees_with_the_budgets_after_a_switch(
+        self, office: Office, first: str, second: str, committed: list[int]
+    ) -> None:
+        opening = first + DECEMBER + REGISTER + grant("four-months") + PAY
+        await play(office, opening + second + CANCEL + grant("four-months", "A2"))
+        assert (await read_years(office, "committed"), await read_years(office, "sent")) == (committed, [8650, 0])
+
+    async def test_next_years_budget_limits_a_grant_under_the_policy(self, office: Office) -> None:
+        history = await play(office, POLICY_ON + DECEMBER + REGISTER)
+        await office.command("official", f"{COMMISSION}/budgets/{PROVIDER}/2027", {"amount": "25949"}, "PUT")
+        assert not await history.player.play(parse_history(grant("four-months"))[0])
+        assert await read_years(office, "committed") == [0, 0]
+
+
+class TestCalendar:
+    async def test_previewed_deadline_moves_in_every_read_model(self, office: Office) -> None:
+        history = await play(office, REGISTER)
+        world, form = history.player.world, {"days_off": "2026-11-03", "source": "Resolution 7"}
+        preview = await office.find("operator", "/api/notification/v1/calendars/kz-2015/preview", days_off="2026-11-03")
+        moved, number = preview["items"][0], preview["items"][0]["number"]
+        assert number in (await open_page(office, "operator", CALENDAR, form)).text
+        assert moved["before"] in str(await world.fetch_state(world.cases["A"]))
+        saved = await open_page(office, "operator", CALENDAR, form | {"save": "yes", "key": uuid4().hex})
+        assert saved.status_code == 303
+        await office.system.follow_calendar()
+        assert moved["after"] in str(await office.find("official", "/api/notification/v1/work"))
+        assert await office.system.nodes["scoring"].store.read_stream("intake:calendar-amendments")
+        await inspect_installation(world)
+
+    async def test_amendment_outlives_a_restart_with_a_newer_file(
+        self, office: Office, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        await play(office, "- {do: calendar, enter: {day: '2026-11-03'}}")
+        corrections = [
+            {"day": day, "working": day < "2026-11-04", "source": "A"} for day in ("2026-11-03", "2026-11-04")
+        ]
+        newer = rules.CalendarOverlay(revision=2, corrections=corrections).apply_to_calendar_rules(
+            rules.get_calendar_rules("kz-2015")
+        )
+        for node in office.system.nodes.values():
+            node.calendar_follower.close()
+        monkeypatch.setattr(rules, "load_all_calendar_rules", lambda: {"kz-2015": newer})
+        await office.system.nodes["intake"].calendar_follower.load()
+        await publish_calendars(office.system.nodes["intake"])
+        assert not any(get_calendar("Asia/Almaty").is_working_day(date(2026, 11, day)) for day in (3, 4))
+        assert "A calendar file says otherwise about 3 November" in (await open_page(office, "operator", CALENDAR)).text
+
+    async def test_mistaken_amendment_names_its_cause(self, office: Office) -> None:
+        await office.restore_state()
+        for form, cause in (
+            ({"days_off": "2026-11-07"}, "already a day off"),
+            ({"working_days": "2026-11-06"}, "already a working day"),
+            ({"days_off": "2062-11-06"}, "cannot be amended"),
+            ({"confirm": "yes"}, "Nothing changes"),
+        ):
+            page = await open_page(office, "operator", CALENDAR, form | {"source": "Resolution 7"})
+            assert (page.status_code, cause in page.text, "Resolution 7" in page.text) == (422, True, True)
+
+
+class TestExpiringBenefits:
+    async def test_recipient_is_reminded_once_in_the_last_month(self, office: Office) -> None:
+        history = await play(office, REGISTER + grant("taught-at-home") + "- {do: wait, enter: {days: 28}}")
+        for days, count in ((0, 0), (1, 1), (1, 1)):
+            await go_on(history, f"- {{do: wait, enter: {{days: {days}}}}}")
+            assert [row.type for row in office.system.network.published].count("BenefitEndAnnounced") == count
+        world = history.player.world
+        page = await open_page(office, world.get_token("applicant", "intake A"), f"/cases/{world.cases['A'].id}")
+        assert re.search(r"is 31\sDecember\s2026.*from 1\sJanuary\s2027", page.text)
+
+    async def test_stopped_recipient_is_neither_listed_nor_reminded(self, office: Office) -> None:
+        await play(office, REGISTER + grant("taught-at-home") + "- {do: send-registry, at: payments}\n" + DECEMBER)
+        assert "BenefitEndAnnounced" not in [row.type for row in office.system.network.published]
+        assert "No benefit ends" in (await open_page(office, "official", f"/expiring/{PROVIDER}")).text
+
+    async def test_new_application_takes_over_details_but_no_proof(self, office: Office) -> None:
+        history = await play(office, REGISTER + grant("taught-at-home"))
+        world = history.player.world
+        case, applicant = world.cases["A"].id, world.get_token("applicant", "intake A")
+        phone = (await office.find("official", f"{INTAKE}/applications/{case}"))["applicant"]["phone"]
+        link = (await open_page(office, "official", f"/cases/{case}/renewal")).headers["location"]
+        counter = (await open_page(office, "official", link)).text
+        assert f'value="{world.resolve("person-1")}"' in counter
+        assert f'value="{phone}"' in counter
+        assert not re.search(r'name="consent"[^>]*checked', counter)
+        started = await open_page(office, applicant, f"/cases/{case}/renewal", {"key": uuid4().hex})
+        draft = httpx.URL(started.headers["location"]).path
+        assert f'value="{phone}"' in (await open_page(office, applicant, f"{draft}/give-own-data")).text
+        parts = (await office.send(applicant, "GET", f"{INTAKE}{draft}")).json()["parts"]
+        assert not any(part["done"] for part in parts)
+        stranger = office.issue_token(office.accounts["member"], AccountRoleGrant(role=Role.APPLICANT))
+        refused = await office.send(stranger, "POST", f"{INTAKE}/drafts", json={"procedure": DIRECT, "previous": case})
+        assert refused.status_code == 404
+
+
+async def test_checklist_stays_from_december_until_its_lines_are_closed(office: Office) -> None:
+    async def list_open_lines(actor: str) -> list[str] | None:
+        text = (await open_page(office, actor, "/")).text
+        return re.findall(r'tag soon">For the (\w+)', text) if "Crossing into 2027" in text else None
+
+    history = await play(office, REGISTER + grant("taught-at-home"))
+    assert await list_open_lines("official") is None
+    await go_on(history, DECEMBER)
+    assert (
+        await list_open_lines("official")
+        == await list_open_lines("operator")
+        == ["operator", "chancellery", "executor"]
+    )
+    await go_on(history, PAY + "- {do: wait, enter: {days: 35}}\n" + REGISTER.replace("A", "B"))
+    assert await list_open_lines("operator") == ["operator"]
+    await office.command(
+        "operator", f"{INTAKE}/calendars/kz-2015/amendments", {"confirmed_year": 2027, "source": "No. 8"}
+    )
+    assert await list_open_lines("operator") is None
