@@ -29,6 +29,7 @@ SCENE_PARAMETERS |= {"office", "complaint", "call", "package"}
 """An operation whose path has one of these runs only in the scenes that have it."""
 DEFAULT_PARAMETERS = {"role": "executor", "of": "intake", "number": "1", "period": "2022", "name": "four-eyes"}
 DEFAULT_PARAMETERS |= {"ordinal": "1", "position": "1", "diagram": "directory"}
+DEFAULT_PARAMETERS |= {"since": "2015-01-01", "until": "2030-01-01"}
 EXAMPLE_BY_FIELD: dict[str, Any] = {
     "iban": IBAN,
     "telephone": "+77005550100",
@@ -99,7 +100,7 @@ async def call_as_part_of_batch(operation: Operation, scene: Scene, client: Clie
 
 
 def _build_address(operation: Operation, scene: Scene) -> httpx.URL:
-    values = DEFAULT_PARAMETERS | scene.parameters
+    values = DEFAULT_PARAMETERS | scene.parameters | ({"name": "kz-2015"} if "/calendars/" in operation.path else {})
     path = f"/api/{operation.api}/v1" + re.sub(r"{(\w+)}", lambda name: values.get(name[1], UNUSED_ID), operation.path)
     required = [p["name"] for p in operation.description.get("parameters", ()) if p["in"] == "query" and p["required"]]
     query = {name: values.get(name, UNUSED_ID) for name in required} | _choose_filters(operation, scene)

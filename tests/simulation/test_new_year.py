@@ -29,6 +29,13 @@ CALENDAR = "/calendars/kz-2015/2026"
 DIRECT = build_edition("direct").edition.code
 
 
+@pytest.fixture(autouse=True)
+def connect_portal(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
+    """The portal sends commands through a socket, which the simulation does not have."""
+    send = staticmethod(office.system.http._transport.handle_async_request)
+    monkeypatch.setattr("services.portal.http_client.PooledTransport.handle_async_request", send)
+
+
 def grant(what: str, case: str = "A") -> str:
     decision = f"- {{do: grant-service, at: commission {case}, enter: {{what: {what}, count: null}}}}\n"
     return f"{decision}- {{do: notify, at: notification {case}}}\n"

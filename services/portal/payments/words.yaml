@@ -89,6 +89,10 @@ statement-link: {kk: "Жылдық қаржы есебі", ru: "Годовой �
 statement-link-how: {kk: "Жыл ішінде қанша тағайындалды, төленді және қайтарылды.", ru: "Сколько за год назначено, выплачено и возвращено.", en: "How much was granted, paid and given back in a year."}
 statement-workbook: {kk: "XLSX жүктеп алу", ru: "Скачать XLSX", en: "Download XLSX"}
 statement-no-budget: {kk: "Енгізілмеген", ru: "Не внесён", en: "Not set"}
+statement-commitment:
+  kk: "{0} жылғы төлемдер, {1} жылғы есепте"
+  ru: "Выплаты {0} года, учтены в {1} году"
+  en: "Payments of {0}, charged to {1}"
 statement-empty: {kk: "Бұл жылы ақша тағайындалмаған.", ru: "В этом году деньги не назначались.", en: "No money is committed in this year."}
 statement-no-entries: {kk: "Жазбалар жоқ.", ru: "Проводок нет.", en: "There are no entries."}
 statement-whole-list: {kk: "Алушылар тізімі", ru: "Список получателей", en: "A list of recipients"}

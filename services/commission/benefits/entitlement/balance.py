@@ -262,17 +262,17 @@ class EntitlementBalance:
         if self.budget is None:
             return {}
         charged = self.charged_sum_by_month if self.by_payment_year else {}
-        shares = self.select_sums_of_later_budgets(charged)
-        excess = max(amount - sum(charged.values()) + sum(shares.values()), Decimal(0))
-        for budget in sorted(shares):
-            shares[budget] = min(excess, shares[budget])
-            excess -= shares[budget]
-        rest = amount - sum(shares.values())
+        later = self.select_sums_of_later_budgets(charged)
+        excess = max(amount - sum(charged.values()) + sum(later.values()), Decimal(0))
+        for budget in sorted(later):
+            later[budget] = min(excess, later[budget])
+            excess -= later[budget]
+        rest, shares = amount - sum(later.values()), {}
         for budget, reserved in self.earlier_reservations.items():
             if not (self.by_payment_year and budget > self.budget):
                 shares[budget] = min(rest, reserved)
                 rest -= shares[budget]
-        return shares | {self.budget: shares.get(self.budget, 0) + rest}
+        return shares | {self.budget: shares.get(self.budget, 0) + rest} | later
 
     @property
     def due_sum_by_month(self) -> dict[date, Decimal]:
@@ -283,7 +283,7 @@ class EntitlementBalance:
     def charged_sum_by_month(self) -> dict[date, Decimal]:
         """What each month has got or will get, before repayments, and without money that was sent twice."""
         parts = self.paid_sum_by_month, self.earlier_sums, self.due_sum_by_month
-        return {m: min(sum((p.get(m, 0) for p in parts), Decimal(0)), Decimal(self.gives.sum)) for m in self.months}
+        return {m: min(sum((p[m] for p in parts if m in p), Decimal(0)), Decimal(self.gives.sum)) for m in self.months}
 
     def select_sums_of_later_budgets(self, sums_by_month: Mapping[date, Decimal]) -> dict[str, Decimal]:
         """Add up the months that a later year's budget pays for, by that budget's stream id."""

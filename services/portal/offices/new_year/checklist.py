@@ -112,6 +112,6 @@ def _iter_payment_lines(visit: PortalRequestContext, money: NewYearMoney, year: 
     for payer in money["payments"]:
         counts = {"benefits": payer["benefits"], "held": payer["held"], "contracts": payer["contracts"]}
         parts = [say.translate(f"new-year-open-{name}", count, year - 1) for name, count in counts.items() if count]
-        title = say.capitalise_first_letter("; ".join(parts)) or say.translate("new-year-all-paid", year - 1)
+        title = say.capitalise_first_letter("; ".join(parts) or say.translate("new-year-all-paid", year - 1))
         href = f"/payments/{payer['provider']}" if payer["provider"] in visit.provider_codes else None
         yield Line(title, payer["title"], "executor", href, is_open=bool(parts))
