@@ -115,6 +115,12 @@ class TestBudgetYears:
         assert await read_years(office, "committed") == [0, 0]
 
 
+async def test_head_is_told_who_enters_the_missing_index(office: Office) -> None:
+    history = await play(office, REGISTER + "- {do: wait, enter: {days: 430}}")
+    page = await open_page(office, "official", f"/cases/{history.player.world.cases['A'].id}")
+    assert "operator to enter it" in page.text
+
+
 class TestCalendar:
     async def test_previewed_deadline_moves_in_every_read_model(self, office: Office) -> None:
         history = await play(office, REGISTER)
@@ -189,7 +195,7 @@ class TestExpiringBenefits:
         draft = httpx.URL(started.headers["location"]).path
         assert f'value="{phone}"' in (await open_page(office, applicant, f"{draft}/give-own-data")).text
         parts = (await office.send(applicant, "GET", f"{INTAKE}{draft}")).json()["parts"]
-        assert not any(part["done"] for part in parts)
+        assert "done" not in [part["state"] for part in parts]
         stranger = office.issue_token(office.accounts["member"], AccountRoleGrant(role=Role.APPLICANT))
         refused = await office.send(stranger, "POST", f"{INTAKE}/drafts", json={"procedure": DIRECT, "previous": case})
         assert refused.status_code == 404

@@ -7,7 +7,7 @@ from collections.abc import Collection
 from datetime import date, datetime
 
 from services.notification.cabinet.projections import SERVICE_NAME
-from services.notification.expiring.domain import calculate_reminder_period, find_end_of_standing_benefit
+from services.notification.deadline.benefit_end import calculate_reminder_period, find_end_of_standing_benefit
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
 from shared.case.successors import get_original_application_id
 from shared.contracts.notification import BenefitEndAnnounced

@@ -154,6 +154,7 @@ SELECT_DUE_REMINDERS_SQL = (
     "select distinct subject from views.queue where remind_at <= $1 and due >= $1 and subject > $2"
     " order by subject limit 200"
 )
+SELECT_NEWEST_OPEN_CASES_SQL = "select subject, count(*) over () as total from views.queue group by subject order by max(came) desc, subject limit $1"
 COUNT_OVERDUE_STEPS_SQL = (
     "select (select count(*) from views.queue where escalated) as escalated,"
     " (select count(*) from views.queue where not escalated and untold < $1) as untold"
@@ -355,3 +356,8 @@ async def count_overdue_steps(store: EventStore, now: datetime) -> tuple[int, in
     """Return the numbers of overdue open steps: (escalated, not yet escalated)."""
     [row] = await store.pool.fetch(COUNT_OVERDUE_STEPS_SQL, now)
     return row["escalated"], row["untold"]
+
+
+async def fetch_newest_open_cases(store: EventStore, limit: int) -> list[EventRow]:
+    """Return the cases with an open task. Each row's `total` counts all of them."""
+    return await store.pool.fetch(SELECT_NEWEST_OPEN_CASES_SQL, limit)

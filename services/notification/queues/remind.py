@@ -4,8 +4,8 @@ import asyncio
 from collections.abc import Callable, Iterator
 from datetime import datetime
 
+from services.notification.deadline.benefit_end import find_due_end_reminders
 from services.notification.deadline.reminders import find_due_reminders
-from services.notification.expiring.domain import find_due_end_reminders
 from services.notification.expiring.projections import fetch_recipients_due_for_reminder
 from services.notification.queues.projections import fetch_applications_due_for_reminder
 from shared.case.case import Case

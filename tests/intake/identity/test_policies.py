@@ -91,10 +91,11 @@ async def test_switching_off_names_the_providers_head_and_the_auditors(counter: 
 
 
 class TestIntroducingAnAct:
-    async def test_form_preselects_all_policies(self, counter: IntakeClient) -> None:
+    async def test_form_preselects_the_safeguards(self, counter: IntakeClient) -> None:
         (command,) = (await counter.get(f"/procedures/{IDEAS_PROCEDURE}/commands", Role.OPERATOR, provider=None)).json()
         field = command["form"]["properties"]["policies"]
-        assert field["default"] == [option["const"] for option in field["items"]["oneOf"]] == ALL_POLICIES
+        assert [option["const"] for option in field["items"]["oneOf"]] == ALL_POLICIES
+        assert field["default"] == [name for name in ALL_POLICIES if name != "budget-by-payment-year"]
 
     @pytest.mark.parametrize(
         ("fields", "expected"), [({}, []), ({"policies": ["four-eyes"]}, [("abai", "four-eyes")])], ids=["none", "one"]

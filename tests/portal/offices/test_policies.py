@@ -9,6 +9,7 @@ POLICY = {
     "provider": "abai",
     "provider_title": "Abai",
     "is_provider_active": True,
+    "is_recommended": True,
     "name": "four-eyes",
     "title": "A second official confirms payments",
     "effect": "It needs two officials.",

@@ -4,7 +4,6 @@ from datetime import date
 from typing import Annotated
 
 from fastapi import APIRouter, Depends, Request
-from pydantic import BaseModel, Field
 
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.entitlement.budget import YearlyBudget
@@ -12,6 +11,7 @@ from services.commission.benefits.entitlement.handlers import BudgetYear
 from services.commission.benefits.entitlement.payer import PayingProvider, load_payers
 from services.commission.benefits.grant_budget.budget_list import load_granting_providers
 from services.commission.payments.contract.projections import count_contract_tasks
+from services.commission.payments.payment.new_year_schemas import NewYearBudget, NewYearMoney, OpenPayments
 from services.commission.payments.payment.projections import query_payment_totals
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
@@ -22,32 +22,6 @@ from shared.web.command_request import begin_unit_of_work_for_reading
 from shared.web.language import RequestLanguage
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["budgets"])
-
-
-class NewYearBudget(BaseModel):
-    """A provider that grants money in the year."""
-
-    provider: str
-    title: str
-    is_set: bool
-    is_required: bool = Field(description="True if a benefit cannot be granted without a budget")
-
-
-class OpenPayments(BaseModel):
-    """How many of a provider's payments are still open."""
-
-    provider: str
-    title: str
-    benefits: int = Field(description="The benefits with an unpaid month before the year")
-    held: int = Field(description="Those of them that wait for a usable account")
-    contracts: int = Field(description="The contracts of any year whose money waits for an official or the treasury")
-
-
-class NewYearMoney(BaseModel):
-    """What the providers have to do about money at the turn of the year. It names no sums, so an operator may read it."""
-
-    budgets: list[NewYearBudget]
-    payments: list[OpenPayments]
 
 
 @router.get("/new-year/{year}", summary="The budgets that a year needs, and the payments still open before it")

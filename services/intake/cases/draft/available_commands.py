@@ -113,11 +113,7 @@ def _build_applicant_details_command(
 ) -> CandidateCommand:
     edition, account = draft.edition, draft.account
     email = None if caller.portal else account.get_visible_email(account.counter_scope)
-    defaults = {
-        "name": account.name and account.name.text,
-        "email": email and email.text,
-        "language": language,
-    }
+    defaults = {"name": account.name and account.name.text, "email": email and email.text, "language": language}
     entered = draft.content.applicant or defaults | draft.content.suggested.get("applicant", {})
     field_schemas = get_request_body_schema(handlers.set_applicant_details)["properties"]
     schema = {

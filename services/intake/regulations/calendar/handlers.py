@@ -41,9 +41,14 @@ async def amend_calendar(work: UnitOfWork, _: ActorContext, name: str, command: 
 
 
 def _require_near_years(command: AmendCalendar, this_year: int) -> None:
-    for year in (*(day.year for day in command.days_off + command.working_days), command.confirmed_year or this_year):
-        if abs(year - this_year) > 1:
-            raise refusals.CalendarYearTooFar(year=year)
+    years_by_field = {
+        "/days_off": [day.year for day in command.days_off],
+        "/working_days": [day.year for day in command.working_days],
+        "/confirmed_year": [command.confirmed_year or this_year],
+    }
+    for field, years in years_by_field.items():
+        if far := [year for year in years if abs(year - this_year) > 1]:
+            raise refusals.CalendarYearTooFar(year=far[0]).attach_to_field(field)
 
 
 def _require_days_change(command: AmendCalendar, calendar: Calendar) -> None:

@@ -8,6 +8,7 @@ from services.intake.regulations.calendar import schemas
 from shared.calendar.amendments import Amendments, assume_amendments
 from shared.calendar.calendar import Calendar, get_calendar
 from shared.calendar.days import iter_days_of_year
+from shared.calendar.reason import DeadlineReason, load_deadline_explanation_texts
 from shared.calendar.rules import get_calendar_rules, load_all_calendar_rules
 from shared.calendar.today import DEFAULT_TIME_ZONE
 from shared.case.money.figures import load_entered_reference_amounts
@@ -49,7 +50,7 @@ async def describe_calendar_year(
         days_off=[day for day in reasons if not calendar.is_working_day(day)],
         special_days=[
             schemas.CalendarDayResponse(
-                day=day, is_working=calendar.is_working_day(day), reason=reason.render(language, calendar.zone)
+                day=day, is_working=calendar.is_working_day(day), title=_name_day(reason, language)
             )
             for day, reason in reasons.items()
             if reason and reason.code != "weekend"
@@ -57,6 +58,12 @@ async def describe_calendar_year(
         amendments=await _list_amendments(work, name, year),
         overridden_days=sorted(day for day, working in in_files.items() if working != calendar.is_working_day(day)),
     )
+
+
+def _name_day(reason: DeadlineReason, language: Language) -> str | None:
+    if holiday := reason.params.get("holiday"):
+        return str(load_deadline_explanation_texts()["holidays"][holiday][language])
+    return reason.params.get("source")
 
 
 async def _list_amendments(work: UnitOfWork, name: str, year: int) -> list[schemas.CalendarAmendmentResponse]:

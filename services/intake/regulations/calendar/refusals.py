@@ -7,12 +7,14 @@ class CalendarAmendmentEmpty(Refused):
     """The amendment moves no day and confirms no year that is still unconfirmed."""
 
     status = 422
+    field = "/days_off"
 
 
 class CalendarYearTooFar(Refused):
     """Only last year, this year and next year can be amended."""
 
     status = 422
+    field = "/confirmed_year"
     param_names = ("year",)
 
 
@@ -20,6 +22,7 @@ class AlreadyDayOff(Refused):
     """The calendar already has this day as a day off."""
 
     status = 422
+    field = "/days_off"
     param_names = ("day",)
 
 
@@ -27,4 +30,5 @@ class AlreadyWorkingDay(Refused):
     """The calendar already has this day as a working day."""
 
     status = 422
+    field = "/working_days"
     param_names = ("day",)

@@ -10,7 +10,7 @@ class CalendarDayResponse(BaseModel):
 
     day: date
     is_working: bool
-    reason: str
+    title: str | None = Field(description="The holiday that it stands for, or the source of its correction")
 
 
 class CalendarAmendmentResponse(BaseModel):

@@ -1,7 +1,7 @@
 """The list of benefits that end, and the page that starts a new application from the previous one."""
 
 import asyncio
-from datetime import date
+from datetime import date, timedelta
 from urllib.parse import urlencode
 
 from starlette.responses import Response
@@ -9,7 +9,6 @@ from starlette.responses import Response
 from services.portal.api_client import INTAKE_API_PATH
 from services.portal.api_types import ProcedureListItem
 from services.portal.visit import PortalRequestContext
-from shared.calendar.deadline import ONE_DAY, add_months
 
 ROWS_PER_PAGE = 100
 
@@ -19,8 +18,8 @@ async def expiring_benefits_page(visit: PortalRequestContext) -> Response:
     query, provider = visit.request.query_params, visit.request.path_params["provider"]
     await visit.api.read("/api/intake/v1/accounts/me")  # Any response tells the legal date.
     month = date.fromisoformat(visit.api.today).replace(day=1)
-    since = query.get("since") or add_months(month, -1).isoformat()
-    until = query.get("until") or (add_months(month, 2) - ONE_DAY).isoformat()
+    since = query.get("since") or (month - timedelta(days=1)).replace(day=1).isoformat()
+    until = query.get("until") or ((month + timedelta(days=62)).replace(day=1) - timedelta(days=1)).isoformat()
     found = await visit.api.read(
         "/api/notification/v1/expiring-benefits/{provider}",
         provider=provider,

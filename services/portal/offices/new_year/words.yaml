@@ -283,3 +283,15 @@ renewal-services:
   kk: "Қызметтер"
   ru: "Услуги"
   en: "Services"
+new-year-whole:
+  kk: "Толық тізім. Дайын: {0}, барлығы: {1}"
+  ru: "Весь список: готово {0} из {1}"
+  en: "The whole list: {0} of {1} done"
+calendar-day-off:
+  kk: "демалыс"
+  ru: "выходной"
+  en: "day off"
+calendar-working-day:
+  kk: "жұмыс күні"
+  ru: "рабочий день"
+  en: "working day"

@@ -14,7 +14,7 @@ from urllib.parse import urlencode
 from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH
-from services.portal.api_types import RegisterReportResponse
+from services.portal.api_types import PayerTotalsResponse, RegisterReportResponse
 from services.portal.formatting import DEFAULT_TIME_ZONE, PageFormatter
 from services.portal.offices.new_year.checklist import fetch_checklist_in_season
 from services.portal.offices.operator.policies import fetch_recently_switched_off_policies
@@ -50,8 +50,7 @@ async def overview_page(visit: PortalRequestContext) -> Response:
         _count_users_own_tasks(visit),
         fetch_recently_switched_off_policies(visit),
     )
-    if own_work and ("head" in visit.roles or "executor" in visit.roles):
-        own_work["confirmations"] += sum(payer["unconfirmed"] for payer in payers or ())
+    _add_payments_to_confirm(visit, own_work, payers or [])
     today = datetime.fromisoformat(visit.api.now or "").astimezone(DEFAULT_TIME_ZONE).date()
     period, is_period_invalid = _choose_period(query, today)
     by = "ended" if query.get("by") == "ended" else "received"
@@ -80,6 +79,13 @@ async def overview_page(visit: PortalRequestContext) -> Response:
         load=await fetch_public_service_workload(visit, scope, (running, received, ended)),
         link_rows=partial(_build_filtered_case_list_url, scope),
     )
+
+
+def _add_payments_to_confirm(
+    visit: PortalRequestContext, own_work: OwnWork | None, payers: list[PayerTotalsResponse]
+) -> None:
+    if own_work and ("head" in visit.roles or "executor" in visit.roles):
+        own_work["confirmations"] += sum(payer["unconfirmed"] for payer in payers)
 
 
 def _choose_period(query: Mapping[str, str], today: date) -> tuple[Period, bool]:
