@@ -2487,7 +2487,7 @@ class BackupStatusResponse(TypedDict):
 class CalendarDayResponse(TypedDict):
     day: str
     is_working: bool
-    reason: str
+    title: str | None
 
 
 @final

@@ -154,7 +154,10 @@ SELECT_DUE_REMINDERS_SQL = (
     "select distinct subject from views.queue where remind_at <= $1 and due >= $1 and subject > $2"
     " order by subject limit 200"
 )
-SELECT_NEWEST_OPEN_CASES_SQL = "select subject, count(*) over () as total from views.queue group by subject order by max(came) desc, subject limit $1"
+SELECT_NEWEST_OPEN_CASES_SQL = (
+    "select subject, count(*) over () as total from views.queue group by subject"
+    " order by max(came) desc, subject limit $1"
+)
 COUNT_OVERDUE_STEPS_SQL = (
     "select (select count(*) from views.queue where escalated) as escalated,"
     " (select count(*) from views.queue where not escalated and untold < $1) as untold"

@@ -39,12 +39,14 @@ def _derive_model_schema(model: Any) -> JsonSchemaDict:
     definitions = schema.pop("$defs", {})
 
     def simplify(node: JsonSchemaDict) -> JsonSchemaDict:
+        may_be_blank = node.get("send_blank")
         node = {keyword: value for keyword, value in node.items() if keyword not in DROPPED_KEYWORDS}
         if reference := node.pop("$ref", None):
             return map_schema(definitions[reference.rpartition("/")[2]], simplify) | node
         if "patternProperties" in node:
             node["additionalProperties"] = False  # Pydantic refuses other keys, but does not say so.
-        return _flatten_nullable(mark_file_as_binary(node))
+        node = _flatten_nullable(mark_file_as_binary(node))
+        return node | {"pattern": f"^$|{node['pattern']}"} if may_be_blank and "pattern" in node else node
 
     return map_schema(schema, simplify)
 
