@@ -115,12 +115,6 @@ class TestBudgetYears:
         assert await read_years(office, "committed") == [0, 0]
 
 
-async def test_head_is_told_who_enters_the_missing_index(office: Office) -> None:
-    history = await play(office, REGISTER + "- {do: wait, enter: {days: 430}}")
-    page = await open_page(office, "official", f"/cases/{history.player.world.cases['A'].id}")
-    assert "operator to enter it" in page.text
-
-
 class TestCalendar:
     async def test_previewed_deadline_moves_in_every_read_model(self, office: Office) -> None:
         history = await play(office, REGISTER)

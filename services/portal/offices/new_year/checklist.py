@@ -9,10 +9,11 @@ from urllib.parse import urlencode
 from starlette.responses import Response
 
 from services.portal.api_types import ExpiringBenefitCounts, NewYearMoney, YearRulesResponse
-from services.portal.outages import none_if_service_down
+from services.portal.outages import none_if_refused_or_down
 from services.portal.visit import PortalRequestContext
 
 JANUARY, DECEMBER = 1, 12
+CHECKLIST_ROLES = {"head", "operator"}
 
 
 class Line(NamedTuple):
@@ -35,13 +36,15 @@ class Checklist(NamedTuple):
 
 async def checklist_page(visit: PortalRequestContext) -> Response:
     await visit.api.read("/api/intake/v1/accounts/me")  # Any response tells the legal date.
+    if CHECKLIST_ROLES.isdisjoint(visit.roles):
+        return visit.redirect("/")
     return visit.render_page("offices/new_year/checklist.html", checklist=await _fetch_checklist(visit))
 
 
 async def fetch_checklist_in_season(visit: PortalRequestContext) -> Checklist | None:
     """Return the checklist for a start page: in December, and in January while a line is open. Call it after a read."""
     month = date.fromisoformat(visit.api.today).month if visit.api.now else None
-    if month not in (DECEMBER, JANUARY) or {"head", "operator"}.isdisjoint(visit.roles):
+    if month not in (DECEMBER, JANUARY) or CHECKLIST_ROLES.isdisjoint(visit.roles):
         return None
     checklist = await _fetch_checklist(visit)
     is_wanted = any(line.is_open or month == DECEMBER for line in checklist.lines)
@@ -53,9 +56,9 @@ async def _fetch_checklist(visit: PortalRequestContext) -> Checklist:
     year = today.year if today.month == JANUARY else today.year + 1
     since, until = f"{year - 1}-12-01", f"{year}-01-31"
     rules, money, expiring = await asyncio.gather(
-        none_if_service_down(read("/api/intake/v1/new-year/{year}", year=year)),
-        none_if_service_down(read("/api/commission/v1/new-year/{year}", year=year)),
-        none_if_service_down(read("/api/notification/v1/expiring-benefits", since=since, until=until)),
+        none_if_refused_or_down(read("/api/intake/v1/new-year/{year}", year=year)),
+        none_if_refused_or_down(read("/api/commission/v1/new-year/{year}", year=year)),
+        none_if_refused_or_down(read("/api/notification/v1/expiring-benefits", since=since, until=until)),
     )
     lines = [
         *(_iter_operators_lines(visit, rules, year) if rules else ()),
