@@ -125,8 +125,6 @@ FORMS_WITHOUT_STORED_VALUES = {
     "identity/second_factor/settings.html",
     "login.html",
     "offices/new_year/calendar.html",
-    "offices/new_year/preview.html",
-    "offices/new_year/renewal.html",
     "offices/operator/acts.html",
     "offices/operator/audit.html",
     "offices/operator/parts.html",
