@@ -313,6 +313,7 @@ payment-held:
     ru: "Деньги назначены, но счёт для их отправки не указан. Сообщите в учреждение свой счёт в банке или попросите выплату наличными. Деньги за вами сохраняются."
     en: "The money was granted, but there is no account to send it to. Give the department your bank account, or ask to be paid in cash. The money stays due to you."
 benefit-ends:
+  values: [number, "day:day", "since:day"]
   title: {kk: Көмек мерзімі аяқталып келеді, ru: Срок помощи заканчивается, en: Your benefit ends soon}
   text:
     kk: "{number} өтініші бойынша көмектің соңғы күні: {day:day}. Ол өздігінен ұзартылмайды. Көмек әлі қажет болса, жаңа құжаттармен жаңа өтініш беріңіз. Оны беруге болатын алғашқы күн: {since:day}."
