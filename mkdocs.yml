@@ -49,6 +49,7 @@ nav:
       - handbook/payments.md
       - handbook/statement.md
       - handbook/takeover.md
+      - handbook/new-year.md
       - handbook/disputes.md
       - handbook/deadlines.md
       - handbook/offices.md

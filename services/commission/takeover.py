@@ -4,7 +4,7 @@ from decimal import Decimal
 
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.earlier_grants import link_application_to_beneficiaries
-from services.commission.benefits.entitlement.handlers import get_yearly_budget_stream_id
+from services.commission.benefits.entitlement.handlers import get_yearly_budget_stream_id, list_later_budget_years
 from services.commission.benefits.entitlement.updates import (
     apply_reasons_to_stop_benefit,
     load_or_open_budget,
@@ -36,7 +36,12 @@ async def take_over_grant(work: UnitOfWork, case: Case) -> None:
 async def _take_over_benefit(work: UnitOfWork, case: Case, takeover: Takeover, grant: OldGrant, gives: Giving) -> None:
     decided_at, rules = takeover.passed_at, case.procedure.gives
     year = case.calendar.to_local_date(decided_at).year
-    entitlement = Entitlement(case.application, gives, decided_at, get_yearly_budget_stream_id(case, year))
+    assert rules
+    budget_id, later_years = (
+        get_yearly_budget_stream_id(case, year),
+        await list_later_budget_years(work, case, rules, gives, year),
+    )
+    entitlement = Entitlement(case.application, gives, decided_at, budget_id, by_payment_year=bool(later_years))
     if paid_at := find_time_of_old_payment(case):
         entitlement.count_payments_before_takeover(grant.paid_months, takeover.by, paid_at)
     for stream, amount in entitlement.reservations.items():
@@ -47,7 +52,6 @@ async def _take_over_benefit(work: UnitOfWork, case: Case, takeover: Takeover, g
     work.record_integration_event(
         case.subject, BenefitTakenOver(happened_at=decided_at, gives=gives, standing=entitlement.payment_status)
     )
-    assert rules
     if recipient := await link_application_to_beneficiaries(work, case, rules.get_benefit(gives.what)):
         await apply_reasons_to_stop_benefit(work, case, entitlement, recipient.circumstances)
 

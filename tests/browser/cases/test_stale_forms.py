@@ -124,6 +124,7 @@ FORMS_WITHOUT_STORED_VALUES = {
     "identity/second_factor/recovery_codes.html",
     "identity/second_factor/settings.html",
     "login.html",
+    "offices/new_year/calendar.html",
     "offices/operator/acts.html",
     "offices/operator/audit.html",
     "offices/operator/parts.html",

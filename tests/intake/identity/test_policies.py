@@ -16,7 +16,14 @@ from tests.intake.archives import copy_act, zip_act
 from tests.intake.intake_client import IDEAS_PROCEDURE, IIN, OTHER_IIN, PREFIX, PROVIDER, IntakeClient, count_events
 from tests.intake.regulations.publishing import REGION_DETAILS
 
-ALL_POLICIES = ["four-eyes", "separate-duties", "strong-login", "complete-contracts", "hearing"]
+ALL_POLICIES = [
+    "four-eyes",
+    "separate-duties",
+    "strong-login",
+    "complete-contracts",
+    "hearing",
+    "budget-by-payment-year",
+]
 
 
 async def switch(
@@ -84,10 +91,11 @@ async def test_switching_off_names_the_providers_head_and_the_auditors(counter: 
 
 
 class TestIntroducingAnAct:
-    async def test_form_preselects_all_policies(self, counter: IntakeClient) -> None:
+    async def test_form_preselects_the_safeguards(self, counter: IntakeClient) -> None:
         (command,) = (await counter.get(f"/procedures/{IDEAS_PROCEDURE}/commands", Role.OPERATOR, provider=None)).json()
         field = command["form"]["properties"]["policies"]
-        assert field["default"] == [option["const"] for option in field["items"]["oneOf"]] == ALL_POLICIES
+        assert [option["const"] for option in field["items"]["oneOf"]] == ALL_POLICIES
+        assert field["default"] == [name for name in ALL_POLICIES if name != "budget-by-payment-year"]
 
     @pytest.mark.parametrize(
         ("fields", "expected"), [({}, []), ({"policies": ["four-eyes"]}, [("abai", "four-eyes")])], ids=["none", "one"]
