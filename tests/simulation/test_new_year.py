@@ -96,6 +96,14 @@ class TestBudgetYears:
         assert (await read_years(office, "committed"), await read_years(office, "owed")) == ([8650, 8650], [0, 8650])
         await inspect_installation(history.player.world)
 
+    async def test_imported_benefit_follows_the_policy_and_its_reversal_frees_both_years(self, office: Office) -> None:
+        row = "of: direct, kind: benefit, benefit: four-months, number: person-1, iban: account-1, sum: '8650'"
+        row += ", decided_on: '2026-10-05', paid_through: '2026-10-01'"
+        history = await play(office, f"{POLICY_ON}- {{do: take-over, enter: {{{row}}}, name: A}}")
+        assert (await read_years(office, "committed"), await read_years(office, "sent")) == ([25950, 8650], [8650, 0])
+        await go_on(history, "- {do: reverse-takeover, at: intake A}")
+        assert (await read_years(office, "committed"), await read_years(office, "sent")) == ([0, 0], [0, 0])
+
     @pytest.mark.parametrize(
         ("first", "second", "committed"),
         [(POLICY_OFF, POLICY_ON, [8650, 25950]), (POLICY_ON, POLICY_OFF, [8650, 25950])],

@@ -1,6 +1,5 @@
 """An office moves in. The simulated office is used because it is quick to reset and checks its own invariants."""
 
-from collections.abc import AsyncIterator
 from decimal import Decimal
 from uuid import UUID
 
@@ -13,8 +12,8 @@ from tests.simulation.acts import SOURCE_BY_KIND, build_edition
 from tests.simulation.history import History, replay
 from tests.simulation.inspection import inspect_installation
 from tests.simulation.moves import Move, format_history
-from tests.simulation.office import COMMISSION, INTAKE, Json, Office, open_office
-from tests.simulation.system import FAILPOINTS, run_simulated_system
+from tests.simulation.office import COMMISSION, INTAKE, Json, Office
+from tests.simulation.system import FAILPOINTS
 from tests.simulation.takeover import IMPORTS, build_body, build_running_case, import_rows
 from tests.simulation.world import PAYMENTS, World
 from tests.support.variations import variations
@@ -39,12 +38,6 @@ REACHABLE_STEPS = [
     for kind in SOURCE_BY_KIND
     for step in list_reachable_steps(build_edition(kind).edition.procedure)
 ]
-
-
-@pytest.fixture(scope="module")
-async def office(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Office]:
-    async with run_simulated_system(tmp_path_factory.mktemp("takeover")) as system:
-        yield await open_office(system)
 
 
 def take_over(row: Json, name: str = "A", **options) -> Move:
