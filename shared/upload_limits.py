@@ -20,5 +20,7 @@ MAX_CIRCUMSTANCE_SPREADSHEET_MEGABYTES = 60
 """The limit for a table of circumstances that stop people's benefits."""
 MAX_STAFF_SPREADSHEET_MEGABYTES = 5
 """The limit for a table from which officials' accounts are imported."""
+MAX_TAKEOVER_SPREADSHEET_MEGABYTES = 5
+"""The limit for the tables with which an office moves in."""
 MAX_SCORING_SPREADSHEET_MEGABYTES = 60
 """The limit for a table of data that is imported into the scoring service."""

@@ -97,20 +97,14 @@ def validate_table_file(
     The valid rows are written to `output_path` for `read_validated_rows`. That file is deleted if there is any error.
     It is compressed, because temporary files may be stored in memory.
     """
-    checker = _TableChecker(table, parse_row, progress)
-    with warnings.catch_warnings(), gzip.open(output_path, "wt", 1, encoding="utf-8") as output:
-        warnings.simplefilter("ignore")  # openpyxl warns about features that are not needed here
-        try:
-            sheets = workbook.read_sheets(file) if is_zip_file(file) else delimited.read_sheets(file, table)
-            for parsed in checker.iter_valid_rows(sheets):
+    checker = TableChecker(table, parse_row, progress)
+    with gzip.open(output_path, "wt", 1, encoding="utf-8") as output:
+        for parsed in checker.read_file(file):
+            if not checker.problems:
                 output.write(parsed.model_dump_json() + "\n")
-        except refusals.TableImportError as refused:
-            checker.problems.append(TableErrorWithLocation(checker.sheet, None, refused.code(), refused.params))
     if checker.problems:
         output_path.unlink()
-    return TableValidationResult(
-        checker.rows, tuple(checker.problems), {}, tuple(checker.ignored_columns), tuple(checker.skipped_rows)
-    )
+    return checker.result
 
 
 def read_validated_rows(path: Path, model: type[RowModelT]) -> Iterator[RowModelT]:
@@ -126,7 +120,9 @@ def iter_row_batches(rows: Iterator[RowModelT], size: int) -> Iterator[list[RowM
         yield part
 
 
-class _TableChecker(Generic[RowModelT]):
+class TableChecker(Generic[RowModelT]):
+    """Reads one file. A subclass can choose the sheets, and match their headings in its own way."""
+
     def __init__(
         self,
         table: TableDefinition,
@@ -140,6 +136,27 @@ class _TableChecker(Generic[RowModelT]):
         self.sheet: str | None = None
         self.rows = self.rows_seen = self.rows_expected = 0
 
+    @property
+    def result(self) -> TableValidationResult:
+        return TableValidationResult(
+            self.rows, tuple(self.problems), {}, tuple(self.ignored_columns), tuple(self.skipped_rows)
+        )
+
+    def read_file(self, file: Path) -> Iterator[RowModelT]:
+        """Yield the models of the valid rows, also after other rows had errors."""
+        with warnings.catch_warnings():
+            warnings.simplefilter("ignore")  # openpyxl warns about features that are not needed here
+            try:
+                sheets = workbook.read_sheets(file) if is_zip_file(file) else delimited.read_sheets(file, self.table)
+                yield from self.iter_valid_rows(sheets)
+            except refusals.TableImportError as refused:
+                self.problems.append(TableErrorWithLocation(self.sheet, None, refused.code(), refused.params))
+
+    def read_headings(self, row: TableRow) -> SheetHeadings | None:
+        """Return None if the row is not the header row."""
+        columns = match_headings_to_columns(row, self.table)
+        return SheetHeadings(self.table, row, columns) if columns else None
+
     def iter_valid_rows(self, sheets: Iterator[TableSheet]) -> Iterator[RowModelT]:
         """Yield the models of the valid rows of all sheets. Every sheet that is not empty must have a header row."""
         has_headings = False
@@ -151,10 +168,10 @@ class _TableChecker(Generic[RowModelT]):
             sheet_headings = self._find_header_row(sheet)
             has_headings = has_headings or sheet_headings is not None
             if sheet_headings and not sheet_headings.missing_columns():
-                yield from self._parse_rows(sheet, sheet_headings)
+                yield from self.parse_rows(sheet, sheet_headings)
         self.progress(self.rows_seen, self.rows_seen)
         if not self.problems and not self.rows:
-            self._record_table_error(None, None, self.table.no_rows() if has_headings else self.table.no_headings())
+            self.record_table_error(None, None, self.table.no_rows() if has_headings else self.table.no_headings())
 
     def _find_header_row(self, sheet: TableSheet) -> SheetHeadings | None:
         """Find a worksheet's header row.
@@ -167,11 +184,10 @@ class _TableChecker(Generic[RowModelT]):
             if row.is_blank or is_template_help_row(row, self.table):
                 continue
             for position, unclosed in lost_rows.find_unclosed_quotations(row):
-                self._record_table_error(sheet.name, format_cell_address(position, row), unclosed)
-            if row.number <= MAX_ROWS_TO_SEARCH_FOR_HEADER and (columns := match_headings_to_columns(row, self.table)):
-                sheet_headings = SheetHeadings(self.table, row, columns)
+                self.record_table_error(sheet.name, format_cell_address(position, row), unclosed)
+            if row.number <= MAX_ROWS_TO_SEARCH_FOR_HEADER and (sheet_headings := self.read_headings(row)):
                 for cell, refused in sheet_headings.iter_errors():
-                    self._record_table_error(sheet.name, cell, refused)
+                    self.record_table_error(sheet.name, cell, refused)
                 self._refuse_data_above_first_row(sheet, sheet_headings, rows_above)
                 return sheet_headings
             rows_above.append(row)
@@ -179,9 +195,9 @@ class _TableChecker(Generic[RowModelT]):
                 break
         for row in rows_above:
             for position in lost_rows.find_headings_inside_cells(row, self.table, sheet.separator):
-                self._record_table_error(sheet.name, format_cell_address(position, row), refusals.RowInsideCell())
+                self.record_table_error(sheet.name, format_cell_address(position, row), refusals.RowInsideCell())
         if rows_above:
-            self._record_table_error(sheet.name, None, self.table.no_headings())
+            self.record_table_error(sheet.name, None, self.table.no_headings())
         return None
 
     def _refuse_data_above_first_row(
@@ -190,17 +206,17 @@ class _TableChecker(Generic[RowModelT]):
         """Record an error for each row of data that stands above the headings, or inside a title or a heading."""
         for row in (*rows_above, headings.row):
             if lost_rows.is_data_row(row, headings):
-                self._record_table_error(sheet.name, format_cell_address(0, row), refusals.RowAboveHeadings())
+                self.record_table_error(sheet.name, format_cell_address(0, row), refusals.RowAboveHeadings())
             for position, refused in lost_rows.find_rows_inside_cells(row, headings, sheet.separator):
-                self._record_table_error(sheet.name, format_cell_address(position, row), refused)
+                self.record_table_error(sheet.name, format_cell_address(position, row), refused)
 
-    def _parse_rows(self, sheet: TableSheet, sheet_headings: SheetHeadings) -> Iterator[RowModelT]:
+    def parse_rows(self, sheet: TableSheet, sheet_headings: SheetHeadings) -> Iterator[RowModelT]:
         filler, spill_positions = (
             DittoAndMergedCellFiller(sheet_headings, sheet.merged),
             find_columns_with_spilled_values(sheet, sheet_headings),
         )
         for merged in filler.unfillable_merged_ranges:
-            self._record_table_error(sheet.name, merged, refusals.MergedCells())
+            self.record_table_error(sheet.name, merged, refusals.MergedCells())
         extra_positions, skipped_numbers = set[int](), list[int]()
         for line in map(filler.fill_row, sheet.rows):
             self._count_row_and_report_progress()
@@ -214,7 +230,7 @@ class _TableChecker(Generic[RowModelT]):
             else:
                 self.rows += 1
             self._record_cell_errors(sheet.name, row.errors, sheet_headings)
-            if parsed is not None and not self.problems:
+            if parsed is not None:
                 yield parsed
         if skipped_numbers:
             self.skipped_rows.append(SkippedRows.from_numbers(sheet.name, skipped_numbers))
@@ -239,7 +255,7 @@ class _TableChecker(Generic[RowModelT]):
             row.add_error_at(position, refusals.CellWithoutHeading())
         return self.parse_row(row)
 
-    def _record_table_error(self, sheet: str | None, cell: str | None, refused: refusals.TableImportError) -> None:
+    def record_table_error(self, sheet: str | None, cell: str | None, refused: refusals.TableImportError) -> None:
         """Record one error. Raise TooManyTableErrors when the limit is reached."""
         self._record_cell_errors(sheet, (CellError.from_refusal(cell, refused),))
 

@@ -10,7 +10,7 @@ from typing import TextIO
 
 from shared.tables.cells import MAX_CELL_LENGTH, CellValue
 from shared.tables.columns import TableDefinition
-from shared.tables.headings import MAX_ROWS_TO_SEARCH_FOR_HEADER, match_headings_to_columns
+from shared.tables.headings import MAX_ROWS_TO_SEARCH_FOR_HEADER
 from shared.tables.refusals import (
     FormulaInCell,
     InvalidCsvQuoting,
@@ -98,7 +98,8 @@ def _count_recognised_headings(file: Path, encoding: str, separator: str, table:
         top_rows = list(islice(_iter_rows(file, encoding, separator), MAX_ROWS_TO_SEARCH_FOR_HEADER))
     except TableFileDamaged:
         return 0
-    return max((len(match_headings_to_columns(row, table)) for row in top_rows), default=0)
+    texts_by_row = ([cell for cell in row.cells if isinstance(cell, str)] for row in top_rows)
+    return max((sum(table.find_column(cell) is not None for cell in texts) for texts in texts_by_row), default=0)
 
 
 def _iter_rows(file: Path, encoding: str, separator: str) -> Iterator[TableRow]:

@@ -19,7 +19,7 @@ class IgnoredColumn(NamedTuple):
 
     def localize(self, language: Language) -> str:
         code = "column-ignored" if self.heading else "column-without-heading-ignored"
-        return _render_remark(code, self._asdict(), self.sheet, language)
+        return render_remark(code, self._asdict(), self.sheet, language)
 
 
 class SkippedRows(NamedTuple):
@@ -41,10 +41,10 @@ class SkippedRows(NamedTuple):
 
     def localize(self, language: Language) -> str:
         code = "hidden-sheet-skipped" if self.numbers is None else "row-skipped" if self.total == 1 else "rows-skipped"
-        return _render_remark(code, self._asdict(), self.sheet, language)
+        return render_remark(code, self._asdict(), self.sheet, language)
 
 
-def _render_remark(code: str, values: Mapping[str, object], sheet: str | None, language: Language) -> str:
+def render_remark(code: str, values: Mapping[str, object], sheet: str | None, language: Language) -> str:
     texts = load_display_names("table-remarks")
     remark = texts[code].render(language, values)
     return texts["on-sheet"].render(language, {"sheet": sheet, "remark": remark}) if sheet else remark

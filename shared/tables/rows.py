@@ -79,6 +79,9 @@ class TableRowReader:
         """Record an error for the cell at this zero-based position, which may be in an unknown column."""
         self._errors.append(CellError.from_refusal(format_cell_address(position, self.row), refused))
 
+    def clear_errors(self) -> None:
+        self._errors.clear()
+
     def has_column(self, column: ColumnDefinition) -> bool:
         return column in self.headings.columns.values()
 

@@ -7,7 +7,7 @@ from openpyxl.worksheet.datavalidation import DataValidation
 from openpyxl.worksheet.worksheet import Worksheet
 
 from shared.procedure.basics import TrilingualName
-from shared.tables.columns import TableDefinition
+from shared.tables.columns import ColumnDefinition, TableDefinition
 from shared.tables.headings import quote_heading
 from shared.tables.sheets import MAX_ROWS
 from shared.tables.xlsx import new_workbook, set_column_widths, workbook_to_bytes, write_row
@@ -33,22 +33,35 @@ def build_xlsx_template(
     `lists` maps a column's code to choices that are too long for a formula, or contain commas. They are written on the
     help sheet.
     """
+    offered = [column for column in table.columns if column.offered]
+    return build_template_of_sheets(table, [(sheet_name, offered)], language, choices, lists or {})
+
+
+def build_template_of_sheets(
+    table: TableDefinition,
+    sheets: Sequence[tuple[TrilingualName, Sequence[ColumnDefinition]]],
+    language: Language,
+    choices: Mapping[str, Sequence[str]],
+    lists: Mapping[str, Sequence[str]],
+) -> bytes:
+    """Return a template in which each sheet has its own selection of the table's columns."""
     book = new_workbook()
-    sheet, help_sheet = (book.create_sheet(name.text_by_language[language]) for name in (sheet_name, _HELP_SHEET_NAME))
-    _fill_data_sheet(sheet, table, language, choices)
+    for name, columns in sheets:
+        _fill_data_sheet(book.create_sheet(name.text_by_language[language]), columns, language, choices)
+    help_sheet = book.create_sheet(_HELP_SHEET_NAME.text_by_language[language])
     _fill_help_sheet(help_sheet, table, language)
-    for position, column in enumerate((column for column in table.columns if column.offered), 1):
-        if values := (lists or {}).get(column.code):
-            _add_drop_down_list(
-                sheet, get_column_letter(position), help_sheet, column.heading.text_by_language[language], values
-            )
+    for column in table.columns:
+        if values := lists.get(column.code):
+            source = _write_list(help_sheet, column.heading.text_by_language[language], values)
+            for sheet, (_, columns) in zip(book.worksheets, sheets, strict=False):
+                if column in columns:
+                    _add_drop_down_list(sheet, get_column_letter(columns.index(column) + 1), source, values)
     return workbook_to_bytes(book)
 
 
 def _fill_data_sheet(
-    sheet: Worksheet, table: TableDefinition, language: Language, choices: Mapping[str, Sequence[str]]
+    sheet: Worksheet, offered: Sequence[ColumnDefinition], language: Language, choices: Mapping[str, Sequence[str]]
 ) -> None:
-    offered = [column for column in table.columns if column.offered]
     set_column_widths(sheet, *(24 for _ in offered))
     write_row(sheet, 1, [column.heading.text_by_language[language] for column in offered], bold=True)
     sheet.freeze_panes = "C2"
@@ -62,14 +75,15 @@ def _fill_data_sheet(
             sheet.add_data_validation(validation)
 
 
-def _add_drop_down_list(
-    sheet: Worksheet, letter: str, help_sheet: Worksheet, heading: str, values: Sequence[str]
-) -> None:
-    """Give a column a drop-down list. The list's values are stored on the help sheet, in rows that an import skips."""
+def _write_list(help_sheet: Worksheet, heading: str, values: Sequence[str]) -> str:
+    """Write the values of a drop-down list in rows that an import skips, and return their range."""
     first = help_sheet.max_row + 2
     for row, value in enumerate(values, first):
         write_row(help_sheet, row, [quote_heading(heading), value])
-    source = f"'{help_sheet.title}'!$B${first}:$B${first + len(values) - 1}"
+    return f"'{help_sheet.title}'!$B${first}:$B${first + len(values) - 1}"
+
+
+def _add_drop_down_list(sheet: Worksheet, letter: str, source: str, values: Sequence[str]) -> None:
     validation = DataValidation(type="list", formula1=source, allow_blank=True)
     validation.add(f"{letter}2:{letter}{MAX_ROWS}")
     sheet.add_data_validation(validation)

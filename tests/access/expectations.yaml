@@ -263,6 +263,9 @@ intake:
   POST /applications/{application}/takeover/reversal: head
   POST /providers/{provider}/imports/checks: head
   POST /providers/{provider}/imports: head
+  POST /providers/{provider}/imports/tables/checks: head
+  POST /providers/{provider}/imports/tables: head
+  GET /providers/{provider}/imports/tables/template.xlsx: head
   GET /providers/{provider}/imports: account-readers
   GET /providers/{provider}/imports/{key}: account-readers no-example
   POST /providers/{provider}/imports/{key}/approval: executor head

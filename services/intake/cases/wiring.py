@@ -32,6 +32,7 @@ from services.intake.cases.takeover import api as takeover_api
 from services.intake.cases.takeover import domain as takeover_domain
 from services.intake.cases.takeover import handlers as takeover_handlers
 from services.intake.cases.takeover.publish import publish_import, publish_spending
+from services.intake.cases.takeover.table import api as takeover_table_api
 from shared.web.area import Area
 
 AREA = Area(
@@ -59,6 +60,7 @@ AREA = Area(
         recipient_list_handlers.router,
         takeover_api.router,
         takeover_handlers.router,
+        takeover_table_api.router,
     ),
     event_classes=(
         application_domain.EVENT_CLASSES_BY_STORED_NAME,

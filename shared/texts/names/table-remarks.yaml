@@ -23,3 +23,11 @@ on-sheet:
   kk: "«{sheet}» парағы. {remark}"
   ru: "Лист «{sheet}». {remark}"
   en: "Sheet “{sheet}”. {remark}"
+sheet-left-out:
+  kk: "Ол сіздің таңдауыңыз бойынша оқылмады."
+  ru: "Он не прочитан по вашему выбору."
+  en: "It was not read, as you chose."
+rows-left-out:
+  kk: "Сіздің таңдауыңыз бойынша көшірілмейтін жолдар (барлығы {total}): {numbers}."
+  ru: "По вашему выбору не переносятся строки (всего {total}): {numbers}."
+  en: "These rows are left out, as you chose ({total} in all): {numbers}."

@@ -1,0 +1,94 @@
+"""Problems and warnings of an office's own tables."""
+
+from shared.refusal import Refused
+from shared.tables.refusals import TableImportError
+
+
+class PreviewIsOutdated(Refused):
+    """The file, its matching or the stored cases differ from those of the preview, so nothing was imported."""
+
+
+class SheetHasNoHeadings(TableImportError):
+    """A sheet has content, but no row of headings near its top."""
+
+
+class TableHasNoRecords(TableImportError):
+    """The file has no row to import."""
+
+
+class MatchingNamesUnknownPart(TableImportError):
+    """The matching names a sheet or a column that the file does not have, or an unknown meaning of a column."""
+
+
+class ColumnMatchedTwice(TableImportError):
+    """The column whose heading is in the cell `other` has the same meaning."""
+
+    param_names = ("other",)
+
+
+class ColumnNotMatched(TableImportError):
+    """The sheet's rows need a column that it lacks, or whose heading was not recognised."""
+
+
+class SumsNotInTenge(TableImportError):
+    """The heading or the title says that the sums are in thousands or in monthly calculation indices."""
+
+
+class SecondTableOnSheet(TableImportError):
+    """Other headings stand below the first ones, so the following rows may have other columns."""
+
+
+class TotalOrRecord(TableImportError):
+    """The row is labelled as a total, but has a date like a record."""
+
+
+class ValueNotMatched(TableImportError):
+    """The cell names no kind of row, service, benefit, step or settlement, or fits several."""
+
+
+class ValueNotChosen(TableImportError):
+    """Neither the row nor the matching says which kind of row, service, benefit or step this is."""
+
+
+class ValueContradictsKind(TableImportError):
+    """The row's kind excludes this value, as with a payment in a case that is not decided."""
+
+
+class CellIsNotMonth(TableImportError):
+    """The cell names no month, or its year cannot be told."""
+
+
+class DayAndMonthUnclear(TableImportError):
+    """A date such as 03/04/2026 may begin with the day or with the month."""
+
+
+class PaidMonthUnclear(TableImportError):
+    """The cell does not say for certain which month was paid last."""
+
+
+class SumMayBeTotal(TableImportError):
+    """The sum of one payment equals several of the act's payments of `sum` tenge."""
+
+    param_names = ("sum",)
+
+
+class PaidSumDisagrees(TableImportError):
+    """The row's sum and months give `sum` tenge as paid, but its cell says otherwise."""
+
+    param_names = ("sum",)
+
+
+class CellIsNotHousehold(TableImportError):
+    """The cell does not give each member's name and IIN."""
+
+
+class CellIsNotLanguage(TableImportError):
+    """The cell names none of Kazakh, Russian and English."""
+
+
+class PhoneNotKept(TableImportError):
+    """A warning: the cell is not one full phone number, so the row is imported without it."""
+
+
+class RowMentionsEnd(TableImportError):
+    """A warning: a note in the row speaks of a refusal, a stop, a death or a move."""
