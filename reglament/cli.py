@@ -21,6 +21,7 @@ from reglament.operate import (
     evaluations,
     health,
     installation,
+    moving_in,
     parked,
     policies,
     processes,
@@ -47,6 +48,7 @@ def _add_help_section(heading: str, commands: typer.Typer | None = None, **group
 
 _add_help_section("Cases", cases.app)
 _add_help_section("Cases", documents.app)
+_add_help_section("Cases", moving_in.app)
 _add_help_section("Regulations", law.app, procedures=law.procedures_app, act=acts.app)
 _add_help_section(
     "Accounts and organisations",

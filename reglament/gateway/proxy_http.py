@@ -131,7 +131,7 @@ def choose_timeouts(scope: Scope) -> dict[str, float]:
 
     A check or a rebuild may scan a whole event store, and an imported spreadsheet may have 100,000 rows.
     """
-    if scope["path"].endswith(("/imports", "/rebuild")) or (scope["method"] == "POST" and "/imports/" in scope["path"]):
+    if scope["path"].endswith(("/imports", "/rebuild")) or "/imports/" in scope["path"]:
         return IMPORT_AND_REBUILD_TIMEOUTS_SECONDS
     if DOWNLOAD_PATH_PATTERN.search(scope["path"]):
         return DOWNLOAD_TIMEOUTS_SECONDS

@@ -32,6 +32,9 @@ DEFAULT_FORM_SIZE_LIMIT = FormSizeLimit(24_000)
 FORM_SIZE_LIMIT_BY_PATH_SUFFIX = {
     "/{command}": FormSizeLimit(100_000_000, "too-large", requires_login=True),
     "/acts": FormSizeLimit(100_000_000, "too-large", requires_login=True),
+    "/imports/{provider}": FormSizeLimit(
+        13_000_000, "import-too-large", requires_login=True
+    ),  # Two files, one in Base64.
     "/offices/{office:path}": FormSizeLimit(MAX_TEXT_ONLY_FORM_BYTES),
     **dict.fromkeys(("/cases", "/cases/complaints", "/examinations"), FormSizeLimit(MAX_TEXT_ONLY_FORM_BYTES)),
     "/new-agency": FormSizeLimit(MAX_TEXT_ONLY_FORM_BYTES),

@@ -37,6 +37,7 @@ from services.portal.identity.account import account_page
 from services.portal.identity.logs.disclosures import disclosures_page
 from services.portal.login import log_in, log_out
 from services.portal.offices import contacts as offices
+from services.portal.offices.imports import pages as imports
 from services.portal.offices.operator import pages as operator
 from services.portal.offices.overview import pages as overview
 from services.portal.offices.register import pages as register
@@ -86,6 +87,7 @@ ROUTES: tuple[PageRoute, ...] = (
     *statement.ROUTES,
     *selection.ROUTES,
     *offices.ROUTES,
+    *imports.ROUTES,
     *overview.ROUTES,
     *region.ROUTES,
     *second_factor.ROUTES,

@@ -105,6 +105,7 @@ SAMPLE_PAGES = (
     SamplePage("confirmation-rejected", "head", "/confirmations/{confirmation}/reject-request"),
     SamplePage("payment-order", "executor", "/orders/lists/{listed}"),
     SamplePage("pay-list-order", "executor", "/orders/pay-lists/sozak-social/{pay_list}"),
+    SamplePage("imports", "head", "/imports/sozak-social"),
     SamplePage("payment-review", "head", "/payments/sozak-social/review"),
     SamplePage("statement", "head", "/payments/sozak-social/statement?year=2016"),
     SamplePage("statement-entries", "head", "/payments/sozak-social/statement/entries?year=2016&figure=due"),

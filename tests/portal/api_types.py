@@ -40,6 +40,7 @@ QueryValue = str | int | UUID | Sequence[str] | None
 
 class RequestParts(TypedDict, total=False):
     headers: Mapping[str, str]
+    timeout: float
     json: object
     data: Mapping[str, object]
     files: Mapping[str, tuple[str, bytes, str] | tuple[str, bytes]] | None

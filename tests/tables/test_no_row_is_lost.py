@@ -17,6 +17,9 @@ from openpyxl import Workbook
 from reglament.demo.people import make_valid_iin_or_bin
 from services.commission.benefits.stop.registry import validate_benefit_stop_table
 from services.intake.cases.recipient_list.check import read_validated_people, validate_recipient_spreadsheet
+from services.intake.cases.takeover.table.catalogue import build_catalogue
+from services.intake.cases.takeover.table.matching import TableMatching
+from services.intake.cases.takeover.table.reading import read_office_table
 from services.intake.offices.staff.importing.directory import build_office_directory
 from services.intake.offices.staff.importing.table import validate_staff_spreadsheet
 from services.scoring.importing.check import validate_import_file
@@ -74,6 +77,13 @@ def iter_service_readers() -> Iterator[Reader]:
         "ФИО;ИИН;Роль;Учреждение",
         "Ахметова Сәуле;{};аким;Шу",
         partial(count_checked_rows, lambda file, into: validate_staff_spreadsheet(file, offices, into)),
+    )
+    catalogue = build_catalogue([load_all_editions()["example-2026/hardship"].edition], date(2026, 12, 1))
+    yield Reader(
+        "services/intake/cases/takeover/table/reading.py",
+        "ИИН;ФИО;Дата заявления;Этап",
+        "{};Ахметова Сәуле;01.11.2026;income",
+        partial(count_checked_rows, lambda file, into: read_office_table(file, catalogue, TableMatching(), 99, into)),
     )
     yield Reader(
         "services/commission/benefits/stop/registry.py",
@@ -137,7 +147,7 @@ def test_every_row_is_accounted_for(readers: list[Reader], tmp_path: Path, is_da
 
 def test_every_reader_is_tested_here(readers: list[Reader]) -> None:
     sources = [*(ROOT / "services").rglob("*.py"), *(ROOT / "reglament").rglob("*.py"), *EXAMPLES_FOLDER.glob("*.py")]
-    reads = re.compile(r"validate_table_file\(|= read_table\(|csv\.(Dict)?[rR]eader|load_workbook\(")
+    reads = re.compile(r"validate_table_file\(|TableChecker\[|= read_table\(|csv\.(Dict)?[rR]eader|load_workbook\(")
     found = {path.relative_to(ROOT).as_posix() for path in sources if reads.search(path.read_text())}
     assert found == {reader.source for reader in readers} | OTHER_SOURCES
 

@@ -80,6 +80,7 @@ GUIDE_SECTIONS_BY_PATH: dict[str, dict[str, str]] = {
     "/confirmations/*": {ANY_ROLE: "head#payments"},
     "/overview": {ANY_ROLE: "head#overview"},
     "/budgets*": {ANY_ROLE: "head#budget"},
+    "/imports/*": {ANY_ROLE: "head#move-in"},
     "/offices*": {ANY_ROLE: "head#contacts"},
     "/evaluations/batches/record-sheet-delivery": {ANY_ROLE: "evaluator#deliver"},
     "/evaluations/batches/approve-sheet": {ANY_ROLE: "evaluator#approve"},

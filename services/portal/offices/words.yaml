@@ -544,3 +544,58 @@ role-first:
   ru: Сначала дайте человеку роль председателя, секретаря или члена органа, затем назначьте его здесь. Заместителю нужна роль председателя.
   en: First give somebody the role of chair, secretary or member, then appoint them here. A deputy needs the chair's role.
 not-over: {kk: "Іс әлі аяқталған жоқ.", ru: "Дело ещё не закончено.", en: "The case has not ended yet."}
+
+# Moving in from an office's own tables.
+imports: {kk: "Кестелерден көшіру", ru: "Перенос из таблиц", en: "Import from tables"}
+imports-lead: {kk: "Қаралып жатқан істерді, тағайындалған және көрсетілген көмекті, шарттар мен шығыстарды өз кестелеріңізден көшіріңіз. Сіз растамайынша ештеңе сақталмайды.", ru: "Перенесите из своих таблиц дела в работе, назначенную и оказанную помощь, договоры и расходы. Пока вы не подтвердите, ничего не сохраняется.", en: "Bring in running cases, benefits, help already given, contracts and spending from your own tables. Nothing is stored until you confirm."}
+import-file: {kk: "XLSX немесе CSV кестесі", ru: "Таблица XLSX или CSV", en: "XLSX or CSV table"}
+import-file-how: {kk: "Өз кестеңіз немесе толтырылған үлгі: 10 000 жолға және 5 МБ-қа дейін.", ru: "Ваша таблица или заполненный шаблон: до 10 000 строк и 5 МБ.", en: "Your own table or the filled template: up to 10,000 rows and 5 MB."}
+import-too-large: {kk: "Файл тым үлкен", ru: "Файл слишком большой", en: "The file is too large"}
+import-too-large-how: {kk: "Кестені әрқайсысы 5 МБ-тан аспайтын файлдарға бөліңіз.", ru: "Разделите таблицу на файлы не больше 5 МБ.", en: "Split the table into files of at most 5 MB."}
+import-check: {kk: "Кестені тексеру", ru: "Проверить таблицу", en: "Check the table"}
+import-check-again: {kk: "Қайта тексеру", ru: "Проверить снова", en: "Check again"}
+import-preview: {kk: "Көшіру алдындағы тексеру", ru: "Проверка перед переносом", en: "Preview of the import"}
+import-has-problems: {kk: "Қателер: {0}. Кестені немесе төмендегі сәйкестендіруді түзетіңіз.", ru: "Ошибок: {0}. Исправьте таблицу или сопоставление ниже.", en: "Problems: {0}. Correct the table, or the matching below."}
+import-ready: {kk: "Қате жоқ. Жаңа жолдар: {0}. Әзірге ештеңе сақталған жоқ.", ru: "Ошибок нет. Новых строк: {0}. Пока ничего не сохранено.", en: "There are no problems. New rows: {0}. Nothing is stored yet."}
+import-nothing-new: {kk: "Жаңа жол жоқ.", ru: "Новых строк нет.", en: "There are no new rows."}
+import-problems: {kk: "Қателер", ru: "Ошибки", en: "Problems"}
+import-warnings: {kk: "Ескертулер", ru: "Предупреждения", en: "Warnings"}
+import-unread: {kk: "Не оқылмады", ru: "Что не прочитано", en: "What was not read"}
+import-totals: {kk: "Қорытындылар", ru: "Итоги", en: "Totals"}
+import-totals-how: {kk: "Оларды бұрынғы есеппен салыстырыңыз.", ru: "Сверьте их с прежним учётом.", en: "Compare them with your old books."}
+import-totals-partial: {kk: "Қатесі бар жолдар есептелмеген.", ru: "Строки с ошибками не учтены.", en: "Rows with problems are not counted."}
+import-repeated: {kk: "Оның ішінде бұрын көшірілгені: {0}", ru: "Из них перенесено ранее: {0}", en: "Of these, imported earlier: {0}"}
+import-kind-case: {kk: "Қаралып жатқан істер", ru: "Дела в работе", en: "Running cases"}
+import-kind-benefit: {kk: "Тағайындалған көмек", ru: "Назначенная помощь", en: "Running benefits"}
+import-kind-help: {kk: "Көрсетілген көмек", ru: "Оказанная помощь", en: "Help already given"}
+import-kind-contract: {kk: "Шарттар", ru: "Договоры", en: "Contracts"}
+import-kind-spending: {kk: "Өзге шығыстар", ru: "Прочие расходы", en: "Other spending"}
+import-matching: {kk: "Бағандар мен мәндерді сәйкестендіру", ru: "Сопоставление столбцов и значений", en: "Matching of columns and values"}
+import-sheet: {kk: "«{0}» парағы", ru: "Лист «{0}»", en: "Sheet “{0}”"}
+import-rows: {kk: "жол {0}", ru: "стр. {0}", en: "row {0}"}
+import-column: {kk: "{0} бағаны", ru: "столбец {0}", en: "column {0}"}
+import-columns: {kk: "Бағандар", ru: "Столбцы", en: "Columns"}
+import-row-count: {kk: "Жолдар: {0}.", ru: "Строк: {0}.", en: "Rows: {0}."}
+import-column-sum: {kk: "Сомалар бағаны бойынша: {0}", ru: "По столбцу сумм: {0}", en: "Column of sums: {0}"}
+import-guess: {kk: "Ұқсастығы бойынша таңдалды, тексеріңіз.", ru: "Выбрано по сходству, проверьте.", en: "This is a guess. Check it."}
+import-as-empty: {kk: "Бос деп санау", ru: "Считать пустым", en: "Read as empty"}
+import-leave-rows: {kk: "Бұл жолдарды көшірмеу", ru: "Не переносить эти строки", en: "Leave these rows out"}
+import-read: {kk: "Оқу", ru: "Читать", en: "Read"}
+import-not-read: {kk: "Оқымау", ru: "Не читать", en: "Do not read"}
+import-whole-sheet: {kk: "Бүкіл парақ үшін, жолда көрсетілмесе", ru: "Для всего листа, если в строке не указано", en: "For the whole sheet, where a row does not say"}
+import-by-row: {kk: "Жол бойынша анықтау", ru: "Определить по строке", en: "Tell from the row"}
+import-corrected-file: {kk: "Түзетілген файл, егер кестені өзгертсеңіз", ru: "Исправленный файл, если вы изменили таблицу", en: "The corrected file, if you have changed the table"}
+import-confirm: {kk: "Жолдарды көшіру: {0}", ru: "Перенести строки: {0}", en: "Import the rows: {0}"}
+import-finished: {kk: "Көшіру аяқталды", ru: "Перенос завершён", en: "The import has finished"}
+import-skipped: {kk: "Көшірілмеген жолдар: {0}. Себебін білу үшін файлды қайта тексеріңіз.", ru: "Не перенесено строк: {0}. Чтобы узнать причину, проверьте файл снова.", en: "Rows not imported: {0}. Check the file again to see why."}
+import-approval-how: {kk: "Басқа басшы немесе орындаушы жолдарды шешімдермен салыстырып, растайды. Оған дейін ештеңе көшірілмейді.", ru: "Другой руководитель или исполнитель сверяет строки с решениями и подтверждает. До этого ничего не переносится.", en: "Another head or an executor compares the rows with the decisions and approves. Nothing is imported until then."}
+import-approve: {kk: "Көшіруді растау", ru: "Подтвердить перенос", en: "Approve the import"}
+import-reject: {kk: "Қабылдамау", ru: "Отклонить", en: "Reject"}
+import-recorded: {kk: "Жазылды", ru: "Записано", en: "Recorded"}
+import-row-imported: {kk: "Көшірілді", ru: "Перенесена", en: "Imported"}
+import-row-reversed: {kk: "Көшіру болдырылмады", ru: "Перенос отменён", en: "Reversed"}
+import-row-skipped: {kk: "Көшірілмеді", ru: "Не перенесена", en: "Not imported"}
+import-reverse: {kk: "Көшіруді болдырмау", ru: "Отменить перенос", en: "Reverse"}
+import-reason: {kk: "Жолда не қате", ru: "Что в строке неверно", en: "What is wrong in the row"}
+import-paid: {kk: "төленгені {0}", ru: "выплачено {0}", en: "paid {0}"}
+import-paid-through: {kk: "төленген соңғы ай: {0}", ru: "последний выплаченный месяц: {0}", en: "paid through {0}"}

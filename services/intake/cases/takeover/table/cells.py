@@ -20,7 +20,9 @@ _TIME_PATTERN = re.compile(r"[ t][0-9]{1,2}:[0-9]{2}(:[0-9]{2})?$")
 _NUMERIC_DAY_PATTERN = re.compile(r"([0-9]{1,2})([./-]) ?([0-9]{1,2})\2 ?((?:20)?[0-9]{2})")
 _INCLUSIVE_WORD_PATTERN = re.compile(r"^(с|по|за|from|through) | (включительно|вкл\.?|месяц|айы|қоса алғанда)$")
 _PERIOD_SEPARATOR_PATTERN = re.compile(r" ?[–—] ?| - | по | to |(?<=[^\W\d])-(?=[^\W\d])|(?<=[. ][0-9]{4})-")
-_NOTHING_PAID_PATTERN = re.compile(r"0|нет|не (выпла|опла|плат)\w+|выплат не было|жоқ|төленбе\w+|төленген жоқ|none|not paid")
+_NOTHING_PAID_PATTERN = re.compile(
+    r"0|нет|не (выпла|опла|плат)\w+|выплат не было|жоқ|төленбе\w+|төленген жоқ|none|not paid"
+)
 _CASH_PATTERN = re.compile(r"нал(ичн\w+|\.)?|(через )?касс\w+|қолма.қол\w*|(in )?cash", re.IGNORECASE)
 _LANGUAGE_PATTERNS = {"kk": "kk|kz|kaz|каз|қаз", "ru": "ru|рус|орыс", "en": "en|англ|ағыл"}
 

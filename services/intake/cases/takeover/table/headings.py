@@ -24,7 +24,9 @@ from shared.tables.sheets import TableRow, UnreadableCell, is_blank
 MIN_HEADINGS = 2
 SUM_COLUMNS = ("sum", "paid")
 TWELVE_DIGITS_PATTERN = re.compile(r"(?<![0-9])[0-9]{12}(?![0-9])")
-THOUSANDS_PATTERN = re.compile(r"\b(тыс|млн|мың|thousands?)\w*\.? ?(of )?(т[еге]|₸|kzt|tenge)|\bв тысячах", re.IGNORECASE)
+THOUSANDS_PATTERN = re.compile(
+    r"\b(тыс|млн|мың|thousands?)\w*\.? ?(of )?(т[еге]|₸|kzt|tenge)|\bв тысячах", re.IGNORECASE
+)
 _OTHER_UNIT_PATTERN = re.compile(r"\b(тыс|млн|мың|thousand|мрп|аек|mci)", re.IGNORECASE)
 
 

@@ -36,7 +36,9 @@ class TableMatching(BaseModel):
 
     def get_sheet(self, name: str) -> SheetMatching:
         common, own = (self.sheets.get(key, SheetMatching()) for key in ("", name))
-        return SheetMatching(skip=own.skip, columns=common.columns | own.columns, defaults=common.defaults | own.defaults)
+        return SheetMatching(
+            skip=own.skip, columns=common.columns | own.columns, defaults=common.defaults | own.defaults
+        )
 
 
 class MatchedColumn(BaseModel):

@@ -16,7 +16,9 @@ from shared.tables import people
 from shared.tables.rows import TableRowReader
 from shared.tables.sheets import UnreadableCell
 
-_TOTAL_PATTERN = re.compile(r"\W*(итог|всего|подытог|общий итог|(sub|grand )?total)|.*\b(барлығы|жиыны)\b", re.IGNORECASE)
+_TOTAL_PATTERN = re.compile(
+    r"\W*(итог|всего|подытог|общий итог|(sub|grand )?total)|.*\b(барлығы|жиыны)\b", re.IGNORECASE
+)
 
 
 def is_record(row: TableRowReader, sum_so_far: Decimal) -> bool:

@@ -122,7 +122,9 @@ def compute_preview_digest(secret: bytes, table: UploadedTable, checked: Sequenc
     return digest
 
 
-async def confirm_table(work: UnitOfWork, acting: ActorContext, provider: str, table: UploadedTable, digest: str) -> str:
+async def confirm_table(
+    work: UnitOfWork, acting: ActorContext, provider: str, table: UploadedTable, digest: str
+) -> str:
     """Raises ImportHasWrongRows, PreviewIsOutdated or NothingNewToImport."""
     checked = await check_table(work, acting, provider, table)
     if problems := table.count_problems(checked):
@@ -139,8 +141,14 @@ def build_table_preview(
     typed, found, locator = build_preview(checked, language), table.found, _ProblemLocator(table.found, language)
     problems = [*map(locator.describe_cell_error, table.outcome.problems), *map(locator.describe, found.problems)]
     problems += (locator.locate(one.field, dict(one)) for one in typed.problems)
-    warnings = [*map(locator.describe, found.warnings), *(locator.locate(one.field, dict(one)) for one in typed.warnings)]
-    choices = {"column": locator.titles, **{f: list_titles_by_code(table.catalogue, f, language) for f in CHOICE_FIELDS}}
+    warnings = [
+        *map(locator.describe, found.warnings),
+        *(locator.locate(one.field, dict(one)) for one in typed.warnings),
+    ]
+    choices = {
+        "column": locator.titles,
+        **{f: list_titles_by_code(table.catalogue, f, language) for f in CHOICE_FIELDS},
+    }
     return TablePreview(
         digest=compute_preview_digest(secret, table, checked) if typed.new and not problems else None,
         new=typed.new,

@@ -37,7 +37,9 @@ MAX_EXAMPLE_LENGTH = 40
 MAX_LISTED_VALUES = 500
 _COUNTED_ROW = ReadRow(fields={})
 """Stands for a record that is not imported, so that it is not also reported as a skipped note."""
-_GIVEN_HELP_PATTERN = re.compile(r"(?<!не )\b(оказан|выплачен|выдан|көрсетілген|төленген|(?<!not )(given|paid))", re.IGNORECASE)
+_GIVEN_HELP_PATTERN = re.compile(
+    r"(?<!не )\b(оказан|выплачен|выдан|көрсетілген|төленген|(?<!not )(given|paid))", re.IGNORECASE
+)
 _END_PATTERN = re.compile(
     r"прекращ|приостан|\bумер|\bвыбы[лв]|\bотказано|\bснят|тоқтатыл|қайтыс|көшіп кет|бас тартыл|stopped|died|refused",
     re.IGNORECASE,

@@ -159,7 +159,11 @@ class RecordReader:
             "last-month": self.values.get("last-month") or last,
             "paid-through": self._read_last_paid_month(),
         }
-        fields = decision | {"benefit": self._require_code("benefit"), "sum": self._require("sum"), "paid_through": None}
+        fields = decision | {
+            "benefit": self._require_code("benefit"),
+            "sum": self._require("sum"),
+            "paid_through": None,
+        }
         for code, month in months.items():
             if month and isinstance(decided_on := decision["decided_on"], date):
                 resolve = partial(cells.resolve_month, month, decided_on, self.matcher.catalogue.today)

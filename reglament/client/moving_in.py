@@ -1,0 +1,32 @@
+"""Previews an office's table, confirms it and follows its import."""
+
+import asyncio
+import json
+from pathlib import Path
+from typing import Any
+from urllib.parse import quote
+
+from reglament.client.client import Client
+from shared.progress import track_progress
+
+POLL_SECONDS = 0.5
+
+
+async def import_table(
+    client: Client, provider: str, file: Path, matching: dict[str, Any], *, only_check: bool = False
+) -> dict[str, Any]:
+    """Return the preview. Its `import` is the import that has ended or awaits approval, or None if none was started."""
+    path = f"/api/intake/v1/providers/{quote(provider, safe='')}/imports"
+    files, data = {"file": (file.name, await asyncio.to_thread(file.read_bytes))}, {"matching": json.dumps(matching)}
+    with track_progress("Checking the table"):
+        preview = await client.command(f"{path}/tables/checks", files=files, data=data)
+    if only_check or preview["digest"] is None:
+        return preview | {"import": None}
+    with track_progress("Importing", preview["new"], "rows") as progress:
+        started = await client.command(f"{path}/tables", files=files, data=data | {"digest": preview["digest"]})
+        while (found := next(one for one in await client.get(path) if one["id"] == started["id"]))[
+            "state"
+        ] == "running":
+            progress.done = found["done"]
+            await asyncio.sleep(POLL_SECONDS)
+    return preview | {"import": found}

@@ -1,0 +1,113 @@
+"""`reglament import`: move an office in from its own tables."""
+
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Annotated, Any
+
+import typer
+
+from reglament.operate.rest import call_api
+from reglament.output import JsonOutputOption, print_result
+from shared.upload_limits import MAX_TAKEOVER_SPREADSHEET_MEGABYTES
+
+app = typer.Typer()
+IMPORT_TIMEOUT_SECONDS = 3600.0
+Json = dict[str, Any]
+Texts = list[str] | None
+
+
+@app.command("import")
+def import_office_table(
+    file: Annotated[Path, typer.Argument(exists=True, dir_okay=False, help="XLSX or CSV, up to 10,000 rows and 5 MB.")],
+    provider: Annotated[str, typer.Option(metavar="CODE", help="The provider whose head you are.")],
+    check: Annotated[bool, typer.Option("--check", help="Show the preview, and store nothing.")] = False,
+    column: Annotated[
+        Texts, typer.Option(metavar="[SHEET!]COLUMN=MEANING", help="Match a column by letter or heading: F=sum.")
+    ] = None,
+    value: Annotated[
+        Texts, typer.Option(metavar="FIELD:TEXT=CODE", help="Match a cell's text. The code - leaves its rows out.")
+    ] = None,
+    default: Annotated[
+        Texts, typer.Option(metavar="[SHEET!]FIELD=CODE", help="Set a field for rows that lack it: kind=help.")
+    ] = None,
+    skip_sheet: Annotated[Texts, typer.Option(metavar="SHEET", help="Leave a sheet out.")] = None,
+    as_json: JsonOutputOption = False,
+) -> None:
+    """Import running cases, benefits, contracts, given help and spending from an office's table.
+
+    A FIELD is kind, service, benefit, step or settlement. With any problem, nothing is stored and the exit code is 2.
+    """
+    from reglament.client.moving_in import import_table
+
+    if file.stat().st_size > MAX_TAKEOVER_SPREADSHEET_MEGABYTES * 1_000_000:
+        raise typer.BadParameter(
+            f"split it into files of at most {MAX_TAKEOVER_SPREADSHEET_MEGABYTES} MB", param_hint="FILE"
+        )
+    matching = _build_matching(column or [], value or [], default or [], skip_sheet or [])
+    result = call_api(
+        lambda client: import_table(client, provider, file, matching, only_check=check), None, IMPORT_TIMEOUT_SECONDS
+    )
+    print_result(result, as_json, lambda data: "\n".join([*_format_preview(data), _format_outcome(data)]))
+    if result["problems"] or (result["import"] and result["import"]["skipped"]):
+        raise typer.Exit(2)
+
+
+def _build_matching(columns: list[str], values: list[str], defaults: list[str], skipped: list[str]) -> Json:
+    matching: Json = {"sheets": {name: {"skip": True} for name in skipped}, "values": {}}
+    for part, options in (("columns", columns), ("defaults", defaults)):
+        for place, code in map(_split_option, options):
+            sheet, _, key = place.rpartition("!")
+            matching["sheets"].setdefault(sheet, {}).setdefault(part, {})[key] = code
+    for place, code in map(_split_option, values):
+        field, _, text = place.partition(":")
+        matching["values"].setdefault(field, {})[text] = code
+    return matching
+
+
+def _split_option(option: str) -> tuple[str, str]:
+    place, _, code = option.rpartition("=")
+    if not place:
+        raise typer.BadParameter(f"{option!r} needs the form NAME=CODE")
+    return place, code
+
+
+def _format_preview(preview: Json) -> Iterator[str]:
+    for sheet in (sheet for sheet in preview["sheets"] if sheet["rows"] or preview["problems"]):
+        yield f"{sheet['name'] or 'Table'}: rows {sheet['rows']}, column of sums {sheet['sum']}"
+        yield from (
+            f"  {one['letter']:>2} {one['heading']} = {one['meaning'] or '(not read)'}" for one in sheet["columns"]
+        )
+    for one in preview["values"]:
+        code = "(not matched)" if one["code"] is None else one["code"] + " (a guess)" * one["is_guess"]
+        yield f"{one['field']}:{one['text']} = {code}, rows {one['rows']}"
+    yield from preview["remarks"]
+    for label in ("warning", "problem"):
+        for one in preview[f"{label}s"]:
+            place = (one["sheet"], one["row"] and f"row {one['row']}", one["column"] and f"column {one['column']}")
+            texts = " ".join(filter(None, (f"{one['title']}.", one["detail"], one["fix"])))
+            yield f"{label}: {', '.join(filter(None, (*place, one['heading']))) or 'file'}: {texts}"
+    yield from _format_needed_codes(preview)
+    for one in preview["totals"]:
+        yield f"Total of {one['kind']}: rows {one['rows']} ({one['repeated']} imported earlier), paid {one['paid']}, due {one['due']}"
+
+
+def _format_needed_codes(preview: Json) -> Iterator[str]:
+    codes = {problem["code"] for problem in preview["problems"]}
+    if codes & {"column-not-matched", "column-matched-twice", "matching-names-unknown-part"}:
+        yield f"Meanings for --column: {', '.join(preview['choices']['column'])}"
+    if codes & {"value-not-matched", "value-not-chosen"}:
+        for field, titles in preview["choices"].items():
+            if field != "column" and titles:
+                yield f"Codes of {field} for --value and --default:"
+                yield from (f"  {code}  {title}" for code, title in titles.items())
+
+
+def _format_outcome(result: Json) -> str:
+    if result["problems"]:
+        return f"Problems: {len(result['problems'])}. Nothing was stored."
+    if (started := result["import"]) is None:
+        return f"New rows: {result['new']}. Nothing was stored."
+    if started["state"] == "awaiting-approval":
+        return f"New rows: {started['rows']}. A second official must approve import {started['id']} in the portal."
+    skipped = f" Skipped: {started['skipped']}; --check says why." if started["skipped"] else ""
+    return f"Imported rows: {started['rows'] - started['skipped']}.{skipped}"

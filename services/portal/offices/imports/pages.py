@@ -1,0 +1,110 @@
+"""The pages on which an office moves in: the upload with its preview, the list of imports, and one import."""
+
+from starlette.responses import Response
+
+from services.portal.api_client import INTAKE_API_PATH, ApiError, encode_path_segment
+from services.portal.downloads import DOWNLOAD_TIMEOUT_SECONDS
+from services.portal.offices.imports.table_form import SentTable, build_choice_name, group_problems, read_sent_table
+from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
+
+CODES_THAT_NEED_A_NEW_PREVIEW = ("preview-is-outdated", "import-has-wrong-rows", "nothing-new-to-import", "key-reused")
+
+
+async def imports_page(visit: PortalRequestContext) -> Response:
+    if visit.request.method != "POST":
+        return await _render_imports(visit)
+    form = await visit.request.form()
+    table = await read_sent_table(form)
+    try:
+        if "confirm" in form:
+            return await _confirm_table(visit, table, str(form["confirm"]), str(form.get("key", "")))
+        return await _render_preview(visit, table)
+    except ApiError as problem:
+        if problem.status == 401:
+            raise
+        return await _render_imports(visit, problem.status, problem=visit.describe_error(problem))
+
+
+async def _render_imports(visit: PortalRequestContext, status: int = 200, **values: object) -> Response:
+    provider = visit.request.path_params["provider"]
+    imports = await visit.api.read("/api/intake/v1/providers/{provider}/imports", provider=provider)
+    return visit.render_page("offices/imports/imports.html", status, provider=provider, imports=imports, **values)
+
+
+async def _render_preview(
+    visit: PortalRequestContext, table: SentTable, status: int = 200, **values: object
+) -> Response:
+    preview = await visit.api.post(
+        "/api/intake/v1/providers/{provider}/imports/tables/checks",
+        provider=visit.request.path_params["provider"],
+        files={"file": (table.name, table.content)},
+        data={"matching": table.matching},
+        timeout=DOWNLOAD_TIMEOUT_SECONDS,
+    )
+    values |= {"problems": group_problems(preview["problems"]), "warnings": group_problems(preview["warnings"])}
+    return visit.render_page(
+        "offices/imports/preview.html", status, preview=preview, table=table, choice_name=build_choice_name, **values
+    )
+
+
+async def _confirm_table(visit: PortalRequestContext, table: SentTable, digest: str, key: str) -> Response:
+    provider = visit.request.path_params["provider"]
+    try:
+        started = await visit.api.post(
+            "/api/intake/v1/providers/{provider}/imports/tables",
+            provider=provider,
+            headers={"Idempotency-Key": key},
+            files={"file": (table.name, table.content)},
+            data={"matching": table.matching, "digest": digest},
+            timeout=DOWNLOAD_TIMEOUT_SECONDS,
+        )
+    except ApiError as problem:
+        if problem.details.get("code") not in CODES_THAT_NEED_A_NEW_PREVIEW:
+            raise
+        return await _render_preview(visit, table, problem.status, problem=visit.describe_error(problem))
+    return visit.redirect(f"/imports/{provider}/{started['id']}")
+
+
+async def download_import_template(visit: PortalRequestContext) -> Response:
+    return await visit.proxy_file_download(f"{_get_provider_path(visit)}/imports/tables/template.xlsx")
+
+
+async def import_page(visit: PortalRequestContext) -> Response:
+    """Show an import's progress and rows, and handle its approval, its rejection and the reversal of a spending."""
+    if visit.request.method != "POST":
+        return await _render_import(visit)
+    form, provider_path = await visit.read_form(), _get_provider_path(visit)
+    if "spending" in form:
+        path, body = f"spendings/{encode_path_segment(form['spending'])}/reversal", {"reason": form.get("reason", "")}
+    else:
+        decision = "approval" if "approve" in form else "rejection"
+        path, body = f"imports/{visit.request.path_params['key']}/{decision}", {}
+    try:
+        await visit.api.send_command("POST", f"{provider_path}/{path}", form.get("key", ""), json=body)
+    except ApiError as problem:
+        if problem.status == 401:
+            raise
+        return await _render_import(visit, problem.status, problem=visit.describe_error(problem), sent=form)
+    page = visit.request.query_params.get("page", "1")
+    return visit.redirect_with_message(visit.translate("import-recorded"), visit.request.url.path, page=page)
+
+
+async def _render_import(visit: PortalRequestContext, status: int = 200, **values: object) -> Response:
+    provider, key = visit.request.path_params["provider"], visit.request.path_params["key"]
+    page = visit.request.query_params.get("page") or "1"
+    found = await visit.api.read(
+        "/api/intake/v1/providers/{provider}/imports/{key}", provider=provider, key=key, page=page
+    )
+    values |= {"provider": provider, "found": found, "page": page}
+    return visit.render_page("offices/imports/import.html", status, **values)
+
+
+def _get_provider_path(visit: PortalRequestContext) -> str:
+    return f"{INTAKE_API_PATH}/providers/{encode_path_segment(visit.request.path_params['provider'])}"
+
+
+ROUTES: tuple[PageRoute, ...] = (
+    ("/imports/{provider}", imports_page, GET_AND_POST),
+    ("/imports/{provider}/template.xlsx", download_import_template, ()),
+    ("/imports/{provider}/{key:uuid}", import_page, GET_AND_POST),
+)
