@@ -88,7 +88,7 @@ def _format_preview(preview: Json) -> Iterator[str]:
             yield f"{label}: {', '.join(filter(None, (*place, one['heading']))) or 'file'}: {texts}"
     yield from _format_needed_codes(preview)
     for one in preview["totals"]:
-        yield f"Total of {one['kind']}: rows {one['rows']} ({one['repeated']} imported earlier), paid {one['paid']}, due {one['due']}"
+        yield "Total of {kind}: rows {rows} ({repeated} imported earlier), paid {paid}, due {due}".format_map(one)
 
 
 def _format_needed_codes(preview: Json) -> Iterator[str]:

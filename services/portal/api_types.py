@@ -15,6 +15,7 @@ QueryValue = str | int | UUID | Sequence[str] | None
 
 class RequestParts(TypedDict, total=False):
     headers: Mapping[str, str]
+    timeout: float
     json: object
     data: Mapping[str, object]
     files: Mapping[str, tuple[str, bytes, str] | tuple[str, bytes]] | None
@@ -3285,6 +3286,153 @@ class ProcedureValuesResponse(TypedDict):
 
 
 @final
+class HouseholdMemberInput(TypedDict):
+    number: str
+    name: str
+
+
+@final
+class RunningCaseRow(TypedDict):
+    row: int
+    sheet: str
+    procedure: str
+    number: str
+    name: str
+    old_number: str | None
+    phone: str | None
+    address: str | None
+    unit: str | None
+    language: Literal["kk", "ru", "en"]
+    household: list[HouseholdMemberInput]
+    iban: str | None
+    cash: bool
+    title: str | None
+    kind: Literal["case"]
+    received_on: str
+    step: str
+    reached_on: str | None
+    amount: str | None
+
+
+@final
+class BenefitRow(TypedDict):
+    row: int
+    sheet: str
+    procedure: str
+    number: str
+    name: str
+    old_number: str | None
+    phone: str | None
+    address: str | None
+    unit: str | None
+    language: Literal["kk", "ru", "en"]
+    household: list[HouseholdMemberInput]
+    iban: str | None
+    cash: bool
+    title: str | None
+    decided_on: str
+    decision_number: str | None
+    received_on: str | None
+    kind: Literal["benefit"]
+    benefit: str
+    sum: str
+    first_month: str | None
+    last_month: str | None
+    paid_through: str | None
+
+
+@final
+class GivenHelpRow(TypedDict):
+    row: int
+    sheet: str
+    procedure: str
+    number: str
+    name: str
+    old_number: str | None
+    phone: str | None
+    address: str | None
+    unit: str | None
+    language: Literal["kk", "ru", "en"]
+    household: list[HouseholdMemberInput]
+    iban: str | None
+    cash: bool
+    title: str | None
+    decided_on: str
+    decision_number: str | None
+    received_on: str | None
+    kind: Literal["help"]
+    benefit: str
+    sum: str
+    paid_on: str | None
+
+
+@final
+class SignedContractRow(TypedDict):
+    row: int
+    sheet: str
+    procedure: str
+    number: str
+    name: str
+    old_number: str | None
+    phone: str | None
+    address: str | None
+    unit: str | None
+    language: Literal["kk", "ru", "en"]
+    household: list[HouseholdMemberInput]
+    iban: str | None
+    cash: bool
+    title: str | None
+    decided_on: str
+    decision_number: str | None
+    received_on: str | None
+    kind: Literal["contract"]
+    sum: str
+    paid: str
+    paid_on: str | None
+
+
+@final
+class SpendingRow(TypedDict):
+    row: int
+    sheet: str
+    procedure: str
+    kind: Literal["spending"]
+    benefit: str | None
+    spent_on: str
+    sum: str
+    reference: str
+
+
+@final
+class ImportedRow(TypedDict):
+    sheet: str
+    row: int
+    kind: Literal["case", "benefit", "contract", "help", "spending"]
+    state: Literal["waiting", "imported", "reversed", "skipped"]
+    record: str | None
+    number: str | None
+    stated: RunningCaseRow | BenefitRow | GivenHelpRow | SignedContractRow | SpendingRow | None
+
+
+@final
+class ImportDetails(TypedDict):
+    id: str
+    state: Literal["awaiting-approval", "running", "finished", "rejected"]
+    file: str
+    confirmed_at: str
+    by: str | None
+    second_official: str | None
+    rows: int
+    done: int
+    skipped: int
+    officials: int
+    paid: str
+    due: str
+    pages: int
+    items: list[ImportedRow]
+
+
+@final
 class MissedTimeLimit(TypedDict):
     action: str
     due: str
@@ -4415,6 +4563,67 @@ class DocumentVerificationResponse(TypedDict):
 
 
 @final
+class ImportTotal(TypedDict):
+    kind: Literal["case", "benefit", "contract", "help", "spending"]
+    rows: int
+    repeated: int
+    paid: str
+    due: str
+
+
+@final
+class TableProblem(TypedDict):
+    sheet: str
+    row: int | None
+    column: str | None
+    heading: str | None
+    code: str
+    title: str
+    detail: str | None
+    fix: str | None
+
+
+@final
+class MatchedColumn(TypedDict):
+    letter: str
+    heading: str
+    example: str
+    meaning: str
+
+
+@final
+class MatchedSheet(TypedDict):
+    name: str
+    skip: bool
+    columns: list[MatchedColumn]
+    defaults: dict[str, str]
+    rows: int
+    sum: str
+
+
+@final
+class MatchedValue(TypedDict):
+    field: Literal["kind", "service", "benefit", "step", "settlement"]
+    text: str
+    code: str | None
+    is_guess: bool
+    rows: int
+
+
+@final
+class TablePreview(TypedDict):
+    digest: str | None
+    new: int
+    totals: list[ImportTotal]
+    problems: list[TableProblem]
+    warnings: list[TableProblem]
+    remarks: list[str]
+    sheets: list[MatchedSheet]
+    values: list[MatchedValue]
+    choices: dict[str, dict[str, str]]
+
+
+@final
 class EnrolledSessionResponse(TypedDict):
     token: str
     expires_at: str
@@ -4669,6 +4878,10 @@ class TypedRoutes:
         @overload
         async def read(self, route: Literal["/api/intake/v1/procedures/{act}/{procedure}/values"], /, *, act: PathValue, procedure: PathValue) -> ProcedureValuesResponse: ...
         @overload
+        async def read(self, route: Literal["/api/intake/v1/providers/{provider}/imports"], /, *, provider: PathValue) -> list[ImportResponse]: ...
+        @overload
+        async def read(self, route: Literal["/api/intake/v1/providers/{provider}/imports/{key}"], /, *, provider: PathValue, key: PathValue, page: QueryValue = None) -> ImportDetails: ...
+        @overload
         async def read(self, route: Literal["/api/intake/v1/register"], /, *, to: QueryValue = None, by: QueryValue = None, provider: QueryValue = None, procedure: QueryValue = None, unit: QueryValue = None, step: QueryValue = None, executor: QueryValue = None, holder: QueryValue = None, outcome: QueryValue = None, late: QueryValue = None, unanswered: QueryValue = None, channel: QueryValue = None, hearing: QueryValue = None, anew: QueryValue = None, revoked: QueryValue = None, sort: QueryValue = None, cursor: QueryValue = None, limit: QueryValue = None, addresses: QueryValue = None, after: QueryValue = None, **reserved_words: QueryValue) -> RegisterPage: ...
         @overload
         async def read(self, route: Literal["/api/intake/v1/register/choices"], /, *, holder: QueryValue = None, after: QueryValue = None) -> RegisterChoices: ...
@@ -4825,6 +5038,12 @@ class TypedRoutes:
         async def post(self, route: Literal["/api/intake/v1/procedures/{act}/{procedure}/takeover"], /, *, act: PathValue, procedure: PathValue, **request: Unpack[RequestParts]) -> CommandAcceptedResponse: ...
         @overload
         async def post(self, route: Literal["/api/intake/v1/procedures/{act}/{procedure}/values/checks"], /, *, act: PathValue, procedure: PathValue, **request: Unpack[RequestParts]) -> ProcedureValuesResponse: ...
+        @overload
+        async def post(self, route: Literal["/api/intake/v1/providers/{provider}/imports"], /, *, provider: PathValue, **request: Unpack[RequestParts]) -> CommandAcceptedResponse: ...
+        @overload
+        async def post(self, route: Literal["/api/intake/v1/providers/{provider}/imports/tables"], /, *, provider: PathValue, **request: Unpack[RequestParts]) -> CommandAcceptedResponse: ...
+        @overload
+        async def post(self, route: Literal["/api/intake/v1/providers/{provider}/imports/tables/checks"], /, *, provider: PathValue, **request: Unpack[RequestParts]) -> TablePreview: ...
         @overload
         async def post(self, route: Literal["/api/intake/v1/register/complaints/searches"], /, **request: Unpack[RequestParts]) -> ComplaintRegisterPage: ...
         @overload

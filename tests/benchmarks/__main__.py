@@ -32,6 +32,7 @@ BENCHMARK_NAMES = (
     "sweep",
     "protocol",
     "people",
+    "import",
     "diagrams",
 )
 RESULTS_FILE = Path(__file__).parent / "RESULTS.md"

@@ -139,7 +139,7 @@ async def measure(scale: RunOptions) -> Report:
 
 async def _measure_phases(release: Path, table: bytes, count: int) -> tuple[dict[str, float], Counter[str]]:
     """Return the values of the metrics for one release, and its peak memory by process name."""
-    async with _start_list_case(release) as case, track_peak_memory(case.pid) as memory:
+    async with start_list_case(release) as case, track_peak_memory(case.pid) as memory:
         meter = await CpuMeter.calibrate(case.pid)
         costs = {
             IMPORT_PHASE: await measure_cost(meter, case.import_table(table)),
@@ -155,7 +155,7 @@ async def _measure_phases(release: Path, table: bytes, count: int) -> tuple[dict
 async def _time_registrations_during_list(table: bytes, count: int) -> list[float]:
     """Process the list again while other applications are registered, and return the seconds of each registration."""
     durations = list[float]()
-    async with _start_list_case(CHECKOUT) as case, asyncio.TaskGroup() as tasks:
+    async with start_list_case(CHECKOUT) as case, asyncio.TaskGroup() as tasks:
         registering = tasks.create_task(_register_continuously(await _prepare_registrations(case), durations))
         await case.import_table(table)
         await case.grant()
@@ -166,7 +166,7 @@ async def _time_registrations_during_list(table: bytes, count: int) -> list[floa
 
 
 @asynccontextmanager
-async def _start_list_case(release: Path) -> AsyncIterator[ListCase]:
+async def start_list_case(release: Path) -> AsyncIterator[ListCase]:
     """Start a new demonstration of a release, and register an application that waits for its list."""
     published, example_case = load_example_case(LIST_PROCEDURE, "granted")
     with temporary_folder() as folder:
@@ -212,7 +212,7 @@ def build_people_table(count: int) -> bytes:
     sheet = book.worksheets[0]
     sheet.append(["ЖСН", "Аты-жөні", "Мекенжайы", "Банк шоты"])
     surnames = cycle("".join(syllables).capitalize() + "ова" for syllables in product(SYLLABLES, repeat=4))
-    for index, (number, surname) in enumerate(zip(_generate_iins(count), surnames, strict=False)):
+    for index, (number, surname) in enumerate(zip(generate_iins(count), surnames, strict=False)):
         address, account = f"Шолаққорған, Абай көшесі, {index // 100 + 1}-үй, {index % 100 + 1}-пәтер", f"6010{number}"
         sheet.append(
             [number, f"{surname} Айгүл Серікқызы", address, f"KZ{98 - int(account + '203500') % 97:02d}{account}"]
@@ -221,7 +221,7 @@ def build_people_table(count: int) -> bytes:
     return file.getvalue()
 
 
-def _generate_iins(count: int) -> Iterator[str]:
+def generate_iins(count: int) -> Iterator[str]:
     """Yield IINs, 5,000 per birth year from 1940, because one birth date has too few IINs for more."""
     number = ""
     for index in range(count):

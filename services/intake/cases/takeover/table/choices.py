@@ -5,7 +5,6 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from functools import cache
-from os.path import commonprefix
 from typing import NamedTuple
 
 from services.intake.cases.takeover.table.matching import MAX_MATCHED_TEXT_LENGTH, MatchedValue, TableMatching
@@ -115,4 +114,4 @@ def _is_part_from_first_word(words: Words, title: Words) -> bool:
 
 def _have_same_stem(first: str, second: str) -> bool:
     needed = max(MIN_STEM_LETTERS, min(len(first), len(second)) - MAX_ENDING_LETTERS)
-    return first == second or (first.isalpha() and len(commonprefix([first, second])) >= needed)
+    return first == second or (first.isalpha() and len(first) >= needed and first[:needed] == second[:needed])

@@ -1,0 +1,62 @@
+"""Benchmark: the cost of moving in from a table of 500 rows and from one of 5,000."""
+
+from pathlib import Path
+
+from openpyxl import Workbook
+
+from reglament.client.client import Client
+from reglament.client.moving_in import import_table
+from shared.progress import show_progress
+from tests.benchmarks.framework import Goal, Metric, Report, RunOptions
+from tests.benchmarks.people import generate_iins, start_list_case
+from tests.benchmarks.postgres import temporary_folder
+from tests.benchmarks.processes import CpuMeter
+from tests.benchmarks.releases import CHECKOUT
+from tests.benchmarks.usage import measure_cost, read_megabytes_by_name, track_peak_memory
+
+LARGE_TABLE_ROWS = 5000
+
+
+async def measure(scale: RunOptions) -> Report:
+    count = scale.pick_int(LARGE_TABLE_ROWS, 50)
+    small, _ = await _measure_import(count // 10)
+    large, megabytes = await _measure_import(count)
+    return Report(
+        "Moving in from an office's table",
+        "",
+        f"A new embedded installation previews and imports a workbook of {count:,} running benefits, as `reglament import` does.",
+        [
+            Metric("CPU", "s", Goal(12, 10, lower_is_better=True), [small], [large], f"{count // 10:,} rows"),
+            Metric("added memory of all processes", "MB", Goal(100, 70, lower_is_better=True), [], [megabytes]),
+        ],
+        ["The CPU time includes PostgreSQL, and the work that follows in all services."],
+    )
+
+
+async def _measure_import(count: int) -> tuple[float, float]:
+    """Return the CPU seconds and the added megabytes."""
+    with temporary_folder() as folder:
+        _write_table(file := folder / "recipients.xlsx", count)
+        async with start_list_case(CHECKOUT) as case:
+            head, meter = await case.stage.get_client("head"), await CpuMeter.calibrate(case.pid)
+            before = read_megabytes_by_name(case.pid).total()
+            async with track_peak_memory(case.pid) as memory:
+                cost = await measure_cost(meter, _import(head, file, count))
+    return cost.cpu_seconds, memory.total() - before
+
+
+async def _import(head: Client, file: Path, count: int) -> None:
+    with show_progress():
+        result = await import_table(head, "sozak-social", file, {})
+    assert result["problems"] == [], result["problems"][0]
+    assert (result["import"]["done"], result["import"]["skipped"]) == (count, 0)
+
+
+def _write_table(file: Path, count: int) -> None:
+    book = Workbook()
+    sheet = book.worksheets[0]
+    sheet.append(["ИИН", "ФИО", "Село", "Вид помощи", "Дата решения", "Сумма", "Выплачено по", "Счёт"])
+    for number in generate_iins(count):
+        iban = f"KZ{98 - int(f'6010{number}203500') % 97:02d}6010{number}"
+        sheet.append([number, "Үлгіова Айгүл", "Таукент", "обучение на дому", "15.01.2016", 2121, "02.2016", iban])
+    book.save(file)

@@ -1,0 +1,122 @@
+"""An office's own tables are read like the template, and what is ambiguous is a problem."""
+
+from datetime import date, datetime
+from io import BytesIO
+from pathlib import Path
+
+import pytest
+from openpyxl import Workbook, load_workbook
+
+from reglament.demo.people import make_valid_iin_or_bin
+from services.intake.cases.takeover.table.catalogue import build_blank_workbook, build_catalogue
+from services.intake.cases.takeover.table.choices import Catalogue
+from services.intake.cases.takeover.table.matching import ReadTable, TableMatching
+from services.intake.cases.takeover.table.reading import read_office_table
+from shared.procedure.editions import load_all_editions
+from shared.texts.languages import LANGUAGES
+
+IIN = make_valid_iin_or_bin("05031260011")
+HEADINGS = "ИИН;ФИО;Вид помощи;Дата решения;Сумма;Выплачено по"
+CELLS = dict(zip(HEADINGS.split(";"), (IIN, "Ким Ян", "taught-at-home", "20.03.2026", "17300", "11.2026"), strict=True))
+ROW = ";".join(CELLS.values())
+EXPECTED = {
+    **{"kind": "benefit", "procedure": "example-2026/hardship", "benefit": "taught-at-home", "cash": False},
+    **{"number": IIN, "name": "Ким Ян", "decided_on": "2026-03-20", "sum": "17300", "paid_through": "2026-11-01"},
+}
+
+
+@pytest.fixture(scope="module")
+def catalogue() -> Catalogue:
+    editions = [one.edition for code, one in load_all_editions().items() if code.startswith("example-2026/")]
+    return build_catalogue(editions, date(2026, 12, 10))
+
+
+@pytest.fixture
+def read(catalogue: Catalogue, tmp_path: Path):
+    def read_content(content: str | Workbook, **matching: object) -> list[object]:
+        """Return the place and code of each problem, or else the fields of each row."""
+        file, into = tmp_path / "table", tmp_path / "rows"
+        file.write_bytes(content.encode("kz1048")) if isinstance(content, str) else content.save(file)
+        outcome = read_office_table(file, catalogue, TableMatching.model_validate(matching), 5, into)
+        found = ReadTable.model_validate_json(into.read_bytes())
+        problems = [(one.cell, one.code) for one in outcome.problems] + [(one.column, one.code) for one in found.problems]
+        return problems or [{k: v for k, v in row.fields.items() if k not in ("row", "sheet")} for row in found.rows]
+
+    return read_content
+
+
+def change_cell(heading: str, value: str) -> str:
+    return f"{HEADINGS}\n{';'.join((CELLS | {heading: value}).values())}"
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_filled_template_needs_no_matching(read, catalogue: Catalogue, language) -> None:
+    book = load_workbook(BytesIO(build_blank_workbook(catalogue, language)))
+    book.worksheets[1].append([IIN, "Ким Ян", "", "taught-at-home", "", "20.03.2026", "", 17300, "", "", "11.2026"])
+    assert read(book) == [EXPECTED]
+
+
+@pytest.mark.parametrize(
+    ("heading", "values"),
+    [
+        ("ИИН", [IIN[1:], f"{IIN}.0"]),
+        ("Вид помощи", ["Үйде оқитын балаға көмек", "учится на дому"]),
+        ("Дата решения", ["20.03.26", "46101", "20 марта 2026 г.", "2026 жылғы 20 наурыз", "3/20/2026", "2026-03-20 10:15"]),
+        ("Сумма", ["17 300 тг"]),
+        ("Выплачено по", ["ноябрь", "по ноябрь 2026 г.", "ноя.26", "2026 ж. қараша", "30.11.2026", "2026-11", "46327"]),
+    ],
+)
+def test_usual_spellings_give_the_same_row(read, heading: str, values: list[str]) -> None:
+    for value in values:
+        assert read(change_cell(heading, value)) == [EXPECTED], value
+
+
+def test_untidy_workbook_gives_the_same_rows(read) -> None:
+    book = Workbook()
+    sheet, other = book.worksheets[0], make_valid_iin_or_bin("77110140021")
+    for row in (
+        ["Список получателей на 01.12.2026"],
+        ["№", "Ф.И.О. получателя", "ИИН", "Вид помощи", "Решение", None, "Сумма в месяц, тг", "Оплачено по"],
+        [None, None, None, None, "дата", "номер"],
+        range(1, 9),
+        [1, "Ким Ян", int(IIN), "учится на дому", datetime(2026, 3, 20), None, 17300.0, date(2026, 11, 1)],  # noqa: DTZ001
+        [2, "Ким Ян", other, None, 46101, "-", "17 300", "ноябрь"],
+        ["Итого", None, None, None, None, None, "=SUM(G5:G6)"],
+        ["Бухгалтер", "Иванова А."],
+    ):
+        sheet.append(list(row))
+    for merged in ("A1:H1", "B2:B3", "E2:F2", "D5:D6", "A7:F7"):
+        sheet.merge_cells(merged)
+    book.create_sheet("Расходы").append(["Дата", "Сумма", "Услуга"])
+    book["Расходы"].append(["01.06.2026", 500, "Грант малому бизнесу"])
+    spending = {"kind": "spending", "procedure": "example-2026/competition", "spent_on": "2026-06-01", "sum": "500"}
+    assert read(book) == [EXPECTED, EXPECTED | {"number": other}, spending]
+
+
+@pytest.mark.parametrize(
+    ("table", "problem"),
+    [
+        *((change_cell("Выплачено по", v), ("F2", "paid-month-unclear")) for v in ("", "-", "05.12.2026", "до ноября")),
+        (change_cell("Выплачено по", "январь"), ("F2", "cell-is-not-month")),
+        (f"{HEADINGS.replace(' по', ' до', 2).replace('Вид до', 'Вид по')}\n{ROW}", ("F2", "paid-month-unclear")),
+        (change_cell("Сумма", "17.300"), ("E2", "not-an-amount")),
+        (change_cell("Дата решения", "03/04/2026"), ("D2", "day-and-month-unclear")),
+        (change_cell("ИИН", ""), ("A2", "empty-cell")),
+        (change_cell("Вид помощи", "уголь"), ("C2", "value-not-matched")),
+        (f"{HEADINGS};Сумма в месяц\n{ROW};1", ("G1", "column-matched-twice")),
+        (f"тыс. тенге\n{HEADINGS}\n{ROW}", ("A1", "sums-not-in-tenge")),
+        (f"{HEADINGS}\n{ROW}\nФИО;ИИН;Этап", ("A3", "second-table-on-sheet")),
+        (f"ИИН;ФИО;Вид помощи;Дата решения;Сумма\n{IIN};Ким Ян;low-income;20.03.2026;5", ("kind", "value-not-chosen")),
+        (HEADINGS + f"\n{ROW}" * 6, (None, "too-many-rows")),
+    ],
+)
+def test_what_is_ambiguous_is_a_problem(read, table: str, problem: tuple[str, str]) -> None:
+    assert read(table) == [problem]
+
+
+def test_user_matches_columns_and_values(read) -> None:
+    table = f"{HEADINGS.replace('Сумма', 'Деньги')}\n{ROW}\n{ROW.replace('taught-at-home', 'уголь')}"
+    values = {"benefit": {"Уголь": "-"}}
+    assert read(table, values=values) == [("sum", "column-not-matched")]
+    assert read(table, values=values, sheets={"": {"columns": {"Деньги": "sum"}}}) == [EXPECTED]
+    assert (None, "matching-names-unknown-part") in read(table, sheets={"": {"columns": {"Денги": "sum"}}})
