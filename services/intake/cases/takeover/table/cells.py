@@ -67,7 +67,7 @@ def month(cell: CellValue) -> Month | None:
     """Read a month such as `11.2026`, «ноябрь 2026», «ноя.26» or «қараша», or any day of it."""
     with suppress(CellIsNotValidDate):
         found = day(cell if isinstance(cell, date) else _INCLUSIVE_WORD_PATTERN.sub("", _simplify(cell)))
-        return found and Month(found.year, found.month, found.day)
+        return Month(found.year, found.month, found.day) if found else None
     written = _INCLUSIVE_WORD_PATTERN.sub("", _simplify(cell))
     numbers = sorted(re.findall("[0-9]+", written), key=len)
     if re.fullmatch(r"[0-9]{1,2}[./, -]20[0-9]{2}|20[0-9]{2}[./-][0-9]{1,2}", written) and 1 <= int(numbers[0]) <= 12:
@@ -97,7 +97,7 @@ def read_last_paid_month(cell: CellValue, *, may_exclude_month: bool) -> Month |
     A day inside a month may be the day of paying for the month before. A spreadsheet stores a month as its first day.
     With `may_exclude_month`, the heading says "until", so only a month's last day is certain.
     """
-    if _NOTHING_PAID_PATTERN.fullmatch(drop_zero_decimals(_simplify(cell))):
+    if cell is not None and _NOTHING_PAID_PATTERN.fullmatch(drop_zero_decimals(_simplify(cell))):
         return None
     if cell is None or re.match(r"(до|until) ", _simplify(cell)) or (found := month(cell)) is None:
         raise refusals.PaidMonthUnclear

@@ -106,7 +106,7 @@ kinds:
     columns: [paid-on, sum, service, benefit, reference]
 
 # The beginnings of the months' names, from January.
-months: [янв|қаң|кант|jan, фев|ақп|акп|feb, мар|нау|mar, апр|сәу|сау|apr, ма[йя]|мам|may, июн|мау|jun, июл|шіл|шил|jul,
+months: [янв|қаң|кант|jan, фев|ақп|акп|feb, мар|нау|mar, апр|сәу|сау|apr, май|мая|мам|may, июн|мау|jun, июл|шіл|шил|jul,
          авг|там|aug, сен|қыр|кыр|sep, окт|қаз|каз|oct, ноя|қар|кар|nov, дек|жел|dec]
 
 # Words that people add to a title, or leave out.

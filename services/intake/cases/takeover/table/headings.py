@@ -17,6 +17,7 @@ from shared.tables.headings import (
     SheetHeadings,
     format_cell_address,
     is_template_help_row,
+    match_headings_to_columns,
 )
 from shared.tables.refusals import BothCombinedAndSplitColumnsPresent, TableImportError
 from shared.tables.sheets import TableRow, UnreadableCell, is_blank
@@ -97,7 +98,7 @@ def find_header_row(top: Sequence[TableRow]) -> TableRow | None:
     candidates = [
         (len(guess_columns(row)), sum(map(_is_words, row.cells)), -row.number, row)
         for row in rows
-        if not has_id_number(row) and (_has_only_words(row) or len(guess_columns(row)) >= MIN_HEADINGS)
+        if match_headings_to_columns(row, table) or (not has_id_number(row) and (_has_only_words(row) or len(guess_columns(row)) >= MIN_HEADINGS))
     ]
     return max(candidates, key=lambda candidate: candidate[:3])[-1] if candidates else None
 

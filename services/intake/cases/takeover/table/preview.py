@@ -107,7 +107,7 @@ def _check_sums(checked: CheckedRow, stated_paid: Decimal | None) -> None:
             multiple = Decimal(grant.gives.sum) / Decimal(str(warning.params["sum"]))
             counts = (grant.gives.payments, len(grant.paid_months), grant.gives.payments - len(grant.paid_months))
             if multiple > 1 and multiple in counts:
-                checked.problems.append(refusals.SumMayBeTotal(**warning.params).attach_to_field("/sum"))
+                checked.problems.append(refusals.SumMayBeTotal(sum=warning.params["sum"]).attach_to_field("/sum"))
     if stated_paid not in (None, checked.paid):
         checked.problems.append(refusals.PaidSumDisagrees(sum=f"{checked.paid:.2f}").attach_to_field("/paid"))
 
@@ -145,10 +145,7 @@ def build_table_preview(
         *map(locator.describe, found.warnings),
         *(locator.locate(one.field, dict(one)) for one in typed.warnings),
     ]
-    choices = {
-        "column": locator.titles,
-        **{f: list_titles_by_code(table.catalogue, f, language) for f in CHOICE_FIELDS},
-    }
+    choices = {str(name): list_titles_by_code(table.catalogue, name, language) for name in CHOICE_FIELDS}
     return TablePreview(
         digest=compute_preview_digest(secret, table, checked) if typed.new and not problems else None,
         new=typed.new,
@@ -158,7 +155,7 @@ def build_table_preview(
         remarks=[*_iter_remarks_on_choices(found, language), *build_remarks_on_unread_parts(table.outcome, language)],
         sheets=found.sheets,
         values=found.values,
-        choices=choices,
+        choices={"column": locator.titles} | choices,
     )
 
 

@@ -18,7 +18,7 @@ from shared.tables.refusals import EmptyCell
 from shared.tables.rows import TableRowReader
 
 _UNTIL_PATTERN = re.compile(r"(?!.*(включ|inclu)).*\b(до|until|up to)\b", re.IGNORECASE)
-_NUMBER_AND_DAY_PATTERN = re.compile(r"(?:.*№ ?)?(.+?),? от (.+)")
+_NUMBER_AND_DAY_PATTERN = re.compile(r"\D*?(?:([^\s№]*[0-9][^\s,]*),? )?от (.+)")
 _COLUMNS_THAT_CONTRADICT_KIND = {"case": ("decided-on", "paid", "paid-on"), "spending": ("iin",)}
 
 
