@@ -1,0 +1,50 @@
+"""A head moves in from an untidy table, without JavaScript."""
+
+from pathlib import Path
+
+from reglament.client.moving_in import import_table
+from reglament.demo.people import DEMO_PASSWORD
+from reglament.operate.moving_in import _format_preview
+from services.portal.offices.imports.table_form import build_choice_name
+from tests.browser.visitors import Visitors
+from tests.journeys.installation import Installation
+from tests.journeys.officials import hire_official
+
+PAGE = "/imports/sozak-social"
+TABLE = """Список получателей;;;;;;;
+№;Ф.И.О. получателя;ИИН;Село;Вид помощи;Решение;Сумма, тг;Выплачено по
+1;Үлгіова Сәуле;{};Таукент;надомники;№ 7 от 20.03.2016;{};ноябрь 2016
+;Итого;;;;;;
+"""
+
+
+async def test_head_matches_previews_and_confirms(
+    installation: Installation, visitors: Visitors, tmp_path: Path
+) -> None:
+    await installation.set_clock("2019-06-03 10:00")
+    head = await hire_official(installation, ["head"], ["sozak-social"])
+    visitors.numbers["moving"], number, file = head.number, installation.new_iin(), tmp_path / "old.csv"
+    page = await visitors.open_plain("moving", PAGE)
+    assert (await page.download("a[href*=template]")).startswith(b"PK")
+    await page.submit({"file": (file.name, TABLE.format(number, "2 121,00 тг").encode("kz1048"))})
+    assert "row 3 · column E · Вид помощи The cell's value was not recognised" in page.read()
+    Path("/tmp/w/importer53-a.html").write_text(page.response.text)  # SHOT
+    await page.submit({build_choice_name("values", "benefit", "надомники", "?"): "taught-at-home"})
+    await page.submit({"file": (file.name, TABLE.format(number, "2120").encode())}, "Import the rows", 409)
+    assert "Something has changed since the preview" in page.read()
+    await page.submit(button="Import the rows")
+    assert page.read("h1") == "old.csv"
+
+    client = await installation.operator.log_in(head.number, DEMO_PASSWORD)
+    matching = {"values": {"benefit": {"надомники": "taught-at-home"}}}
+    file.write_text(TABLE.format(installation.new_iin(), 21210))
+    [problem] = (await import_table(client, "sozak-social", file, matching))["problems"]
+    assert (problem["row"], problem["column"], problem["code"]) == (3, "G", "sum-may-be-total")
+    file.write_text(TABLE.format(installation.new_iin(), 2121))
+    result = await import_table(client, "sozak-social", file, matching)
+    assert result["import"]["state"] == "finished"
+    assert "Total of benefit: rows 1 (0 imported earlier), paid 19089.00, due 2121.00" in _format_preview(result)
+    assert (await import_table(client, "sozak-social", file, matching))["new"] == 0
+    await page.goto(f"{PAGE}/{result['import']['id']}")
+    Path("/tmp/w/importer53-c.html").write_text(page.response.text)  # SHOT
+    assert page.select("a[href*=reverse-takeover]")
