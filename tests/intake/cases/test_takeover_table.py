@@ -39,7 +39,9 @@ def read(catalogue: Catalogue, tmp_path: Path):
         file.write_bytes(content.encode("kz1048")) if isinstance(content, str) else content.save(file)
         outcome = read_office_table(file, catalogue, TableMatching.model_validate(matching), 5, into)
         found = ReadTable.model_validate_json(into.read_bytes())
-        problems = [(one.cell, one.code) for one in outcome.problems] + [(one.column, one.code) for one in found.problems]
+        problems = [(one.cell, one.code) for one in outcome.problems] + [
+            (one.column, one.code) for one in found.problems
+        ]
         return problems or [{k: v for k, v in row.fields.items() if k not in ("row", "sheet")} for row in found.rows]
 
     return read_content
@@ -61,7 +63,10 @@ def test_filled_template_needs_no_matching(read, catalogue: Catalogue, language)
     [
         ("ИИН", [IIN[1:], f"{IIN}.0"]),
         ("Вид помощи", ["Үйде оқитын балаға көмек", "учится на дому"]),
-        ("Дата решения", ["20.03.26", "46101", "20 марта 2026 г.", "2026 жылғы 20 наурыз", "3/20/2026", "2026-03-20 10:15"]),
+        (
+            "Дата решения",
+            ["20.03.26", "46101", "20 марта 2026 г.", "2026 жылғы 20 наурыз", "3/20/2026", "2026-03-20 10:15"],
+        ),
         ("Сумма", ["17 300 тг"]),
         ("Выплачено по", ["ноябрь", "по ноябрь 2026 г.", "ноя.26", "2026 ж. қараша", "30.11.2026", "2026-11", "46327"]),
     ],

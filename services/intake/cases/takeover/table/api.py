@@ -28,7 +28,12 @@ from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.upload_limits import MAX_TAKEOVER_SPREADSHEET_MEGABYTES
 from shared.web.body_limit import declare_upload_size_limit
 from shared.web.command_execution import CommandAcceptedResponse
-from shared.web.command_request import CommandRequest, begin_unit_of_work_for_reading, command_request_without_dry_run
+from shared.web.command_request import (
+    CommandRequest,
+    begin_unit_of_work_for_reading,
+    command_request_without_dry_run,
+    log_data_access,
+)
 from shared.web.commands import ActorContext
 from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.language import RequestLanguage
@@ -70,6 +75,7 @@ async def preview_import_table(
     table = await _read_upload(await _load_catalogue(request, caller, provider), file, matching)
     work, secret = await begin_unit_of_work_for_reading(request, caller), request.app.state.secret
     checked = await preview.check_table(work, ActorContext(caller, secret=secret), provider, table)
+    await log_data_access(request, caller, {one.known_account for one in checked if one.known_account})
     return await asyncio.to_thread(preview.build_table_preview, table, checked, secret, language)
 
 

@@ -98,7 +98,7 @@ def find_header_row(top: Sequence[TableRow]) -> TableRow | None:
     candidates = [
         (len(guess_columns(row)), sum(map(_is_words, row.cells)), -row.number, row)
         for row in rows
-        if match_headings_to_columns(row, table) or (not has_id_number(row) and (_has_only_words(row) or len(guess_columns(row)) >= MIN_HEADINGS))
+        if match_headings_to_columns(row, table) or _has_only_words(row) or _has_known_headings(row)
     ]
     return max(candidates, key=lambda candidate: candidate[:3])[-1] if candidates else None
 
@@ -119,6 +119,10 @@ def join_subheadings(header: TableRow, below: TableRow) -> TableRow | None:
 
 def has_id_number(row: TableRow) -> bool:
     return any(TWELVE_DIGITS_PATTERN.search(str(cell)) for cell in row.cells if isinstance(cell, str | int | float))
+
+
+def _has_known_headings(row: TableRow) -> bool:
+    return len(guess_columns(row)) >= MIN_HEADINGS and not has_id_number(row)
 
 
 def _is_words(cell: CellValue | UnreadableCell) -> bool:

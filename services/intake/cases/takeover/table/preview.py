@@ -67,7 +67,7 @@ class UploadedTable:
 
     def _validate_row(self, read: ReadRow) -> TakeoverRow | None:
         """Old tables are full of local phone numbers, which are not worth refusing a row for."""
-        place = {"sheet": read.fields["sheet"], "row": read.fields["row"]}
+        place = {"sheet": read.fields.get("sheet", ""), "row": read.fields["row"]}
         try:
             row = _TYPED_ROW.validate_python(read.fields)
         except ValidationError as invalid:
