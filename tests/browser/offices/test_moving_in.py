@@ -28,7 +28,6 @@ async def test_head_matches_previews_and_confirms(
     assert (await page.download("a[href*=template]")).startswith(b"PK")
     await page.submit({"file": (file.name, TABLE.format(number, "2 121,00 тг").encode("kz1048"))})
     assert "row 3 · column E · Вид помощи The cell's value was not recognised" in page.read()
-    Path("/tmp/w/importer53-a.html").write_text(page.response.text)  # SHOT
     await page.submit({build_choice_name("values", "benefit", "надомники", "?"): "taught-at-home"})
     await page.submit({"file": (file.name, TABLE.format(number, "2120").encode())}, "Import the rows", 409)
     assert "Something has changed since the preview" in page.read()
@@ -46,5 +45,4 @@ async def test_head_matches_previews_and_confirms(
     assert "Total of benefit: rows 1 (0 imported earlier), paid 19089.00, due 2121.00" in _format_preview(result)
     assert (await import_table(client, "sozak-social", file, matching))["new"] == 0
     await page.goto(f"{PAGE}/{result['import']['id']}")
-    Path("/tmp/w/importer53-c.html").write_text(page.response.text)  # SHOT
     assert page.select("a[href*=reverse-takeover]")
