@@ -27,6 +27,8 @@ A form up to this size is read even after the user's session has ended, so that 
 """
 MAX_FORM_FIELDS = 10_000
 """The most inputs of any form. It is enough for 200 agenda items with 40 votes or 30 criteria each."""
+MAX_INPUT_BYTES = 8_000_000
+"""The largest text input. A preview carries an act's archive or an office's table on in one, in Base64."""
 DEFAULT_FORM_SIZE_LIMIT = FormSizeLimit(24_000)
 """The size limit of most forms. It allows a few short fields and an electronic signature with its certificates."""
 FORM_SIZE_LIMIT_BY_PATH_SUFFIX = {

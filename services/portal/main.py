@@ -28,7 +28,13 @@ from services.portal.demonstration import examples, playback, stories
 from services.portal.demonstration.access import detect_demo_installation
 from services.portal.evaluation import pages as evaluation
 from services.portal.expertise import routes as expertise
-from services.portal.form_limits import MAX_FORM_FIELDS, FormSizeLimit, get_form_size_limit, refuse_oversized_form
+from services.portal.form_limits import (
+    MAX_FORM_FIELDS,
+    MAX_INPUT_BYTES,
+    FormSizeLimit,
+    get_form_size_limit,
+    refuse_oversized_form,
+)
 from services.portal.form_signing import ForgedForm, FormSigner
 from services.portal.help import pages as guides
 from services.portal.home import home_page, work_queue_page
@@ -205,7 +211,7 @@ def _wrap_page_handler_as_endpoint(page: PageHandler, limit: FormSizeLimit) -> C
 async def _serve_page(visit: PortalRequestContext, page: PageHandler) -> Response:
     """Parse a form first, so that every page, and the login that carries its input, accepts as many inputs."""
     if visit.request.method == "POST":
-        await visit.request.form(max_fields=MAX_FORM_FIELDS)
+        await visit.request.form(max_fields=MAX_FORM_FIELDS, max_part_size=MAX_INPUT_BYTES)
     return await serve_page_with_current_token(visit, page)
 
 

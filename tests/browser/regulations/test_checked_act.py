@@ -1,6 +1,7 @@
 """The operator looks at the diagrams of an amended act on a phone, and publishes it without JavaScript."""
 
 from pathlib import Path
+from random import Random
 
 from tests.browser.page_checks import LayoutChecker
 from tests.browser.visitors import Visitors
@@ -11,6 +12,7 @@ async def test_checked_act_is_published_and_its_amendment_is_marked(
     visitors: Visitors, layout: LayoutChecker, tmp_path: Path
 ) -> None:
     act = copy_act(tmp_path)
+    (act / ".DS_Store").write_bytes(Random(0).randbytes(1_000_000))  # Too much for a form parser's default limit.
     form = await visitors.open_plain("operator", "/acts")
     await form.submit({"file": ("act.zip", zip_act(act)), "policies": []}, form.read("[name=check]"))
     assert form.select(".diagram")

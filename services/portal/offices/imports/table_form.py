@@ -10,8 +10,6 @@ from starlette.datastructures import FormData, UploadFile
 from services.portal.api_types import TableProblem
 from services.portal.form_signing import ForgedForm
 
-FILE_PART_CHARACTERS = 900_000
-"""A form's parser refuses a text input of more than a mebibyte."""
 _CHOICE_NAME = TypeAdapter(tuple[str, str, str, str])
 
 
@@ -42,9 +40,8 @@ class SentTable(NamedTuple):
     matching: str
 
     @property
-    def parts(self) -> list[str]:
-        text = base64.b64encode(self.content).decode()
-        return [text[start : start + FILE_PART_CHARACTERS] for start in range(0, len(text), FILE_PART_CHARACTERS)]
+    def encoded(self) -> str:
+        return base64.b64encode(self.content).decode()
 
 
 def build_choice_name(part: str, group: str, key: str, shown: str) -> str:
@@ -61,7 +58,7 @@ async def read_sent_table(form: FormData) -> SentTable:
                 part, group, key, shown = _CHOICE_NAME.validate_json(base64.urlsafe_b64decode(name.partition(".")[2]))
                 if code != shown:
                     matching.choose(part, group, key, str(code))
-        content = base64.b64decode("".join(map(str, form.getlist("part"))), validate=True)
+        content = base64.b64decode(str(form.get("checked", "")), validate=True)
     except (ValidationError, ValueError):
         raise ForgedForm from None
     if isinstance(upload := form.get("file"), UploadFile) and upload.filename:

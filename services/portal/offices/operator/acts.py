@@ -14,9 +14,6 @@ from services.portal.api_types import LegalActValidationResponse
 from services.portal.regulations.diagrams.changes import render_procedure_previews
 from services.portal.visit import PortalRequestContext
 
-MAX_PREVIEWED_ARCHIVE_BYTES = 8_000_000
-"""The size, after Base64 encoding, of the largest archive of a legal act that the API accepts."""
-
 
 async def legal_acts_page(visit: PortalRequestContext) -> Response:
     """List the legal acts, and handle the form that publishes an act from an uploaded archive file.
@@ -25,7 +22,7 @@ async def legal_acts_page(visit: PortalRequestContext) -> Response:
     """
     if visit.request.method != "POST":
         return await _render_legal_acts_page(visit)
-    async with visit.request.form(max_part_size=MAX_PREVIEWED_ARCHIVE_BYTES) as form:
+    async with visit.request.form() as form:
         key, only_check = str(form.get("key", "")), "check" in form
         policies = {"policies": [str(name) for name in form.getlist("policies")]}
         archive = await _read_archive(form)
