@@ -1264,6 +1264,8 @@ class ImportResponse(TypedDict):
     done: int
     skipped: int
     officials: int
+    unusual: int
+    reversals: int
     paid: str
     due: str
 
@@ -3391,6 +3393,8 @@ class ImportDetails(TypedDict):
     done: int
     skipped: int
     officials: int
+    unusual: int
+    reversals: int
     paid: str
     due: str
     pages: int

@@ -47,6 +47,8 @@ class ImportResponse(BaseModel):
     done: int
     skipped: int = Field(description="The rows that something had come to contradict since the confirmation")
     officials: int = Field(description="The rows whose person is an official")
+    unusual: int = Field(description="The rows with a sum that differs from the act, arrears or a similar case")
+    reversals: int = Field(description="The rows that the head has since asked to reverse")
     paid: str = Field(description="What the rows say was paid, in tenge")
     due: str = Field(description="What the rows say is still to be paid, in tenge")
 

@@ -105,6 +105,8 @@ class ImportChanged(PublicFact, ProviderSecret):
 
     - `rows`: the number of new rows, of which `done` were handled and `skipped` of those could no longer be taken over.
     - `officials`: the number of rows whose person is an official.
+    - `unusual`: the number of rows with a sum that differs from the act, with arrears, or that resemble another.
+    - `reversals`: the number of rows that the head has since asked to reverse.
     - `paid` and `due`: what the rows say was paid, and is still to be paid, in tenge.
     """
 
@@ -119,5 +121,7 @@ class ImportChanged(PublicFact, ProviderSecret):
     done: int
     skipped: int
     officials: int
+    unusual: int
+    reversals: int
     paid: SensitiveText
     due: SensitiveText

@@ -124,6 +124,10 @@ async def test_check_lists_every_problem_and_stores_nothing(office: Office) -> N
         SPENDING,
         SPENDING,
         HELP | {"number": make_valid_iin_or_bin("80010130010"), "sum": "2000000"},
+        BENEFIT | {"number": "person-4", "old_number": None, "first_month": "2025-03-01"},
+        SPENDING | {"reference": f"To {make_valid_iin_or_bin('80010130020')}"},
+        BENEFIT | {"number": "person-5", "old_number": None, "paid_through": None},
+        BENEFIT | {"number": "person-6", "old_number": None, "sum": "432500"},
     )
     assert list_codes(preview["problems"]) == [
         (3, "number", "row-repeats-case"),
@@ -134,12 +138,53 @@ async def test_check_lists_every_problem_and_stores_nothing(office: Office) -> N
         (7, "step", "step-cannot-be-taken-over"),
         (8, "paid", "row-paid-above-sum"),
         (10, "sum", "row-repeats-row"),
+        (12, "first_month", "row-day-too-early"),
+        (13, "reference", "spending-names-person"),
+        (15, "sum", "row-sum-far-above-act"),
     ]
+    assert (14, "paid_through", "row-has-arrears") in list_codes(preview["warnings"])
     assert {code for row, _, code in list_codes(preview["warnings"]) if row == 11} == {
         *("row-sum-differs-from-act", "row-names-official", "row-name-differs")
     }
-    assert preview["totals"][0] == {"kind": "benefit", "rows": 1, "repeated": 1, "paid": "155700.00", "due": "17300.00"}
+    assert preview["totals"][0] == {
+        "kind": "benefit",
+        "rows": 2,
+        "repeated": 1,
+        "paid": "155700.00",
+        "due": "190300.00",
+    }
     assert len(office.system.network.published) == stored
+
+
+async def test_contract_with_a_corrected_date_is_noticed(office: Office) -> None:
+    world = await start(office, take_over(CONTRACT | {"decision_number": "№ 7"}))
+    corrected = CONTRACT | {"decided_on": "2026-06-02"}
+    numbered, unnumbered = await check(world, corrected | {"decision_number": "7"}), await check(world, corrected)
+    assert list_codes(numbered["problems"]) == [(2, "number", "row-differs-from-imported")]
+    assert list_codes(unnumbered["warnings"]) == [(2, "number", "row-resembles-another")]
+
+
+async def test_family_gets_its_benefit_once(office: Office) -> None:
+    def build_row(applicant: int, *members: int) -> Json:
+        household = [{"number": make_valid_iin_or_bin(f"9001013000{one}"), "name": "Text"} for one in members]
+        number = make_valid_iin_or_bin(f"9001013000{applicant}")
+        return HELP | {"benefit": "low-income", "number": number, "household": household}
+
+    world = await start(office)
+    await import_rows(office, *world.resolve([build_row(1, 2)]))
+    await office.system.settle()
+    preview = await check(world, build_row(2), build_row(3, 1), build_row(4, 5), build_row(5))
+    assert [(row, code) for row, _, code in list_codes(preview["problems"])] == [
+        (2, "row-repeats-case"),
+        (3, "row-repeats-case"),
+        (5, "row-repeats-row"),
+    ]
+
+
+async def test_budget_that_an_import_opened_is_still_to_be_entered(office: Office) -> None:
+    await play(office, take_over(HELP | {"decided_on": "2025-05-12"}))
+    [budget] = (await office.find("official", f"{COMMISSION}/new-year/2025"))["budgets"]
+    assert not budget["is_set"]
 
 
 @pytest.mark.parametrize("failpoint", variations(FAILPOINTS, always=FAILPOINTS[:1]))
@@ -188,6 +233,7 @@ async def test_reversed_row_can_be_imported_again(office: Office, row: Json) -> 
     world = await start(office, take_over(row), Move("reverse-takeover", at="intake A", lag=5))
     assert await read_statement(office) == {}
     assert (await office.find("official", PAYMENTS))["contracts"] == 0
+    assert (await office.find("auditor", f"{PAYMENTS}/review"))["imports"][0]["reversals"] == 1
     await inspect_installation(world)
     assert await import_rows(office, world.resolve(row | {"iban": "account-2"}))
 

@@ -86,6 +86,20 @@ problems:
     title: {kk: "Сома актіге сәйкес келмейді", ru: "Сумма расходится с актом", en: "The sum differs from the act"}
     detail: {kk: "Акт бойынша бір төлем ең көбі {sum:money} теңге.", ru: "По акту одна выплата — не больше {sum:money} тенге.", en: "Under the act, one payment is at most {sum:money} tenge."}
     fix: {kk: "Соманы шешіммен салыстырыңыз. Жолдағы сома көшіріледі.", ru: "Сверьте сумму с решением. Перенесена будет сумма из строки.", en: "Compare the sum with the decision. The row's sum will be imported."}
+  row-sum-far-above-act:
+    title: {kk: "Сома актідегіден кемінде он есе көп", ru: "Сумма не меньше чем в десять раз выше, чем по акту", en: "The sum is at least ten times the act's"}
+    detail: {kk: "Акт бойынша бір төлем ең көбі {sum:money} теңге.", ru: "По акту одна выплата — не больше {sum:money} тенге.", en: "Under the act, one payment is at most {sum:money} tenge."}
+    fix: {kk: "Үтірді және көмек түрін тексеріңіз.", ru: "Проверьте запятую и вид помощи.", en: "Check the decimal comma and the benefit."}
+  row-has-arrears:
+    title: {kk: "Өткен айлар төленбеген", ru: "Не выплачены прошлые месяцы", en: "Past months are unpaid"}
+    detail: {kk: "Бірден төленетін өткен төлемдер саны: {months}.", ru: "Прошлых выплат, которые уйдут сразу: {months}.", en: "Past payments that will be due at once: {months}."}
+    fix: {kk: "Күндерді және төленген соңғы айды тексеріңіз.", ru: "Проверьте даты и последний выплаченный месяц.", en: "Check the dates and the last paid month."}
+  row-resembles-another:
+    title: {kk: "Осы қызмет бойынша басқа өтініш немесе шарт бар", ru: "По этой услуге уже есть другое заявление или договор", en: "The applicant has another application or contract of this service"}
+    fix: {kk: "Бұл күні түзетілген сол іс болса, бұрынғы жолды алып тастаңыз немесе оның көшірілуін болдырмаңыз.", ru: "Если это то же дело с исправленной датой, уберите прежнюю строку или отмените её перенос.", en: "If it is the same one with a corrected date, remove or reverse the earlier row."}
+  spending-names-person:
+    title: {kk: "Шығыс жолында ЖСН бар", ru: "В строке расхода указан ИИН", en: "A spending's row holds an IIN"}
+    fix: {kk: "Адамға берілген көмекті ЖСН және аты-жөні бағандарымен көшіріңіз немесе ЖСН-ді алып тастаңыз.", ru: "Помощь человеку переносите со столбцами ИИН и ФИО или уберите ИИН.", en: "Import help to a person with columns for the IIN and the name, or remove the IIN."}
   row-has-no-account:
     title: {kk: "Банк шоты көрсетілмеген", ru: "Не указан банковский счёт", en: "The bank account is missing"}
     fix: {kk: "Шотты қазір немесе кейін енгізіңіз. Оған дейін ақша жіберілмейді.", ru: "Впишите счёт сейчас или позже. До этого деньги не отправляются.", en: "Enter the account now or later. No money is sent until then."}

@@ -66,6 +66,10 @@ problems:
   phone-not-kept:
     title: {kk: "Телефон сақталмайды", ru: "Телефон не будет сохранён", en: "The phone number will not be kept"}
     fix: {kk: "Ол керек болса, бір толық нөмір жазыңыз, мысалы +7 701 555 01 23.", ru: "Если он нужен, напишите один полный номер, например +7 701 555 01 23.", en: "If you need it, write one full number, like +7 701 555 01 23."}
+  due-despite-end:
+    title: {kk: "Жол бойынша ақша төленер еді, бірақ төлем аяқталған болуы мүмкін", ru: "По строке ушли бы деньги, хотя выплата, возможно, закончилась", en: "Money would be paid, although the payments may have ended"}
+    detail: {kk: "Ескертпеде, толтырылған бағанның атауында немесе тақырыпта бас тарту, тоқтату, қайтыс болу не көшу туралы жазылған.", ru: "В примечании, названии заполненного столбца или заголовке упомянут отказ, прекращение, смерть или выезд.", en: "A note, a filled column's heading or a title mentions a refusal, a stop, a death or a move."}
+    fix: {kk: "Төлемнің соңғы айын көрсетіңіз немесе жолды алып тастаңыз. Ақша төленуге тиіс болса, сол жазуды өшіріңіз.", ru: "Укажите последний месяц выплаты или уберите строку. Если деньги всё же причитаются, удалите эту запись.", en: "Give the last month, or remove the row. If the money is owed, delete that text."}
   row-mentions-end:
     title: {kk: "Жолда бас тарту, тоқтату, қайтыс болу немесе көшу туралы жазылған", ru: "В строке упомянут отказ, прекращение, смерть или выезд", en: "The row mentions a refusal, a stop, a death or a move"}
     fix: {kk: "Ескертпе көшірілмейді. Төлем аяқталса, соңғы айын көрсетіңіз немесе жолды алып тастаңыз.", ru: "Примечание не переносится. Если выплата закончилась, укажите её последний месяц или уберите строку.", en: "The note is not imported. If the payments have ended, state their last month or remove the row."}

@@ -36,9 +36,12 @@ async def test_head_matches_previews_and_confirms(
 
     client = await installation.operator.log_in(head.number, DEMO_PASSWORD)
     matching = {"values": {"benefit": {"надомники": "taught-at-home"}}}
-    file.write_text(TABLE.format(installation.new_iin(), 21210))
+    file.write_text(TABLE.format(installation.new_iin(), 19089))
     [problem] = (await import_table(client, "sozak-social", file, matching))["problems"]
     assert (problem["row"], problem["column"], problem["code"]) == (3, "G", "sum-may-be-total")
+    file.write_text(TABLE.replace("Список получателей", "Выбывшие").format(installation.new_iin(), 2121))
+    [problem] = (await import_table(client, "sozak-social", file, matching))["problems"]
+    assert problem["code"] == "due-despite-end"
     file.write_text(TABLE.format(installation.new_iin(), 2121))
     result = await import_table(client, "sozak-social", file, matching)
     assert result["import"]["state"] == "finished"

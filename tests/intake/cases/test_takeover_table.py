@@ -102,7 +102,17 @@ def test_untidy_workbook_gives_the_same_rows(read) -> None:
     ("table", "problem"),
     [
         *((change_cell("Выплачено по", v), ("F2", "paid-month-unclear")) for v in ("", "-", "05.12.2026", "до ноября")),
-        (change_cell("Выплачено по", "январь"), ("F2", "cell-is-not-month")),
+        *((change_cell("Выплачено по", v), ("F2", "cell-is-not-month")) for v in ("январь", "казпочта", "декрет")),
+        (change_cell("Выплачено по", "с ноября"), ("F2", "paid-month-unclear")),
+        (f"{HEADINGS};Дата выплаты\n{ROW.replace('11.2026', 'нет')};05.11.2026", ("F2", "paid-month-unclear")),
+        *(
+            (
+                f"ИИН;ФИО;Услуга;Дата заявления;Статус\n{IIN};Ким Ян;example-2026/hardship;01.12.2026;{v}",
+                ("E2", "value-not-matched"),
+            )
+            for v in ("отказ", "назначено", "обследовано")
+        ),
+        ("Дата;Сумма;Документ\nиюнь 2026;500;Всего за июнь", ("B2", "total-or-record")),
         (f"{HEADINGS.replace(' по', ' до', 2).replace('Вид до', 'Вид по')}\n{ROW}", ("F2", "paid-month-unclear")),
         (change_cell("Сумма", "17.300"), ("E2", "not-an-amount")),
         (change_cell("Дата решения", "03/04/2026"), ("D2", "day-and-month-unclear")),
@@ -117,6 +127,26 @@ def test_untidy_workbook_gives_the_same_rows(read) -> None:
 )
 def test_what_is_ambiguous_is_a_problem(read, table: str, problem: tuple[str, str]) -> None:
     assert read(table) == [problem]
+
+
+@pytest.mark.parametrize(
+    ("table", "has_ended"),
+    [
+        (f"{HEADINGS};Статус\n{ROW};отказ", True),
+        (f"{HEADINGS};Дата смерти\n{ROW};01.10.2026", True),
+        (f"{HEADINGS}\nВыбывшие\n{ROW}", True),
+        (f"Выбывшие\n{HEADINGS}\n{ROW}", True),
+        (f"{HEADINGS};Умер;Дата смерти\n{ROW};нет;-", False),
+    ],
+)
+def test_end_of_payments_is_noticed(read, tmp_path: Path, table: str, has_ended: bool) -> None:
+    assert read(table) == [EXPECTED]
+    warnings = ReadTable.model_validate_json((tmp_path / "rows").read_bytes()).warnings
+    assert [one.code for one in warnings] == ["row-mentions-end"] * has_ended
+
+
+def test_status_leaves_a_decided_row_out(read) -> None:
+    assert read(f"{HEADINGS};Статус\n{ROW};архив\n{ROW};действует", values={"step": {"архив": "-"}}) == [EXPECTED]
 
 
 def test_user_matches_columns_and_values(read) -> None:

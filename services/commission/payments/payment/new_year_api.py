@@ -44,7 +44,7 @@ async def get_money_of_new_year(
         NewYearBudget(
             provider=code,
             title=getattr(one.title, language),
-            is_set=await work.find_aggregate(YearlyBudget, YearlyBudget.create_id(code, year)) is not None,
+            is_set=await _has_budget(work, code, year),
             is_required=one.is_required,
         )
         for code, one in active.items()
@@ -53,6 +53,12 @@ async def get_money_of_new_year(
     payments = [await _count_open_payments(work, payer, year, language) for payer in payers]
     shown = [one for one in payments if one.provider in active or one.benefits or one.contracts]
     return NewYearMoney(budgets=budgets, payments=shown)
+
+
+async def _has_budget(work: UnitOfWork, provider: str, year: int) -> bool:
+    """An import opens a missing budget with zero tenge, which the head must still enter."""
+    budget = await work.find_aggregate(YearlyBudget, YearlyBudget.create_id(provider, year))
+    return budget is not None and budget.amount > 0
 
 
 async def _count_open_payments(work: UnitOfWork, payer: PayingProvider, year: int, language: Language) -> OpenPayments:

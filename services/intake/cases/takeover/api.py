@@ -49,7 +49,7 @@ async def check_import_rows(
     work = await begin_unit_of_work_for_reading(request, caller)
     acting = ActorContext(caller, secret=request.app.state.secret)
     checked = await handlers.check_import(work, acting, provider, command.file, command.rows)
-    await log_data_access(request, caller, {one.known_account for one in checked if one.known_account})
+    await log_data_access(request, caller, {account for one in checked for account in one.known_accounts})
     return build_preview(checked, language)
 
 

@@ -83,6 +83,7 @@ async def _take_over_row(
     else:
         assert checked.draft
         await _register_case(work, origin, record, checked.draft, people[keyed.holders[0]])
+        await _take_keys(work, checked.draft.family_keys, keyed.content, record)
     await _take_keys(work, keyed.keys, keyed.content, record)
     return record
 

@@ -1,6 +1,7 @@
 """Checks rows against their procedures, each other and all that is stored. Nothing is written here."""
 
 import asyncio
+import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
@@ -28,6 +29,7 @@ from shared.case.loading import load_case
 from shared.case.money.figures import load_entered_reference_amounts
 from shared.contracts.takeover import OldGrant
 from shared.identity.names import can_be_same_person
+from shared.identity.number import compute_check_digit, is_bin
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.editions import PublishedEdition
 from shared.procedure.figures import OperatorEnteredReferenceAmounts
@@ -40,7 +42,7 @@ UNASSIGNED_ID = UUID(int=0)
 class CheckedRow:
     """A problem blocks the import, and a warning does not. `is_repeated` says that the row was imported earlier.
 
-    `known_account` is set if the check read that person's name and cases. A route writes it to the access log.
+    `known_accounts` are those whose name or cases the check read. A route writes them to the access log.
     """
 
     keyed: KeyedRow
@@ -49,7 +51,7 @@ class CheckedRow:
     problems: list[Refused] = field(default_factory=list)
     warnings: list[Refused] = field(default_factory=list)
     is_repeated: bool = False
-    known_account: UUID | None = None
+    known_accounts: set[UUID] = field(default_factory=set)
 
     @property
     def is_new(self) -> bool:
@@ -139,14 +141,19 @@ class RowChecker:
         if act not in self._entered_amounts:
             self._entered_amounts[act] = await load_entered_reference_amounts(self.work, act)
         most = grants.calculate_most_by_act(row, gives, self._entered_amounts[act])
+        if row.sum >= Decimal(most.sum) * grants.TIMES_THE_ACT_THAT_IS_A_TYPO:
+            raise refusals.RowSumFarAboveAct(sum=most.sum)
         if row.sum > Decimal(most.sum) or (row.sum < Decimal(most.sum) and not gives.get_benefit(row.benefit).up_to):
             checked.warnings.append(refusals.RowSumDiffersFromAct(sum=most.sum))
-        return grants.build_benefit_grant(row, most, today)
+        grant = grants.build_benefit_grant(row, most, today)
+        if (months := grants.count_unpaid_past_months(grant, today)) > grants.USUAL_UNPAID_PAST_MONTHS:
+            checked.warnings.append(refusals.RowHasArrears(months=months))
+        return grant
 
     async def _check_keys(self, checked: CheckedRow) -> None:
         keyed = checked.keyed
-        fields = ("/sum",) if isinstance(keyed.row, SpendingRow) else ("/number", "/old_number")
-        for key, pointer in zip(keyed.keys, fields, strict=False):
+        for key in keyed.keys:
+            pointer = _get_field_of_key(keyed, key)
             if key in self._rows_by_key:
                 checked.problems.append(refusals.RowRepeatsRow(row=self._rows_by_key[key]).attach_to_field(pointer))
                 return
@@ -161,14 +168,10 @@ class RowChecker:
             checked.is_repeated = True
 
     async def _check_person(self, checked: CheckedRow, draft: CaseDraft) -> None:
-        row, holder = draft.row, draft.keyed.holders[0]
-        account = await self.work.find_aggregate(Account, Account.create_id(holder))
-        account = None if account is None or account.erased else account
-        checked.known_account = account.account if account else None
+        row, account = draft.row, await self._find_account(checked, draft.keyed.holders[0])
         if self.importer in draft.keyed.holders:
             checked.problems.append(refusals.RowIsOwnClaim())
-        if repeated := await self._find_repeated_claim(draft, account):
-            checked.problems.append(repeated)
+        await self._compare_with_other_claims(checked, draft)
         if account and account.official_roles:
             checked.warnings.append(refusals.RowNamesOfficial())
         if account and account.name and not can_be_same_person(account.name.text or "", row.name):
@@ -176,21 +179,48 @@ class RowChecker:
         if draft.due and not (row.iban or row.cash):
             checked.warnings.append(refusals.RowHasNoAccount())
 
-    async def _find_repeated_claim(self, draft: CaseDraft, account: Account | None) -> Refused | None:
+    async def _find_account(self, checked: CheckedRow, holder: str) -> Account | None:
+        account = await self.work.find_aggregate(Account, Account.create_id(holder))
+        if account is None or account.erased:
+            return None
+        checked.known_accounts.add(account.account)
+        return account
+
+    async def _compare_with_other_claims(self, checked: CheckedRow, draft: CaseDraft) -> None:
         registered = registration_to_integration_event(
             draft.build_registration(self.origin, UNASSIGNED_ID, self.work.now)
         )
         claim = find_claim(build_provisional_case(self.work, UNASSIGNED_ID, registered, draft.published))
         assert claim
-        earlier_rows = self._claims_by_holder[draft.keyed.holders[0]]
-        if row := next((row for row, other in earlier_rows if claim.repeats(other)), None):
-            return refusals.RowRepeatsRow(row=row)
-        earlier_rows.append((draft.row.row, claim))
-        for application in account.applications if account else ():
-            case = await load_case(self.work, application)
-            if case.registered.provider == self.provider and (other := find_claim(case)) and claim.repeats(other):
-                return refusals.RowRepeatsCase(number=case.registered.number)
-        return None
+        rows = [earlier for holder in draft.claimants for earlier in self._claims_by_holder[holder]]
+        cases = await self._load_stored_claims(checked, draft)
+        if row := next((row for row, other in rows if claim.repeats(other)), None):
+            checked.problems.append(refusals.RowRepeatsRow(row=row))
+        elif number := next((number for number, other in cases if claim.repeats(other)), None):
+            checked.problems.append(refusals.RowRepeatsCase(number=number))
+        elif any(claim.resembles(other) for _, other in (*rows, *cases)):
+            checked.warnings.append(refusals.RowResemblesAnother())
+        for holder in draft.claimants:
+            self._claims_by_holder[holder].append((draft.row.row, claim))
+
+    async def _load_stored_claims(self, checked: CheckedRow, draft: CaseDraft) -> list[tuple[str, Claim]]:
+        """Return the claimants' own cases, and the imported ones in whose household they are, with their numbers."""
+        applications: list[UUID] = []
+        for holder in draft.claimants:
+            account = await self._find_account(checked, holder)
+            applications += account.applications if account else ()
+        for key in draft.family_keys:
+            taken = await self.work.find_aggregate(RowKey, RowKey.create_id(key))
+            applications += [taken.record] if taken else []
+        cases = [await load_case(self.work, application) for application in applications]
+        own = (case for case in cases if case.registered.provider == self.provider)
+        return [(case.registered.number, claim) for case in own if (claim := find_claim(case))]
+
+
+def _get_field_of_key(keyed: KeyedRow, key: str) -> str:
+    if isinstance(keyed.row, SpendingRow):
+        return "/sum"
+    return "/old_number" if keyed.row.old_number and key == keyed.keys[-1] else "/number"
 
 
 def _check_spending(row: SpendingRow, published: PublishedEdition, today: date) -> Iterator[Refused]:
@@ -199,8 +229,15 @@ def _check_spending(row: SpendingRow, published: PublishedEdition, today: date) 
         yield refusals.ProcedureCannotTakeRow()
     elif row.benefit and not (procedure.gives and procedure.gives.find_benefit(row.benefit)):
         yield refusals.BenefitCannotBeTakenOver()
+    if _contains_iin(row.reference):
+        yield refusals.SpendingNamesPerson()
     if row.spent_on > today:
         yield refusals.RowDayInFuture().attach_to_field("/spent_on")
+
+
+def _contains_iin(text: str) -> bool:
+    numbers = re.findall("(?<![0-9])[0-9]{12}(?![0-9])", text)
+    return any(compute_check_digit(one[:11]) == int(one[11]) and not is_bin(one) for one in numbers)
 
 
 async def _is_record_reversed(work: UnitOfWork, record: UUID, kind: str) -> bool:

@@ -30,6 +30,10 @@ class Claim(NamedTuple):
         is_same_year = self.year is not None and self.year == other.year
         return self.benefit == other.benefit and (is_same_year or bool(self.months & other.months))
 
+    def resembles(self, other: "Claim") -> bool:
+        """Two applications or contracts of one procedure may be the same one, with a corrected date."""
+        return self.procedure == other.procedure and self.benefit is None and other.benefit is None
+
 
 def find_claim(case: Case) -> Claim | None:
     """Return None for a case that holds nothing any more."""

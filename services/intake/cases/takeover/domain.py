@@ -36,6 +36,7 @@ class ImportSummary(ProviderSecret):
     digest: Digest
     rows: int
     officials: int
+    unusual: int
     paid: SensitiveText
     due: SensitiveText
 
@@ -66,6 +67,9 @@ class Import(Aggregate):
     class BatchDone(Aggregate.Event):
         imported: int
 
+    class ReversalRequested(Aggregate.Event):
+        record: UUID
+
     @staticmethod
     def create_id(key: UUID) -> str:
         return f"import:{key}"
@@ -76,6 +80,7 @@ class Import(Aggregate):
         self.state: ImportState = "awaiting-approval" if needs_approval else "running"
         self.second_official: UUID | None = None
         self.done = self.skipped = 0
+        self.reversals: frozenset[UUID] = frozenset()
 
     @property
     def parts(self) -> range:
@@ -109,6 +114,10 @@ class Import(Aggregate):
         self.done, self.skipped = self.done + size, self.skipped + size - imported
         if self.done == self.summary.rows:
             self.state = "finished"
+
+    @event(ReversalRequested)
+    def record_reversal_request(self, record: UUID) -> None:
+        self.reversals |= {record}
 
 
 class ImportBatch(Aggregate):
@@ -190,6 +199,7 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "import.confirmed": Import.ImportConfirmed,
     "import.decided": Import.ImportDecided,
     "import.batch-done": Import.BatchDone,
+    "import.reversal-requested": Import.ReversalRequested,
     "import-batch.stored": ImportBatch.BatchStored,
     "import-batch.taken-over": ImportBatch.BatchTakenOver,
     "import-row.taken": RowKey.KeyTaken,

@@ -14,6 +14,10 @@ from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS, BenefitDefinition
 from shared.procedure.figures import OperatorEnteredReferenceAmounts
 
 TIYN = Decimal("0.01")
+USUAL_UNPAID_PAST_MONTHS = 2
+TIMES_THE_ACT_THAT_IS_A_TYPO = 10
+MAX_MONTHS_FROM_DECISION_TO_FIRST_MONTH = 11
+"""In either direction. A larger gap is taken for a mistyped year, unless the application is that old."""
 
 
 def build_contract_grant(row: SignedContractRow) -> OldGrant:
@@ -35,9 +39,25 @@ def calculate_most_by_act(
     definition = find_benefit_in_money(gives, row.benefit)
     if definition.every and isinstance(row, GivenHelpRow):
         raise refusals.RecurringBenefitNeedsMonths
+    if isinstance(row, BenefitRow) and row.first_month:
+        _check_first_month(row, row.first_month.replace(day=1))
     starts_on = (row.first_month if isinstance(row, BenefitRow) else None) or row.received_on or row.decided_on
     proposal = Proposed(what=definition.code, count=f"{definition.max_amount.normalize():f}")
     return calculate_benefit(gives, proposal, starts_on, row.decided_on, None, entered, max(starts_on, row.decided_on))
+
+
+def _check_first_month(row: BenefitRow, first: date) -> None:
+    decided = row.decided_on.replace(day=1)
+    received = (row.received_on or decided).replace(day=1)
+    if first < (earliest := min(received, add_months(decided, -MAX_MONTHS_FROM_DECISION_TO_FIRST_MONTH))):
+        raise refusals.RowDayTooEarly(earliest=earliest).attach_to_field("/first_month")
+    if first > (latest := add_months(decided, MAX_MONTHS_FROM_DECISION_TO_FIRST_MONTH)):
+        raise refusals.RowMonthTooLate(last=f"{latest:%m.%Y}").attach_to_field("/first_month")
+
+
+def count_unpaid_past_months(grant: OldGrant, today: date) -> int:
+    months = list_payment_months(grant.gives) if grant.gives else []
+    return sum(month < today.replace(day=1) and month not in grant.paid_months for month in months)
 
 
 def build_benefit_grant(row: BenefitRow | GivenHelpRow, most: Giving, today: date) -> OldGrant:
@@ -86,9 +106,9 @@ def _select_paid_months(row: BenefitRow, most: Giving, months: list[date]) -> li
 
 
 def _express_in_units_of_act(each: Decimal, most: Giving) -> dict[str, str | None]:
-    """Keep the index only if the sum is an exact multiple of it, so that no page shows a false calculation."""
+    """Keep the index only if the sum is an exact multiple within the act, so that no page shows a false calculation."""
     if most.figure is None:
         return {"count": f"{each.normalize():f}"}
     count = (each / Decimal(most.figure)).quantize(TIYN)
-    is_exact = count * Decimal(most.figure) == each
+    is_exact = count * Decimal(most.figure) == each <= Decimal(most.sum)
     return {"count": f"{count.normalize():f}", **({} if is_exact else {"figure": None, "source": None})}

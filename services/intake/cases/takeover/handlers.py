@@ -28,6 +28,7 @@ from shared.web.commands import ActorContext
 
 MAX_ROWS_PER_IMPORT = 10_000
 SECOND_OFFICIAL_ROLES = (Role.HEAD, Role.EXECUTOR)
+WARNINGS_ABOUT_SUMS = (refusals.RowSumDiffersFromAct, refusals.RowHasArrears, refusals.RowResemblesAnother)
 IMPORTS_PATH = "/providers/{provider}/imports"
 
 router = CommandRouter(prefix=INTAKE_API_PREFIX, tags=["imports"])
@@ -73,6 +74,7 @@ def _summarize(provider: str, file: ImportedFile, rows: Sequence[CheckedRow]) ->
         digest=file.digest,
         rows=len(rows),
         officials=sum(isinstance(warning, refusals.RowNamesOfficial) for one in rows for warning in one.warnings),
+        unusual=sum(any(isinstance(warning, WARNINGS_ABOUT_SUMS) for warning in one.warnings) for one in rows),
         paid=f"{sum((one.paid for one in rows), Decimal(0)):.2f}",
         due=f"{sum((one.due for one in rows), Decimal(0)):.2f}",
     )
@@ -132,6 +134,7 @@ async def reverse_takeover(work: UnitOfWork, acting: ActorContext, application: 
     if act := find_first_act_since_takeover(case):
         raise refusals.TakeoverAlreadyActedOn(at=case.format_local_time(act.at))
     await request_annulment(work, case, command.reason)
+    await _record_reversal_request(work, case.registered.takeover.source, application)
     return case.subject
 
 
@@ -149,4 +152,12 @@ async def reverse_spending(
         reason = Personal(person=derive_provider_encryption_key_id(provider), text=command.reason)
         spending.reverse(reason, acting.account, work.now)
         work.save_aggregate(spending)
+        await _record_reversal_request(work, spending.spent.source, record)
     return str(record)
+
+
+async def _record_reversal_request(work: UnitOfWork, key: UUID, record: UUID) -> None:
+    """The head reverses a row alone, so the review of payments must show it."""
+    found = await work.load_aggregate(Import, Import.create_id(key))
+    found.record_reversal_request(record)
+    await save_import(work, found)

@@ -20,7 +20,7 @@ FIELDS_THAT_MAY_DIFFER = {"row", "sheet", "name", "phone", "address", "language"
 
 
 class KeyedRow(BaseModel):
-    """- `keys`: what only one live row may have. The first names the row's fact, and a second its old number.
+    """- `keys`: what only one live row may have. The first names the row's fact, and the last its old number, if any.
     - `content`: tells a repeated row from one with other values.
     - `holders` and `marks`: the digests and pseudonyms of the applicant and then of the household.
     """
@@ -57,8 +57,16 @@ def _list_identities(row: CaseRow) -> list[tuple[object, ...]]:
     else:
         what = "" if isinstance(row, SignedContractRow) else row.benefit
         fact, year = (f"grant {what}", row.number, row.decided_on), (row.received_on or row.decided_on).year
-    old_number = "".join((row.old_number or "").casefold().replace("№", "").split())
-    return [fact, ("number", year, old_number)] if old_number else [fact]
+    identities: list[tuple[object, ...]] = [fact]
+    if isinstance(row, SignedContractRow) and (contract := _normalise_number(row.decision_number)):
+        identities.append(("contract", row.number, row.decided_on.year, contract))
+    if old_number := _normalise_number(row.old_number):
+        identities.append(("number", year, old_number))
+    return identities
+
+
+def _normalise_number(number: str | None) -> str:
+    return "".join((number or "").casefold().replace("№", "").split())
 
 
 def _list_compared_values(row: CaseRow) -> list[str]:

@@ -20,6 +20,7 @@ def publish_import(_: DomainEvent, running: Import, work: UnitOfWork) -> Iterabl
         second_official=running.second_official,
         done=running.done,
         skipped=running.skipped,
+        reversals=len(running.reversals),
         **dict(running.summary),
     )
     return [(get_subject_of_imports(running.summary.provider), changed)]

@@ -107,6 +107,13 @@ class RowPaidAboveSum(Refused):
     field = "/paid"
 
 
+class SpendingNamesPerson(Refused):
+    """The reference of a spending holds an IIN, which no erasure would reach."""
+
+    status = 422
+    field = "/reference"
+
+
 class RowIsOwnClaim(Refused):
     """The row names the head who imports it, as the applicant or in the household."""
 
@@ -144,6 +151,29 @@ class RowSumDiffersFromAct(Refused):
     status = 422
     field = "/sum"
     param_names = ("sum",)
+
+
+class RowSumFarAboveAct(Refused):
+    """The sum is at least ten times the act's `sum` tenge, as after a lost decimal comma."""
+
+    status = 422
+    field = "/sum"
+    param_names = ("sum",)
+
+
+class RowHasArrears(Refused):
+    """A warning: `months` past payments are unpaid, and will be due at once."""
+
+    status = 422
+    field = "/paid_through"
+    param_names = ("months",)
+
+
+class RowResemblesAnother(Refused):
+    """A warning: the person has another application or contract of this procedure, in the file or stored."""
+
+    status = 422
+    field = "/number"
 
 
 class RowHasNoAccount(Refused):

@@ -14,6 +14,7 @@ CYRILLIC_TO_LATIN_TRANSLITERATION = str.maketrans(
     | {"ж": "zh", "ч": "ch", "ш": "sh", "щ": "sh", "ю": "yu", "я": "ya", "ъ": "", "ь": ""}
 )
 
+MAX_NAME_LENGTH = 100
 NAME_SEPARATOR_PATTERN = re.compile(r"(?<!\b\w)/|/(?!\w\b)")
 """Matches a slash between two names, but not the slash in an abbreviation such as «с/о Қарауыл»."""
 LIST_SEPARATOR_PATTERN = re.compile("[,;]")
@@ -36,7 +37,7 @@ def parse_towns_and_villages(text: str) -> dict[str, TrilingualName]:
         if (
             not code
             or code in settlements
-            or not all(names)
+            or not all(0 < len(name) <= MAX_NAME_LENGTH for name in names)
             or len(names) > len(LANGUAGES)
             or LIST_SEPARATOR_PATTERN.search(line)
         ):

@@ -216,9 +216,9 @@ expiring-last-day:
   ru: "Последний день"
   en: "Last day"
 expiring-reminded:
-  kk: "Еске салу"
-  ru: "Напоминание"
-  en: "Reminded"
+  kk: "Кабинеттегі еске салу"
+  ru: "Напоминание в кабинете"
+  en: "Reminder in the cabinet"
 expiring-renewal:
   kk: "Жаңа өтініш"
   ru: "Новое заявление"

@@ -75,7 +75,7 @@ async def preview_import_table(
     table = await _read_upload(await _load_catalogue(request, caller, provider), file, matching)
     work, secret = await begin_unit_of_work_for_reading(request, caller), request.app.state.secret
     checked = await preview.check_table(work, ActorContext(caller, secret=secret), provider, table)
-    await log_data_access(request, caller, {one.known_account for one in checked if one.known_account})
+    await log_data_access(request, caller, {account for one in checked for account in one.known_accounts})
     return await asyncio.to_thread(preview.build_table_preview, table, checked, secret, language)
 
 

@@ -1,6 +1,7 @@
 """Parsers for the dates, months and other cells of an office's old tables. An ambiguous value is refused."""
 
 import re
+from calendar import monthrange
 from contextlib import suppress
 from datetime import date, datetime, timedelta
 from typing import NamedTuple
@@ -22,6 +23,11 @@ _INCLUSIVE_WORD_PATTERN = re.compile(r"^(с|по|за|from|through) | (вклю�
 _PERIOD_SEPARATOR_PATTERN = re.compile(r" ?[–—] ?| - | по | to |(?<=[^\W\d])-(?=[^\W\d])|(?<=[. ][0-9]{4})-")
 _NOTHING_PAID_PATTERN = re.compile(
     r"0|нет|не (выпла|опла|плат)\w+|выплат не было|жоқ|төленбе\w+|төленген жоқ|none|not paid"
+)
+_END_PATTERN = re.compile(
+    r"прекращ|приостан|\bумер|смерт|\bвыбы[лвт]|выех|переех|исключ|\bотказ|\bотмен|\bзакрыт|\bснят"
+    r"|тоқтатыл|қайтыс|көшіп кет|бас тарт|stopped|died|death|refused|cancelled|moved away",
+    re.IGNORECASE,
 )
 _CASH_PATTERN = re.compile(r"нал(ичн\w+|\.)?|(через )?касс\w+|қолма.қол\w*|(in )?cash", re.IGNORECASE)
 _LANGUAGE_PATTERNS = {"kk": "kk|kz|kaz|каз|қаз", "ru": "ru|рус|орыс", "en": "en|англ|ағыл"}
@@ -97,14 +103,23 @@ def read_last_paid_month(cell: CellValue, *, may_exclude_month: bool) -> Month |
     A day inside a month may be the day of paying for the month before. A spreadsheet stores a month as its first day.
     With `may_exclude_month`, the heading says "until", so only a month's last day is certain.
     """
-    if cell is not None and _NOTHING_PAID_PATTERN.fullmatch(drop_zero_decimals(_simplify(cell))):
+    if cell is not None and says_nothing_was_paid(cell):
         return None
-    if cell is None or re.match(r"(до|until) ", _simplify(cell)) or (found := month(cell)) is None:
+    if cell is None or re.match(r"(до|until|с|from) ", _simplify(cell)) or (found := month(cell)) is None:
         raise refusals.PaidMonthUnclear
-    is_last_day = found.year and found.day and (date(found.year, found.month, found.day) + timedelta(1)).day == 1
+    is_last_day = found.year and found.day == monthrange(found.year, found.month)[1]
     if not is_last_day and (may_exclude_month or found.day not in (None, 1)):
         raise refusals.PaidMonthUnclear
     return found
+
+
+def says_nothing_was_paid(cell: CellValue) -> bool:
+    return bool(_NOTHING_PAID_PATTERN.fullmatch(drop_zero_decimals(_simplify(cell))))
+
+
+def mentions_end(*texts: object) -> bool:
+    """Return whether a text speaks of a refusal, a stop, a death or a move."""
+    return any(_END_PATTERN.search(str(one)) for one in texts)
 
 
 def resolve_month(found: Month, decided_on: date, today: date) -> date:
@@ -149,4 +164,4 @@ def _find_named_month(written: str) -> int | None:
     """Return the month that the text's only word names."""
     words = re.findall(r"[^\W\d]+", written)
     patterns = enumerate(load_vocabulary().months, 1) if len(words) == 1 else ()
-    return next((number for number, pattern in patterns if re.match(pattern, words[0])), None)
+    return next((number for number, pattern in patterns if re.fullmatch(pattern, words[0])), None)

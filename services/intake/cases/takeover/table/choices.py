@@ -7,12 +7,14 @@ from datetime import date
 from functools import cache
 from typing import NamedTuple
 
+from services.intake.cases.takeover.table.cells import mentions_end
 from services.intake.cases.takeover.table.matching import MAX_MATCHED_TEXT_LENGTH, MatchedValue, TableMatching
 from services.intake.cases.takeover.table.vocabulary import ChoiceField, load_vocabulary
 from shared.procedure.basics import TrilingualName
 from shared.texts.spelling import normalize_to_russian_letters
 
 MIN_STEM_LETTERS = MAX_ENDING_LETTERS = 4
+_PAST_PARTICIPLE_PATTERN = re.compile(r"\w{3,}([ае]н|ят)[аоы]?|\w{3,}([лн]д[ыи]|[гк][ае]н|ed)")
 Words = tuple[str, ...]
 
 
@@ -66,6 +68,9 @@ class ValueMatcher:
         self.seen[key].rows += 1
         return self.seen[key].code
 
+    def is_chosen(self, name: ChoiceField, text: str) -> bool:
+        return (name, split_into_words(text[:MAX_MATCHED_TEXT_LENGTH])) in self._chosen
+
     def find_choices(self, name: ChoiceField, code: str) -> list[Choice]:
         return [choice for choice in self.catalogue.choices[name] if choice.code == code]
 
@@ -74,6 +79,8 @@ class ValueMatcher:
         tests: list[Callable[[Words, Words], bool]] = [tuple.__eq__, _has_same_distinctive_words]
         tests += [] if name in ("settlement", "kind") else [_is_part_of_title]
         tests += [_is_part_from_first_word] if name == "step" else []
+        if name == "step" and (mentions_end(" ".join(words)) or any(map(_PAST_PARTICIPLE_PATTERN.fullmatch, words))):
+            del tests[2:]  # «Обследовано» names the step that was done, and not the next one.
         for test in tests:
             fitting = [one for one in self.catalogue.choices[name] if any(test(words, t) for t in _list_titles(one))]
             in_force = {service.code for service in self.catalogue.services if service.is_in_force}

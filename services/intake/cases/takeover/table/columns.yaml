@@ -7,7 +7,7 @@ people:
   iin: {fills_down: true, heading: {kk: ЖСН/БСН, ru: ИИН/БИН, en: IIN/BIN}, also: [ЖСН, ИИН, IIN, БСН, БИН, BIN],
         heading_pattern: '(?!.*(реб[её]н|бала|child|супруг|член|банк)).*\b(иин|жсн|бин|бсн|iin)\b'}
   name: {fills_down: true, reads: words,
-         also: [Получатель, Заявитель, Алушы, Өтініш беруші, Name, Recipient, Applicant, Наименование получателя],
+         also: [Получатель, Заявитель, Кому, Алушы, Өтініш беруші, Name, Recipient, Applicant, Наименование получателя],
          heading_pattern: '(?!.*(реб[её]н|бала|child|исполн|орындаушы|специал|маман|член)).*(\bф\.? ?и\.? ?о\b|аты.жөні|\bт\.? ?а\.? ?ә\b)'}
   surname: {fills_down: true}
   given-name: {fills_down: true}
@@ -29,7 +29,7 @@ columns:
      hint: {kk: "Тізімнен таңдаңыз; қызмет біреу болса, толтырмауға болады", ru: "Выберите из списка; если услуга одна, можно не заполнять", en: "Choose from the list. May be left empty if there is only one"}}
   - {code: paid-through, reads: cell, fills_down: true, heading: {kk: Төленген соңғы ай, ru: Выплачено по месяц, en: Paid through},
      also: [Выплачено по, Оплачено по, Last month paid],
-     heading_pattern: '(?!.*(сумма|сома|тенге|теңге|дата)).*((выплач|оплач|перечисл)\w* (по|до)\b|по какой месяц|последн\w+ (выплач|оплач)\w+ месяц|месяц последней (выплаты|оплаты)|дейін төлен|төленген (соңғы )?ай|paid (through|until|up to))',
+     heading_pattern: '(?!.*(сумма|сома|тенге|теңге|дата|\bне )).*((выплач|оплач|перечисл)\w* (по|до)\b|по какой месяц|последн\w+ (выплач|оплач)\w+ месяц|месяц последней (выплаты|оплаты)|дейін төлен|төленген (соңғы )?ай|paid (through|until|up to))',
      hint: {kk: "Төленген соңғы ай, мысалы 11.2026. Ештеңе төленбесе, «жоқ» деп жазыңыз", ru: "Последний выплаченный месяц, например 11.2026. Если выплат не было, напишите «нет»", en: "The last month that was paid, such as 11.2026. Write “none” if nothing was paid"}}
   - {code: paid-on, reads: day, fills_down: true, heading: {kk: Төленген күні, ru: Дата выплаты, en: Date of payment}, also: [Paid on],
      heading_pattern: '(?!.*(начал|оконч|конец|прекращ)).*(дата (последней )?(выплат|оплат|плат[её]ж|перечисл|расход|выдач|оказан)|(төлем|төлеу|төленген|шығыс|аударылған) күні)',
@@ -56,7 +56,7 @@ columns:
   - {code: first-month, reads: month, fills_down: true, heading: {kk: Бірінші ай, ru: Первый месяц, en: First month}, also: [С, From],
      heading_pattern: '(?!.*\bпо\b).*(начал[оа] (выплат|период)|месяц начала|дата начала|с (какого )?месяца|(назначен\w*|период\w*|срок\w*|выплат\w*) с$|бастап|басталуы|start)',
      hint: {kk: "Мысалы, 03.2026. Бос болса, өтініш не шешім айы алынады", ru: "Например, 03.2026. Если пусто, берётся месяц заявления или решения", en: "Such as 03.2026. If empty, the month of receipt or of the decision"}}
-  - {code: last-month, reads: month, fills_down: true, heading: {kk: Соңғы ай, ru: Последний месяц, en: Last month}, also: [По, To],
+  - {code: last-month, reads: month, fills_down: true, heading: {kk: Соңғы ай, ru: Последний месяц, en: Last month}, also: [По, To, До, Назначено до, Срок действия],
      heading_pattern: '(?!.*\bс\b).*(окончани|конец (выплат|период)|по месяц|(назначен\w*|период\w*|срок\w*|выплат\w*) по$|аяқталуы|\bend\b)',
      hint: {kk: "Мысалы, 12.2026. Бос болса, акт бойынша алынады", ru: "Например, 12.2026. Если пусто, берётся по акту", en: "Such as 12.2026. If empty, the act decides"}}
   - {code: period, reads: period, fills_down: true, heading: {kk: Төлем кезеңі, ru: Период выплаты, en: Period},
@@ -78,7 +78,7 @@ columns:
   - {code: language, reads: language, fills_down: true, heading: {kk: Хат тілі, ru: Язык писем, en: Language}, also: [Язык, Тіл, Тілі],
      hint: {kk: "Қазақша немесе орысша. Бос болса, қазақша", ru: "Казахский или русский. Если пусто, казахский", en: "Kazakh, Russian or English. If empty, Kazakh"}}
   - {code: reference, reads: words, heading: {kk: Төлем құжаты, ru: Платёжный документ, en: Payment document},
-     also: [Документ, Основание, Назначение платежа, Құжат, Негіздеме, Reference],
+     also: [Документ, Құжат, Reference],
      heading_pattern: '.*(поручени|плат[её]жк|(№|номер) документа|ведомост|тапсырма)',
      hint: {kk: "Күні мен сомасы бірдей шығыстарды ажыратады; адамның атын жазбаңыз", ru: "Различает расходы с одной датой и суммой; не пишите имён", en: "Tells apart spendings with the same day and sum. Name no person"}}
 
@@ -105,9 +105,20 @@ kinds:
     also: [расход, расходы, шығыс, шығыстар]
     columns: [paid-on, sum, service, benefit, reference]
 
-# The beginnings of the months' names, from January.
-months: [янв|қаң|кант|jan, фев|ақп|акп|feb, мар|нау|mar, апр|сәу|сау|apr, май|мая|мам|may, июн|мау|jun, июл|шіл|шил|jul,
-         авг|там|aug, сен|қыр|кыр|sep, окт|қаз|каз|oct, ноя|қар|кар|nov, дек|жел|dec]
+# The months' names and their abbreviations, from January.
+months:
+  - 'янв(ар\w*)?|[қк]а[ңн](т|тар\w*)?|jan(uary)?'
+  - 'фев(р|рал\w*)?|а[қк]п(ан\w*)?|feb(ruary)?'
+  - 'мар(т[ае]?)?|нау(рыз\w*)?|mar(ch)?'
+  - 'апр(ел\w*)?|с[әа]у([іи]р\w*)?|apr(il)?'
+  - 'ма[йяе]|мам(ыр\w*)?|may'
+  - 'июн[ьяе]?|мау(сым\w*)?|june?'
+  - 'июл[ьяе]?|ш[іи]л(де\w*)?|july?'
+  - 'авг(уст\w*)?|там(ыз\w*)?|aug(ust)?'
+  - 'сен(т|тябр\w*)?|[қк]ыр(к[үу]йек\w*)?|sep(t|tember)?'
+  - 'окт(ябр\w*)?|[қк]аз(ан\w*)?|oct(ober)?'
+  - 'ноя(б|бр\w*)?|[қк]ар(аша\w*)?|nov(ember)?'
+  - 'дек(абр\w*)?|жел(то[қк]сан\w*)?|dec(ember)?'
 
 # Words that people add to a title, or leave out.
 filler_words: [на, в, по, для, о, об, и, или, с, п, а, помощь, помощи, социальная, көмек, мен, және, help, for, a, the, of,

@@ -32,7 +32,7 @@ def is_record(row: TableRowReader, sum_so_far: Decimal) -> bool:
     if row.row.contains_only_column_numbers or _repeats_headings(row, texts):
         return False
     if any(map(_TOTAL_PATTERN.match, texts)):
-        if has_date(row):
+        if _has_day_or_month(row):
             row.add_error("sum", refusals.TotalOrRecord())
         return False
     if row.cells.keys() <= set(SUM_COLUMNS) and _is_total(row, sum_so_far):
@@ -45,6 +45,12 @@ def is_record(row: TableRowReader, sum_so_far: Decimal) -> bool:
 def has_date(row: TableRowReader) -> bool:
     columns = (column for column in row.headings.columns.values() if column.reads == "day")
     return any(isinstance(parse_quietly(row, column.code), date) for column in columns)
+
+
+def _has_day_or_month(row: TableRowReader) -> bool:
+    """A total's own label, such as «Итого за 2026 год», may stand in that cell."""
+    days = (str(row.cells.get(one.code, "")) for one in row.headings.columns.values() if one.reads == "day")
+    return has_date(row) or any(re.search("20[0-9]{2}", day) and not _TOTAL_PATTERN.match(day) for day in days)
 
 
 def parse_quietly(row: TableRowReader, code: str) -> object:

@@ -91,9 +91,13 @@ class UploadedTable:
 
 async def check_table(work: UnitOfWork, acting: ActorContext, provider: str, table: UploadedTable) -> list[CheckedRow]:
     checked = await handlers.check_import(work, acting, provider, table.file, table.rows)
+    ended = {(one.sheet, one.row) for one in table.found.warnings if one.code == refusals.RowMentionsEnd.code()}
     for one in checked:
         if one.is_new:
-            _check_sums(one, table.stated_paid.get((one.keyed.row.sheet, one.keyed.row.row)))
+            place = one.keyed.row.sheet, one.keyed.row.row
+            _check_sums(one, table.stated_paid.get(place))
+            if one.due and place in ended:
+                one.problems.append(refusals.DueDespiteEnd().attach_to_field("/sum"))
     return checked
 
 

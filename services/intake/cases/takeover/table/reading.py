@@ -8,7 +8,7 @@ from pathlib import Path
 from openpyxl.utils import get_column_letter
 from openpyxl.utils.cell import range_boundaries
 
-from services.intake.cases.takeover.table import headings, refusals
+from services.intake.cases.takeover.table import cells, headings, refusals
 from services.intake.cases.takeover.table.choices import Catalogue, ValueMatcher
 from services.intake.cases.takeover.table.matching import (
     MatchedColumn,
@@ -29,6 +29,7 @@ from shared.tables.headings import (
     format_cell_address,
     is_template_help_row,
 )
+from shared.tables.placeholders import is_placeholder_for_no_value
 from shared.tables.refusals import MergedCells, RowAboveHeadings, TooManyRows
 from shared.tables.rows import TableRowReader
 from shared.tables.sheets import TableRow, TableSheet
@@ -38,11 +39,7 @@ MAX_LISTED_VALUES = 500
 _COUNTED_ROW = ReadRow(fields={})
 """Stands for a record that is not imported, so that it is not also reported as a skipped note."""
 _GIVEN_HELP_PATTERN = re.compile(
-    r"(?<!не )\b(оказан|выплачен|выдан|көрсетілген|төленген|(?<!not )(given|paid))", re.IGNORECASE
-)
-_END_PATTERN = re.compile(
-    r"прекращ|приостан|\bумер|\bвыбы[лв]|\bотказано|\bснят|тоқтатыл|қайтыс|көшіп кет|бас тартыл|stopped|died|refused",
-    re.IGNORECASE,
+    r"(?<!не )(?<!быть )(?<!будет )\b(оказан|выплачен|выдан|көрсетілген|төленген|(?<!not )(given|paid))", re.IGNORECASE
 )
 
 
@@ -68,7 +65,7 @@ class _OfficeTableReader(TableChecker[ReadRow]):
         super().__init__(headings.load_table_definition(), self._read_row, progress)
         self.matcher, self.max_rows, self.found, self.records = matcher, max_rows, ReadTable(), 0
         self._headings: SheetHeadings | None = None
-        self._is_sheet_of_given_help = False
+        self._is_sheet_of_given_help = self._title_mentions_end = self._subtitle_mentions_end = False
         self._merged_by_row: dict[int, list[int]] = {}
         self._missing: set[tuple[str, str]] = set()
         self._used_keys: set[str] = set()
@@ -139,6 +136,8 @@ class _OfficeTableReader(TableChecker[ReadRow]):
     def _read_titles(self, name: str, titles: Sequence[TableRow]) -> None:
         assert self._headings
         self._is_sheet_of_given_help = bool(_GIVEN_HELP_PATTERN.search(name))
+        self._title_mentions_end = cells.mentions_end(name, *(cell for title in titles for cell in title.cells))
+        self._subtitle_mentions_end = False
         for title in titles:
             row = TableRowReader(self.sheet, title, self._headings)
             if has_date(row) and parse_quietly(row, "sum") and "iin" not in row.cells:
@@ -151,6 +150,7 @@ class _OfficeTableReader(TableChecker[ReadRow]):
     def _read_row(self, row: TableRowReader) -> ReadRow | None:
         sheet = self.found.sheets[-1]
         if not is_record(row, sheet.sum):
+            self._subtitle_mentions_end = cells.mentions_end(*row.row.cells)
             return None
         self.records += 1
         if self.records > self.max_rows:
@@ -166,7 +166,7 @@ class _OfficeTableReader(TableChecker[ReadRow]):
         sheet.rows, sheet.sum = sheet.rows + 1, sheet.sum + (record.values.get("sum") or 0)
         for column, refused in record.missing:
             self._refuse_sheet_once(row, column, refused)
-        if any(_END_PATTERN.search(str(cell)) for cell in (*row.extra_cells.values(), row.cells.get("step"))):
+        if self._title_mentions_end or self._subtitle_mentions_end or _has_note_about_end(row):
             code = refusals.RowMentionsEnd.code()
             self.found.warnings.append(TableFinding(sheet=sheet.name, row=row.row.number, column="", code=code))
         return read or _COUNTED_ROW
@@ -177,3 +177,13 @@ class _OfficeTableReader(TableChecker[ReadRow]):
             self._missing.add((column, refused.code()))
             finding = TableFinding(sheet=row.sheet or "", row=row.row.number, column=column, code=refused.code())
             self.found.problems.append(finding)
+
+
+def _has_note_about_end(row: TableRowReader) -> bool:
+    """A filled cell also counts if its heading names an end, as «Дата смерти» does."""
+    notes = [row.cells.get("step")]
+    for at in range(len(row.row.cells)):
+        text = "" if at in row.headings.columns else headings.get_cell_text(row.row, at)
+        if text and not (is_placeholder_for_no_value(text) or cells.says_nothing_was_paid(text)):
+            notes += text, headings.get_cell_text(row.headings.row, at)
+    return cells.mentions_end(*notes)

@@ -74,8 +74,12 @@ class RecordReader:
     def _match_values(self) -> None:
         for name in CHOICE_FIELDS:
             column = "rural-district" if name == "settlement" and self.values.get("rural-district") else name
-            is_decided = name == "step" and self.values.get("decided-on")
-            text = self.values.get(column) if self.matcher.catalogue.choices[name] and not is_decided else None
+            text = self.values.get(column) if self.matcher.catalogue.choices[name] else None
+            if name == "step" and text and self.values.get("decided-on"):  # A status can only leave the row out.
+                may_leave_out = cells.mentions_end(text) or self.matcher.is_chosen(name, text)
+                if may_leave_out and self.matcher.match(name, text) == LEAVE_OUT:
+                    self.codes[name] = LEAVE_OUT
+                continue
             code = self.matcher.match(name, text) if text else ""
             if code := self.defaults.get(name, "") if code == "" else code:
                 self.codes[name] = code
@@ -159,6 +163,8 @@ class RecordReader:
             "last-month": self.values.get("last-month") or last,
             "paid-through": self._read_last_paid_month(),
         }
+        if self.values.get("paid-on") and not (months["paid-through"] or self._has_error("paid-through")):
+            self.row.add_error("paid-through", refusals.PaidMonthUnclear())
         fields = decision | {
             "benefit": self._require_code("benefit"),
             "sum": self._require("sum"),
@@ -185,6 +191,8 @@ class RecordReader:
     def _read_help(self) -> dict[str, object]:
         if people.words(self.values.get("paid-through", "")) and self._read_last_paid_month() is None:
             self.row.add_error("paid-through", refusals.ValueContradictsKind())
+        if (status := self.values.get("step")) and (cells.says_nothing_was_paid(status) or cells.mentions_end(status)):
+            self.row.add_error("step", refusals.ValueContradictsKind())
         own = {"benefit": self._require_code("benefit"), "sum": self._require("sum", "paid")}
         return self._read_decision() | own | {"paid_on": self.values.get("paid-on")}
 

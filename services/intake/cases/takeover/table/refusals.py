@@ -91,4 +91,8 @@ class PhoneNotKept(TableImportError):
 
 
 class RowMentionsEnd(TableImportError):
-    """A warning: a note in the row speaks of a refusal, a stop, a death or a move."""
+    """A warning: a note, a filled column's heading or a title speaks of a refusal, a stop, a death or a move."""
+
+
+class DueDespiteEnd(TableImportError):
+    """Money would be paid under a row that mentions a refusal, a stop, a death or a move."""
