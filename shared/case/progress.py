@@ -287,7 +287,9 @@ class StepEvaluator:
         if not self.are_prerequisites_met(step) or not all(self.get_step_completion(a.step) for a in step.only):
             return None
         events = [e for a in step.after if (c := self.get_step_completion(a.step)) for e in c.events]
-        return StepCompletion(step, action, tuple(events), SKIPPED_STEP_OUTCOME, skipped=True)
+        passed = [c.passed_at for a in step.after if (c := self.get_step_completion(a.step))]
+        passed_at = max(passed) if passed and all(passed) else None
+        return StepCompletion(step, action, tuple(events), SKIPPED_STEP_OUTCOME, skipped=True, passed_at=passed_at)
 
     def is_step_applicable(self, step: ProcedureStep) -> bool:
         """Return whether the step applies to this case, that is, whether the conditions in its `only` field are met."""

@@ -153,7 +153,9 @@ def _resolve_schema(schema: Json, schemas: Mapping[str, Json], scene: Scene, fie
     if "items" in schema:
         return {**schema, "items": _resolve_schema(schema["items"], schemas, scene, field.removesuffix("s"))}
     if "properties" in schema:
-        required = {name: schema["properties"][name] for name in schema.get("required", ())}
+        discriminator = ["kind"] if "const" in schema["properties"].get("kind", ()) else []
+        schema = {**schema, "required": list(dict.fromkeys((*schema.get("required", ()), *discriminator)))}
+        required = {name: schema["properties"][name] for name in schema["required"]}
         return {**schema, "properties": {n: _resolve_schema(s, schemas, scene, n) for n, s in required.items()}}
     value = _choose_field_value(field, schema, scene)
     return schema if value is None else {"const": value}

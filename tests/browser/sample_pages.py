@@ -117,6 +117,7 @@ SAMPLE_PAGES = (
     SamplePage("sitting-command", "member-1", "/sittings/{sitting}/recuse"),
     SamplePage("applications", "applicant", "/"),
     SamplePage("application", "applicant", "/cases/{voted}"),
+    SamplePage("renewal", "applicant", "/cases/{voted}/renewal"),
     SamplePage("hearing", "objector", "/cases/{heard}"),
     SamplePage("hearing-objection", "objector", "/cases/{heard}/object"),
     SamplePage("hearing-of-official", "executor", "/cases/{heard}"),

@@ -19,7 +19,7 @@ from reglament.stack.compose import COMPOSE_FILE, IMAGE_NAME, interpolate_compos
 from reglament.stack.secret_files import write_secrets
 from reglament.stack.supervisor import PROMETHEUS_TARGETS_FILE, Supervisor
 from reglament.storage.home import InstallationHome
-from shared.telemetry.spans import APPLICATION_NUMBER_ATTRIBUTE
+from shared.telemetry.attributes import APPLICATION_NUMBER
 
 DEPLOY_DIR = COMPOSE_FILE.parent
 SERVICES: dict[str, dict[str, Any]] = yaml.safe_load(COMPOSE_FILE.read_text())["services"]
@@ -133,7 +133,7 @@ class TestMonitoringProfile:
 
     def test_case_dashboard_searches_by_the_attribute_that_spans_have(self) -> None:
         panels = json.loads((DEPLOY_DIR / "grafana" / "case-traces.json").read_text())["panels"]
-        assert {f"span.{APPLICATION_NUMBER_ATTRIBUTE} =" in panel["targets"][0]["query"] for panel in panels} == {True}
+        assert {f"span.{APPLICATION_NUMBER} =" in panel["targets"][0]["query"] for panel in panels} == {True}
 
     def test_grafana_has_a_generated_password_and_nothing_reports_home(self, tmp_path: Path) -> None:
         grafana = ConfigParser()

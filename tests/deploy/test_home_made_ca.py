@@ -11,6 +11,7 @@ from typing import Any
 
 import httpx
 import pytest
+from opentelemetry.sdk.trace import TracerProvider
 from websockets.exceptions import InvalidStatus
 
 from reglament.client import watch
@@ -129,7 +130,9 @@ def test_trace_exporter(server: TlsServer, trusted: bool, monkeypatch: pytest.Mo
         monkeypatch.setattr("shared.telemetry.span_sender.SEND_TIMEOUT_SECONDS", TEST_TIMEOUT_SECONDS)
     sender = SpanSender(server.url)
     try:
-        sender.create_tracer("intake").start_span("example").end()
+        provider = TracerProvider(shutdown_on_exit=False)
+        provider.add_span_processor(sender)
+        provider.get_tracer("intake").start_span("example").end()
         assert sender.force_flush() == trusted
         assert sender.force_flush() == trusted, "having nothing to send says nothing new about the collector"
     finally:

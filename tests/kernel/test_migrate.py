@@ -21,6 +21,7 @@ KERNEL_MIGRATIONS = [
     "kernel/0007_roles_in_openings.sql",
     "kernel/0008_unconfirmed_certificates.sql",
     "kernel/0009_agencies_in_openings.sql",
+    "kernel/0010_spans.sql",
 ]
 
 

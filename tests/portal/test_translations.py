@@ -29,6 +29,7 @@ def test_every_text_is_in_three_languages():
 def test_every_text_is_used():
     quoted = set(re.findall(r"""["']([\w-]+)(?=["'])""", PORTAL_SOURCE_TEXT))
     prefixes = tuple(re.findall(r'"([\w-]*-)" ~', PORTAL_SOURCE_TEXT))
+    prefixes += tuple(re.findall(r'translate\(f"([\w-]*-)\{', PORTAL_SOURCE_TEXT))
     unquoted = [name for name in TRANSLATIONS if not {name, name.removesuffix("-how")} & quoted]
     assert [name for name in unquoted if not name.startswith(prefixes)] == []
 

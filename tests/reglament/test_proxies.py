@@ -8,6 +8,7 @@ from contextlib import asynccontextmanager
 from pathlib import Path
 
 import pytest
+from opentelemetry.sdk.trace import TracerProvider
 from starlette.types import Receive, Scope, Send
 
 from reglament.client.connection import NotServing, connected, opened
@@ -80,7 +81,9 @@ async def test_spans_use_the_proxy_only_for_https_to_another_machine(
     async with recording_proxy(at_proxy) as proxy, recording_proxy(at_collector) as collector:
         monkeypatch.setenv("ALL_PROXY", proxy)
         sender = span_sender.SpanSender(collector.replace("http", scheme))
-        sender.create_tracer("intake").start_span("command").end()
+        provider = TracerProvider(shutdown_on_exit=False)
+        provider.add_span_processor(sender)
+        provider.get_tracer("intake").start_span("command").end()
         try:
             await eventually(lambda: asyncio.sleep(0, bool(at_proxy or at_collector)))
         finally:

@@ -64,7 +64,7 @@ class Ending:
             if waits % WAITS_BEFORE_CONVENING_AGAIN == 0:
                 await self._clear_agendas(case.kind)
             elif waits > WAITS_BEFORE_CONVENING_AGAIN:
-                await self._name_executor(case, OFFICIALS[waits % len(OFFICIALS)])
+                await self._name_executor(case.kind, OFFICIALS[waits % len(OFFICIALS)])
             await self.player.play(Move("wait", enter={"days": 10}))
         steps = ", ".join(opened.step.code for opened in progress.open_steps)
         raise Violation(f"stuck {steps}", f"no offered command takes {case.name} further")
@@ -83,10 +83,11 @@ class Ending:
                 return True
         return False
 
-    async def _name_executor(self, case: KnownCase, official: str) -> None:
-        """The policy `separate-duties` may bar the present executor from the open step."""
+    async def _name_executor(self, kind: str, official: str) -> None:
+        """`separate-duties` may bar the present executor, and a call's applications must reach one sitting together."""
         enter = {"executor": self.world.office.accounts[official]}
-        await self.player.play(Move("name-executor", at=f"intake {case.name}", enter=enter))
+        for case in [case async for case in self._iter_unfinished_cases() if case.kind == kind]:
+            await self.player.play(Move("name-executor", at=f"intake {case.name}", enter=enter))
 
     async def _clear_agendas(self, kind: str) -> None:
         """Start again at one new sitting. The old one may lack a quorum, or have only a part of a call's applications.

@@ -102,6 +102,12 @@ async def test_takeover_invents_nothing(office: Office) -> None:
     await inspect_installation(world)
 
 
+async def test_time_limit_after_a_skipped_step_runs_from_the_stated_day(office: Office) -> None:
+    row = PERSON | {"of": "benefit", "reached_on": "2026-10-20"} | build_running_case("benefit", "inquire")
+    world = await start(office, take_over(row))
+    assert [step["since"][:10] for step in (await world.fetch_state(world.cases["A"]))["open"]] == ["2026-10-20"]
+
+
 @pytest.mark.parametrize("text", ["17/2026", "№ 17-2026"])
 async def test_search_finds_the_old_number(office: Office, text: str) -> None:
     world = await start(office, take_over(BENEFIT))

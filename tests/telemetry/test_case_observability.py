@@ -443,10 +443,8 @@ class TestTracePage:
         may_end.set()
 
         number = (await installation.load_case("intake", late.id)).registered.number
-        page = await open_operators_page(
-            installation, f"/traces?of={number}", "view cabinet, queue ApplicationAdmitted"
-        )
-        assert "waited" in read_text(page.find("tr", "view cabinet, queue ApplicationAdmitted"))
+        page = await open_operators_page(installation, f"/traces?of={number}", "view cabinet, queue")
+        assert "waited" in read_text(page.find("tr", "view cabinet, queue"))
         assert read_text(page.find(f"#spans a[href*={trace}]")) == "reaction ApplicationAdmitted"
         page = await open_operators_page(installation, f"/traces?of={trace}", "reaction ApplicationAdmitted")
         assert page.select("tr.slow", "reaction ApplicationAdmitted")
@@ -474,7 +472,7 @@ class TestTracePage:
         page = await open_operators_page(installation, "/system", "KeyError")
         address = page.select(f"a[href*=traces/{filing.id}]")[0].get("href")
         page = await open_operators_page(installation, address, "ApplicationAdmitted KeyError")
-        assert page.select("tr.failed", "view cabinet, queue ApplicationAdmitted")
+        assert page.select("tr.failed", "view cabinet, queue")
 
     async def test_case_lists_a_refused_command_that_wrote_no_event(self, observed) -> None:
         installation, trace = observed.installation, uuid4().hex

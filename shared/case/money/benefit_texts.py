@@ -143,9 +143,11 @@ def _format_benefit_amount(count: str, unit: str) -> str:
 
 def _describe_benefit_amount_limit(definition: BenefitDefinition, benefit: Giving) -> TextByLanguage:
     max_payment = calculate_max_benefit_payment(definition, benefit)
-    text_code = (
-        "printed" if not definition.up_to else "decided" if Decimal(benefit.sum) < Decimal(max_payment) else "the-most"
-    )
+    paid, most = Decimal(benefit.sum), Decimal(max_payment)
+    if paid == most:
+        text_code = "the-most" if definition.up_to else "printed"
+    else:  # Only a grant that was taken over can differ from a fixed amount, or exceed a limit.
+        text_code = "decided" if definition.up_to and paid < most else "stated"
     return {
         language: _format_benefit_text(text_code, language, most=format_money(max_payment)) for language in LANGUAGES
     }

@@ -15,6 +15,7 @@ quarter: {kk: тоқсан сайын, ru: каждый квартал, en: ever
 half-year: {kk: жарты жыл сайын, ru: каждые полгода, en: every half-year}
 printed: {kk: "бұл мөлшер қағидада белгіленген, бәріне бірдей", ru: "этот размер установлен правилами и одинаков для всех", en: "the rules set this amount, the same for everybody"}
 decided: {kk: "мөлшері өтінішіңіз бойынша шешіммен белгіленді, қағида бойынша ең көбі {most} теңге", ru: "размер определён решением по вашему заявлению, правила допускают до {most} тенге", en: "the amount was set by the decision on your application, and the rules allow up to {most} tenge"}
+stated: {kk: "бұл мөлшер шешімде көрсетілген", ru: "этот размер указан в решении", en: "the decision states this amount"}
 the-most: {kk: "бұл қағидада рұқсат етілген ең үлкен мөлшер", ru: "это наибольший размер, который допускают правила", en: "this is the most that the rules allow"}
 ceiling-tenge: {kk: "Ең көбі {most} теңге.", ru: "Не больше {most} тенге.", en: "At most {most} tenge."}
 ceiling-both: {kk: "Ең көбі {most} теңге ({count} АЕК).", ru: "Не больше {most} тенге ({count} МРП).", en: "At most {most} tenge ({count} MCI)."}

@@ -158,9 +158,9 @@ problems:
     fix: {kk: "Екі күнді де тексеріңіз.", ru: "Проверьте обе даты.", en: "Check both days."}
   wrong-unit:
     title:
-      kk: "{line}-жол. Әр елді мекен бір рет, жеке жолда, үтірсіз жазылады; атауы үштен аспайды"
-      ru: "Строка {line}. Каждый населённый пункт пишут один раз, в своей строке, без запятых, не больше трёх названий"
-      en: "Line {line}. List each settlement once, on its own line, without commas and with at most three names"
+      kk: "{line}-жол. Әр елді мекен бір рет, жеке жолда, үтірсіз жазылады; атауы үштен, әрқайсысы 100 әріптен аспайды"
+      ru: "Строка {line}. Каждый населённый пункт пишут один раз, в своей строке, без запятых, не больше трёх названий до 100 букв"
+      en: "Line {line}. List each settlement once, on its own line, without commas and with at most three names of up to 100 letters"
     fix: {kk: "Мысалы: Ақсуат / Аксуат.", ru: "Например: Ақсуат / Аксуат.", en: "For example: Ақсуат / Аксуат / Aksuat."}
   act-registration-incomplete:
     title: {kk: "Актінің тіркелуі толық көрсетілмеген", ru: "Регистрация акта указана не полностью", en: "The act's registration is incomplete"}

@@ -105,7 +105,7 @@ async def _show_trace_or_request(visit: PortalRequestContext, search_text: str, 
         subjects=subjects,
         other_requests=requests[1:],
         trace=trace,
-        kept=kept,
+        kept_spans=kept,
         waterfall=waterfall,
         meanwhile=await fetch_work_that_delayed(visit, waterfall),
     )
@@ -139,7 +139,7 @@ async def trace_page(visit: PortalRequestContext) -> Response:
         silent=unreachable,
         wanted=shown,
         wanted_title=next((event["title"] for event in in_order if event["trace"] == shown), None),
-        kept=kept,
+        kept_spans=kept,
         eventless=eventless,
         meanwhile=await fetch_work_that_delayed(visit, kept.waterfalls.get(shown)),
     )

@@ -7,14 +7,12 @@ from datetime import date
 from functools import cache
 from typing import NamedTuple
 
-from services.intake.cases.takeover.table.cells import mentions_end
 from services.intake.cases.takeover.table.matching import MAX_MATCHED_TEXT_LENGTH, MatchedValue, TableMatching
 from services.intake.cases.takeover.table.vocabulary import ChoiceField, load_vocabulary
 from shared.procedure.basics import TrilingualName
 from shared.texts.spelling import normalize_to_russian_letters
 
 MIN_STEM_LETTERS = MAX_ENDING_LETTERS = 4
-_PAST_PARTICIPLE_PATTERN = re.compile(r"\w{3,}([ае]н|ят)[аоы]?|\w{3,}([лн]д[ыи]|[гк][ае]н|ed)")
 Words = tuple[str, ...]
 
 
@@ -75,12 +73,9 @@ class ValueMatcher:
         return [choice for choice in self.catalogue.choices[name] if choice.code == code]
 
     def _guess(self, name: ChoiceField, words: Words) -> tuple[str | None, bool]:
-        """Settlements' names often begin alike, so only whole words count for them."""
+        """Only whole words count for settlements, which often begin alike, and for steps, which share their words."""
         tests: list[Callable[[Words, Words], bool]] = [tuple.__eq__, _has_same_distinctive_words]
-        tests += [] if name in ("settlement", "kind") else [_is_part_of_title]
-        tests += [_is_part_from_first_word] if name == "step" else []
-        if name == "step" and (mentions_end(" ".join(words)) or any(map(_PAST_PARTICIPLE_PATTERN.fullmatch, words))):
-            del tests[2:]  # «Обследовано» names the step that was done, and not the next one.
+        tests += [_is_part_of_title] if name in ("service", "benefit") else []
         for test in tests:
             fitting = [one for one in self.catalogue.choices[name] if any(test(words, t) for t in _list_titles(one))]
             in_force = {service.code for service in self.catalogue.services if service.is_in_force}
@@ -113,10 +108,6 @@ def _has_same_distinctive_words(words: Words, title: Words) -> bool:
 def _is_part_of_title(words: Words, title: Words) -> bool:
     own = _drop_fillers(words)
     return bool(own) and all(any(_have_same_stem(word, other) for other in title) for word in own)
-
-
-def _is_part_from_first_word(words: Words, title: Words) -> bool:
-    return _is_part_of_title(words, title) and _have_same_stem(_drop_fillers(words)[0], title[0])
 
 
 def _have_same_stem(first: str, second: str) -> bool:
