@@ -4,11 +4,13 @@ import ctypes
 import os
 import pwd
 import subprocess
+import time
 from collections.abc import Callable, Iterable
 from pathlib import Path
 
 from deploy.child import ServerStartFailed, defer_signals
 
+_THREAD_EXIT_TIMEOUT_SECONDS = 5
 _CLONE_NEWUSER = 0x10000000
 _libc = ctypes.CDLL(None, use_errno=True)
 _NOBODY_OS_USER = pwd.getpwnam("nobody")
@@ -63,9 +65,17 @@ def get_uids_allowed_to_own_server_folders() -> set[int]:
     return {os.geteuid()} if os.geteuid() != 0 else {0, _NOBODY_OS_USER.pw_uid}
 
 
+def _wait_for_other_threads_to_exit() -> None:
+    """Only a process with one thread may enter a user namespace, and OpenTelemetry starts a short one after each fork."""
+    deadline = time.monotonic() + _THREAD_EXIT_TIMEOUT_SECONDS
+    while len(list(Path("/proc/self/task").iterdir())) > 1 and time.monotonic() < deadline:
+        time.sleep(0.001)
+
+
 def enter_user_namespace_as_unprivileged_user() -> None:
     """Enter a user namespace in which this process is `nobody`. Raises OSError if namespaces are forbidden."""
     user, group = os.geteuid(), os.getegid()
+    _wait_for_other_threads_to_exit()
     if _libc.unshare(_CLONE_NEWUSER) != 0:
         raise OSError(ctypes.get_errno(), "user namespaces are forbidden here")
     Path("/proc/self/setgroups").write_text("deny")

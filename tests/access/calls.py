@@ -41,6 +41,7 @@ EXAMPLE_BY_FIELD: dict[str, Any] = {
     "code": "identity",
     "document": "identity",
     "line": 1,
+    "step": "register",
     "answers": {UNUSED_ID: "Answered"},
     "bin": "100140000003",
     "fact": audits_fact("areas", 3),

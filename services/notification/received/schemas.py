@@ -129,6 +129,7 @@ def _build_received_benefit_response(
 ) -> ReceivedBenefitResponse:
     texts, determined = describe_benefit(case.procedure, gives), case.get_latest_event(ApplicationDetermined)
     benefit = get_benefit_definition(case.procedure, gives)
+    has_known_limit = gives.figure or not benefit.mci  # A sum that was taken over may lack the index.
     if not status.due or (determined and determined.in_kind):
         extra_fields["held"] = None
     if paid_at is None:
@@ -139,7 +140,7 @@ def _build_received_benefit_response(
         what=texts["what"][language],
         sum=texts["sum"][language],
         reckoning=texts["reckoning"][language] if "reckoning" in texts else None,
-        most=calculate_max_benefit_payment(benefit, gives) if benefit.up_to else None,
+        most=calculate_max_benefit_payment(benefit, gives) if benefit.up_to and has_known_limit else None,
         months=texts["months"][language] if "months" in texts else None,
         limit=texts["limit"][language],
         goods=determined.in_kind.text if determined and determined.in_kind else None,
