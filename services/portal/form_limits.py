@@ -18,6 +18,7 @@ class FormSizeLimit(NamedTuple):
     max_bytes: int
     error: str = "not-read"
     requires_login: bool = False
+    max_input_bytes: int = 2**20
 
 
 MAX_TEXT_ONLY_FORM_BYTES = 250_000
@@ -27,15 +28,17 @@ A form up to this size is read even after the user's session has ended, so that 
 """
 MAX_FORM_FIELDS = 10_000
 """The most inputs of any form. It is enough for 200 agenda items with 40 votes or 30 criteria each."""
-MAX_INPUT_BYTES = 8_000_000
-"""The largest text input. A preview carries an act's archive or an office's table on in one, in Base64."""
+MAX_CARRIED_FILE_BYTES = 8_000_000
+"""A preview carries an act's archive or an office's table on in a text input, in Base64."""
 DEFAULT_FORM_SIZE_LIMIT = FormSizeLimit(24_000)
 """The size limit of most forms. It allows a few short fields and an electronic signature with its certificates."""
 FORM_SIZE_LIMIT_BY_PATH_SUFFIX = {
     "/{command}": FormSizeLimit(100_000_000, "too-large", requires_login=True),
-    "/acts": FormSizeLimit(100_000_000, "too-large", requires_login=True),
+    "/acts": FormSizeLimit(100_000_000, "too-large", requires_login=True, max_input_bytes=MAX_CARRIED_FILE_BYTES),
     # The form holds two files, one of them in Base64.
-    "/imports/{provider}": FormSizeLimit(13_000_000, "import-too-large", requires_login=True),
+    "/imports/{provider}": FormSizeLimit(
+        13_000_000, "import-too-large", requires_login=True, max_input_bytes=MAX_CARRIED_FILE_BYTES
+    ),
     "/offices/{office:path}": FormSizeLimit(MAX_TEXT_ONLY_FORM_BYTES),
     **dict.fromkeys(("/cases", "/cases/complaints", "/examinations"), FormSizeLimit(MAX_TEXT_ONLY_FORM_BYTES)),
     "/new-agency": FormSizeLimit(MAX_TEXT_ONLY_FORM_BYTES),

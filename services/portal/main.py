@@ -30,7 +30,6 @@ from services.portal.evaluation import pages as evaluation
 from services.portal.expertise import routes as expertise
 from services.portal.form_limits import (
     MAX_FORM_FIELDS,
-    MAX_INPUT_BYTES,
     FormSizeLimit,
     get_form_size_limit,
     refuse_oversized_form,
@@ -184,7 +183,7 @@ def _wrap_page_handler_as_endpoint(page: PageHandler, limit: FormSizeLimit) -> C
                 raise ApiError(404, {})
             await renew_session(visit)
             await detect_demo_installation(visit)
-            response = await refuse_oversized_form(visit, limit) or await _serve_page(visit, page)
+            response = await refuse_oversized_form(visit, limit) or await _serve_page(visit, page, limit)
         except ApiError as problem:
             if page is log_out:  # The API is down, but the next user of this browser must not inherit the session.
                 clear_session(visit)
@@ -208,10 +207,10 @@ def _wrap_page_handler_as_endpoint(page: PageHandler, limit: FormSizeLimit) -> C
     return handle_page_request
 
 
-async def _serve_page(visit: PortalRequestContext, page: PageHandler) -> Response:
+async def _serve_page(visit: PortalRequestContext, page: PageHandler, limit: FormSizeLimit) -> Response:
     """Parse a form first, so that every page, and the login that carries its input, accepts as many inputs."""
     if visit.request.method == "POST":
-        await visit.request.form(max_fields=MAX_FORM_FIELDS, max_part_size=MAX_INPUT_BYTES)
+        await visit.request.form(max_fields=MAX_FORM_FIELDS, max_part_size=limit.max_input_bytes)
     return await serve_page_with_current_token(visit, page)
 
 

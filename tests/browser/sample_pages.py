@@ -2,6 +2,7 @@
 
 import re
 from dataclasses import dataclass, replace
+from uuid import uuid4
 
 from playwright.async_api import Page
 
@@ -106,6 +107,7 @@ SAMPLE_PAGES = (
     SamplePage("payment-order", "executor", "/orders/lists/{listed}"),
     SamplePage("pay-list-order", "executor", "/orders/pay-lists/sozak-social/{pay_list}"),
     SamplePage("imports", "head", "/imports/sozak-social"),
+    SamplePage("import", "head", "/imports/sozak-social/{imported}"),
     SamplePage("payment-review", "head", "/payments/sozak-social/review"),
     SamplePage("statement", "head", "/payments/sozak-social/statement?year=2016"),
     SamplePage("statement-entries", "head", "/payments/sozak-social/statement/entries?year=2016&figure=due"),
@@ -229,6 +231,7 @@ async def prepare_sample_pages(
         "listed": list_case.application,
         "pay_list": await _draw_sample_pay_list(installation, list_case),
         **await _create_payment_samples(installation, list_case),
+        "imported": await _import_sample_spending(list_case, user_text),
         "agency": (await add_agency(installation.operator, "cases", "people", title=user_text)).name,
         "package": await _turn_away_sample_package(voted, user_text),
         **disputes,
@@ -249,6 +252,13 @@ async def prepare_sample_pages(
         ),
     }
     return {page.name: replace(page, address=page.address.format_map(placeholders)) for page in SAMPLE_PAGES}
+
+
+async def _import_sample_spending(case: ExampleCaseDriver, user_text: str) -> str:
+    row = {"row": 2, "sheet": user_text, "kind": "spending", "procedure": LIST_PROCEDURE, "spent_on": "2016-02-01"}
+    body = {"file": {"name": user_text, "digest": "0" * 64}, "rows": [row | {"sum": "1", "reference": uuid4().hex}]}
+    head = await case.stage.get_client("head")
+    return str((await head.command("/api/intake/v1/providers/sozak-social/imports", body))["id"])
 
 
 async def _turn_away_sample_package(case: ExampleCaseDriver, user_text: str) -> str:

@@ -7,6 +7,7 @@ import signal
 import subprocess
 import sys
 import tempfile
+import threading
 import time
 from collections.abc import Iterator
 from pathlib import Path
@@ -237,6 +238,16 @@ class TestNamelessUser:
         command = [sys.executable, "-c", script, str(tmp_path)]
         result = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, preexec_fn=become_nameless_user)
         assert result.stdout == "True\n", result.stderr
+
+    def test_thread_of_a_fork_handler_does_not_prevent_the_namespace(self) -> None:
+        if server_user.choose_os_user_switch_function() is not server_user.enter_user_namespace_as_unprivileged_user:
+            pytest.skip("PostgreSQL needs no user namespace here, or they are forbidden")
+
+        def enter_with_a_thread() -> None:
+            threading.Timer(0.1, int).start()
+            server_user.enter_user_namespace_as_unprivileged_user()
+
+        assert subprocess.run(["/bin/true"], preexec_fn=enter_with_a_thread).returncode == 0
 
     def test_nameless_user_without_namespaces_gets_a_clear_error(self, monkeypatch: pytest.MonkeyPatch) -> None:
         monkeypatch.setattr(server_user, "enter_user_namespace_as_unprivileged_user", raise_permission_error)

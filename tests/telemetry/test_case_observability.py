@@ -443,8 +443,8 @@ class TestTracePage:
         may_end.set()
 
         number = (await installation.load_case("intake", late.id)).registered.number
-        page = await open_operators_page(installation, f"/traces?of={number}", "view cabinet, queue")
-        assert "waited" in read_text(page.find("tr", "view cabinet, queue"))
+        page = await open_operators_page(installation, f"/traces?of={number}", "view cabinet ApplicationAdmitted")
+        assert "waited" in read_text(page.find("tr", "view cabinet ApplicationAdmitted"))
         assert read_text(page.find(f"#spans a[href*={trace}]")) == "reaction ApplicationAdmitted"
         page = await open_operators_page(installation, f"/traces?of={trace}", "reaction ApplicationAdmitted")
         assert page.select("tr.slow", "reaction ApplicationAdmitted")
@@ -472,7 +472,7 @@ class TestTracePage:
         page = await open_operators_page(installation, "/system", "KeyError")
         address = page.select(f"a[href*=traces/{filing.id}]")[0].get("href")
         page = await open_operators_page(installation, address, "ApplicationAdmitted KeyError")
-        assert page.select("tr.failed", "view cabinet, queue")
+        assert page.select("tr.failed", "view cabinet ApplicationAdmitted")
 
     async def test_case_lists_a_refused_command_that_wrote_no_event(self, observed) -> None:
         installation, trace = observed.installation, uuid4().hex
