@@ -414,6 +414,9 @@ async def open_operators_page(installation: Installation, address: str, awaited:
     return page
 
 
+CABINET_SPAN = "view cabinet, expiring, queue ApplicationAdmitted"
+
+
 class TestTracePage:
     async def test_case_that_waited_leads_to_the_slow_reaction_of_another(self, observed, monkeypatch) -> None:
         installation, has_begun, may_end = observed.installation, asyncio.Event(), asyncio.Event()
@@ -443,8 +446,8 @@ class TestTracePage:
         may_end.set()
 
         number = (await installation.load_case("intake", late.id)).registered.number
-        page = await open_operators_page(installation, f"/traces?of={number}", "view cabinet ApplicationAdmitted")
-        assert "waited" in read_text(page.find("tr", "view cabinet ApplicationAdmitted"))
+        page = await open_operators_page(installation, f"/traces?of={number}", CABINET_SPAN)
+        assert "waited" in read_text(page.find("tr", CABINET_SPAN))
         assert read_text(page.find(f"#spans a[href*={trace}]")) == "reaction ApplicationAdmitted"
         page = await open_operators_page(installation, f"/traces?of={trace}", "reaction ApplicationAdmitted")
         assert page.select("tr.slow", "reaction ApplicationAdmitted")
@@ -472,7 +475,7 @@ class TestTracePage:
         page = await open_operators_page(installation, "/system", "KeyError")
         address = page.select(f"a[href*=traces/{filing.id}]")[0].get("href")
         page = await open_operators_page(installation, address, "ApplicationAdmitted KeyError")
-        assert page.select("tr.failed", "view cabinet ApplicationAdmitted")
+        assert page.select("tr.failed", CABINET_SPAN)
 
     async def test_case_lists_a_refused_command_that_wrote_no_event(self, observed) -> None:
         installation, trace = observed.installation, uuid4().hex
