@@ -286,9 +286,9 @@ class StepEvaluator:
         """
         if not self.are_prerequisites_met(step) or not all(self.get_step_completion(a.step) for a in step.only):
             return None
-        events = [e for a in step.after if (c := self.get_step_completion(a.step)) for e in c.events]
-        passed = [c.passed_at for a in step.after if (c := self.get_step_completion(a.step))]
-        passed_at = max(passed) if passed and all(passed) else None
+        before = [done for a in step.after if (done := self.get_step_completion(a.step))]
+        events = [event for done in before for event in done.events]
+        passed_at = before[0].passed_at if before and all(done.passed_at for done in before) else None
         return StepCompletion(step, action, tuple(events), SKIPPED_STEP_OUTCOME, skipped=True, passed_at=passed_at)
 
     def is_step_applicable(self, step: ProcedureStep) -> bool:

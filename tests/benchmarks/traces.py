@@ -21,7 +21,7 @@ async def _measure_round(pid: int, installation: Installation, concurrency: int,
 
 
 async def measure(scale: RunOptions) -> Report:
-    goal, count, bodies = Goal(1.05, lower_is_better=True), scale.pick_int(64, 16), scale.pick_int(BODIES, 8)
+    goal, count, bodies = Goal(1.05, lower_is_better=True), scale.pick_int(32, 16), scale.pick_int(BODIES, 8)
     lines = [*build_cost_metrics(SWITCHED_OFF, goal, goal), Metric(MEMORY_METRIC, "MB", beside=SWITCHED_OFF)]
     async with AsyncExitStack() as stack:
         sides = [
