@@ -41,9 +41,9 @@ thread-expert-asks: {kk: "сарапшының сұрағы", ru: "вопрос 
 thread-to-expert: {kk: "сарапшыға жауап", ru: "ответ эксперту", en: "answer to the expert"}
 thread-office: {kk: "Мекеме қызметкері", ru: "Сотрудник учреждения", en: "The office"}
 thread-answer: {kk: "Жауап", ru: "Ответ", en: "Your answer"}
-thread-reads-kk: {kk: "өтініш беруші қазақ тілін таңдаған", ru: "заявитель выбрал казахский язык", en: "the applicant chose Kazakh"}
-thread-reads-ru: {kk: "өтініш беруші орыс тілін таңдаған", ru: "заявитель выбрал русский язык", en: "the applicant chose Russian"}
-thread-reads-en: {kk: "өтініш беруші ағылшын тілін таңдаған", ru: "заявитель выбрал английский язык", en: "the applicant chose English"}
+thread-reads-kk: {kk: "өтініш берушіге хаттар қазақ тілінде", ru: "язык писем заявителю — казахский", en: "the applicant gets letters in Kazakh"}
+thread-reads-ru: {kk: "өтініш берушіге хаттар орыс тілінде", ru: "язык писем заявителю — русский", en: "the applicant gets letters in Russian"}
+thread-reads-en: {kk: "өтініш берушіге хаттар ағылшын тілінде", ru: "язык писем заявителю — английский", en: "the applicant gets letters in English"}
 thread-no-cabinet:
   kk: Өтініш беруші кабинетін ашпаған, сондықтан хабарламаңызды көрмейді. Оған қоңырау шалыңыз.
   ru: У заявителя нет кабинета, поэтому ваше сообщение до него не дойдёт. Сообщите по телефону.

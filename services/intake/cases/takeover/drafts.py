@@ -66,18 +66,16 @@ class CaseDraft:
     @property
     def claimants(self) -> tuple[str, ...]:
         """The digests of those who cannot have this grant twice: the applicant or, for a family's benefit, all."""
-        return self.keyed.holders if self._family_benefit else self.keyed.holders[:1]
+        return self.keyed.holders if self._is_for_family else self.keyed.holders[:1]
 
     @property
-    def family_keys(self) -> list[str]:
-        """The keys by which a later row finds this grant through any member of the family."""
-        provider, benefit = self.published.edition.procedure.provider.code, self._family_benefit
-        return [f"family:{provider}:{benefit}:{holder}" for holder in self.keyed.holders] if benefit else []
+    def family_keys(self) -> tuple[str, ...]:
+        return self.keyed.family_keys if self._is_for_family else ()
 
     @property
-    def _family_benefit(self) -> str | None:
-        rules, gives = self.published.edition.procedure.gives, self.grant and self.grant.gives
-        return gives.what if rules and gives and rules.get_benefit(gives.what).family else None
+    def _is_for_family(self) -> bool:
+        rules, gives = self.published.edition.procedure.gives, self.grant.gives if self.grant else None
+        return bool(rules and gives and rules.get_benefit(gives.what).family)
 
     def build_registration(self, origin: ImportOrigin, person: UUID, now: datetime) -> StoredApplicationRegistration:
         """Return the registration without its number. It is dated on the day of receipt."""

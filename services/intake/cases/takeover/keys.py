@@ -6,7 +6,9 @@ A reaction has no access to the installation's secret, so the command computes t
 from pydantic import BaseModel
 
 from services.intake.cases.takeover.rows import (
+    BenefitRow,
     CaseRow,
+    GivenHelpRow,
     RunningCaseRow,
     SignedContractRow,
     SpendingRow,
@@ -23,6 +25,7 @@ class KeyedRow(BaseModel):
     """- `keys`: what only one live row may have. The first names the row's fact, and the last its old number, if any.
     - `content`: tells a repeated row from one with other values.
     - `holders` and `marks`: the digests and pseudonyms of the applicant and then of the household.
+    - `family_keys`: one for each of them with the row's benefit. A later row finds a family's grant by any of them.
     """
 
     row: TakeoverRow
@@ -30,6 +33,7 @@ class KeyedRow(BaseModel):
     content: str
     holders: tuple[str, ...] = ()
     marks: tuple[str, ...] = ()
+    family_keys: tuple[str, ...] = ()
 
 
 def add_keys_to_row(secret: bytes, provider: str, row: TakeoverRow) -> KeyedRow:
@@ -41,12 +45,14 @@ def add_keys_to_row(secret: bytes, provider: str, row: TakeoverRow) -> KeyedRow:
         key = digest(row.kind, row.benefit, row.spent_on, f"{row.sum:.2f}", row.reference.casefold())
         return KeyedRow(row=row, keys=(key,), content=key)
     numbers = (row.number, *(member.number for member in row.household))
+    benefit = row.benefit if isinstance(row, BenefitRow | GivenHelpRow) else None
     return KeyedRow(
         row=row,
         keys=tuple(digest(*identity) for identity in _list_identities(row)),
         content=digest(*_list_compared_values(row)),
         holders=tuple(compute_iin_or_bin_digest(secret, number) for number in numbers),
         marks=tuple(compute_person_pseudonym(secret, number) for number in numbers),
+        family_keys=tuple(digest("family", benefit, number) for number in numbers) if benefit else (),
     )
 
 
