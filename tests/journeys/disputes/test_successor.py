@@ -126,6 +126,7 @@ async def test_concurrent_cancellations_register_one_successor(installation: Ins
     head, path = await chain.driver.stage.get_client("head"), f"{INTAKE}/applications/{chain.application}/cancellation"
     responses = await asyncio.gather(*(installation.send(head, path, {"reason": "-"}) for _ in range(4)))
     assert sorted(response.is_success for response in responses) == [False, False, False, True]
+    await chain.move_to_successor()
     assert len((await (await chain.driver.get_applicant_client()).get("/api/cabinet/v1/applications"))["items"]) == 2
 
 
