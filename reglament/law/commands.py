@@ -1,5 +1,5 @@
-"""Offline commands for regulations: calculate a deadline, lint legal acts, show and draw procedures, and score an
-evaluation sheet.
+"""Offline commands for regulations: calculate a deadline or a benefit, lint legal acts, show and draw procedures, and score
+an evaluation sheet.
 
 They need no running installation. Each command imports its code only when it runs, because the imports take longer than
 most commands do.
@@ -106,6 +106,27 @@ def draw(
         from reglament.law.input import load_input_or_exit
 
     load_input_or_exit(lambda: write_diagram(code, kind, file_format, lang, output, contradictions), as_json=False)
+
+
+@app.command()
+@track_progress("Calculating")
+def calculate(
+    code: ProcedureArgument,
+    case: Annotated[Path, typer.Argument(metavar="CASE.json", help='The case: {"received": DATE, "answers": {…}}.')],
+    lang: LanguageOption = "en",
+    as_json: JsonOutputOption = False,
+) -> None:
+    """Apply a procedure's rules to a case's answers, and explain the result. Budgets and earlier grants are ignored.
+
+    Exit code 0: the rules advise to grant or to refuse.
+
+    Exit code 2: an answer is invalid, or a rule has no result. Its path or its code is printed.
+
+    Exit code 3: answers are missing. Their paths are printed.
+    """
+    from reglament.law.calculate import calculate_and_print
+
+    raise typer.Exit(calculate_and_print(code, case, lang, as_json))
 
 
 @app.command("score")

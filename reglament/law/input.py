@@ -24,6 +24,7 @@ from shared.texts.texts import render_problem_text
 ModelT = TypeVar("ModelT", bound=BaseModel)
 ResultT = TypeVar("ResultT")
 EXIT_INVALID_INPUT = 2
+EXIT_NOT_ENOUGH_DATA = 3
 MAX_JSON_LENGTH_FOR_LINE_NUMBERS = 100_000
 HINT_BY_ERROR_TYPE = {
     "extra_forbidden": ": unknown field; correct its spelling or remove it",

@@ -7,7 +7,13 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from reglament.law.input import load_input_or_exit, parse_language, raise_on_validation_errors, read_json
+from reglament.law.input import (
+    EXIT_NOT_ENOUGH_DATA,
+    load_input_or_exit,
+    parse_language,
+    raise_on_validation_errors,
+    read_json,
+)
 from reglament.output import print_json, print_lines
 from services.scoring.sheet.compute import (
     assess_organisations,
@@ -34,7 +40,6 @@ from shared.procedure.editions import InvalidRegulation, RegulationFileFault
 from shared.texts.languages import Language
 from shared.texts.sentences import message_in_language, translate_message
 
-EXIT_NOT_ENOUGH_DATA = 3
 INDENT = " " * 10
 
 

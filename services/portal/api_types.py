@@ -2799,11 +2799,69 @@ class PublicServiceProvider(TypedDict):
 
 
 @final
+class FieldOption(TypedDict):
+    code: str
+    title: TrilingualName
+
+
+@final
+class FormColumn(TypedDict):
+    code: str
+    type: Literal["text", "integer", "number", "tenge", "date", "yes-no", "choice", "iin", "rows"]
+    title: TrilingualName
+    options: list[FieldOption]
+    min: str | None
+    max: str | None
+    default: str | None
+    required: bool
+    when: str | None
+    entered_in: str | None
+    paragraph: str | None
+    assumed: bool
+
+
+@final
+class FormField(TypedDict):
+    code: str
+    type: Literal["text", "integer", "number", "tenge", "date", "yes-no", "choice", "iin", "rows"]
+    title: TrilingualName
+    options: list[FieldOption]
+    min: str | None
+    max: str | None
+    default: str | None
+    required: bool
+    when: str | None
+    entered_in: str | None
+    paragraph: str | None
+    assumed: bool
+    fields: list[FormColumn]
+
+
+@final
 class ApplicationFormDefinition(TypedDict):
     paragraph: str | None
     assumed: bool
+    fields: list[FormField]
     project: dict[str, OpenJson]
     standard_annexes: dict[str, list[int]]
+
+
+@final
+class RuleCase(TypedDict):
+    when: str | None
+    value: str
+    paragraph: str | None
+
+
+CalculationRule = TypedDict("CalculationRule", {
+    "paragraph": str | None,
+    "assumed": bool,
+    "code": str,
+    "title": TrilingualName,
+    "for": str | None,
+    "value": str | None,
+    "cases": list[RuleCase],
+})
 
 
 @final
@@ -2813,6 +2871,7 @@ class ProcedureProcedureDocument(TypedDict):
     code: str
     title: TrilingualName
     required: bool
+    when: str | None
 
 
 @final
@@ -2828,6 +2887,7 @@ class LegalGroundForRefusal(TypedDict):
     code: str
     title: TrilingualName
     shown_by: StepPrecondition | None
+    when: str | None
 
 
 @final
@@ -2929,10 +2989,15 @@ class HouseholdIncomeTest(TypedDict):
 class BenefitDefinition(TypedDict):
     paragraph: str | None
     assumed: bool
-    code: str
-    title: TrilingualName
+    amount: str | None
     mci: str | None
     tenge: str | None
+    code: str
+    title: TrilingualName
+    when: str | None
+    until: str | None
+    indexed: bool
+    once_for: str | None
     valid: dict[str, int] | None
     renew: dict[str, int] | None
     up_to: bool
@@ -2974,6 +3039,7 @@ class BenefitRules(TypedDict):
 class RequestedSumCeiling(TypedDict):
     paragraph: str | None
     assumed: bool
+    amount: str | None
     mci: str | None
     tenge: str | None
 
@@ -2982,6 +3048,7 @@ class RequestedSumCeiling(TypedDict):
 class ServiceFee(TypedDict):
     paragraph: str | None
     assumed: bool
+    amount: str | None
     mci: str | None
     tenge: str | None
     ground: str
@@ -3070,6 +3137,7 @@ class ProcedureStep(TypedDict):
     role: Literal["applicant", "representative", "chancellery", "head", "executor", "institute-head", "institute-expert", "secretary", "member", "chair", "financial-agency", "site-commission", "district-department", "registry-officer", "evaluator", "evaluated-body", "reporter", "operator", "auditor", "system", "agency", "payer"]
     office: str | list[str] | None
     only: list[StepPrecondition]
+    when: str | None
     paragraph: str | None
     after: list[StepPrecondition]
     parts: list[str]
@@ -3189,6 +3257,7 @@ class ProcedureProcedureProcedure(TypedDict):
     channels: list[Literal["paper", "portal"]]
     applicants: list[Literal["citizen", "entrepreneur", "legal-entity"]]
     form: ApplicationFormDefinition
+    rules: list[CalculationRule]
     documents: list[ProcedureProcedureDocument]
     refusal_grounds: list[LegalGroundForRefusal]
     originals: RuleWithLegalSource | None

@@ -7,22 +7,23 @@ from typing import Annotated, Self
 from pydantic import Field, model_validator
 
 from shared.procedure.amounts import MULTIPLIER_VALIDATOR, TENGE_AMOUNT_VALIDATOR
-from shared.procedure.basics import RuleWithLegalSource
-from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE
+from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE, StatedAmount
 from shared.procedure.figures import OperatorEnteredReferenceAmounts, get_reference_amount, round_to_tiyn
 from shared.texts.sentences import translate_message
 
 
-class RequestedSumCeiling(RuleWithLegalSource):
-    """The most that an applicant may request, either in monthly calculation indices (`mci`) or in `tenge`."""
+class RequestedSumCeiling(StatedAmount):
+    """The most that an applicant may request: in monthly calculation indices (`mci`), in `tenge`, or as an `amount`."""
 
     mci: Annotated[Decimal | None, MULTIPLIER_VALIDATOR] = Field(None, gt=0, lt=10**9)
     tenge: Annotated[Decimal | None, TENGE_AMOUNT_VALIDATOR] = Field(None, gt=0, decimal_places=2)
 
     @model_validator(mode="after")
     def check_amount_is_in_either_mci_or_tenge(self) -> Self:
-        if (self.mci is None) == (self.tenge is None):
-            raise ValueError(translate_message("state the ceiling either in mci or in tenge"))
+        if self.stated_amounts != 1:
+            raise ValueError(
+                translate_message("state the ceiling either in mci or in tenge, or write its formula in amount")
+            )
         return self
 
     def to_tenge(self, day: date, entered: OperatorEnteredReferenceAmounts | None = None) -> Decimal:

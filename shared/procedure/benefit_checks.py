@@ -41,6 +41,11 @@ def check_benefit_definitions(procedure: Procedure) -> Iterator[RegulationFault]
             ("gives", "what"),
             translate_message("everybody on a list gets one fixed amount, once: leave out every and up_to"),
         )
+    if procedure.people and any(benefit.has_schedule or benefit.when for benefit in procedure.gives.what):
+        message = translate_message(
+            "a list of people has no answers to calculate from: leave out amount, indexed and when"
+        )
+        yield RegulationFault(("gives", "what"), message)
     yield from find_duplicate_codes([benefit.code for benefit in procedure.gives.what], "gives", "what")
     yield from find_duplicate_codes([stop.code for stop in procedure.gives.stops], "gives", "stops")
 

@@ -65,11 +65,28 @@ class Stop(RuleWithLegalSource):
     for_good: bool = False
 
 
+class StatedAmount(RuleWithLegalSource):
+    """A sum of money, stated as an expression in tenge (`amount`), or by one of the shorthands `mci` and `tenge`."""
+
+    amount: str | None = None
+    mci: Annotated[Decimal | None, MULTIPLIER_VALIDATOR] = Field(None, gt=0)
+    tenge: Annotated[Decimal | None, TENGE_AMOUNT_VALIDATOR] = Field(None, gt=0, decimal_places=2)
+
+    @property
+    def stated_amounts(self) -> int:
+        return sum(value is not None for value in (self.amount, self.mci, self.tenge))
+
+
 @published_as("What")
-class BenefitDefinition(RuleWithLegalSource):
+class BenefitDefinition(StatedAmount):
     """One benefit that can be granted: an amount of money, or a right that is valid for a time.
 
     - `tenge`, `mci`: the amount, in tenge or in monthly calculation indices (MCI).
+    - `amount`: an expression in tenge, instead of those. It is evaluated for each payment.
+    - `when`: the benefit can be proposed and granted only while this condition holds.
+    - `until`: an expression for a date, instead of `times`. Payments run through that date's month.
+    - `indexed`: each payment uses the figures of its own month, and not those of the decision's day.
+    - `once_for`: a column, such as `animals.tag`. None of its values is paid for twice, whoever applies.
     - `valid`: how long a right is valid.
     - `renew`: how many days before a right expires the applicant can apply again.
     - `up_to`: the amount is a maximum, and the deciding official enters the amount of each payment.
@@ -83,8 +100,10 @@ class BenefitDefinition(RuleWithLegalSource):
 
     code: Code
     title: TrilingualName
-    mci: Annotated[Decimal | None, MULTIPLIER_VALIDATOR] = Field(None, gt=0)
-    tenge: Annotated[Decimal | None, TENGE_AMOUNT_VALIDATOR] = Field(None, gt=0, decimal_places=2)
+    when: str | None = None
+    until: str | None = None
+    indexed: bool = False
+    once_for: str | None = None
     valid: Term | None = None
     renew: Term | None = None
     up_to: bool = False
@@ -96,9 +115,11 @@ class BenefitDefinition(RuleWithLegalSource):
 
     @model_validator(mode="after")
     def check_fields_are_consistent(self) -> Self:
-        if [self.mci, self.tenge, self.valid].count(None) != 2:
+        if self.stated_amounts + (self.valid is not None) != 1:
             raise ValueError(
-                translate_message("state the amount, in mci or in tenge; or, for a right, how long it is valid")
+                translate_message(
+                    "state the amount, in mci, in tenge or as a formula in amount; or, for a right, how long it is valid"
+                )
             )
         if self.valid and (self.up_to or self.every or self.day):
             raise ValueError(translate_message("a right has no amount: leave out up_to, every and day"))
@@ -110,9 +131,18 @@ class BenefitDefinition(RuleWithLegalSource):
             raise ValueError(
                 translate_message("{day} does not occur in every year; write month and day, as 05-09", day=self.day)
             )
-        if self.times and not self.every:
+        if (self.times or self.until is not None) and not self.every:
             raise ValueError(translate_message("also state how often: every month, quarter or half-year"))
+        if self.times and self.until is not None:
+            raise ValueError(translate_message("state either times or until"))
+        if self.valid and (self.indexed or self.once_for is not None):
+            raise ValueError(translate_message("a right has no payments: leave out indexed and once_for"))
         return self
+
+    @property
+    def has_schedule(self) -> bool:
+        """Whether each payment is calculated by itself, so that the payments may differ."""
+        return self.amount is not None or self.until is not None or self.indexed
 
     @property
     def max_amount(self) -> Decimal:

@@ -107,7 +107,7 @@ def _check_unique_codes(procedure: Procedure) -> Iterator[RegulationFault]:
         yield from find_duplicate_codes([entry.code for entry in getattr(procedure, name)], name)
 
 
-def find_duplicate_codes(codes: Sequence[str], *loc: str) -> Iterator[RegulationFault]:
+def find_duplicate_codes(codes: Sequence[str], *loc: str | int) -> Iterator[RegulationFault]:
     """Report each code that appears more than once in the list at `loc`, at its last occurrence."""
     for code in (c for c, times in Counter(codes).items() if times > 1):
         last = len(codes) - 1 - codes[::-1].index(code)
@@ -177,7 +177,7 @@ def _check_time_limit_start_points(procedure: Procedure) -> Iterator[RegulationF
         moment, loc = action.runs_from, ("actions", i, "from")
         code = (moment.first or moment.latest) if moment else None
         action_steps = {s.code for s in action.steps}
-        if code and procedure.steps[code][1].only:
+        if code and procedure.steps[code][1].may_be_skipped:
             yield RegulationFault(
                 loc, translate_message("some cases go without {step}; name another moment, such as ready", step=code)
             )

@@ -27,6 +27,7 @@ from shared.procedure.benefit_checks import check_benefit_definitions
 from shared.procedure.fee_checks import check_service_fee_definition
 from shared.procedure.form_checks import check_application_form_schema
 from shared.procedure.format import Procedure
+from shared.procedure.rule_checks import check_fields_and_rules
 from shared.procedure.score_checks import check_competition_rules
 from shared.procedure.validation_messages import describe_regulation_error
 from shared.texts.sentences import TranslatedMessage, translate_message
@@ -313,10 +314,11 @@ def _parse_and_validate_yaml(path: Path, text: str, model: type[RegulationModel]
 def _check_procedure(procedure: Procedure) -> list[checks.RegulationFault]:
     """Return the faults of a procedure file.
 
-    The rules of a competition refer to form fields, so they need a valid form first.
+    The rules of a competition refer to form fields, so they need a valid form first. Expressions need valid steps too.
     """
     form_faults = list(check_application_form_schema(procedure))
-    return [*checks.check_procedure_consistency(procedure), *(form_faults or check_competition_rules(procedure))]
+    faults = [*checks.check_procedure_consistency(procedure), *(form_faults or check_competition_rules(procedure))]
+    return faults or check_fields_and_rules(procedure)
 
 
 def add_line_number_to_fault(path: Path, fault: checks.RegulationFault) -> RegulationFileFault:

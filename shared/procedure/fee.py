@@ -7,14 +7,14 @@ from typing import Annotated, Literal, Self
 from pydantic import Field, model_validator
 
 from shared.procedure.amounts import MULTIPLIER_VALIDATOR, TENGE_AMOUNT_VALIDATOR
-from shared.procedure.basics import Code, RuleWithLegalSource
-from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE
+from shared.procedure.basics import Code
+from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE, StatedAmount
 from shared.procedure.figures import OperatorEnteredReferenceAmounts, find_reference_amount, round_to_tiyn
 from shared.texts.sentences import translate_message
 
 
-class ServiceFee(RuleWithLegalSource):
-    """The fee for the service, either in monthly calculation indices (`mci`) or in `tenge`.
+class ServiceFee(StatedAmount):
+    """The fee for the service: in monthly calculation indices (`mci`), in `tenge`, or as an expression (`amount`).
 
     - `mci`: indices are converted to tenge on the day that the application is received.
     - `ground`: the code of the entry in `refusal_grounds` for an unpaid application. Give that entry its own paragraph.
@@ -29,8 +29,10 @@ class ServiceFee(RuleWithLegalSource):
 
     @model_validator(mode="after")
     def check_amount_is_in_either_mci_or_tenge(self) -> Self:
-        if (self.mci is None) == (self.tenge is None):
-            raise ValueError(translate_message("state the fee either in mci or in tenge"))
+        if self.stated_amounts != 1:
+            raise ValueError(
+                translate_message("state the fee either in mci or in tenge, or write its formula in amount")
+            )
         return self
 
     def find_fee_in_tenge(self, day: date, entered: OperatorEnteredReferenceAmounts) -> Decimal | None:

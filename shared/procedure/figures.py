@@ -19,6 +19,7 @@ from shared.procedure.amounts import TENGE_AMOUNT_VALIDATOR
 from shared.procedure.basics import Code, RegulationModel, TrilingualName
 from shared.procedure.validation_messages import describe_regulation_error
 from shared.refusal import Refused
+from shared.rules.functions import find_end_of_period
 from shared.texts.languages import LANGUAGES
 from shared.texts.sentences import translate_message
 
@@ -47,7 +48,7 @@ class ReferenceAmountHistory(RegulationModel):
     """The values of one reference amount, such as the monthly calculation index, over time.
 
     - `since`: the values, keyed by the first day on which each applies.
-    - `yearly`: each value expires at the end of its year.
+    - `yearly`, `quarterly`: each value expires at the end of its year, or of its quarter.
     - `elsewhere`: set if this amount applies to one region only. It is the code of the amount that replaces this one
       when the legal act is copied for another region.
     """
@@ -55,7 +56,13 @@ class ReferenceAmountHistory(RegulationModel):
     title: TrilingualName
     since: dict[date, ReferenceAmount] = Field(default_factory=dict)
     yearly: bool = False
+    quarterly: bool = False
     elsewhere: str | None = None
+
+    def find_last_valid_day(self, since: date) -> date:
+        """Return the day after which a value that applies from `since` has expired."""
+        period = "quarter" if self.quarterly else "year" if self.yearly else None
+        return find_end_of_period(since, period) if period and since.year < date.max.year else date.max
 
 
 OperatorEnteredReferenceAmounts = Mapping[str, Mapping[date, ReferenceAmount]]
@@ -78,11 +85,20 @@ def get_reference_amount(
     """
     if (history := load_reference_amounts().get(code)) is None:
         raise ReferenceAmountNotSet(figure=code, day=day)
-    values = {**history.since, **(entered or {}).get(code, {})}
-    since = max((first for first in values if first <= day), default=None)
-    if since is None or (history.yearly and since.year < day.year):
+    latest = find_latest_reference_amount(code, day, entered)
+    if latest is None or history.find_last_valid_day(latest[0]) < day:
         raise ReferenceAmountNotSet(figure=history.title, day=day)
-    return values[since]
+    return latest[1]
+
+
+def find_latest_reference_amount(
+    code: str, day: date, entered: OperatorEnteredReferenceAmounts | None
+) -> tuple[date, ReferenceAmount] | None:
+    """Return the last value that began on or before this day, even if it has expired, with its first day."""
+    history = load_reference_amounts().get(code)
+    values = {**(history.since if history else {}), **(entered or {}).get(code, {})}
+    since = max((first for first in values if first <= day), default=None)
+    return None if since is None else (since, values[since])
 
 
 def find_reference_amount(code: str, day: date, entered: OperatorEnteredReferenceAmounts) -> ReferenceAmount | None:

@@ -12,12 +12,12 @@ FORM_SCHEMA_KEY_PATH = ("form", "project")
 def check_application_form_schema(procedure: Procedure) -> Iterator[RegulationFault]:
     """Check that the application form is valid JSON Schema, has the required fields, and has only string fields.
 
-    Every form must require a title. If it asks for an amount on which a commission or council decides, it must require
-    that too.
+    A form with `project` must require a title. If it asks for an amount on which a commission or council decides, it must
+    require that too.
     """
     from jsonschema import Draft202012Validator, SchemaError  # Slow to import and rarely needed.
 
-    schema = procedure.form.project
+    form, schema = procedure.form, procedure.form.project
     try:
         Draft202012Validator.check_schema(schema)
     except SchemaError as error:
@@ -26,11 +26,12 @@ def check_application_form_schema(procedure: Procedure) -> Iterator[RegulationFa
             translate_message("this isn't JSON Schema: {problem}", problem=error.message),
         )
         return
-    if procedure.asks and "amount" not in schema.get("properties", {}):
+    if procedure.asks and "amount" not in (*schema.get("properties", {}), *form.fields_by_code):
         message = "asks limits the sum requested: let the form ask for {field}"
         yield RegulationFault(("asks",), translate_message(message, field="amount"))
-    is_sum_decided = procedure.body and not procedure.gives and "amount" in schema.get("properties", {})
-    for name in {"title", *(["amount"] if is_sum_decided else [])} - set(schema.get("required", ())):
+    is_sum_decided = procedure.body and not procedure.gives and form.has_field("amount")
+    is_needed = {"title": "project" in form.model_fields_set, "amount": is_sum_decided}
+    for name in (name for name in is_needed if is_needed[name] and not form.requires_field(name)):
         message = "every application has its {name}; list it under required"
         yield RegulationFault((*FORM_SCHEMA_KEY_PATH, "required"), translate_message(message, name=name))
     for name in schema.get("required", ()) if schema.get("additionalProperties") is False else ():

@@ -28,7 +28,7 @@ def walk_procedure_paths(
     outcomes: Iterable[str | None] = [None]
     if are_preconditions_met(path, step.only):
         possible = signing_outcomes if step.kind == "sign-protocol" else _list_step_outcomes(procedure, path, step)
-        outcomes = _drop_outcomes_with_same_next_steps(procedure, step, possible)
+        outcomes = [*_drop_outcomes_with_same_next_steps(procedure, step, possible), *([None] if step.when else [])]
     for outcome in outcomes:
         yield from walk_procedure_paths(procedure, signing_outcomes, {**path, step.code: outcome})
 

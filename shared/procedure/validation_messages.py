@@ -6,12 +6,16 @@ from pydantic_core import ErrorDetails
 
 from shared.identity.roles import Role
 from shared.procedure.basics import BIC_PATTERN, KEBAB_CASE_CODE_PATTERN, MONTH_DAY_PATTERN, PARAGRAPH_REFERENCE_PATTERN
+from shared.procedure.form_fields import SNAKE_CASE_NAME_PATTERN
 from shared.procedure.kinds import PARTICIPANT_ROLES
 from shared.texts.sentences import TranslatedMessage, translate_message
 
 FORMAT_ERROR_MESSAGES_BY_REGEX = {
     KEBAB_CASE_CODE_PATTERN: (
         "'{written}' has the wrong format: a code is small Latin letters, digits and hyphens, such as new-business-ideas"
+    ),
+    SNAKE_CASE_NAME_PATTERN: (
+        "'{written}' has the wrong format: a name is small Latin letters, digits and underscores, such as per_head"
     ),
     PARAGRAPH_REFERENCE_PATTERN: (
         "'{written}' has the wrong format: write a paragraph as §5.3, or as annex 2 §8.2 if it is in another part"

@@ -50,3 +50,7 @@ minimum-south-kazakhstan:
 regional-minimum:
   title: {kk: "Өңірдің ең төмен күнкөріс деңгейі", ru: "Прожиточный минимум региона", en: "Subsistence minimum of the region"}
   yearly: true
+poverty-line:
+  title: {kk: "Кедейлік шегі", ru: "Черта бедности", en: "Poverty line"}
+  # Each region sets its own for every quarter (Social Code, article 120, paragraph 4).
+  quarterly: true

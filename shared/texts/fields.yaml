@@ -328,6 +328,56 @@ identifier:
     kk: Жүйе берген UUID мәнін өзгертпей жіберіңіз.
     ru: Передайте UUID от системы без изменений.
     en: Send the UUID that the system gave you unchanged.
+number:
+  types: [number_parsing]
+  what:
+    kk: "Мұнда сан күтіледі"
+    ru: "Здесь ожидается число"
+    en: "A number is expected here"
+  how:
+    kk: "Цифрлармен жазыңыз, мысалы 12 немесе 12,5."
+    ru: "Напишите цифрами, например 12 или 12,5."
+    en: "Write it in digits, such as 12 or 12.5."
+iin:
+  types: [iin_parsing]
+  what:
+    kk: "Бұл жарамды ЖСН емес"
+    ru: "Это не действительный ИИН"
+    en: "This is not a valid IIN"
+  how:
+    kk: "Он екі цифрды құжатпен салыстырыңыз."
+    ru: "Сверьте двенадцать цифр с документом."
+    en: "Compare its twelve digits with the document."
+not-asked:
+  types: [not_asked]
+  what:
+    kk: "Басқа жауаптар осындай болса, бұл сұрақ қойылмайды"
+    ru: "При таких ответах этот вопрос не задаётся"
+    en: "With the other answers as they are, this question is not asked"
+  how:
+    kk: "Бос қалдырыңыз немесе басқа жауаптарды түзетіңіз."
+    ru: "Оставьте его пустым или исправьте другие ответы."
+    en: "Leave it empty, or correct the other answers."
+entered-elsewhere:
+  types: [entered_elsewhere]
+  what:
+    kk: "Бұл сұраққа басқа қадамда жауап беріледі"
+    ru: "На этот вопрос отвечают на другом шаге"
+    en: "This question is answered in another step"
+  how:
+    kk: "Мұнда бос қалдырыңыз."
+    ru: "Здесь оставьте его пустым."
+    en: "Leave it empty here."
+repeated-in-rows:
+  types: [repeated_in_rows]
+  what:
+    kk: "Бұл мән {row}-жолда бар"
+    ru: "Это значение уже есть в строке {row}"
+    en: "Row {row} already has this value"
+  how:
+    kk: "Мәнді түзетіңіз немесе қайталанған жолды алып тастаңыз."
+    ru: "Исправьте значение или уберите повторную строку."
+    en: "Correct the value, or remove the repeated row."
 other:
   types: [value_error, assertion_error]
   what:

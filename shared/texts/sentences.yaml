@@ -129,7 +129,7 @@ there is no action {action}; name one by its code: {kk: "{action} деген і�
 "{way}: a condition is followed by .yes or .no, a process by neither": {kk: "{way}: шарттан кейін .yes не .no жазылады, процестен кейін ешқайсысы жазылмайды", ru: "{way}: после условия пишется .yes или .no, после процесса – ничего"}
 "a condition needs answers and cannot end the path": {kk: "шарттың жауаптары болады, ол жолды аяқтамайды", ru: "у условия есть ответы, оно не кончает путь"}
 "{in_use} is not one of the readings; name one of: {known}": {kk: "{in_use} – оқылымдардың ешқайсысы емес; мыналардың бірін жазыңыз: {known}", ru: "{in_use} – ни одно из прочтений; назовите одно из: {known}"}
-"state the amount, in mci or in tenge; or, for a right, how long it is valid": {kk: "қанша екенін mci не tenge арқылы жазыңыз; құқық болса, қанша уақыт жарамды екенін (valid)", ru: "напишите, сколько: в mci или в tenge; а если это право – сколько оно действует (valid)"}
+"state the amount, in mci, in tenge or as a formula in amount; or, for a right, how long it is valid": {kk: "қанша екенін mci, tenge не amount арқылы жазыңыз; құқық болса, қанша уақыт жарамды екенін (valid)", ru: "напишите, сколько: в mci, в tenge или формулой в amount; а если это право – сколько оно действует (valid)"}
 "a right has no amount: leave out up_to, every and day": {kk: "құқық – ақша емес: up_to, every, day дегендерді алып тастаңыз", ru: "право – не деньги: уберите up_to, every и day"}
 "state in months or days how long it is valid": {kk: "қанша уақыт жарамды екенін ай не күн арқылы жазыңыз", ru: "напишите в месяцах или днях, сколько оно действует"}
 "renew is for a right that is valid for a time, and counts in days": {kk: "renew мерзімді құқыққа ғана арналған және күнмен есептеледі", ru: "renew бывает только у права, которое действует определённый срок, и считается в днях"}
@@ -141,6 +141,50 @@ nobody computes the income; add a step of kind compute-income: {kk: "табыс�
 "nobody decides on the benefit: add a step of kind determine": {kk: "бұл туралы ешкім шешпейді: оны лауазымды тұлға determine қадамында шешеді", ru: "этого никто не решает: решает должностное лицо шагом вида determine"}
 "a benefit for a list is given on a fixed day; state the day of each": {kk: "тізімдегілерге белгілі бір күнге беріледі; әрқайсысының күнін айтыңыз", ru: "по списку дают ко дню; скажите, к какому, о каждой выплате"}
 "a step of kind pay and a list of people must be used together: add the step, or leave it out": {kk: "pay қадамында тізім ғана төленеді: қадамды қосыңыз не алып тастаңыз", ru: "шагом вида pay платят по списку и только по нему: добавьте шаг или уберите"}
+
+# -- typed fields and expressions
+"'{written}' has the wrong format: a name is small Latin letters, digits and underscores, such as per_head": {kk: "«{written}» бұлай жазылмайды: атау кіші латын әріптерінен, цифрлардан және астын сызудан тұрады, мысалы per_head", ru: "«{written}» так не пишется: имя состоит из строчных латинских букв, цифр и подчёркиваний, например per_head"}
+"{name} has its own meaning in expressions; choose another code": {kk: "өрнектерде {name} сөзінің өз мағынасы бар; басқа код таңдаңыз", ru: "у {name} в выражениях своё значение; выберите другой код"}
+"{name}: a choice has options, and no other type has": {kk: "{name}: options тек choice түрінде болады және онда міндетті", ru: "{name}: options обязательны для choice и не бывают у других типов"}
+"{name}: only numbers and rows have min and max": {kk: "{name}: min мен max тек сандар мен жолдарда болады", ru: "{name}: min и max бывают только у чисел и строк"}
+"{name}: min is greater than max": {kk: "{name}: min мәні max мәнінен үлкен", ru: "{name}: min больше, чем max"}
+"{name}: rows cannot be nested": {kk: "{name}: жолдардың ішінде жолдар болмайды", ru: "{name}: строки нельзя вкладывать в строки"}
+"{name}: rows have fields and no default, and no other type has fields": {kk: "{name}: rows түрінде fields болады, default болмайды; басқа түрлерде fields болмайды", ru: "{name}: у rows есть fields и нет default, а у других типов fields не бывает"}
+"{name}: the number of rows is a whole number up to {most}": {kk: "{name}: жол саны – бүтін сан, ең көбі {most}", ru: "{name}: число строк – целое, не больше {most}"}
+"{name}: give either value or cases": {kk: "{name}: не value, не cases жазыңыз", ru: "{name}: напишите либо value, либо cases"}
+"{name}: every case but the last has when": {kk: "{name}: соңғысынан басқа әр жағдайда when болады", ru: "{name}: when есть у каждого случая, кроме последнего"}
+"every application's {name} is of the type {type}, and the applicant gives it; or choose another code": {kk: "кез келген өтініште {name} өрісінің түрі {type}, оны өтініш беруші толтырады; әйтпесе басқа код таңдаңыз", ru: "в любом заявлении у {name} тип {type}, и его заполняет заявитель; иначе выберите другой код"}
+"a list of people has no answers for each person: leave out fields": {kk: "адамдар тізімінде әр адамның жауаптары болмайды: fields алып тастаңыз", ru: "в списке людей нет ответов по каждому: уберите fields"}
+"a list of people has no answers to calculate from: leave out amount, indexed and when": {kk: "адамдар тізімінде есепке қажет жауаптар жоқ: amount, indexed және when алып тастаңыз", ru: "в списке людей нет ответов для расчёта: уберите amount, indexed и when"}
+"{name} is already the name of a field, a rule or a figure; give each its own code": {kk: "{name} атты өріс, ереже не көрсеткіш бар; әрқайсына өз кодын беріңіз", ru: "{name} – уже имя поля, правила или показателя; дайте каждому свой код"}
+"{written} is not a possible answer to {name}": {kk: "{written} мәні {name} өрісіне жауап бола алмайды", ru: "{written} не может быть ответом на {name}"}
+"{step} is not a step of kind check or report; available: {known}": {kk: "{step} – check не report түріндегі қадам емес; бары: {known}", ru: "{step} – не шаг вида check или report; есть: {known}"}
+"{name} is entered in the step {step}, which is too late for {needed_by}": {kk: "{name} өрісі {step} қадамында толтырылады, ал мынаған ол ертерек керек: {needed_by}", ru: "{name} вносят на шаге {step}, а это слишком поздно для {needed_by}"}
+"no case goes without {step}; leave out when": {kk: "{step} қадамынсыз іс болмайды; when алып тастаңыз", ru: "без шага {step} не обходится ни одно дело; уберите when"}
+"there are no rows {rows}; available: {known}": {kk: "{rows} атты жолдар жоқ; бары: {known}", ru: "строк {rows} нет; есть: {known}"}
+"{column} is not a column of the type text or iin; available: {known}": {kk: "{column} – text не iin түріндегі баған емес; бары: {known}", ru: "{column} – не столбец типа text или iin; есть: {known}"}
+"this is a cycle, in which each needs the next: {cycle}": {kk: "бұл тұйық шеңбер, әрқайсына келесісі керек: {cycle}", ru: "это замкнутый круг, где каждому нужен следующий: {cycle}"}
+"state either times or until": {kk: "не times, не until жазыңыз", ru: "напишите либо times, либо until"}
+"a right has no payments: leave out indexed and once_for": {kk: "құқықта төлем болмайды: indexed және once_for алып тастаңыз", ru: "у права нет выплат: уберите indexed и once_for"}
+"the expression is longer than {most} characters; move a part of it into a rule": {kk: "өрнек {most} таңбадан ұзын; бір бөлігін жеке ережеге шығарыңыз", ru: "выражение длиннее {most} знаков; вынесите часть в отдельное правило"}
+"the expression has more than {most} levels; move a part of it into a rule": {kk: "өрнекте {most} деңгейден артық; бір бөлігін жеке ережеге шығарыңыз", ru: "в выражении больше {most} уровней; вынесите часть в отдельное правило"}
+"a number has more than {most} digits": {kk: "санда {most} цифрдан артық", ru: "в числе больше {most} цифр"}
+"'{written}' cannot be read in an expression; check its spelling, operators and brackets": {kk: "өрнектегі «{written}» оқылмайды; жазылуын, амал белгілерін және жақшаларды тексеріңіз", ru: "«{written}» в выражении не читается; проверьте написание, знаки действий и скобки"}
+"{column} is a whole column; read it with one of: {known}": {kk: "{column} – тұтас баған; оны мыналардың бірімен оқыңыз: {known}", ru: "{column} – целый столбец; читайте его одной из функций: {known}"}
+"{function} reads one column; write it as {function}(rows.column)": {kk: "{function} бір бағанды оқиды; былай жазыңыз: {function}(rows.column)", ru: "{function} читает один столбец; напишите так: {function}(rows.column)"}
+"there is no function {function}; available: {known}": {kk: "{function} функциясы жоқ; бары: {known}", ru: "функции {function} нет; есть: {known}"}
+"{name} is a column of {rows}; read it as sum({rows}.{name}), or in a rule with for: {rows}": {kk: "{name} – {rows} бағаны; оны sum({rows}.{name}) түрінде немесе for: {rows} бар ережеде оқыңыз", ru: "{name} – столбец {rows}; читайте его как sum({rows}.{name}) или в правиле с for: {rows}"}
+"{name} has rows; read one of its columns, as in sum({name}.column)": {kk: "{name} жолдардан тұрады; бір бағанын оқыңыз, мысалы sum({name}.column)", ru: "{name} состоит из строк; читайте один столбец, например sum({name}.column)"}
+"{name} may stay unanswered, so no expression can read it; give it a default": {kk: "{name} жауапсыз қалуы мүмкін, сондықтан өрнек оны оқи алмайды; default беріңіз", ru: "{name} может остаться без ответа, поэтому выражение не может его читать; задайте default"}
+"there is no field, rule or figure {name}; did you mean {similar}?": {kk: "{name} атты өріс, ереже не көрсеткіш жоқ; мүмкін, {similar} шығар?", ru: "нет поля, правила или показателя {name}; может быть, {similar}?"}
+"there is no field, rule or figure {name}; the code of an option stands in quotes": {kk: "{name} атты өріс, ереже не көрсеткіш жоқ; нұсқаның коды тырнақшада жазылады", ru: "нет поля, правила или показателя {name}; код варианта пишут в кавычках"}
+"there are no rows {rows} with a column {column}": {kk: "{column} бағаны бар {rows} жолдары жоқ", ru: "нет строк {rows} со столбцом {column}"}
+"{function} takes two or more values, or one column": {kk: "{function} кемінде екі мән немесе бір баған алады", ru: "{function} принимает два значения и больше или один столбец"}
+"{function} takes these values: {kinds}": {kk: "{function} мына мәндерді алады: {kinds}", ru: "{function} принимает такие значения: {kinds}"}
+"{name} is {found}, but here it must be: {expected}": {kk: "{name} – {found}, ал мұнда керегі: {expected}", ru: "{name} – это {found}, а здесь нужно: {expected}"}
+"{name} has no option {option}; available: {known}": {kk: "{name} үшін {option} нұсқасы жоқ; бары: {known}", ru: "у {name} нет варианта {option}; есть: {known}"}
+"Add {figure} to the file that REGLAMENT_FIGURES names.": {kk: "{figure} көрсеткішін REGLAMENT_FIGURES көрсететін файлға қосыңыз.", ru: "Добавьте {figure} в файл, который указан в REGLAMENT_FIGURES."}
+"the decision cannot come before the application": {kk: "шешім өтініштен бұрын бола алмайды", ru: "решение не может быть раньше заявления"}
 
 # -- messages and documents
 "there is no message {code}; available: {known}": {kk: "{code} деген хабарлама жоқ; барлары: {known}", ru: "сообщения {code} нет; есть: {known}"}
@@ -227,8 +271,8 @@ the last step that it waits for: {kk: "күтетін қадамдарының �
 "a call is ranked once; let the procedure have exactly one step of kind decide": {kk: "конкурс бір рет сараланады; рәсімде decide түріндегі бір ғана қадам болсын", ru: "конкурс ранжируется один раз; оставьте в процедуре ровно один шаг вида decide"}
 "every application must name its lot: add {field} to the form, and list it under required": {kk: "әр өтініште лот көрсетілуге тиіс: нысанға {field} өрісін қосып, оны required тізіміне енгізіңіз", ru: "в каждом заявлении должен быть указан лот: добавьте в форму поле {field} и внесите его в required"}
 "the winners share the call's money: add {field} to the form, and list it under required": {kk: "жеңімпаздар конкурс қаражатын бөліседі: нысанға {field} өрісін қосып, оны required тізіміне енгізіңіз", ru: "победители делят средства конкурса: добавьте в форму поле {field} и внесите его в required"}
-"state the ceiling either in mci or in tenge": {kk: "шекті соманы не mci, не tenge арқылы көрсетіңіз", ru: "укажите предел либо в mci, либо в tenge"}
-"state the fee either in mci or in tenge": {kk: "қызмет ақысын не mci, не tenge арқылы көрсетіңіз", ru: "укажите плату либо в mci, либо в tenge"}
+"state the ceiling either in mci or in tenge, or write its formula in amount": {kk: "шекті соманы mci, tenge не amount арқылы көрсетіңіз", ru: "укажите предел в mci, в tenge или формулой в amount"}
+"state the fee either in mci or in tenge, or write its formula in amount": {kk: "қызмет ақысын mci, tenge не amount арқылы көрсетіңіз", ru: "укажите плату в mci, в tenge или формулой в amount"}
 "{ground} must be one of the refusal_grounds that have no shown_by; available: {known}": {kk: "{ground} refusal_grounds ішіндегі shown_by жоқ негіздердің бірі болуға тиіс; барлары: {known}", ru: "{ground} должно быть одним из оснований в refusal_grounds без shown_by; есть: {known}"}
 "an unpaid application is refused before it is admitted: add a step of the kind check": {kk: "төленбеген өтініштен қарауға жіберілгенге дейін бас тартылады: check түріндегі қадам қосыңыз", ru: "по неоплаченному заявлению отказывают до его допуска: добавьте шаг вида check"}
 "a list of people has no fee: leave out fee": {kk: "адамдар тізімі үшін ақы алынбайды: fee кілтін алып тастаңыз", ru: "за список людей плата не взимается: уберите fee"}

@@ -158,6 +158,10 @@ def format_value_in_language(value: object, language: Language, kind: str = "") 
     return _format_instant(datetime.fromisoformat(text), language) if TIMESTAMP_PATTERN.fullmatch(text) else text
 
 
+def format_month(day: date, language: Language) -> str:
+    return format_date(day, "LLLL y", locale=_BABEL_LOCALES[language])
+
+
 def _format_instant(at: datetime, language: Language) -> str:
     """Format a timestamp in its own UTC offset. Append "UTC" if the offset is zero."""
     clock = f"{at:%H:%M:%S}" if at.second else f"{at:%H:%M}"

@@ -21,6 +21,7 @@ PURE_SHARED_MODULES = (
     "contracts",
     "calendar",
     "procedure",
+    "rules",
     "case",
     "identity",
     "refusal",

@@ -1,0 +1,69 @@
+"""What a procedure's rules worked out for an application. It is stored as it was, and never calculated again."""
+
+from datetime import date
+from typing import Literal
+
+from pydantic import Field
+
+from shared.contracts.common import Contract
+
+LineKind = Literal["rule", "ground", "benefit", "payment"]
+
+
+class FigureUsed(Contract):
+    """The value of a figure on a day. If it is `provisional`, that day's value was unknown and the latest was used."""
+
+    code: str
+    day: date
+    tenge: str
+    source: str
+    provisional: bool = False
+
+
+class CalculatedPayment(Contract):
+    """The sum in tenge for a month, which is given by its first day. It is `provisional` if one of its figures is."""
+
+    month: date
+    sum: str
+    provisional: bool = False
+
+
+class ExplanationLine(Contract):
+    """How a rule, a ground of refusal, a benefit's condition or a payment got its value in these rows and months.
+
+    `value` and `working` have placeholders in braces for their numbers, dates and words. `paragraph` is null if the
+    rule is assumed.
+    """
+
+    kind: LineKind
+    code: str
+    rows: tuple[int, ...] = ()
+    months: tuple[date, ...] = ()
+    value: str
+    working: str = ""
+    paragraph: str | None = None
+
+
+class Calculation(Contract):
+    """The advice of a procedure's rules, with everything that it rests on.
+
+    - `what`: the benefit. It is null if none applies, or if that is unknown.
+    - `outcome`: `refuse` if a ground holds or no benefit applies, and otherwise `incomplete` while answers are `missing`.
+    - `grounds`, `excluded_grounds`: the grounds of refusal whose conditions are true, and those whose conditions are false.
+    - `payments`: those above zero. They are empty unless the outcome is `grant`.
+    - `omitted_lines`: the number of `lines` that were left out, because an event's size is limited.
+    """
+
+    received: date
+    decided: date
+    what: str | None = None
+    outcome: Literal["grant", "refuse", "incomplete"]
+    grounds: tuple[str, ...] = ()
+    excluded_grounds: tuple[str, ...] = ()
+    missing: tuple[str, ...] = ()
+    payments: tuple[CalculatedPayment, ...] = ()
+    total: str = "0.00"
+    answers: dict[str, str] = Field(default_factory=dict)
+    figures: tuple[FigureUsed, ...] = ()
+    lines: tuple[ExplanationLine, ...] = ()
+    omitted_lines: int = 0

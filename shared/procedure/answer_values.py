@@ -1,0 +1,120 @@
+"""Reads one answer to a typed field as people write it, and writes it in the one form in which it is stored."""
+
+import re
+from contextlib import suppress
+from datetime import date
+from fractions import Fraction
+
+from shared.identity.number import InvalidIdentificationNumber, is_bin, parse_iin
+from shared.procedure.form_fields import FormColumn
+from shared.rules.expression import Value
+from shared.rules.functions import MAX_YEAR, MIN_YEAR
+from shared.rules.numbers import format_number, round_half_up
+from shared.rules.parsing import BOOLEAN_BY_NAME
+from shared.tables import cells
+from shared.tables.refusals import CellIsNotValidDate
+from shared.texts.amounts import TENGE_DECIMAL_PLACES, InvalidAmount, parse_tenge
+from shared.texts.pasted import normalize_pasted_text
+
+MAX_ANSWER_LENGTH = 1000
+MAX_ANSWER_DIGITS = 18
+"""The limit on the digits before the point, and on those after it."""
+_NUMBER_PATTERN = re.compile(r"(?P<whole>[-+]?([0-9]+|[0-9]{1,3}( [0-9]{3})+))([.,](?P<fraction>[0-9]+))?")
+
+
+class InvalidAnswer(ValueError):
+    """`error_type` and `params` select the message in `shared/texts/fields.yaml`."""
+
+    def __init__(self, error_type: str, **params: object) -> None:
+        super().__init__(error_type)
+        self.error_type, self.params = error_type, params
+
+
+def parse_answer(field: FormColumn, written: str) -> Value:
+    """Return the value of an answer. That of `rows` is their number. Raise InvalidAnswer."""
+    if len(written) > MAX_ANSWER_LENGTH:
+        raise InvalidAnswer("string_too_long", max_length=MAX_ANSWER_LENGTH)
+    if field.type == "text":
+        return cells.clean_text(written).strip()
+    text = normalize_pasted_text(written)
+    match field.type:
+        case "date":
+            return _parse_date(text)
+        case "iin":
+            return _parse_persons_iin(text)
+        case "yes-no" if text not in BOOLEAN_BY_NAME:
+            raise InvalidAnswer("bool_parsing")
+        case "yes-no":
+            return BOOLEAN_BY_NAME[text]
+        case "choice" if all(option.code != text for option in field.options):
+            raise InvalidAnswer("literal_error")
+        case "choice":
+            return text
+        case "rows":
+            return _require_row_count_in_range(field, _parse_number(text, is_whole=True))
+        case "tenge":
+            return _require_in_range(field, _parse_sum(text))
+    return _require_in_range(field, _parse_number(text, is_whole=field.type == "integer"))
+
+
+def write_answer(field: FormColumn, value: Value) -> str:
+    if isinstance(value, Fraction):
+        is_sum = field.type == "tenge"
+        return f"{round_half_up(value, TENGE_DECIMAL_PLACES):f}" if is_sum else format_number(value, MAX_ANSWER_DIGITS)
+    return str(value).lower() if isinstance(value, bool) else str(value)
+
+
+def normalize_for_comparison(answer: str) -> str:
+    """Return the form in which `once_for` compares answers, so that `KZ 01-a` and `kz01A` are one ear tag."""
+    return "".join(filter(str.isalnum, normalize_pasted_text(answer).casefold())) or answer
+
+
+def _parse_date(text: str) -> date:
+    try:
+        day = cells.day(text)
+    except CellIsNotValidDate:
+        raise InvalidAnswer("date_parsing") from None
+    if not MIN_YEAR <= day.year <= MAX_YEAR:
+        raise InvalidAnswer("date_greater_than" if day.year < MIN_YEAR else "date_less_than")
+    return day
+
+
+def _parse_persons_iin(text: str) -> str:
+    with suppress(InvalidIdentificationNumber):
+        if not is_bin(number := parse_iin(text)):
+            return number
+    raise InvalidAnswer("iin_parsing")
+
+
+def _parse_sum(text: str) -> Fraction:
+    try:
+        return Fraction(parse_tenge(text))
+    except InvalidAmount as error:
+        raise InvalidAnswer(error.error_type, decimal_places=TENGE_DECIMAL_PLACES) from None
+
+
+def _parse_number(text: str, *, is_whole: bool) -> Fraction:
+    match = _NUMBER_PATTERN.fullmatch(cells.drop_zero_decimals(text))
+    if match is None or (is_whole and match["fraction"]):
+        raise InvalidAnswer("int_parsing" if is_whole else "number_parsing")
+    whole, fraction = match["whole"].replace(" ", ""), match["fraction"] or "0"
+    if max(len(whole.lstrip("+-")), len(fraction)) > MAX_ANSWER_DIGITS:
+        raise InvalidAnswer("decimal_max_digits")
+    return Fraction(f"{whole}.{fraction}")
+
+
+def _require_in_range(field: FormColumn, number: Fraction) -> Fraction:
+    least = 0 if field.min is None and field.type == "tenge" else field.min
+    if least is not None and number < Fraction(least):
+        raise InvalidAnswer("greater_than_equal", ge=format_number(Fraction(least)))
+    if field.max is not None and number > Fraction(field.max):
+        raise InvalidAnswer("less_than_equal", le=format_number(Fraction(field.max)))
+    return number
+
+
+def _require_row_count_in_range(field: FormColumn, count: Fraction) -> Fraction:
+    if count < (least := int(field.min or 0)):
+        raise InvalidAnswer("too_short", min_length=least)
+    if count > field.max_rows:
+        raise InvalidAnswer("too_long", max_length=field.max_rows)
+    return count

@@ -1,0 +1,83 @@
+"""Works out what a procedure's rules advise for an application: the grounds that hold, and the payments."""
+
+from datetime import date
+from decimal import Decimal
+from typing import Literal
+
+from shared.contracts.calculation import Calculation, LineKind
+from shared.procedure.benefits import BenefitDefinition
+from shared.procedure.calculator import Calculator
+from shared.procedure.explanation_lines import build_explanation_lines
+from shared.rules.evaluation import Outcome, Period, Unknown, merge_unknowns
+from shared.rules.parsing import parse_expression
+
+
+def calculate_grant(calculator: Calculator, what: str | None = None, starts_on: date | None = None) -> Calculation:
+    """Calculate the benefit `what`, or the first that applies. Use a new calculator for each call.
+
+    Raise CalculationFailed or ReferenceAmountNotSet.
+    """
+    procedure = calculator.procedure
+    benefit, conditions = _select_benefit(calculator, what, starts_on)
+    period = _find_period_of_conditions(calculator, benefit, starts_on)
+    grounds = [
+        calculator.evaluate(ground.code, parse_expression(ground.when), ground.paragraph, period)
+        for ground in procedure.refusal_grounds
+        if ground.when is not None
+    ]
+    is_refused = any(ground.value is True for ground in grounds) or (procedure.gives is not None and benefit is None)
+    results = [outcome.value for outcome in (*grounds, *conditions)]
+    is_benefit_known = not any(isinstance(condition.value, Unknown) for condition in conditions)
+    payments = (
+        calculator.calculate_payments(benefit, starts_on) if benefit and is_benefit_known and not is_refused else []
+    )
+    unknown = None if is_refused else merge_unknowns([*results, payments] if isinstance(payments, Unknown) else results)
+    outcome: Literal["grant", "refuse", "incomplete"] = (
+        "refuse" if is_refused else "grant" if unknown is None else "incomplete"
+    )
+    due = [p for p in payments if Decimal(p.sum)] if outcome == "grant" and isinstance(payments, list) else []
+    outcomes: dict[LineKind, list[Outcome]] = {
+        "rule": calculator.evaluator.trace,
+        "ground": grounds,
+        "benefit": conditions,
+    }
+    outcomes["payment"] = calculator.amounts if outcome == "grant" else []
+    lines, omitted = build_explanation_lines(procedure, outcomes, is_indexed=bool(benefit and benefit.indexed))
+    return Calculation(
+        received=calculator.received,
+        decided=calculator.decided,
+        what=benefit.code if benefit and is_benefit_known else None,
+        outcome=outcome,
+        grounds=tuple(ground.formula.code for ground in grounds if ground.value is True),
+        excluded_grounds=tuple(ground.formula.code for ground in grounds if ground.value is False),
+        missing=() if unknown is None else unknown.missing,
+        payments=tuple(due),
+        total=f"{sum((Decimal(payment.sum) for payment in due), Decimal(0)):.2f}",
+        answers={path: answer for path, answer in calculator.answers.items() if procedure.form.find_field(path)},
+        figures=tuple(calculator.figures.values()),
+        lines=lines,
+        omitted_lines=omitted,
+    )
+
+
+def _select_benefit(
+    calculator: Calculator, what: str | None, starts_on: date | None
+) -> tuple[BenefitDefinition | None, list[Outcome]]:
+    """Return the first candidate that is not ruled out, with the conditions that were evaluated up to it."""
+    gives, conditions = calculator.procedure.gives, list[Outcome]()
+    for benefit in () if gives is None else gives.what if what is None else [gives.get_benefit(what)]:
+        if benefit.when is None:
+            return benefit, conditions
+        period = _find_period_of_conditions(calculator, benefit, starts_on)
+        conditions.append(calculator.evaluate(benefit.code, parse_expression(benefit.when), benefit.paragraph, period))
+        if conditions[-1].value is not False:
+            return benefit, conditions
+    return None, conditions
+
+
+def _find_period_of_conditions(
+    calculator: Calculator, benefit: BenefitDefinition | None, starts_on: date | None
+) -> Period:
+    if benefit and benefit.indexed:
+        return calculator.period._replace(figures_on=calculator.find_first_month(benefit, starts_on))
+    return calculator.period

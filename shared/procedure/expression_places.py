@@ -1,0 +1,62 @@
+"""Lists the expressions of a procedure, with the type that each must have and the step at which it is needed."""
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from shared.procedure.checks import DECISION_STEP_KINDS
+from shared.procedure.compiling import get_figure_code
+from shared.procedure.format import Procedure
+from shared.rules.functions import Kind
+from shared.rules.parsing import parse_expression
+from shared.rules.rule_set import Formula
+from shared.texts.strict_yaml import YamlKeyPath
+
+
+class ExpressionPlace(NamedTuple):
+    """An expression outside `rules`. `step` is None if it is needed when the application is filed."""
+
+    loc: YamlKeyPath
+    text: str
+    kind: Kind
+    step: str | None = None
+    rows: str | None = None
+
+    def compile(self) -> Formula:
+        return Formula.of(str(self.loc[-1]), parse_expression(self.text), rows=self.rows)
+
+
+def iter_expression_places(procedure: Procedure) -> Iterator[ExpressionPlace]:
+    for loc, field, rows, step in procedure.form.fields_with_key_paths:
+        if field.when is not None:
+            yield ExpressionPlace((*loc, "when"), field.when, "yes-no", step, rows)
+    for i, document in enumerate(procedure.documents):
+        if document.when is not None:
+            yield ExpressionPlace(("documents", i, "when"), document.when, "yes-no")
+    for loc, _, procedure_step in procedure.steps_with_key_paths:
+        if procedure_step.when is not None:
+            yield ExpressionPlace((*loc, "when"), procedure_step.when, "yes-no")
+    for key, stated in (("asks", procedure.asks), ("fee", procedure.fee)):
+        if stated and stated.amount is not None:
+            yield ExpressionPlace((key, "amount"), stated.amount, "number")
+    yield from _iter_places_of_decision(procedure)
+
+
+def _iter_places_of_decision(procedure: Procedure) -> Iterator[ExpressionPlace]:
+    """A benefit is needed at the first decision, which may be a commission's vote, and a ground at the last."""
+    deciding = [code for code, (_, step) in procedure.steps.items() if step.kind in DECISION_STEP_KINDS]
+    deciding.sort(key=lambda code: len(procedure.preceding_steps[code]))
+    for i, ground in enumerate(procedure.refusal_grounds):
+        if ground.when is not None:
+            yield ExpressionPlace(("refusal_grounds", i, "when"), ground.when, "yes-no", deciding[-1])
+    kind_by_key: dict[str, Kind] = {"when": "yes-no", "amount": "number", "until": "date"}
+    for i, benefit in enumerate(procedure.gives.what if procedure.gives else ()):
+        for key, kind in kind_by_key.items():
+            if (text := getattr(benefit, key)) is not None:
+                yield ExpressionPlace(("gives", "what", i, key), text, kind, deciding[0])
+
+
+def list_figures_read_by_expressions(procedure: Procedure) -> list[str]:
+    """Return the codes of the figures that the procedure's written expressions read. Shorthands are not included."""
+    rule_set = procedure.rule_set
+    formulas = [*rule_set.rules.values(), *(place.compile() for place in iter_expression_places(procedure))]
+    return sorted({get_figure_code(name) for formula in formulas for name in formula.names if rule_set.is_figure(name)})
