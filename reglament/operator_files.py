@@ -11,6 +11,7 @@ from shared.calendar.rules import load_all_calendar_rules
 from shared.documents.requisites import read_party_details_from_operator_file
 from shared.operator_files import RegulationFileFault
 from shared.procedure.editions import load_all_editions, run_loaders_and_collect_errors
+from shared.procedure.expression_places import list_figure_codes
 from shared.procedure.figures import find_unknown_reference_amounts, load_reference_amounts
 
 OPERATOR_FILE_LOADERS = (
@@ -34,7 +35,7 @@ def find_unused_reference_amounts() -> list[RegulationFileFault]:
     if not find_unknown_reference_amounts(()):  # The usual case, which needs no acts to be loaded.
         return []
     procedures = (published.edition.procedure for published in load_all_editions().values())
-    return find_unknown_reference_amounts({procedure.means.at_most.of for procedure in procedures if procedure.means})
+    return find_unknown_reference_amounts({code for procedure in procedures for code in list_figure_codes(procedure)})
 
 
 def validate_operator_files_and_warn() -> None:

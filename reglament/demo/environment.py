@@ -141,7 +141,7 @@ class FictionalApplicant:
             documents,
             cap_requested_amount(
                 build_demo_application_form_answers(published.edition.procedure.form.project),
-                published.edition.procedure,
+                published.edition,
             ),
             kind,
             relative,

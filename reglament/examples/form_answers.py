@@ -1,13 +1,13 @@
 """Generate the demo applicant's answers to a procedure's application form."""
 
-from contextlib import suppress
 from decimal import Decimal
 from typing import Any
 
 from jsonschema import Draft202012Validator
 
-from shared.procedure.figures import ReferenceAmountNotSet
-from shared.procedure.format import Procedure
+from shared.procedure.act import RegulationEdition
+from shared.procedure.calculator import Calculator
+from shared.procedure.stated_amounts import find_amount_in_tenge
 
 DEMO_ANSWERS_BY_FORM_FIELD = {"title": "Наубайхана", "kind_of_activity": "Нан пісіру", "amount": "3000000.00"}
 LONG_TEXT_FORM_ANSWER = "Жоба ауданда жаңа жұмыс орындарын ашады, шикізат жергілікті шаруа қожалықтарынан алынады."
@@ -50,13 +50,13 @@ def build_demo_application_form_answers(form: dict[str, Any]) -> dict[str, str]:
     return {name: text for name, text in answers.items() if text is not None}
 
 
-def cap_requested_amount(answers: dict[str, str], procedure: Procedure) -> dict[str, str]:
+def cap_requested_amount(answers: dict[str, str], edition: RegulationEdition) -> dict[str, str]:
     """Return the form's answers with the requested amount lowered to the procedure's maximum, if there is a maximum."""
-    with suppress(ReferenceAmountNotSet):
-        if procedure.asks and "amount" in answers:
-            most = procedure.asks.to_tenge(procedure.demonstration.starts_on)
-            return answers | {"amount": f"{min(Decimal(answers['amount']), most):.2f}"}
-    return answers
+    calculator = Calculator(edition, answers, edition.procedure.demonstration.starts_on)
+    most = find_amount_in_tenge(calculator, edition.procedure.asks)
+    if most is None or "amount" not in answers:
+        return answers
+    return answers | {"amount": f"{min(Decimal(answers['amount']), most):.2f}"}
 
 
 def find_valid_sample_value_for_field(name: str, schema: dict[str, Any]) -> str | None:

@@ -2096,6 +2096,7 @@ class ReferenceAmountResponse(TypedDict):
     source: TrilingualName | None
     ahead: dict[str, str]
     lacking_from: str | None
+    quarterly: bool
 
 
 @final
@@ -2109,6 +2110,8 @@ class LegalActResponse(TypedDict):
     archive: bool
     undecided: list[RequestFieldError]
     example: bool
+    template: bool
+    caveat: TrilingualName | None
     published: bool
 
 
@@ -2773,7 +2776,9 @@ class Section(TypedDict):
 class LegalAct(TypedDict):
     code: str
     example: bool
+    template: bool
     title: TrilingualName
+    caveat: TrilingualName | None
     number: str
     adopted: str
     registered: LegalActRegistration | None
@@ -3373,6 +3378,7 @@ class GuideBenefitResponse(TypedDict):
     hint: TrilingualName | None
     tenge: str | None
     mci: str | None
+    calculated: bool
     up_to: bool
     every: Literal["month", "quarter", "half-year"] | None
     times: int | None

@@ -83,6 +83,9 @@ class LegalAct(RegulationModel):
     """The legal act that defines one or more procedures.
 
     - `example`: the act is invented. Its names and documents say so, and only a demonstration publishes it by itself.
+    - `template`: the act is a law that applies everywhere, with a sample office. Only a demonstration publishes it by
+      itself. A copy keeps its title and number.
+    - `caveat`: what readers must know about how far this data can be trusted. Pages show it, and a copy keeps it.
     - `registered`: omit it for an act that needs no state registration.
     - `repealed_by`: the act that repeals this one, if any.
     - `zone`: a tzdata time zone, such as `Asia/Almaty`.
@@ -90,14 +93,16 @@ class LegalAct(RegulationModel):
     - `working_time`: the hours of each service provider or office whose hours differ from the calendar's.
     - `offices`: other organisations that take part in cases, by code.
     - `units`: the settlements (towns or villages), if some offices exist once per settlement.
-    - `paragraphs`: the number of paragraphs in each part of the act (the main text or an annex).
+    - `paragraphs`: the number of paragraphs in each part of the act (the main text or an annex), or of articles.
     - `unnamed_part`: the part that is meant when a paragraph is cited by its number alone.
     - `sections`: the paragraphs that contain a list, each with its number of items.
     """
 
     code: Code
     example: bool = False
+    template: bool = False
     title: TrilingualName
+    caveat: TrilingualName | None = None
     number: str
     adopted: date
     registered: LegalActRegistration | None = None
@@ -111,6 +116,10 @@ class LegalAct(RegulationModel):
     paragraphs: dict[ActOrAnnexName, int] = Field(default_factory=dict)
     unnamed_part: ActOrAnnexName = "act"
     sections: tuple[Section, ...] = ()
+
+    @property
+    def is_only_for_copying(self) -> bool:
+        return self.example or self.template
 
     def get_local_date(self, instant: datetime) -> date:
         """Return the date of an instant in the act's time zone."""

@@ -15,7 +15,7 @@ from shared.texts.sentences import translate_message
 
 MONTH_DAY_PATTERN = r"^(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$"
 KEBAB_CASE_CODE_PATTERN = r"^[a-z0-9]+(-[a-z0-9]+)*$"
-PARAGRAPH_REFERENCE_PATTERN = r"^(annex \d+ )?§\d+(-\d+)?(\.\d+)*$"
+PARAGRAPH_REFERENCE_PATTERN = r"^((annex \d+ )?§\d+(-\d+)?(\.\d+)*|article §\d+(-\d+)?(\.\d+)?(\.\d+\))?)$"
 BIC_PATTERN = r"^[A-Z]{6}[A-Z0-9]{2}$"
 Code = Annotated[str, StringConstraints(pattern=KEBAB_CASE_CODE_PATTERN, max_length=64)]
 Paragraph = Annotated[str, StringConstraints(pattern=PARAGRAPH_REFERENCE_PATTERN)]

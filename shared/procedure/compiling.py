@@ -1,7 +1,8 @@
 """Compiles a procedure's fields, rules and shorthands for the evaluator. The procedure stays as it was written."""
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from datetime import date
+from decimal import Decimal
 from fractions import Fraction
 
 from shared.procedure.answer_values import parse_answer
@@ -9,6 +10,7 @@ from shared.procedure.benefits import (
     MONTHLY_CALCULATION_INDEX_CODE,
     PAYMENT_INTERVAL_MONTHS,
     BenefitDefinition,
+    HouseholdIncomeTest,
     StatedAmount,
 )
 from shared.procedure.form import ApplicationFormDefinition
@@ -74,6 +76,16 @@ def compile_end_of_payments(benefit: BenefitDefinition, first_month: date, decid
         months = Fraction((benefit.times - 1) * PAYMENT_INTERVAL_MONTHS[benefit.every])
         return Call("add_months", (Constant(first_month), Constant(months)))
     return Call("end_of", (Constant(decided), Constant("year")))
+
+
+def compile_income_limit(means: HouseholdIncomeTest) -> Expression:
+    share = Constant(Fraction(means.at_most.percent, 100))
+    return Arithmetic(("*",), (share, Name(get_figure_name(means.at_most.of))))
+
+
+def compile_income_per_head(means: HouseholdIncomeTest, incomes: Collection[Decimal]) -> Expression:
+    total = Arithmetic(("+",) * (len(incomes) - 1), tuple(Constant(Fraction(income)) for income in incomes))
+    return Arithmetic(("/", "/"), (total, Constant(Fraction(len(incomes))), Constant(Fraction(means.months))))
 
 
 def get_figure_code(name: str) -> str:

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE
 from shared.procedure.checks import DECISION_STEP_KINDS
 from shared.procedure.compiling import get_figure_code
 from shared.procedure.format import Procedure
@@ -55,8 +56,11 @@ def _iter_places_of_decision(procedure: Procedure) -> Iterator[ExpressionPlace]:
                 yield ExpressionPlace(("gives", "what", i, key), text, kind, deciding[0])
 
 
-def list_figures_read_by_expressions(procedure: Procedure) -> list[str]:
-    """Return the codes of the figures that the procedure's written expressions read. Shorthands are not included."""
+def list_figure_codes(procedure: Procedure) -> set[str]:
+    """Return the codes of the figures that the procedure's expressions and shorthands read."""
     rule_set = procedure.rule_set
     formulas = [*rule_set.rules.values(), *(place.compile() for place in iter_expression_places(procedure))]
-    return sorted({get_figure_code(name) for formula in formulas for name in formula.names if rule_set.is_figure(name)})
+    codes = {get_figure_code(name) for formula in formulas for name in formula.names if rule_set.is_figure(name)}
+    if any(s and s.mci for s in (procedure.asks, procedure.fee, *(procedure.gives.what if procedure.gives else ()))):
+        codes.add(MONTHLY_CALCULATION_INDEX_CODE)
+    return codes | ({procedure.means.at_most.of} if procedure.means else set())

@@ -1,6 +1,5 @@
 """The fee that an applicant pays for a public service before applying (the YAML key `fee`)."""
 
-from datetime import date
 from decimal import Decimal
 from typing import Annotated, Literal, Self
 
@@ -8,8 +7,7 @@ from pydantic import Field, model_validator
 
 from shared.procedure.amounts import MULTIPLIER_VALIDATOR, TENGE_AMOUNT_VALIDATOR
 from shared.procedure.basics import Code
-from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE, StatedAmount
-from shared.procedure.figures import OperatorEnteredReferenceAmounts, find_reference_amount, round_to_tiyn
+from shared.procedure.benefits import StatedAmount
 from shared.texts.sentences import translate_message
 
 
@@ -34,13 +32,3 @@ class ServiceFee(StatedAmount):
                 translate_message("state the fee either in mci or in tenge, or write its formula in amount")
             )
         return self
-
-    def find_fee_in_tenge(self, day: date, entered: OperatorEnteredReferenceAmounts) -> Decimal | None:
-        """Return the fee in tenge on this day.
-
-        Return None if the fee is stated in monthly calculation indices and the index for that day is not known yet.
-        """
-        if self.mci is None:
-            return self.tenge
-        index = find_reference_amount(MONTHLY_CALCULATION_INDEX_CODE, day, entered)
-        return round_to_tiyn(self.mci * index.tenge) if index else None

@@ -1,5 +1,6 @@
 """The named formulas of a procedure (the YAML key `rules`)."""
 
+import re
 from typing import Self
 
 from pydantic import Field, model_validator
@@ -41,3 +42,7 @@ class CalculationRule(RuleWithLegalSource):
         if self.cases and [case.when is None for case in self.cases] != [False] * (len(self.cases) - 1) + [True]:
             raise ValueError(translate_message("{name}: every case but the last has when", name=self.code))
         return self
+
+    @property
+    def is_plain_number(self) -> bool:
+        return bool(self.value and re.fullmatch(r"[0-9]{1,12}(\.[0-9]{1,6})?", self.value))

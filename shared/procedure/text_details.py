@@ -25,7 +25,7 @@ Actor = Annotated[Role | CollectiveActor | str, BeforeValidator(str)]
 
 Office codes can be validated only against the legal act.
 """
-ActOrAnnexName = Annotated[str, StringConstraints(pattern=r"^(act|annex \d+)$")]
+ActOrAnnexName = Annotated[str, StringConstraints(pattern=r"^(act|article|annex \d+)$")]
 
 
 @published_as("OtherTerm")

@@ -3,13 +3,15 @@
 from datetime import date
 from decimal import Decimal
 from pathlib import Path
+from uuid import uuid4
 
 import pytest
 
-from services.expertise.report.income import assess_income, build_income_details
-from shared.contracts.personal import Personal
+from services.expertise.report.income import build_income_report
 from shared.operator_files import InvalidRegulation
 from shared.procedure.benefits import HouseholdIncomeTest
+from shared.procedure.calculator import Calculator
+from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR, load_procedure_file
 from shared.procedure.figures import (
     ReferenceAmount,
     ReferenceAmountNotSet,
@@ -33,33 +35,29 @@ def use_invented_figures(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Non
     monkeypatch.setenv("REGLAMENT_FIGURES", str(figures_file))
 
 
+def report_income(total):
+    calculator = Calculator(
+        load_procedure_file(BUILT_IN_LEGAL_ACTS_DIR / "example-2026/hardship.yaml").edition, {}, DAY
+    )
+    return build_income_report(calculator, MEANS, [Decimal(total), *[Decimal(0)] * 4], uuid4())
+
+
 def test_income_threshold_is_exact_to_the_tiyn() -> None:
     """60 % of 19 000 is 11 400, which makes 171 000.00 for 5 members and 3 months.
 
     Both incomes round to 11 400.00 a head.
     """
-    four = [Decimal(0)] * 4
-    assert assess_income(MEANS, [Decimal("171000.00"), *four], get_reference_amount("minimum", DAY)) == (
-        "positive",
-        Decimal("11400.00"),
-    )
-    assert assess_income(MEANS, [Decimal("171000.01"), *four], get_reference_amount("minimum", DAY)) == (
-        "negative",
-        Decimal("11400.00"),
-    )
+    reports = [report_income(total) for total in ("171000.00", "171000.01")]
+    assert [(outcome, details.per_head.text) for outcome, details in reports] == [
+        ("positive", "11400.00"),
+        ("negative", "11400.00"),
+    ]
 
 
 def test_income_details_include_the_threshold_and_its_source() -> None:
-    person = "00000000-0000-0000-0000-000000000001"
-    details = build_income_details(
-        MEANS, 5, Personal.model_validate({"person": person, "text": "11400.00"}), get_reference_amount("minimum", DAY)
-    )
-    assert (details.at_most, details.percent, details.figure, details.source) == (
-        "11400.00",
-        60,
-        "19000.00",
-        "an invented law",
-    )
+    _, details = report_income("171000.00")
+    assert (details.at_most, details.percent, details.figure) == ("11400.00", 60, "19000.00")
+    assert details.source == "an invented law"
 
 
 def test_missing_figure_is_refused_with_its_title() -> None:

@@ -8,7 +8,7 @@ from services.commission.benefits.grant_budget.refusals import SumAboveRequest, 
 from services.commission.sitting.model.domain import Sitting
 from shared.case.case import Case
 from shared.case.money.held_grant import require_sum_not_below_cancelled_grant
-from shared.case.money.sum_ceiling import require_sum_within_ceiling
+from shared.case.money.sum_ceiling import require_sum_within_ceiling_of_case
 from shared.case.refusals import NoSuchStep
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
@@ -35,5 +35,5 @@ async def set_proposed_benefit_or_sum_on_item(
     if proposed > requested:
         raise SumAboveRequest
     require_sum_not_below_cancelled_grant(case, f"{proposed:.2f}")
-    await require_sum_within_ceiling(work, case.edition, case.applied_at, proposed, "/sum")
+    await require_sum_within_ceiling_of_case(work, case, proposed, "/sum")
     sitting.propose_sum(case.application, f"{proposed:.2f}")

@@ -12,7 +12,7 @@ from services.expertise.report.commands import (
 )
 from services.expertise.report.documents import build_report_document
 from services.expertise.report.domain import OfficialReport, ReportStepOutcome, ReportVerdict
-from services.expertise.report.income import assess_income, build_income_details
+from services.expertise.report.income import build_income_report
 from services.expertise.report.refusals import HouseholdMemberIncomesMissing
 from shared.case.case import Case
 from shared.case.loading import load_case
@@ -24,7 +24,7 @@ from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.identity.roles import OFFICIAL_ROLES
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.figures import get_reference_amount
+from shared.procedure.calculator import Calculator
 from shared.procedure.format import ProcedureStep
 from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext, BackdatableCommand
@@ -103,13 +103,9 @@ async def assess_household_income(
     assert means, "lint rejects a procedure that computes an income but defines no threshold"
     if command.incomes.keys() != set(map(str, range(members))):
         raise HouseholdMemberIncomesMissing(members=members)
-    base_figure = get_reference_amount(
-        means.at_most.of,
-        case.calendar.to_local_date(at),
-        await load_entered_reference_amounts(work, case.edition.act.code),
-    )
-    outcome, per_head = assess_income(means, command.incomes.values(), base_figure)
-    return outcome, build_income_details(means, members, _as_personal_data(case, f"{per_head:.2f}"), base_figure)
+    entered = await load_entered_reference_amounts(work, case.edition.act.code)
+    calculator = Calculator(case.edition, {}, case.calendar.to_local_date(at), entered=entered)
+    return build_income_report(calculator, means, command.incomes.values(), case.person)
 
 
 def list_household_names(case: Case) -> list[Personal]:

@@ -532,6 +532,7 @@ undecided-how:
 to-set-up: {kk: "Баптау аяқталған жоқ", ru: "Настройка не закончена", en: "There is more to set up"}
 choose-act: {kk: "Регламентті таңдау", ru: "Выбрать регламент", en: "Choose a regulation"}
 figure-missing: {kk: "{0} жылға көрсеткіш енгізілмеген", ru: "Не внесён показатель на {0} год", en: "A figure for {0} is missing"}
+figure-missing-from: {kk: "{0} басталатын тоқсанға көрсеткіш енгізілмеген", ru: "Не внесён показатель на квартал с {0}", en: "A figure for the quarter from {0} is missing"}
 figure-missing-how: {kk: "Онсыз сол жылы есеп жүргізілмейді.", ru: "Без него расчёты за этот год невозможны.", en: "Without it, no amounts can be calculated for that year."}
 call-missing: {kk: "Өтініш қабылдау жарияланбаған", ru: "Приём заявлений не объявлен", en: "No call is announced"}
 people-missing-elsewhere: {kk: "Адам қажет басқа орындар: {0}", ru: "Других мест, где нужны люди: {0}", en: "Other offices with unfilled roles: {0}"}

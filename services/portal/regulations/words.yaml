@@ -46,6 +46,7 @@ guide-how-much-in: {kk: "{0} жылы қанша төленеді", ru: "Ско�
 guide-how-much-given: {kk: "Қанша алуға болады", ru: "Сколько можно получить", en: "How much you can get"}
 guide-benefit: {kk: "Кімге және не үшін", ru: "Кому и на что", en: "For whom and what"}
 guide-mci: {kk: "{0} АЕК", ru: "{0} МРП", en: "{0} MCI"}
+guide-calculated: {kk: "Жауаптарыңыз бойынша есептеледі", ru: "Рассчитывается по вашим ответам", en: "Calculated from your answers"}
 guide-payments: {kk: "барлығы {0} төлем", ru: "{0} выплата|{0} выплаты|{0} выплат", en: "{0} payment|{0} payments"}
 guide-valid-for: {kk: "{0} жарамды", ru: "действует {0}", en: "valid for {0}"}
 guide-apply-within:
@@ -218,6 +219,7 @@ values-mci-unknown:
   ru: МРП на тот год ещё не внесён, поэтому сумм в тенге нет. Его вносят на странице акта.
   en: That year's MCI has not been entered, so no tenge are shown. You enter it on the act's page.
 values-income: {kk: "Табыс шегі", ru: "Порог дохода", en: "Income threshold"}
+values-rules: {kk: "Есептегі сандар", ru: "Числа в расчёте", en: "Numbers in the calculation"}
 values-terms: {kk: "Мерзімдер", ru: "Сроки", en: "Time limits"}
 values-requisites: {kk: "Деректемелер", ru: "Реквизиты", en: "Requisites"}
 values-requisites-how: {kk: "Олар шарттар мен хаттарда басылады.", ru: "Их печатают в договорах и письмах.", en: "They are printed in contracts and letters."}
@@ -387,6 +389,7 @@ example-act-copy:
   kk: Бұл акт ойдан шығарылған. Көшірме сіздің нақты актіңіз болып жарияланады, сондықтан әр соманы, мерзімді, негізді және тармақ нөмірін өз мәтініңізбен салыстырыңыз.
   ru: Этот акт вымышлен. Копия будет опубликована как ваш настоящий акт, поэтому сверьте каждую сумму, срок, основание и номер пункта со своим текстом.
   en: This act is invented. The copy is published as your real act, so compare every amount, time limit, ground and paragraph number with your own text.
+template-act-start: {kk: "Қолданыстағы заңнан бастау", ru: "Начать с действующего закона", en: "Start from a law in force"}
 example-act-start: {kk: "Үлгіден бастау", ru: "Начать с примера", en: "Start from an example"}
 example-act-start-how:
   kk: Бүгінгі заң бойынша жазылған, ойдан шығарылған акт. Қызметті таңдап, оны өз атауларыңызбен және сомаларыңызбен өңіріңізге енгізіңіз.

@@ -31,6 +31,8 @@ def find_fee_status(case: Case) -> FeeStatus | None:
     if case.procedure.fee is None or case.is_erased or case.registered.anew_of:
         return None
     questions = [question for question in list_questions_to_agencies(case) if question.asked.question == FEE_QUESTION]
+    if case.procedure.fee.amount is not None and not questions:  # Its formula gave zero.
+        return None
     answers = {answer.answer for question in questions for answer in question.answers}
     state: FeeState = "paid" if "yes" in answers else "unpaid" if "no" in answers else "unconfirmed"
     return FeeStatus(questions[-1].asked.amount if questions else None, state)

@@ -1,11 +1,12 @@
-"""Converts a procedure's ceiling on the requested sum (`asks`) to tenge, and refuses a sum above it."""
+"""Refuses a sum above a procedure's ceiling on the requested sum (`asks`)."""
 
-from datetime import datetime
 from decimal import Decimal
 
+from shared.case.answers import create_case_calculator
+from shared.case.case import Case
 from shared.case.money.figures import load_entered_reference_amounts
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.act import RegulationEdition
+from shared.procedure.calculator import Calculator
 from shared.refusal import Refused
 
 
@@ -16,24 +17,17 @@ class SumAboveCeiling(Refused):
     param_names = ("most",)
 
 
-async def load_max_requestable_sum(work: UnitOfWork, edition: RegulationEdition, at: datetime) -> Decimal | None:
-    """Return the most that an applicant may request at this time, in tenge, or None if the procedure sets no maximum.
-
-    Raises ReferenceAmountNotSet.
-    """
-    if (asks := edition.procedure.asks) is None:
-        return None
-    entered = await load_entered_reference_amounts(work, edition.act.code) if asks.mci else None
-    return asks.to_tenge(edition.provider_calendar.to_local_date(at), entered)
+def require_sum_within_ceiling(calculator: Calculator, amount: Decimal, field: str) -> None:
+    """Raise SumAboveCeiling for the request's `field`. Raise ReferenceAmountNotSet or CalculationFailed."""
+    if asks := calculator.procedure.asks:
+        most = calculator.calculate_tenge("asks", asks)
+        if isinstance(most, Decimal) and amount > most:
+            raise SumAboveCeiling(most=f"{most:.2f}", paragraph=asks.paragraph).attach_to_field(field)
 
 
-async def require_sum_within_ceiling(
-    work: UnitOfWork, edition: RegulationEdition, at: datetime, amount: Decimal, field: str
-) -> None:
-    """Raise SumAboveCeiling for the request's `field` if the amount exceeds the most that an applicant may request.
-
-    Raises ReferenceAmountNotSet.
-    """
-    asks, most = edition.procedure.asks, await load_max_requestable_sum(work, edition, at)
-    if asks and most is not None and amount > most:
-        raise SumAboveCeiling(most=f"{most:.2f}", paragraph=asks.paragraph).attach_to_field(field)
+async def require_sum_within_ceiling_of_case(work: UnitOfWork, case: Case, amount: Decimal, field: str) -> None:
+    """The ceiling is that of the day on which the person first applied."""
+    if asks := case.procedure.asks:
+        entered = {} if asks.tenge else await load_entered_reference_amounts(work, case.edition.act.code)
+        day = case.calendar.to_local_date(case.applied_at)
+        require_sum_within_ceiling(create_case_calculator(case, day, entered), amount, field)

@@ -8,6 +8,7 @@ provider: {kk: "Сіздің мекемеңіз", ru: "Ваше учрежден
 for-outcome: {kk: "{action} ({outcome:outcomes})", ru: "{action} ({outcome:outcomes})", en: "{action} ({outcome:outcomes})"}
 
 mci: {kk: "{number}\_АЕК", ru: "{number}\_МРП", en: "{number}\_MCI"}
+calculated: {kk: "формула бойынша есептеледі", ru: "рассчитывается по формуле", en: "calculated by a formula"}
 up-to: {kk: "ең көбі {amount}", ru: "до {amount}", en: "up to {amount}"}
 every-month: {kk: "ай сайын", ru: "ежемесячно", en: "every month"}
 every-quarter: {kk: "тоқсан сайын", ru: "раз в квартал", en: "every quarter"}

@@ -20,7 +20,7 @@ from shared.case.award import is_money_grant_in_force
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.money.held_grant import require_vote_grants_no_less_than_cancelled_decision
-from shared.case.money.sum_ceiling import require_sum_within_ceiling
+from shared.case.money.sum_ceiling import require_sum_within_ceiling_of_case
 from shared.case.successors import get_contract_sum, is_closed_after_successful_complaint
 from shared.case.withdrawal import PROTOCOL_STEP_KINDS
 from shared.contracts.commission import ApplicationDecided
@@ -40,7 +40,7 @@ async def record_grants_in_budgets(work: UnitOfWork, cases: Iterable[Case]) -> N
         if not any(done.step.kind in PROTOCOL_STEP_KINDS for done in case.progress.done):
             require_vote_grants_no_less_than_cancelled_decision(case)
             if share.sum:
-                await require_sum_within_ceiling(work, case.edition, case.applied_at, Decimal(case.awarded), "")
+                await require_sum_within_ceiling_of_case(work, case, Decimal(case.awarded), "")
     await _record_granted_sums_in_budgets(work, shares)
 
 

@@ -10,11 +10,15 @@ from dataclasses import replace
 from datetime import datetime
 from decimal import Decimal
 
-from shared.case.money.sum_ceiling import load_max_requestable_sum, require_sum_within_ceiling
+from shared.case.money.figures import load_entered_reference_amounts
+from shared.case.money.sum_ceiling import require_sum_within_ceiling
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.act import RegulationEdition
 from shared.procedure.asks import RequestedSumCeiling
+from shared.procedure.calculator import Calculator
 from shared.procedure.figures import ReferenceAmountNotSet
+from shared.procedure.stated_amounts import find_amount_in_tenge
+from shared.rules.evaluation import CalculationFailed
 from shared.texts.amounts import InvalidAmount, format_money, parse_tenge
 from shared.texts.languages import Language
 from shared.texts.texts import load_display_names
@@ -29,8 +33,17 @@ async def require_requested_sum_within_ceiling(
     An unreadable amount is left to the form's own check.
     """
     if edition.procedure.asks and answers.get("amount"):
-        with suppress(InvalidAmount, ReferenceAmountNotSet):
-            await require_sum_within_ceiling(work, edition, receipt, parse_tenge(answers["amount"]), "/project/amount")
+        calculator = await _create_calculator(work, edition, answers, receipt)
+        with suppress(InvalidAmount, ReferenceAmountNotSet, CalculationFailed):
+            require_sum_within_ceiling(calculator, parse_tenge(answers["amount"]), "/project/amount")
+
+
+async def _create_calculator(
+    work: UnitOfWork, edition: RegulationEdition, answers: Mapping[str, str], at: datetime
+) -> Calculator:
+    is_fixed = edition.procedure.asks and edition.procedure.asks.tenge
+    entered = {} if is_fixed else await load_entered_reference_amounts(work, edition.act.code)
+    return Calculator(edition, answers, edition.provider_calendar.to_local_date(at), entered=entered)
 
 
 async def add_maximum_sum_hint_to_forms(
@@ -39,10 +52,9 @@ async def add_maximum_sum_hint_to_forms(
     """Return the commands, with the maximum allowed sum added to the hint of each form's field for the requested sum."""
     if (asks := edition.procedure.asks) is None:
         return list(offers)
-    try:
-        most = await load_max_requestable_sum(work, edition, at)
-    except ReferenceAmountNotSet:
-        most = None
+    most = find_amount_in_tenge(await _create_calculator(work, edition, {}, at), asks)
+    if most is None and not asks.mci:  # It depends on the answers.
+        return list(offers)
     hint = _describe_maximum_requested_sum(asks, most, language)
     return [_add_hint_to_amount_field(offer, hint) if "project" in offer.schema else offer for offer in offers]
 

@@ -56,7 +56,7 @@ async def list_staff_positions(
     editions = [edition_by_procedure[code] for code in sorted(edition_by_procedure)]
     if is_demo_installation(request):
         # A demonstration publishes the example act by itself, and brings the people for it.
-        editions = [edition for edition in editions if not edition.act.example]
+        editions = [edition for edition in editions if not edition.act.is_only_for_copying]
     required_posts, scope_titles = list_required_staff_positions(editions), build_provider_and_office_titles(editions)
     holder_counts = Counter(
         grant for account in await accounts.list_role_holders(work, *required_posts) for grant in account.grants

@@ -108,11 +108,15 @@ def _build_copy_act_for_region_command(
     act, _, procedure = edition.code.partition("/")
     others = {other.procedure.code: getattr(get_display_names(other).short, language) for other in sibling_editions}
     schemas = _build_optional_fields_of_act_copy_form(edition.act, bool(others), language)
+    presets = {name: default for name, default in ACT_COPY_FORM_FIELD_DEFAULTS.items() if name not in schemas}
+    if edition.act.template:  # The copy remains the same law.
+        presets |= {"number": edition.act.number, "adopted": edition.act.adopted.isoformat()}
+        presets |= {"registered": None, "registered_as": None}
     return CandidateCommand(
         "take-over-act",
         handlers.adapt_act_for_region,
         {"act": act, "procedure": procedure},
-        preset_fields={name: default for name, default in ACT_COPY_FORM_FIELD_DEFAULTS.items() if name not in schemas},
+        preset_fields=presets,
         choices={
             "also": others,
             "policies": {policy: get_display_name_for_code("policies", policy, language) for policy in Policy},

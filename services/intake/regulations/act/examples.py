@@ -1,4 +1,4 @@
-"""Load the example legal acts. An operator can copy one for a region, even if it has not been published."""
+"""Load the example acts and templates. An operator can copy one for a region, even if it has not been published."""
 
 from services.intake.regulations.edition.editions import load_regulation_editions
 from shared.kernel.store.event_store import EventStore
@@ -6,8 +6,8 @@ from shared.procedure.editions import PublishedEdition, load_all_editions
 
 
 def list_example_editions() -> list[PublishedEdition]:
-    """Return an edition of each procedure of the invented example acts. They are read from files, and may be unpublished."""
-    return [published for published in load_all_editions().values() if published.edition.act.example]
+    """Return an edition of each procedure of the examples and templates. They are read from files, and may be unpublished."""
+    return [published for published in load_all_editions().values() if published.edition.act.is_only_for_copying]
 
 
 async def load_published_or_example_editions(store: EventStore, procedure: str) -> list[PublishedEdition]:

@@ -2,7 +2,7 @@
 value, and values that may be mistyped.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from datetime import date, timedelta
 from decimal import Decimal
 from functools import cache
@@ -10,13 +10,12 @@ from pathlib import Path
 
 from services.intake.regulations.act.refusals import LargeChangeOfFigure
 from shared.procedure.act import LegalAct, RegulationEdition
-from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE
+from shared.procedure.expression_places import list_figure_codes
 from shared.procedure.figures import (
     OperatorEnteredReferenceAmounts,
     find_reference_amount,
     load_reference_amounts,
 )
-from shared.procedure.format import Procedure
 from shared.texts.bundled_yaml import load_bundled_yaml
 
 NEXT_YEAR_AMOUNT_REMINDER_PERIOD = timedelta(days=21)
@@ -27,27 +26,23 @@ The budget law that sets them is published by then.
 
 
 def list_reference_amount_codes(editions: Iterable[RegulationEdition]) -> list[str]:
-    return sorted({code for edition in editions for code in _iter_reference_amount_codes(edition.procedure)})
+    return sorted({code for edition in editions for code in list_figure_codes(edition.procedure)})
 
 
-def _iter_reference_amount_codes(procedure: Procedure) -> Iterator[str]:
-    if procedure.gives and any(benefit.mci for benefit in procedure.gives.what):
-        yield MONTHLY_CALCULATION_INDEX_CODE
-    if any(amount and amount.mci for amount in (procedure.asks, procedure.fee)):
-        yield MONTHLY_CALCULATION_INDEX_CODE
-    if procedure.means:
-        yield procedure.means.at_most.of
+def is_figure_quarterly(code: str) -> bool:
+    return code in load_reference_amounts() and load_reference_amounts()[code].quarterly
 
 
 def find_missing_reference_amount_date(
     act: LegalAct, code: str, today: date, entered: OperatorEnteredReferenceAmounts
 ) -> date | None:
-    """Return 1 January of the year that lacks a value for this reference amount (such as the MCI), or None.
+    """Return the first day of the year or quarter that lacks a value for this figure, or None.
 
-    Only the current year is checked, and the next year shortly before it begins.
+    Only the current period is checked, and the next one shortly before it begins.
     """
     needed = (day for day in (today, today + NEXT_YEAR_AMOUNT_REMINDER_PERIOD) if act.in_force.includes_day(day))
-    return next((date(day.year, 1, 1) for day in needed if not find_reference_amount(code, day, entered)), None)
+    day = next((day for day in needed if not find_reference_amount(code, day, entered)), None)
+    return day and date(day.year, day.month - (day.month - 1) % (3 if is_figure_quarterly(code) else 12), 1)
 
 
 def find_previous_value(code: str, day: date, entered: OperatorEnteredReferenceAmounts) -> Decimal | None:

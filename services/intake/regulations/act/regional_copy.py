@@ -8,6 +8,7 @@ import re
 import shutil
 from collections.abc import Collection, Mapping, Sequence
 from datetime import date, timedelta
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -42,6 +43,7 @@ PROCEDURE_KEYS_EXEMPT_FROM_REVIEW = ("code", "provider", "demonstration")
 
 Their values come from the request or are built in, so they need no comparison with the legal text.
 """
+KEYS_NOT_COPIED = ("repealed_by", "example", "template")
 REGISTRATION_STEP_OUTCOME_PREFIX = "register."
 TOP_LEVEL_KEY_PATTERN = re.compile(r"(\w+):")
 YAML_ACTION_LINE_PREFIX = "  - code: "
@@ -66,7 +68,8 @@ def write_regional_copy_of_act(source: Path, procedure: str, command: CopyLegalA
         for c, o in act.get("offices", {}).items()
         if not o.get("per_unit")
     }
-    _write_yaml_with_review_comments(
+    write = partial(_write_yaml_with_review_comments, needs_review=not act.get("template"))
+    write(
         target / ACT_FILE_NAME,
         _adapt_act_for_region(act, copied, command, offices),
         (*ACT_KEYS_EXEMPT_FROM_REVIEW, "units") if command.units else ACT_KEYS_EXEMPT_FROM_REVIEW,
@@ -75,7 +78,7 @@ def write_regional_copy_of_act(source: Path, procedure: str, command: CopyLegalA
         data = _replace_office_codes(offices, load_yaml_file(procedures_by_code[code][0]))
         if checklist := load_bundled_checklists().get(f"{act['code']}/{code}"):
             data.setdefault("checklist", checklist)  # the copy has another code, so it needs its own
-        _write_yaml_with_review_comments(
+        write(
             target / f"{code}.yaml",
             _adapt_procedure_for_region(data, act["calendar"], command),
             PROCEDURE_KEYS_EXEMPT_FROM_REVIEW,
@@ -84,7 +87,7 @@ def write_regional_copy_of_act(source: Path, procedure: str, command: CopyLegalA
     if "repealed_by" in act:
         words = remove_eligibility(_replace_official_service_names_with_short_names(words))
     if wording_data := words.model_dump(mode="json", exclude_unset=True, exclude={"providers"}):
-        _write_yaml_with_review_comments(target / wording.DISPLAY_NAMES_FILE, wording_data, ())
+        write(target / wording.DISPLAY_NAMES_FILE, wording_data, ())
     _copy_document_templates(source, target, codes)
 
 
@@ -127,7 +130,6 @@ def _adapt_act_for_region(
     act: dict[str, Any], copied: Sequence[Procedure], command: CopyLegalActForRegion, offices: Mapping[str, str]
 ) -> dict[str, Any]:
     """Return the act's data with the region's details. `offices` maps the codes of region-wide offices to new codes."""
-    title = translate_message("Act no. {number}, {day}", number=command.number, day=command.adopted)
     new_codes = {code: offices.get(code, code) for code in act.get("offices", {})} | {
         copied[0].provider.code: command.provider_code
     }
@@ -144,10 +146,7 @@ def _adapt_act_for_region(
     }
     overrides = {
         "code": command.code,
-        "title": {language: message_in_language(language, title) for language in LANGUAGES},
-        "number": command.number,
-        "adopted": command.adopted,
-        "registered": command.registered and {"day": command.registered, "number": command.registered_as},
+        **({} if act.get("template") else _describe_own_act(command)),
         "in_force": {"since": command.since},
         "zone": command.zone,
         "sections": [s for s in act.get("sections", ()) if s["procedure"] in {procedure.code for procedure in copied}],
@@ -159,8 +158,16 @@ def _adapt_act_for_region(
         },
         "units": source_units and (units or source_units),
     }
+    return {name: value for name, value in (act | overrides).items() if name not in KEYS_NOT_COPIED and value}
+
+
+def _describe_own_act(command: CopyLegalActForRegion) -> dict[str, Any]:
+    title = translate_message("Act no. {number}, {day}", number=command.number, day=command.adopted)
     return {
-        name: value for name, value in (act | overrides).items() if name not in ("repealed_by", "example") and value
+        "title": {language: message_in_language(language, title) for language in LANGUAGES},
+        "number": command.number,
+        "adopted": command.adopted,
+        "registered": command.registered and {"day": command.registered, "number": command.registered_as},
     }
 
 
@@ -218,10 +225,12 @@ def find_first_working_day(since: date, zone: str, calendar_name: str) -> date:
     return since
 
 
-def _write_yaml_with_review_comments(path: Path, data: Mapping[str, Any], unmarked_keys: Collection[str]) -> None:
+def _write_yaml_with_review_comments(
+    path: Path, data: Mapping[str, Any], unmarked_keys: Collection[str], *, needs_review: bool
+) -> None:
     """Write a YAML file and mark each top-level key for review, except `unmarked_keys`.
 
-    Each action is marked separately.
+    Each action is marked separately. A template needs no review, because the region has no text of its own.
     """
     path.parent.mkdir(parents=True, exist_ok=True)
     section, lines = "", list[str]()
@@ -233,5 +242,7 @@ def _write_yaml_with_review_comments(path: Path, data: Mapping[str, Any], unmark
         marked = (key_match and section != "actions") or (
             section == "actions" and line.startswith(YAML_ACTION_LINE_PREFIX)
         )
-        lines.append(f"{line} {COPIED_LINE_YAML_COMMENT}" if marked and section not in unmarked_keys else line)
+        lines.append(
+            f"{line} {COPIED_LINE_YAML_COMMENT}" if needs_review and marked and section not in unmarked_keys else line
+        )
     path.write_text("\n".join(lines) + "\n", encoding="utf-8")

@@ -5,7 +5,7 @@ from datetime import date
 
 from pydantic import BaseModel, Field
 
-from services.intake.regulations.act.figures import find_missing_reference_amount_date
+from services.intake.regulations.act.figures import find_missing_reference_amount_date, is_figure_quarterly
 from services.intake.regulations.act.parsing import ParsedLegalAct
 from services.intake.regulations.act.remark import LegalActFileProblem
 from services.intake.regulations.diagram.schemas import EditionPreview
@@ -50,6 +50,7 @@ class ReferenceAmountResponse(BaseModel):
     source: TrilingualName | None
     ahead: dict[date, str] = Field(description="Amounts entered for future dates, in tenge")
     lacking_from: date | None = Field(description="No amount is known from this day on; it must be entered")
+    quarterly: bool = Field(False, description="Each value expires with its quarter")
 
 
 @published_as("ActShown")
@@ -65,7 +66,9 @@ class LegalActResponse(BaseModel):
     archive: bool = Field(description="Whether it was published from an archive that can be downloaded")
     undecided: list[RequestFieldError] = Field(description="Findings of `reglament lint` on that archive")
     example: bool = Field(False, description="Whether the act is invented")
-    published: bool = Field(True, description="False for an example that can only be copied")
+    template: bool = Field(False, description="Whether the act is a law with a sample office, which a district copies")
+    caveat: TrilingualName | None = Field(None, description="How far the act's data can be trusted")
+    published: bool = Field(True, description="False for an example or a template that can only be copied")
 
 
 def summarize_validated_legal_act(act: ParsedLegalAct, language: Language) -> ValidLegalAct:
@@ -86,6 +89,8 @@ def build_act_response(
     return LegalActResponse(
         code=act.code,
         example=act.example,
+        template=act.template,
+        caveat=act.caveat,
         title=act.title,
         number=act.number,
         adopted=act.adopted,
@@ -106,6 +111,7 @@ def build_reference_amount_response(
         tenge=f"{current.tenge:.2f}" if current else None,
         source=current.source if current else None,
         ahead={day: f"{entry.tenge:.2f}" for day, entry in entered.get(code, {}).items() if day > today},
+        quarterly=is_figure_quarterly(code),
         lacking_from=find_missing_reference_amount_date(act, code, today, entered),
     )
 

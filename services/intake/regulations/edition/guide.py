@@ -15,14 +15,15 @@ from shared.calendar.term import Term
 from shared.procedure.act import RegulationEdition
 from shared.procedure.basics import TimeLimitStartPoint, TrilingualName
 from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE, BenefitDefinition
+from shared.procedure.calculator import Calculator
 from shared.procedure.display_names import format_time_limit, get_custom_display_names, get_participant_title
 from shared.procedure.figures import (
     OperatorEnteredReferenceAmounts,
     find_reference_amount,
     get_reference_amount_title,
-    round_to_tiyn,
 )
 from shared.procedure.format import PROVIDER_OFFICE_CODE, PrescribedAction, Procedure
+from shared.procedure.stated_amounts import find_amount_in_tenge, find_income_limit
 
 GuideStageKind = Literal["check", "report", "examine", "decide", "determine", "notify", "sign-contract", "issue", "pay"]
 STEP_KINDS_SHOWN_IN_GUIDE = get_args(GuideStageKind)
@@ -36,6 +37,9 @@ class GuideBenefitResponse(BaseModel):
     hint: TrilingualName | None = Field(description="Who the benefit is for")
     tenge: str | None = Field(description="Null for a non-cash right, or until the year's calculation index is entered")
     mci: str | None = Field(description="The amount in monthly calculation indices, if the act states it so")
+    calculated: bool = Field(
+        False, description="The amount is calculated from the answers, so `tenge` and `mci` are null"
+    )
     up_to: bool = Field(description="The amount is a maximum, and the decision sets the actual amount")
     every: Literal["month", "quarter", "half-year"] | None
     times: int | None = Field(description="The number of payments, if the act limits it")
@@ -98,16 +102,16 @@ def build_service_guide(
     procedure, words = edition.procedure, get_custom_display_names(edition)
     benefits = procedure.gives.what if procedure.gives else ()
     index = find_reference_amount(MONTHLY_CALCULATION_INDEX_CODE, day, entered)
-    mci, asks = index.tenge if index else None, procedure.asks
+    calculator = Calculator(edition, {}, day, entered=entered)
     return ServiceGuideResponse(
         day=day,
         eligibility=words.eligibility.get(procedure.code),
-        benefits=[_build_benefit_response(edition, benefit, mci) for benefit in benefits],
-        mci=_format_tenge(mci) if any(benefit.mci for benefit in benefits) else None,
+        benefits=[_build_benefit_response(edition, benefit, calculator) for benefit in benefits],
+        mci=_format_tenge(index.tenge) if index and any(benefit.mci for benefit in benefits) else None,
         awards_sum=procedure.awards_sum,
-        ceiling=_format_tenge(asks.to_tenge(day, entered)) if asks and (asks.tenge or mci) else None,
-        fee=_format_tenge(procedure.fee.find_fee_in_tenge(day, entered)) if procedure.fee else None,
-        income_limit=_build_income_limit_response(procedure, day, entered),
+        ceiling=_format_tenge(find_amount_in_tenge(calculator, procedure.asks)),
+        fee=_format_tenge(find_amount_in_tenge(calculator, procedure.fee)),
+        income_limit=_build_income_limit_response(calculator),
         time_limit=_find_time_limit_for_guide(procedure),
         stages=_list_stages_shown_to_applicants(edition),
         offices=_list_offices_that_accept_applications(procedure),
@@ -115,18 +119,19 @@ def build_service_guide(
 
 
 def _format_tenge(amount: Decimal | None) -> str | None:
-    return None if amount is None else f"{round_to_tiyn(amount):.2f}"
+    return None if amount is None else f"{amount:.2f}"
 
 
 def _build_benefit_response(
-    edition: RegulationEdition, benefit: BenefitDefinition, mci: Decimal | None
+    edition: RegulationEdition, benefit: BenefitDefinition, calculator: Calculator
 ) -> GuideBenefitResponse:
     words = get_custom_display_names(edition).benefits.get(benefit.code)
     return GuideBenefitResponse(
         code=benefit.code,
         title=words.title if words else benefit.title,
         hint=words.hint if words else None,
-        tenge=_format_tenge(benefit.mci * mci if benefit.mci and mci else benefit.tenge),
+        tenge=None if benefit.amount else _format_tenge(find_amount_in_tenge(calculator, benefit)),
+        calculated=benefit.amount is not None,
         mci=str(benefit.mci) if benefit.mci else None,
         up_to=benefit.up_to,
         every=benefit.every,
@@ -136,18 +141,15 @@ def _build_benefit_response(
     )
 
 
-def _build_income_limit_response(
-    procedure: Procedure, day: date, entered: OperatorEnteredReferenceAmounts
-) -> GuideIncomeLimitResponse | None:
-    if procedure.means is None:
+def _build_income_limit_response(calculator: Calculator) -> GuideIncomeLimitResponse | None:
+    if (means := calculator.procedure.means) is None:
         return None
-    limit = procedure.means.at_most
-    figure = find_reference_amount(limit.of, day, entered)
+    limit = means.at_most
     return GuideIncomeLimitResponse(
-        tenge=_format_tenge(figure.tenge * limit.percent / 100 if figure else None),
+        tenge=_format_tenge(find_income_limit(calculator, means)),
         percent=limit.percent,
         of=get_reference_amount_title(limit.of),
-        months=procedure.means.months,
+        months=means.months,
     )
 
 

@@ -63,7 +63,7 @@ def _iter_citations(value: Any, name: str) -> Iterator[tuple[str, str]]:
 
 def _paragraph_exists(text: ProcedureLintInput, paragraph: str) -> bool:
     part, _, number = paragraph.rpartition(" §")
-    top_number, _, item = number.removeprefix("§").partition(".")
+    top_number, _, item = number.strip("§)").partition(".")
     last = text.act.paragraphs.get(part or text.act.unnamed_part, 0)
     item_counts = {s.paragraph: s.items for s in text.act.sections if s.procedure == text.procedure.code}
     section = paragraph.partition(".")[0]

@@ -70,7 +70,8 @@ async def _render_legal_acts_page(visit: PortalRequestContext, status: int = 200
     listed, policies = await asyncio.gather(
         visit.api.read("/api/intake/v1/acts", examples="true"), visit.api.read("/api/intake/v1/policies")
     )
-    acts, values["examples"] = [act for act in listed if act["published"]], [act for act in listed if act["example"]]
+    acts = [act for act in listed if act["published"]]
+    values["examples"] = [act for act in listed if act["example"] or act["template"]]
     policy_titles = {policy["name"]: policy["title"] for policy in policies if policy["is_recommended"]}
     return visit.render_page("offices/operator/acts.html", status, acts=acts, policy_titles=policy_titles, **values)
 

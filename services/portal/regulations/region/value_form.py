@@ -14,7 +14,7 @@ from shared.texts.paragraphs import format_paragraph_reference
 from shared.texts.pasted import normalize_pasted_text
 
 Inputs = dict[str, str]
-MULTI_ROW_SECTIONS = ("gives", "terms", "documents", "refusal_grounds", "requisites")
+MULTI_ROW_SECTIONS = ("gives", "rules", "terms", "documents", "refusal_grounds", "requisites")
 SINGLE_ROW_SECTIONS = ("asks", "means", "total", "eligibility", "channels", "units")
 TIME_LIMIT_FIELDS = ("term", "valid", "within")
 TITLE_FIELDS = ("title", "public_title", "name", "to", "text")
@@ -42,6 +42,8 @@ def _iter_row_inputs(row: FormValues, language: Language) -> Iterator[tuple[str,
             continue
         if name in ("mci", "tenge"):
             yield from (("amount", value if language == "en" else value.replace(".", ",")), ("unit", name))
+        elif name == "value":
+            yield name, value if language == "en" else value.replace(".", ",")
         elif name in TIME_LIMIT_FIELDS:
             [(unit, count)] = value.items()
             yield from ((f"{name}.count", str(count)), (f"{name}.unit", unit))
@@ -124,7 +126,7 @@ def _read_row(part: str, row: Inputs) -> FormValues:
     """Convert one row's inputs to API fields. A missing checkbox means False, because browsers do not send unticked ones."""
     fields: FormValues = {
         name: row[name] or None
-        for name in ("paragraph", "every", "bin", "address", "account", "signatory")
+        for name in ("value", "paragraph", "every", "bin", "address", "account", "signatory")
         if name in row
     }
     boxes = {"gives": () if row.get("row") == COLLAPSED_ROW_MARKER else ("up_to", "family"), "documents": ("required",)}

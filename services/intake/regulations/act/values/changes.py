@@ -25,7 +25,7 @@ from shared.refusal import Refused, raise_combined_request_errors
 from shared.texts.strict_yaml import YamlKeyPath
 from shared.validation_messages import describe_validation_errors
 
-AMOUNT_FIELDS = ("mci", "tenge", "valid")
+AMOUNT_FIELDS = ("mci", "tenge", "amount", "valid")
 DEFAULT_VALUE_BY_YAML_FIELD = {"up_to": False, "family": False, "required": True}
 """The default of each YAML field whose default is not null. A field that has its default is left out of the file."""
 
@@ -55,8 +55,8 @@ def apply_requested_values_to_procedure(data: Values, values: ProcedureValues, p
     if "gives" in current:
         _update_list_entries_by_code(data["gives"]["what"], current["gives"], given.get("gives", {}))
         give_neutral_titles(data["gives"]["what"], current["gives"], values)
-    for part in ("documents", "refusal_grounds"):
-        _update_list_entries_by_code(data[part], current[part], given.get(part, {}))
+    for part in ("rules", "documents", "refusal_grounds"):
+        _update_list_entries_by_code(data.get(part, []), current.get(part, {}), given.get(part, {}))
     if values.channels and given["channels"] != current["channels"]:
         data["channels"] = ["paper", "portal"] if values.channels.online else ["paper"]
     for key, start in (("asks", {}), ("total", {"from": {"moment": "receipt"}})):
@@ -100,8 +100,8 @@ def _iter_errors_for_unknown_settings(current: Values, given: Values) -> Iterato
         removed = {code for code, fields in given.get(part, {}).items() if fields is None}
         for code in sorted(removed - current.get(part, {}).keys()):
             yield f"/{part}/{code}", refusals.ValueNotInProcedure()
-    for part in ("terms", "requisites"):
-        for key in sorted(given.get(part, {}).keys() - current[part].keys()):
+    for part in ("rules", "terms", "requisites"):
+        for key in sorted(given.get(part, {}).keys() - current.get(part, {}).keys()):
             yield f"/{part}/{key.replace('~', '~0').replace('/', '~1')}", refusals.ValueNotInProcedure()
     for party, details in given.get("requisites", {}).items():
         for name in details:
@@ -128,6 +128,7 @@ def _write_changed_fields_into_rule(rule: Values, current: Mapping[str, Any] | N
     marked as `assumed`.
     """
     if any(map(given.get, AMOUNT_FIELDS)):
+        rule.pop("amount", None)
         given = dict.fromkeys(AMOUNT_FIELDS) | given
     for name, value in given.items():
         if value == (current or DEFAULT_VALUE_BY_YAML_FIELD).get(name):

@@ -13,6 +13,9 @@ from services.intake.regulations.act.values.refusals import AmbiguousMultiple, I
 from shared.calendar.term import Term
 from shared.identity.number import parse_bin
 from shared.procedure.basics import MONTH_DAY_PATTERN, PARAGRAPH_REFERENCE_PATTERN, Code
+from shared.procedure.form_fields import RuleName
+from shared.procedure.rules import MAX_RULES
+from shared.texts.paragraphs import parse_article_reference
 from shared.texts.pasted import normalize_pasted_text
 from shared.web.commands import PARSE_TENGE, STORABLE_TEXT_PATTERN, Command, PlausibleDate
 from shared.web.printed_text import PRINTABLE_TEXT_VALIDATOR
@@ -50,6 +53,8 @@ def _normalize_amount_in_monthly_calculation_indices(value: object) -> object:
 
 def _parse_paragraph_reference(text: str) -> str:
     """Convert a typed paragraph reference, such as `9.6` or «приложение 1, §7», to the form `§9.6` or `annex 1 §7`."""
+    if article := parse_article_reference(normalize_pasted_text(text)):
+        return article
     if match := _PARAGRAPH_REFERENCE_PATTERN.fullmatch(normalize_pasted_text(text)):
         annex = match["annex"] or match["qosymsha"]
         paragraph = f"{f'annex {annex} ' if annex else ''}§{match['number']}"
@@ -86,7 +91,7 @@ class ValueTitle(Command):
 class SourcedValue(Command):
     """A setting of a procedure, with the paragraph of the legal act that defines it."""
 
-    paragraph: Annotated[str, Field(max_length=40), AfterValidator(_parse_paragraph_reference)] | None = Field(
+    paragraph: Annotated[str, Field(max_length=60), AfterValidator(_parse_paragraph_reference)] | None = Field(
         None, description="The paragraph that sets the value. Null marks the value as assumed", examples=["§9.6"]
     )
 
@@ -122,6 +127,17 @@ class BenefitValue(AmountValue):
     family: bool = False
     within: Term | None = None
     day: str | None = Field(None, pattern=MONTH_DAY_PATTERN, max_length=5)
+
+
+class RuleValue(SourcedValue):
+    """A rule of the calculation whose value is a plain number."""
+
+    value: Annotated[
+        Decimal,
+        Field(ge=0, lt=10**12, decimal_places=6, examples=["1.5"]),
+        BeforeValidator(_normalize_amount_in_monthly_calculation_indices),
+        _PLAIN_NUMBER_SERIALIZER,
+    ]
 
 
 class IncomeThresholdValue(SourcedValue):
@@ -206,6 +222,9 @@ class ProcedureValues(Command):
     )
     asks: AmountValue | None = Field(None, description="The most that an applicant may request. Null removes it")
     means: IncomeThresholdValue | None = None
+    rules: dict[RuleName, RuleValue] = Field(
+        {}, max_length=MAX_RULES, description="The rules whose value is a plain number, by code"
+    )
     terms: dict[TimeLimitKey, TimeLimitValue] = Field(
         {},
         max_length=MAX_ENTRIES_PER_FIELD,

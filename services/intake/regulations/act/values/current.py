@@ -70,10 +70,15 @@ def dump_editable_settings(procedure: Procedure, requisites: Mapping[str, PartyO
         values["gives"] = {
             benefit.code: _dump_editable_fields(benefit, commands.BenefitValue) for benefit in gives.what
         }
-    if "amount" in procedure.form.project.get("properties", {}):
+    if procedure.asks_for_amount and not (procedure.asks and procedure.asks.amount):
         values["asks"] = procedure.asks and _dump_editable_fields(procedure.asks, commands.AmountValue)
     if means := procedure.means:
         values["means"] = {"percent": means.at_most.percent, "months": means.months, "paragraph": means.paragraph}
+    if numbers := [rule for rule in procedure.rules if rule.is_plain_number]:
+        values["rules"] = {
+            rule.code: {"value": commands.format_plain_number(Decimal(rule.value or 0)), "paragraph": rule.paragraph}
+            for rule in numbers
+        }
     if not procedure.people:
         values["channels"] = {"online": "portal" in procedure.channels}
     return values | {

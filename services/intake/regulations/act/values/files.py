@@ -83,7 +83,9 @@ def write_procedure_settings_to_yaml(
     `requisites` holds the current official details of each organisation, such as its address.
     """
     folder, data = path.parent, load_yaml_file(path)
-    if is_new_copy or "contradictions" in review_marks.list_yaml_keys_with_review_comment(path):
+    if "contradictions" in (marked := review_marks.list_yaml_keys_with_review_comment(path)) or (
+        is_new_copy and marked
+    ):
         drop_keys_specific_to_original_act(data)
     before = Procedure.model_validate(data)
     current, after = (
@@ -178,7 +180,7 @@ def _increase_act_paragraph_counts_to_cover_citations(folder: Path, before: Proc
     old, new = ({cited for _, cited in find_invalid_citations(ProcedureLintInput(act, p))} for p in (before, after))
     for paragraph in sorted(new - old):
         annex, _, number = paragraph.rpartition("§")
-        part, (top, *items) = annex.strip() or act.unnamed_part, number.split(".")
+        part, (top, *items) = annex.strip() or act.unnamed_part, number.rstrip(")").split(".")
         counts = data.setdefault("paragraphs", {})
         counts[part] = max(counts.get(part, 0), int(top.partition("-")[0]))
         for section in data.get("sections", ()) if items else ():

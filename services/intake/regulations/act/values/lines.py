@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
+from functools import cached_property
 
 from babel.dates import format_date
 
@@ -22,15 +23,15 @@ from shared.calendar.reason import BABEL_LOCALES
 from shared.calendar.term import Term
 from shared.procedure.act import RegulationEdition
 from shared.procedure.basics import TimeLimitStartPoint
-from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE, NON_LEAP_YEAR, BenefitDefinition
+from shared.procedure.benefits import NON_LEAP_YEAR, BenefitDefinition, StatedAmount
+from shared.procedure.calculator import Calculator
 from shared.procedure.display_names import format_time_limit, get_custom_display_names, get_participant_title
 from shared.procedure.figures import (
     OperatorEnteredReferenceAmounts,
-    find_reference_amount,
     get_reference_amount_title,
-    round_to_tiyn,
 )
 from shared.procedure.format import PrescribedAction
+from shared.procedure.stated_amounts import find_amount_in_tenge, find_income_limit
 from shared.texts.amounts import format_money
 from shared.texts.languages import Language
 from shared.texts.paragraphs import format_paragraph_reference
@@ -70,7 +71,7 @@ class ProcedureValuesDescriber:
             f"gives/{b.code}": self._describe_benefit(b) for b in (procedure.gives.what if procedure.gives else ())
         }
         lines |= self._describe_max_requested_amount() if "asks" in values else {}
-        lines |= self._describe_income_threshold()
+        lines |= self._describe_income_threshold() | self._describe_numbers_of_rules()
         lines |= {
             f"terms/{key}": self._describe_time_limit(limit) for key, limit in list_time_limits(procedure).items()
         }
@@ -104,27 +105,35 @@ class ProcedureValuesDescriber:
         )
         return {part: self._render_text(f"part-{part}") for part in sorted(parts, key=lambda part: part == "other")}
 
-    def convert_to_tenge(self, multiple: Decimal, figure: str = MONTHLY_CALCULATION_INDEX_CODE) -> str | None:
-        """Return `multiple` times a statutory reference amount, in tenge. Return None if that amount is unknown for `self.day`.
+    @cached_property
+    def calculator(self) -> Calculator:
+        return Calculator(self.edition, {}, self.day, entered=self.entered)
 
-        `figure` is the reference amount's code. The default is the monthly calculation index.
-        """
-        amount = find_reference_amount(figure, self.day, self.entered)
-        return str(round_to_tiyn(multiple * amount.tenge)) if amount else None
-
-    def _describe_amount(self, mci: Decimal | None, tenge: Decimal | None) -> tuple[str, str | None]:
+    def _describe_amount(self, stated: StatedAmount | None) -> tuple[str, str | None]:
         """Return an amount of money as display text, and its value in tenge if that is known."""
-        if mci:
-            number = format_plain_number(mci).replace(".", "." if self.language == "en" else ",")
-            return self._render_text("mci", number=number), self.convert_to_tenge(mci)
-        return (
-            (f"{format_money(str(tenge))}\N{NO-BREAK SPACE}₸", f"{tenge:.2f}")
-            if tenge
-            else (self._render_text("not-set"), None)
-        )
+        if stated and stated.amount is not None:
+            return self._render_text("calculated"), None
+        tenge = find_amount_in_tenge(self.calculator, stated)
+        if stated and stated.mci:
+            says = self._render_text("mci", number=self._format_number(stated.mci))
+        else:
+            says = f"{format_money(str(tenge))}\N{NO-BREAK SPACE}₸" if tenge else self._render_text("not-set")
+        return says, None if tenge is None else f"{tenge:.2f}"
+
+    def _format_number(self, number: Decimal) -> str:
+        return format_plain_number(number).replace(".", "." if self.language == "en" else ",")
+
+    def _describe_numbers_of_rules(self) -> dict[str, ValueLineResponse]:
+        return {
+            f"rules/{rule.code}": ValueLineResponse(
+                title=getattr(rule.title, self.language), says=self._format_number(Decimal(rule.value or 0))
+            )
+            for rule in self.edition.procedure.rules
+            if rule.is_plain_number
+        }
 
     def _describe_benefit(self, benefit: BenefitDefinition) -> ValueLineResponse:
-        amount, tenge = self._describe_amount(benefit.mci, benefit.tenge)
+        amount, tenge = self._describe_amount(benefit)
         day = benefit.day and date.fromisoformat(f"{NON_LEAP_YEAR}-{benefit.day}")
         phrases = (
             self._render_text("valid", term=self._format_time_limit(benefit.valid))
@@ -183,7 +192,7 @@ class ProcedureValuesDescriber:
 
     def _describe_max_requested_amount(self) -> dict[str, ValueLineResponse]:
         asks = self.edition.procedure.asks
-        says, tenge = self._describe_amount(asks.mci, asks.tenge) if asks else self._describe_amount(None, None)
+        says, tenge = self._describe_amount(asks)
         findings = [] if asks else [self._render_text("no-ceiling")]
         return {"asks": ValueLineResponse(title=self._render_text("asks"), says=says, tenge=tenge, findings=findings)}
 
@@ -191,11 +200,12 @@ class ProcedureValuesDescriber:
         if (means := self.edition.procedure.means) is None:
             return {}
         limit, period = means.at_most, self._format_time_limit(Term(months=means.months))
+        tenge = find_income_limit(self.calculator, means)
         line = ValueLineResponse(
             title=self._render_text("means"),
             says=self._render_text("threshold", percent=limit.percent, period=period),
             hint=getattr(get_reference_amount_title(limit.of), self.language),
-            tenge=self.convert_to_tenge(Decimal(limit.percent) / 100, limit.of),
+            tenge=None if tenge is None else f"{tenge:.2f}",
         )
         return {"means": line}
 

@@ -40,6 +40,7 @@ def list_yaml_keys_confirmed_by_operator(current: Values, values: ProcedureValue
     """
     lists = {
         "gives": set(values.gives),
+        "rules": set(values.rules),
         "documents": set(values.documents),
         "refusal_grounds": set(values.refusal_grounds),
     }
