@@ -8,7 +8,7 @@ TEST_WORKERS := 3
 PYTEST_PARALLEL := $(BIN)/pytest -n $(TEST_WORKERS) --no-loadscope-reorder
 
 .DEFAULT_GOAL := help
-.PHONY: help install run demo stack docs bundle quick test parallel-tests test-all coverage prerequisites browser prometheus torture simulate fuzz bench lint types lock audit clean
+.PHONY: help install run demo stack docs bundle quick test parallel-tests test-all coverage prerequisites browser prometheus torture simulate fuzz fuzz-rules bench lint types lock audit clean
 
 help: ## list the targets
 	@grep -E '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 15
@@ -87,6 +87,9 @@ simulate: $(VENV)/.installed-test ## play HISTORIES=100 random histories of all 
 
 fuzz: $(VENV)/.installed-test ## fuzz the parsing of signatures for MINUTES=60 (ARGS="--seed 1 --corpus FOLDER")
 	@$(BIN)/python -m tests.eds.fuzz --minutes $(or $(MINUTES),60) $(ARGS)
+
+fuzz-rules: $(VENV)/.installed-test ## fuzz the expressions of regulations for MINUTES=30 (ARGS="--seed 1")
+	@$(BIN)/python -m tests.rules.fuzz --minutes $(or $(MINUTES),30) $(ARGS)
 
 bench: $(VENV)/.installed-test ## run the benchmarks and write tests/benchmarks/RESULTS.md (ONLY=whole,office; BESIDE=COMMIT; QUICK=1)
 	@$(BIN)/python -m tests.benchmarks $(ONLY:%=--only=%) $(BESIDE:%=--beside=%) $(if $(QUICK),--quick)

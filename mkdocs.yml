@@ -83,6 +83,7 @@ nav:
       - regulations/example.md
       - regulations/procedures.md
       - regulations/benefits.md
+      - regulations/calculations.md
       - regulations/documents.md
       - regulations/example-cases.md
       - regulations/diagrams.md

@@ -11,10 +11,9 @@ from shared.rules.expression import Value
 from shared.rules.functions import MAX_YEAR, MIN_YEAR
 from shared.rules.numbers import format_number, round_half_up
 from shared.rules.parsing import BOOLEAN_BY_NAME
-from shared.tables import cells
-from shared.tables.refusals import CellIsNotValidDate
 from shared.texts.amounts import TENGE_DECIMAL_PLACES, InvalidAmount, parse_tenge
-from shared.texts.pasted import normalize_pasted_text
+from shared.texts.dates import find_written_date, remove_date_suffix
+from shared.texts.pasted import normalize_pasted_text, remove_invisible_characters
 
 MAX_ANSWER_LENGTH = 1000
 MAX_ANSWER_DIGITS = 18
@@ -35,7 +34,7 @@ def parse_answer(field: FormColumn, written: str) -> Value:
     if len(written) > MAX_ANSWER_LENGTH:
         raise InvalidAnswer("string_too_long", max_length=MAX_ANSWER_LENGTH)
     if field.type == "text":
-        return cells.clean_text(written).strip()
+        return remove_invisible_characters(written).strip()
     text = normalize_pasted_text(written)
     match field.type:
         case "date":
@@ -70,10 +69,8 @@ def normalize_for_comparison(answer: str) -> str:
 
 
 def _parse_date(text: str) -> date:
-    try:
-        day = cells.day(text)
-    except CellIsNotValidDate:
-        raise InvalidAnswer("date_parsing") from None
+    if (day := find_written_date(remove_date_suffix(text))) is None:
+        raise InvalidAnswer("date_parsing")
     if not MIN_YEAR <= day.year <= MAX_YEAR:
         raise InvalidAnswer("date_greater_than" if day.year < MIN_YEAR else "date_less_than")
     return day
@@ -94,8 +91,8 @@ def _parse_sum(text: str) -> Fraction:
 
 
 def _parse_number(text: str, *, is_whole: bool) -> Fraction:
-    match = _NUMBER_PATTERN.fullmatch(cells.drop_zero_decimals(text))
-    if match is None or (is_whole and match["fraction"]):
+    match = _NUMBER_PATTERN.fullmatch(text)
+    if match is None or (is_whole and match["fraction"] not in (None, "0", "00")):  # `1,000` may mean a thousand.
         raise InvalidAnswer("int_parsing" if is_whole else "number_parsing")
     whole, fraction = match["whole"].replace(" ", ""), match["fraction"] or "0"
     if max(len(whole.lstrip("+-")), len(fraction)) > MAX_ANSWER_DIGITS:

@@ -2,9 +2,8 @@
 
 from datetime import date
 from decimal import Decimal
-from typing import Literal
 
-from shared.contracts.calculation import Calculation, LineKind
+from shared.contracts.calculation import CalculatedPayment, Calculation, LineKind
 from shared.procedure.benefits import BenefitDefinition
 from shared.procedure.calculator import Calculator
 from shared.procedure.explanation_lines import build_explanation_lines
@@ -25,32 +24,25 @@ def calculate_grant(calculator: Calculator, what: str | None = None, starts_on: 
         for ground in procedure.refusal_grounds
         if ground.when is not None
     ]
-    is_refused = any(ground.value is True for ground in grounds) or (procedure.gives is not None and benefit is None)
-    results = [outcome.value for outcome in (*grounds, *conditions)]
     is_benefit_known = not any(isinstance(condition.value, Unknown) for condition in conditions)
-    payments = (
-        calculator.calculate_payments(benefit, starts_on) if benefit and is_benefit_known and not is_refused else []
-    )
-    unknown = None if is_refused else merge_unknowns([*results, payments] if isinstance(payments, Unknown) else results)
-    outcome: Literal["grant", "refuse", "incomplete"] = (
-        "refuse" if is_refused else "grant" if unknown is None else "incomplete"
-    )
-    due = [p for p in payments if Decimal(p.sum)] if outcome == "grant" and isinstance(payments, list) else []
+    is_refused = any(ground.value is True for ground in grounds) or (procedure.gives is not None and benefit is None)
+    payable = benefit if is_benefit_known else None
+    due, missing = ([], ()) if is_refused else _find_payments(calculator, payable, starts_on, [*grounds, *conditions])
     outcomes: dict[LineKind, list[Outcome]] = {
         "rule": calculator.evaluator.trace,
         "ground": grounds,
         "benefit": conditions,
     }
-    outcomes["payment"] = calculator.amounts if outcome == "grant" else []
+    outcomes["payment"] = [] if missing else calculator.amounts
     lines, omitted = build_explanation_lines(procedure, outcomes, is_indexed=bool(benefit and benefit.indexed))
     return Calculation(
         received=calculator.received,
         decided=calculator.decided,
-        what=benefit.code if benefit and is_benefit_known else None,
-        outcome=outcome,
+        what=payable.code if payable else None,
+        outcome="refuse" if is_refused else "incomplete" if missing else "grant",
         grounds=tuple(ground.formula.code for ground in grounds if ground.value is True),
         excluded_grounds=tuple(ground.formula.code for ground in grounds if ground.value is False),
-        missing=() if unknown is None else unknown.missing,
+        missing=missing,
         payments=tuple(due),
         total=f"{sum((Decimal(payment.sum) for payment in due), Decimal(0)):.2f}",
         answers={path: answer for path, answer in calculator.answers.items() if procedure.form.find_field(path)},
@@ -58,6 +50,18 @@ def calculate_grant(calculator: Calculator, what: str | None = None, starts_on: 
         lines=lines,
         omitted_lines=omitted,
     )
+
+
+def _find_payments(
+    calculator: Calculator, benefit: BenefitDefinition | None, starts_on: date | None, conditions: list[Outcome]
+) -> tuple[list[CalculatedPayment], tuple[str, ...]]:
+    """Return the payments above zero, or else the answers that they and the conditions lack."""
+    payments = calculator.calculate_payments(benefit, starts_on) if benefit else []
+    results = [condition.value for condition in conditions]
+    if (unknown := merge_unknowns([*results, payments] if isinstance(payments, Unknown) else results)) is not None:
+        return [], unknown.missing
+    assert isinstance(payments, list)
+    return [payment for payment in payments if Decimal(payment.sum)], ()
 
 
 def _select_benefit(

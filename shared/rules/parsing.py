@@ -25,7 +25,7 @@ MAX_EXPRESSION_LENGTH = 500
 MAX_EXPRESSION_LEVELS = 20
 BOOLEAN_BY_NAME = {"true": True, "false": False}
 _TOKEN_PATTERN = re.compile(
-    r"""(?P<text>"[ -!#-\[\]-~]*"|'[ -&(-\[\]-~]*')|(?P<number>[0-9]+(?:\.[0-9]+)?(?![\w.]))"""
+    r"""(?P<text>"[ -!#-\[\]-z]*"|'[ -&(-\[\]-z]*')|(?P<number>[0-9]+(?:\.[0-9]+)?(?![\w.]))"""
     r"""|[A-Za-z_][A-Za-z0-9_]*(?![\w"'])|[-+*/<>=!()\[\],. ]|(?P<other>[\w.]+|.)"""
 )
 _ARITHMETIC_OPERATORS = {ast.Add: "+", ast.Sub: "-", ast.Mult: "*", ast.Div: "/"}

@@ -10,6 +10,7 @@ from unicodedata import normalize
 
 from shared.tables import refusals
 from shared.texts.amounts import TENGE_DECIMAL_PLACES, InvalidAmount, parse_tenge
+from shared.texts.dates import find_written_date, remove_date_suffix
 from shared.texts.pasted import remove_invisible_characters
 
 CellValue = str | int | float | bool | date | time | None
@@ -21,8 +22,6 @@ SPREADSHEET_PRECISION_DIGITS = 15
 They save 17 digits in the file, but the last two are floating-point noise.
 """
 _CONTROL_CHARACTER_PATTERN = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f]")
-_DATE_SUFFIX_PATTERN = re.compile(r" ?([гж]\.?| 0?0:00(:00)?)$")
-"""Matches the suffixes that people and accounting programs add to a date: a mark for "year", or a time of midnight."""
 _FLOAT_ARTIFACT_PATTERN = re.compile(r"-?(?=[0-9.]{17})[0-9]+\.[0-9]{3,}")
 _EXPONENT_PATTERN = re.compile(r"[0-9][eE][-+]?[0-9]")
 """Matches text such as `1,5E+06`, which a spreadsheet program writes after rounding the number."""
@@ -80,18 +79,14 @@ def day(cell: CellValue) -> date:
         return cell
     if not isinstance(cell, str):  # a number such as 44926 may or may not be a date
         raise refusals.CellIsNotValidDate
-    return parse_date_text(_DATE_SUFFIX_PATTERN.sub("", cell.strip()))
+    return parse_date_text(remove_date_suffix(cell))
 
 
 def parse_date_text(date_text: str) -> date:
     """Parse text that consists only of a date, in ISO or day.month.year form. Raise CellIsNotValidDate otherwise."""
-    iso_match = re.fullmatch(r"([0-9]{4})-([0-9]{1,2})-([0-9]{1,2})", date_text)
-    dotted_match = re.fullmatch(r"([0-9]{1,2})\.([0-9]{1,2})\.([0-9]{4})", date_text)
-    parts = iso_match.groups() if iso_match else dotted_match.groups()[::-1] if dotted_match else None
-    try:
-        return date(*map(int, parts)) if parts else _raise_invalid_date()
-    except ValueError:
-        return _raise_invalid_date()
+    if (found := find_written_date(date_text)) is None:
+        raise refusals.CellIsNotValidDate
+    return found
 
 
 def tenge(cell: CellValue) -> Decimal:
@@ -129,10 +124,6 @@ def parse_decimal(cell: CellValue, places: int, refusal: type[refusals.TableImpo
     if not re.fullmatch(rf"-?[0-9]{{1,18}}{fraction}", number_text):
         raise refusal
     return Decimal(number_text)
-
-
-def _raise_invalid_date() -> date:
-    raise refusals.CellIsNotValidDate
 
 
 def _drop_float_noise(cell: CellValue, places: int) -> CellValue:

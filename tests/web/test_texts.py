@@ -77,6 +77,7 @@ REFUSALS_WITHOUT_FIELD = {
     *("InvalidAccountActivationCode", "PasswordCodeNotAccepted"),  # does not reveal which of three fields is wrong
     *("IdempotencyKeyReused", "SubmissionChannelNotAllowed", "RegistrationFieldNotFound"),  # about the whole request
     *("ImportFileHasInvalidRows", "UnknownEvaluationSheetRow", "InvalidLegalActFiles"),  # about a file or a query
+    "CalculationFailed",  # about a formula
     "TooManyToExport",  # about all filters together
     *("CallCodeAlreadyUsed", "OpenedCallKeepsItsCode"),  # about a file, or the field is set where it is raised
     *("ProblemAtLegalActFileLine", "ProblemInLegalActFile"),  # the field is set where the file is read

@@ -39,10 +39,8 @@ from shared.documents.published import load_act_document_settings
 from shared.documents.requisites import PartyOfficialDetails, find_party_official_details
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.act import RegulationEdition
-from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE
 from shared.procedure.display_names import get_custom_display_names, get_display_names
 from shared.procedure.editions import PublishedEdition
-from shared.procedure.figures import find_reference_amount
 from shared.procedure.format import Procedure
 from shared.refusal import NotFound
 from shared.texts.languages import Language
@@ -77,7 +75,6 @@ async def preview_procedure_values(
         language,
     )
     values = _add_public_texts(values, describer.edition)
-    index = find_reference_amount(MONTHLY_CALCULATION_INDEX_CODE, describer.day, describer.entered)
     return ProcedureValuesResponse(
         procedure=code,
         title=getattr(get_display_names(latest.edition).short, language),
@@ -85,7 +82,7 @@ async def preview_procedure_values(
         version=aggregate.version if aggregate else None,
         since=act.in_force.since,
         for_list=procedure.people is not None,
-        mci=f"{index.tenge:.2f}" if index else None,
+        mci=describer.find_calculation_index(),
         values=values,
         lines=describer.describe_each_setting(values, act.units),
         uncompared=describer.build_headings_of_settings_to_review(marked or ()),

@@ -23,11 +23,12 @@ from shared.calendar.reason import BABEL_LOCALES
 from shared.calendar.term import Term
 from shared.procedure.act import RegulationEdition
 from shared.procedure.basics import TimeLimitStartPoint
-from shared.procedure.benefits import NON_LEAP_YEAR, BenefitDefinition, StatedAmount
+from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE, NON_LEAP_YEAR, BenefitDefinition, StatedAmount
 from shared.procedure.calculator import Calculator
 from shared.procedure.display_names import format_time_limit, get_custom_display_names, get_participant_title
 from shared.procedure.figures import (
     OperatorEnteredReferenceAmounts,
+    find_reference_amount,
     get_reference_amount_title,
 )
 from shared.procedure.format import PrescribedAction
@@ -108,6 +109,10 @@ class ProcedureValuesDescriber:
     @cached_property
     def calculator(self) -> Calculator:
         return Calculator(self.edition, {}, self.day, entered=self.entered)
+
+    def find_calculation_index(self) -> str | None:
+        index = find_reference_amount(MONTHLY_CALCULATION_INDEX_CODE, self.day, self.entered)
+        return f"{index.tenge:.2f}" if index else None
 
     def _describe_amount(self, stated: StatedAmount | None) -> tuple[str, str | None]:
         """Return an amount of money as display text, and its value in tenge if that is known."""

@@ -1,0 +1,77 @@
+"""`reglament calculate`, whose JSON output and exit codes are a released interface."""
+
+import json
+
+import pytest
+from typer.testing import CliRunner
+
+from reglament.law.commands import app
+from tests.rules.acts import TEMPLATE_FILE
+
+PARENT = {"born": "1991-04-04", "income": "210 000"}
+CHILD = {"born": "2023-10-10", "income": 0}
+
+
+@pytest.fixture
+def run(tmp_path, monkeypatch):
+    figures = tmp_path / "figures.yaml"
+    figures.write_text(
+        "poverty-line: {title: {kk: Шек, ru: Черта, en: Line}, since: {2026-01-01: {tenge: 37060, source: S}}}"
+    )
+    monkeypatch.setenv("REGLAMENT_FIGURES", str(figures))
+
+    def calculate(household, *options, **case):
+        path = tmp_path / "case.json"
+        path.write_text(
+            json.dumps({"received": "2026-03-02", "answers": {"household": household}, **case}), "utf-8-sig"
+        )
+        return CliRunner().invoke(app, ["calculate", str(TEMPLATE_FILE), str(path), *options])
+
+    return calculate
+
+
+def test_grant_as_json(run):
+    """2 × 37,060 − 210,000 / 3 = 4,120, and the child adds 6,488."""
+    result = run([PARENT, CHILD], "--json")
+    output = json.loads(result.stdout)
+    trace = output.pop("trace")
+    assert (result.exit_code, output) == (
+        0,
+        {
+            **{"outcome": "grant", "what": "assistance", "grounds": [], "missing": [], "total": "10608.00"},
+            "payments": [{"month": "2026-03", "sum": "10608.00", "after": None}],
+            **{"provisional": [], "obligations": []},
+        },
+    )
+    assert {"rule": "per_head", "row": None, "month": None, "value": "35000", "paragraph": "article §127.2"} in trace
+    assert {"rule": "young", "row": 2, "month": "2026-03", "value": True, "paragraph": "article §126.2"} in trace
+
+
+def test_grant_in_words(run):
+    lines = run([PARENT, CHILD], "--lang", "ru").stdout.splitlines()
+    assert [line.split() for line in lines[-2:]] == [["март", "2026", "10", "608"], ["Всего", "10", "608"]]
+
+
+def test_incomplete_case_names_the_missing_answers(run):
+    result = run([{"born": "1991-04-04"}])
+    assert (result.exit_code, result.stdout.splitlines()[-1].split()[-1]) == (3, "household.1.income")
+
+
+@pytest.mark.parametrize(
+    ("household", "case", "said"),
+    [
+        ([PARENT | {"income": "much"}], {}, "household.1.income: A number is expected"),
+        ([PARENT | {"income": 1.5}], {}, "household.1.income: A decimal number in quotes"),
+        ([PARENT | {"away": "conscript"}], {}, "household.1.income: With the other answers"),
+        ([PARENT | {"age": "3"}], {}, "household.1.age: There is no such field"),
+        ([], {}, "household: The list is too short"),
+        ("two", {}, "household: A list is expected"),
+        ([{"born": "2005-01-01", "away": "conscript"}], {}, "The formula: per_head. The cause: division by zero"),
+        ([PARENT], {"received": "2026-04-01"}, "Add poverty-line to the file"),
+        ([PARENT], {"what": "cows"}, "what: write one of: assistance"),
+        ([PARENT], {"decided": "2026-03-01"}, "decided: the decision cannot come before"),
+    ],
+)
+def test_error_names_its_cause(run, household, case, said):
+    result = run(household, **case)
+    assert (result.exit_code, said in result.stderr) == (2, True), result.output
