@@ -11,7 +11,7 @@ from pydantic import BaseModel
 
 from services.intake.regulations.lint.phrases import describe_time_limit, describe_time_limit_start
 from shared.calendar.term import Term
-from shared.procedure import act, benefits, body, calls, format, portal, scores, text_details
+from shared.procedure import act, benefits, body, calls, format, portal, rules, scores, text_details
 from shared.procedure.basics import StepPrecondition, TimeLimitStartPoint, TrilingualName
 from shared.procedure.time_limit_changes import DeadlineExtensionRule, DocumentCorrectionRule
 
@@ -28,6 +28,7 @@ LABEL_BY_FIELD = {
     "after": "preceding steps",
     "also": "other description in",
     "among": "minimum number of competitors",
+    "amount": "formula of the amount",
     "announced": "call",
     "applicants": "kinds of applicant",
     "asks": "ceiling on the requested sum",
@@ -40,6 +41,8 @@ LABEL_BY_FIELD = {
     "calendar": "calendar of working days",
     "calls": "calls for applications",
     "carry_out": "payment",
+    "cases": "case",
+    "caveat": "caveat",
     "channels": "filing channels",
     "checklist": "checklist question",
     "closes": "closing time",
@@ -48,17 +51,20 @@ LABEL_BY_FIELD = {
     "corrections": "corrections by the applicant",
     "criteria": "criterion",
     "day": "date",
+    "default": "default answer",
     "demonstration": "demonstration",
     "documents": "document",
     "during": "step at which they are requested",
     "en": "in English",
     "ends": "ending",
+    "entered_in": "step in which it is entered",
     "every": "payment interval",
     "example": "invented example",
     "expertise": "expert review",
     "extension": "extension",
     "family": "for the whole family",
     "fee": "fee",
+    "fields": "field",
     "for_good": "permanent stop",
     "form": "form",
     "given": "issued result",
@@ -68,15 +74,18 @@ LABEL_BY_FIELD = {
     "in_force": "period in force",
     "in_kind": "goods instead of money",
     "in_use": "reading in use",
+    "indexed": "indexed by month",
     "items": "number of items",
     "kind": "kind",
     "kk": "in Kazakh",
     "listed": "names",
     "majority": "majority",
+    "max": "maximum",
     "mci": "amount in MCI",
     "means": "means test",
     "members": "number of members",
     "messages": "message",
+    "min": "minimum",
     "minimum_size": "minimum size",
     "months": "months of income",
     "more_than": "share to exceed",
@@ -87,10 +96,12 @@ LABEL_BY_FIELD = {
     "office": "office",
     "offices": "office",
     "once_a_year": "limit to once a year",
+    "once_for": "column that is paid for once",
     "one_for": "one winner per",
     "only": "condition",
     "opens": "opening time",
     "optional": "optional",
+    "options": "option",
     "originals": "comparison with originals",
     "other_terms": "time limit for the outcome",
     "outcome": "outcome",
@@ -120,6 +131,7 @@ LABEL_BY_FIELD = {
     "required": "required",
     "result": "result",
     "role": "role",
+    "rows": "rows that it is calculated for",
     "ru": "in Russian",
     "rules": "voting rules",
     "runs_from": "start of the time limit",
@@ -137,6 +149,7 @@ LABEL_BY_FIELD = {
     "steps": "step",
     "stops": "ground for stopping payments",
     "suspension": "suspension",
+    "template": "template for any district",
     "tenge": "amount in tenge",
     "term": "time limit",
     "term_for": "only outcome with a time limit",
@@ -145,6 +158,7 @@ LABEL_BY_FIELD = {
     "times": "number of payments",
     "title": "title",
     "total": "total time limit",
+    "type": "type",
     "units": "settlement",
     "unnamed_part": "part meant when a citation names none",
     "until": "deadline",
@@ -153,6 +167,7 @@ LABEL_BY_FIELD = {
     "value": "code",
     "week": "working days",
     "what": "benefit",
+    "when": "condition on the answers",
     "where": "place",
     "who": "members who sign",
     "why": "reason for the reading in use",
@@ -167,19 +182,23 @@ LABEL_BY_FIELD = {
 LABEL_BY_MODEL_AND_FIELD: dict[tuple[type[BaseModel], str], str] = {
     (act.LegalActValidityPeriod, "until"): "first day no longer in force",
     (benefits.BenefitDefinition, "day"): "fixed day of the year",
+    (benefits.BenefitDefinition, "until"): "formula of the last month",
     (body.QuorumRule, "at_least"): "minimum share",
     (calls.Call, "tenge"): "budget in tenge",
     (DeadlineExtensionRule, "actions"): "maximum time limit of",
     (DocumentCorrectionRule, "times"): "maximum number of requests",
     (format.ApplicationWithdrawalRule, "until"): "steps that end the right to withdraw",
+    (format.Procedure, "rules"): "rule",
     (format.ProcedureStep, "documents"): "documents",
+    (rules.CalculationRule, "value"): "formula",
+    (rules.RuleCase, "value"): "formula",
     (scores.WinnersRule, "within"): "source of the money",
 }
 """The labels of fields whose name means something else in one model."""
 
 AFFECTED_PARTY_BY_CHANGED_FIELD = {
     **dict.fromkeys(("channels", "applicants", "form", "documents", "refusal_grounds", "calls", "portal"), "applicant"),
-    **dict.fromkeys(("fee", "total", "result", "given", "ends", "withdrawal"), "applicant"),
+    **dict.fromkeys(("rules", "fee", "total", "result", "given", "ends", "withdrawal"), "applicant"),
     "body": "commission",
     "expertise": "institute-expert",
 }
@@ -202,6 +221,8 @@ def get_list_item_name(item: BaseModel) -> str:
     """Return the name that identifies a list item: its code, or another field that distinguishes it."""
     if isinstance(item, format.CaseEndingRule):
         return f"{item.outcome} after {format_value(item.after)}"
+    if isinstance(item, rules.RuleCase):
+        return f"when {item.when}" if item.when else "otherwise"
     if isinstance(item, text_details.Section):
         return f"of {item.about} at {item.paragraph}"
     return str(next(getattr(item, key) for key in ("code", "value", "outcome", "paragraph") if hasattr(item, key)))
@@ -237,5 +258,6 @@ def _format_list_item(item: Any) -> str:
 def _format_fields(record: BaseModel) -> str:
     """List the fields that the regulation file sets, except the code, which is printed before them."""
     model = type(record)
-    names = (name for name in model.model_fields if name in record.model_fields_set - {"code", "value"})
+    naming = {"code"} if isinstance(record, rules.CalculationRule | rules.RuleCase) else {"code", "value"}
+    names = (name for name in model.model_fields if name in record.model_fields_set - naming)
     return "; ".join(f"{get_field_label(model, name)}: {format_value(getattr(record, name))}" for name in names)

@@ -7,7 +7,7 @@ provider:
   code: sample-district
   number_prefix: ASP
   paragraph: "article §123.5"
-  title: {kk: "Ауданның жұмыспен қамту және әлеуметтік бағдарламалар бөлімі (үлгі)", ru: "Отдел занятости и социальных программ района (образец)", en: "The district's department of employment and social programmes (sample)"}
+  title: {kk: "Ауданның жұмыспен қамту және әлеуметтік бағдарламалар бөлімі (үлгі)", ru: "Отдел занятости и социальных программ района (образец)", en: "Department of employment and social programmes (sample)"}
 channels: [paper, portal]
 applicants: [citizen]
 
@@ -225,7 +225,7 @@ actions:
     term: {working_days: 3}
     from: {first: determine}
     steps:
-      - {kind: notify, role: chancellery, after: [determine], assumed: true}
+      - {kind: notify, role: chancellery, after: [determine]}
 
 result: assistance
 given: {papers: [notice], form: [paper, electronic], assumed: true}

@@ -56,6 +56,28 @@ async def test_district_introduces_its_own_amount_and_its_staff(
     assert released.items() < (await list_editions(installation)).items()
 
 
+async def test_district_copies_the_law_in_force_and_changes_a_number(
+    installation: Installation, visitors: Visitors
+) -> None:
+    await installation.set_clock("2026-03-02 10:00")
+    page = await visitors.open_plain("operator", "/acts", "en")
+    await page.follow("a[href=/services/social-code-2026/targeted-assistance/take-over-act]")
+    assert not page.select("input[name=number]:not([type=hidden])")
+    names = {f"name.{language}": DEPARTMENT for language in ("kk", "ru", "en")}
+    await page.submit(
+        {"units": "Аксуат", "code": "abai-2026", "prefix": "ABA", "since": "2026-02-02", "policies": []} | names
+    )
+    await page.submit({"targeted-assistance/rules/supplement_rate/value": "1,75"})
+    assert re.search("Supplement for one child, in MCI 1.75 .*1.5", page.read("#changes"))
+    await page.submit()
+    assert "A figure for the quarter from 1 January 2026 is missing" in page.read()
+    own = await installation.get(installation.operator, f"{INTAKE}/procedures/abai-2026/targeted-assistance")
+    assert (own["act"]["title"]["en"], own["act"]["template"]) == ("Social Code of the Republic of Kazakhstan", False)
+    await page.goto("/services/abai-2026/targeted-assistance")
+    assert "no lawyer has checked them" in page.read()
+    assert "30 days in special cases" in page.read().replace("calendar ", "")
+
+
 async def list_editions(district: Installation) -> dict[str, str]:
     return {item["code"]: item["edition"] for item in await district.get(district.operator, f"{INTAKE}/procedures")}
 

@@ -85,7 +85,7 @@ class TestSocialAssistanceOfAnotherDistrict:
     async def test_copied_district_gets_its_own_settlements_and_akimat(self, counter: IntakeClient) -> None:
         await copy_assistance_act(counter)
         offices = {post["provider"] for post in await get_as_operator(counter, "/posts") if "akim" in post["provider"]}
-        offices.remove("akim/ulgi-district-bastau")  # The example act is in force too.
+        offices -= {"akim/ulgi-district-bastau", "akim/sample-district-village"}  # The example and the template
         assert offices == {"akim/abai-aqsuat", "akim/abai-qyzyl-kesik", "abai-akimat"}
 
     async def test_act_cannot_be_published_with_another_districts_office_codes(

@@ -27,6 +27,7 @@ from shared.procedure.stated_amounts import find_amount_in_tenge, find_income_li
 
 GuideStageKind = Literal["check", "report", "examine", "decide", "determine", "notify", "sign-contract", "issue", "pay"]
 STEP_KINDS_SHOWN_IN_GUIDE = get_args(GuideStageKind)
+APPROXIMATE_DAYS_BY_UNIT = {"minutes": 1.4 / 480, "hours": 1.4 / 8, "working_days": 1.4, "days": 1, "months": 30}
 
 
 class GuideBenefitResponse(BaseModel):
@@ -177,8 +178,12 @@ def _does_time_limit_start_at_filing(procedure: Procedure, start: TimeLimitStart
 
 
 def _find_longest_alternative_time_limit(action: PrescribedAction, usual: Term) -> Term | None:
-    longer = [o.term for o in action.other_terms if o.term.unit == usual.unit and o.term.count > usual.count]
-    return max(longer, key=lambda term: term.count, default=None)
+    longer = [o.term for o in action.other_terms if _estimate_days(o.term) > _estimate_days(usual)]
+    return max(longer, key=_estimate_days, default=None)
+
+
+def _estimate_days(term: Term) -> float:
+    return term.count * APPROXIMATE_DAYS_BY_UNIT[term.unit]
 
 
 def _list_offices_that_accept_applications(procedure: Procedure) -> list[str]:

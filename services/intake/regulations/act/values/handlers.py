@@ -60,7 +60,7 @@ async def preview_procedure_values(
     archive = aggregate and aggregate.archive_bytes
     marked = await asyncio.to_thread(_list_unreviewed_yaml_keys_in_archive, archive, data["code"]) if archive else None
     is_amendable = marked is not None
-    if check.takeover or "contradictions" in (marked or ()):
+    if (check.takeover and not act.template) or "contradictions" in (marked or ()):
         drop_keys_specific_to_original_act(data)
     if check.takeover:
         use_regional_reference_for_income_limit(data)
@@ -176,6 +176,8 @@ def _list_yaml_keys_to_review_in_regional_copy(edition: RegulationEdition) -> li
 
     Their values are copied unchanged, so they may disagree with that region's legal text.
     """
+    if edition.act.template:
+        return []
     keys = [key for key, value in edition.procedure if value and key not in PROCEDURE_KEYS_EXEMPT_FROM_REVIEW]
     texts = {} if edition.act.repealed_by else get_custom_display_names(edition).eligibility
     has_eligibility = edition.procedure.code in texts
