@@ -23,7 +23,13 @@ SERVER_SETTINGS = {
     "listen_addresses": "",
     "unix_socket_permissions": "0700",
     "max_connections": "400",
-    "shared_buffers": "64MB",
+    # The operating system also caches the files, so a page that is missing here costs only a copy.
+    "shared_buffers": "32MB",
+    "io_method": "sync",
+    "max_logical_replication_workers": "0",
+    # Analysing a table holds 300 rows in memory for each unit of the target, and an event can take 2 KB.
+    "default_statistics_target": "25",
+    "autovacuum_max_workers": "1",
     "max_wal_size": "512MB",
     "jit": "off",
     "timezone": "UTC",

@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import quote
 
-from reglament.client.client import Client
+from reglament.client.client import Answered, Client
 from shared.progress import track_progress
 
 POLL_SECONDS = 0.5
@@ -15,11 +15,16 @@ POLL_SECONDS = 0.5
 async def import_table(
     client: Client, provider: str, file: Path, matching: dict[str, Any], *, only_check: bool = False
 ) -> dict[str, Any]:
-    """Return the preview. Its `import` is the import that has ended or awaits approval, or None if none was started."""
+    """Return the preview. Its `import` is the import that has ended or awaits approval, or None if none was started.
+
+    Each of its `budgets` also has what was `available` before the import, or None if that year had no budget.
+    """
     path = f"/api/intake/v1/providers/{quote(provider, safe='')}/imports"
     files, data = {"file": (file.name, await asyncio.to_thread(file.read_bytes))}, {"matching": json.dumps(matching)}
     with track_progress("Checking the table"):
         preview = await client.command(f"{path}/tables/checks", files=files, data=data)
+        for charge in preview["budgets"]:
+            charge["available"] = await _fetch_available_budget(client, provider, charge["year"])
     if only_check or preview["digest"] is None:
         return preview | {"import": None}
     with track_progress("Importing", preview["new"], "rows") as progress:
@@ -30,3 +35,12 @@ async def import_table(
                 return preview | {"import": found}
             progress.done = found["done"]
             await asyncio.sleep(POLL_SECONDS)
+
+
+async def _fetch_available_budget(client: Client, provider: str, year: int) -> str | None:
+    try:
+        return str((await client.get(f"/api/commission/v1/budgets/{quote(provider, safe='')}/{year}"))["available"])
+    except Answered as error:
+        if error.status not in (404, 422):  # A year long ago can have no budget.
+            raise
+        return None

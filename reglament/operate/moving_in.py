@@ -1,6 +1,7 @@
 """`reglament import`: move an office in from its own tables."""
 
 from collections.abc import Iterator
+from decimal import Decimal
 from pathlib import Path
 from typing import Annotated, Any
 
@@ -12,6 +13,7 @@ from shared.upload_limits import MAX_TAKEOVER_SPREADSHEET_MEGABYTES
 
 app = typer.Typer()
 IMPORT_TIMEOUT_SECONDS = 3600.0
+MATCHED_FIELDS = ("kind", "service", "benefit", "step", "settlement")
 Json = dict[str, Any]
 Texts = list[str] | None
 
@@ -57,11 +59,21 @@ def _build_matching(columns: list[str], values: list[str], defaults: list[str], 
     for part, options in (("columns", columns), ("defaults", defaults)):
         for place, code in map(_split_option, options):
             sheet, _, key = place.rpartition("!")
+            if part == "defaults":
+                _require_matched_field(key, "--default")
             matching["sheets"].setdefault(sheet, {}).setdefault(part, {})[key] = code
     for place, code in map(_split_option, values):
         field, _, text = place.partition(":")
+        _require_matched_field(field, "--value")
+        if not text:
+            raise typer.BadParameter(f"{place}={code} needs the form FIELD:TEXT=CODE", param_hint="--value")
         matching["values"].setdefault(field, {})[text] = code
     return matching
+
+
+def _require_matched_field(field: str, option: str) -> None:
+    if field not in MATCHED_FIELDS:
+        raise typer.BadParameter(f"{field!r} is no field; use {', '.join(MATCHED_FIELDS)}", param_hint=option)
 
 
 def _split_option(option: str) -> tuple[str, str]:
@@ -89,13 +101,23 @@ def _format_preview(preview: Json) -> Iterator[str]:
     yield from _format_needed_codes(preview)
     for one in preview["totals"]:
         yield "Total of {kind}: rows {rows} ({repeated} imported earlier), paid {paid}, due {due}".format_map(one)
+    yield from map(_format_budget, preview["budgets"])
+
+
+def _format_budget(charge: Json) -> str:
+    taken = f"the new rows take {charge['sum']} from the budget for {charge['year']}"
+    if charge["available"] is None:
+        return f"warning: {taken}, which is not entered and is opened with zero tenge."
+    if (left := Decimal(charge["available"]) - Decimal(charge["sum"])) < 0:
+        return f"warning: {taken}, which is then overdrawn by {-left}."
+    return f"Budget: {taken}, and {left} remains."
 
 
 def _format_needed_codes(preview: Json) -> Iterator[str]:
     codes = {problem["code"] for problem in preview["problems"]}
     if codes & {"column-not-matched", "column-matched-twice", "matching-names-unknown-part"}:
         yield f"Meanings for --column: {', '.join(preview['choices']['column'])}"
-    if codes & {"value-not-matched", "value-not-chosen"}:
+    if codes & {"value-not-matched", "value-not-chosen", "matching-names-unknown-code"}:
         for field, titles in preview["choices"].items():
             if field != "column" and titles:
                 yield f"Codes of {field} for --value and --default:"

@@ -1266,6 +1266,7 @@ class ImportResponse(TypedDict):
     officials: int
     unusual: int
     reversals: int
+    waiting_reversals: int
     paid: str
     due: str
 
@@ -3379,6 +3380,18 @@ class ImportedRow(TypedDict):
     record: str | None
     number: str | None
     stated: dict[str, str] | None
+    titles: list[str]
+    is_reversible: bool
+
+
+@final
+class WaitingReversal(TypedDict):
+    record: str
+    number: str | None
+    spent_on: str | None
+    sum: str | None
+    reason: str | None
+    by: str | None
 
 
 @final
@@ -3395,10 +3408,12 @@ class ImportDetails(TypedDict):
     officials: int
     unusual: int
     reversals: int
+    waiting_reversals: int
     paid: str
     due: str
     pages: int
     items: list[ImportedRow]
+    reversals_to_approve: list[WaitingReversal]
 
 
 @final
@@ -3804,6 +3819,8 @@ class ExpiringBenefit(TypedDict):
     application: str
     number: str
     applicant: str
+    phone: str | None
+    has_no_cabinet: bool
     title: str
     last_day: str
     apply_from: str
@@ -4587,6 +4604,12 @@ class ImportTotal(TypedDict):
 
 
 @final
+class ImportBudgetCharge(TypedDict):
+    year: int
+    sum: str
+
+
+@final
 class TableProblem(TypedDict):
     sheet: str
     row: int | None
@@ -4630,6 +4653,7 @@ class TablePreview(TypedDict):
     digest: str | None
     new: int
     totals: list[ImportTotal]
+    budgets: list[ImportBudgetCharge]
     problems: list[TableProblem]
     warnings: list[TableProblem]
     remarks: list[str]
@@ -4722,6 +4746,8 @@ class TypedRoutes:
         async def read(self, route: Literal["/api/commission/v1/budgets"], /) -> list[ProviderBudgetsResponse]: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/budgets/{provider}/commands"], /, *, provider: PathValue) -> list[AvailableCommandResponse]: ...
+        @overload
+        async def read(self, route: Literal["/api/commission/v1/budgets/{provider}/{year}"], /, *, provider: PathValue, year: PathValue) -> YearlyBudgetResponse: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/calls"], /) -> list[CallMoneyResponse]: ...
         @overload
@@ -4899,7 +4925,7 @@ class TypedRoutes:
         @overload
         async def read(self, route: Literal["/api/intake/v1/procedures/{act}/{procedure}/values"], /, *, act: PathValue, procedure: PathValue) -> ProcedureValuesResponse: ...
         @overload
-        async def read(self, route: Literal["/api/intake/v1/providers/{provider}/imports"], /, *, provider: PathValue) -> list[ImportResponse]: ...
+        async def read(self, route: Literal["/api/intake/v1/providers/{provider}/imports"], /, *, provider: PathValue, waiting: QueryValue = None) -> list[ImportResponse]: ...
         @overload
         async def read(self, route: Literal["/api/intake/v1/providers/{provider}/imports/{key}"], /, *, provider: PathValue, key: PathValue, page: QueryValue = None) -> ImportDetails: ...
         @overload

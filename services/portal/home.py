@@ -15,6 +15,7 @@ from services.portal.disputes.hearing_deadlines import SittingTask, add_hearing_
 from services.portal.evaluation.board import board_page
 from services.portal.formatting import PageFormatter
 from services.portal.identity.account import fetch_login_limits_and_account_notices
+from services.portal.offices.imports.waiting import fetch_waiting_imports
 from services.portal.offices.operator.audit import audit_page
 from services.portal.offices.operator.policies import fetch_recently_switched_off_policies
 from services.portal.offices.operator.system import system_status_page
@@ -144,12 +145,15 @@ async def _render_work_queue(visit: PortalRequestContext) -> Response:
 
 async def _fetch_sections_beside_queue(visit: PortalRequestContext) -> dict[str, object]:
     read = visit.api.read
-    sittings, payers, applications, counter_requests, switched_off, unanswered = await asyncio.gather(
+    sittings, payers, applications, (counter_requests, imports), switched_off, unanswered = await asyncio.gather(
         # Sittings are listed latest first, so the first page includes the upcoming ones.
         fetch_if_role_allows(visit, SITTING_READER_ROLES, read("/api/commission/v1/sittings", mine="true")),
         fetch_if_role_allows(visit, PAYMENT_READER_ROLES, read("/api/commission/v1/payments", ordered="true")),
         _fetch_own_applications(visit),
-        fetch_if_role_allows(visit, CONFIRMING_ROLES, read("/api/intake/v1/counter-requests")),
+        asyncio.gather(
+            fetch_if_role_allows(visit, CONFIRMING_ROLES, read("/api/intake/v1/counter-requests")),
+            fetch_waiting_imports(visit),
+        ),
         fetch_recently_switched_off_policies(visit),
         _count_cases_with_unanswered_message(visit),
     )
@@ -160,6 +164,7 @@ async def _fetch_sections_beside_queue(visit: PortalRequestContext) -> dict[str,
         "unanswered": unanswered,
         "payers": payers or [],
         "counter_requests": counter_requests,
+        "imports": imports,
         "switched_off": switched_off,
         "applications": applications["items"],
     }

@@ -47,8 +47,9 @@ class ImportResponse(BaseModel):
     done: int
     skipped: int = Field(description="The rows that something had come to contradict since the confirmation")
     officials: int = Field(description="The rows whose person is an official")
-    unusual: int = Field(description="The rows with a sum that differs from the act, arrears or a similar case")
+    unusual: int = Field(description="The rows with an unusual sum, arrears or a similar case")
     reversals: int = Field(description="The rows that the head has since asked to reverse")
+    waiting_reversals: int = Field(description="The further such requests that wait for a second official")
     paid: str = Field(description="What the rows say was paid, in tenge")
     due: str = Field(description="What the rows say is still to be paid, in tenge")
 
@@ -119,10 +120,12 @@ def get_subject_of_imports(provider: str) -> str:
     return f"imports:{provider}"
 
 
-async def list_imports(work: UnitOfWork, provider: str) -> list[ImportResponse]:
+async def list_imports(work: UnitOfWork, provider: str, *, only_waiting: bool = False) -> list[ImportResponse]:
     """Return the provider's imports, newest first."""
     rows = sorted(await work.load_events(get_subject_of_imports(provider)), key=lambda row: row.version)
     latest = {event.id: event for event in (work.parse_event(ImportChanged, row) for row in rows)}
+    if only_waiting:
+        latest = {key: one for key, one in latest.items() if one.state == "awaiting-approval" or one.waiting_reversals}
     editions = await load_regulation_edition_contents(work.store) if latest else []
     zone = next((ZoneInfo(one.act.zone) for one in editions if one.procedure.provider.code == provider), None)
     return [await _describe_import(work, event, zone) for event in reversed(latest.values())]

@@ -105,8 +105,9 @@ class ImportChanged(PublicFact, ProviderSecret):
 
     - `rows`: the number of new rows, of which `done` were handled and `skipped` of those could no longer be taken over.
     - `officials`: the number of rows whose person is an official.
-    - `unusual`: the number of rows with a sum that differs from the act, with arrears, or that resemble another.
+    - `unusual`: the number of rows with an unusual sum, with arrears, or that resemble another.
     - `reversals`: the number of rows that the head has since asked to reverse.
+    - `waiting_reversals`: the number of further such requests that wait for a second official.
     - `paid` and `due`: what the rows say was paid, and is still to be paid, in tenge.
     """
 
@@ -123,5 +124,6 @@ class ImportChanged(PublicFact, ProviderSecret):
     officials: int
     unusual: int
     reversals: int
+    waiting_reversals: int = 0
     paid: SensitiveText
     due: SensitiveText

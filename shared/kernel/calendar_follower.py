@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Iterable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 
 from shared.calendar.amendments import Amendment, adopt_amendments
@@ -12,7 +13,9 @@ from shared.kernel.projections.rebuild import has_current_amendments, rebuild_re
 from shared.kernel.store.event_store import EventRow, EventStore
 
 SUBJECT_ID_OF_AMENDMENTS = "calendar-amendments"
-POLL_SECONDS = 2.0
+MIN_SECONDS_BETWEEN_READS = 2.0
+MAX_SECONDS_BETWEEN_READS = 30.0
+"""The amendments are read after any new integration event, and this often in case a notification was lost."""
 
 
 def parse_amendments(rows: Iterable[EventRow]) -> tuple[Amendment, ...]:
@@ -39,9 +42,17 @@ class CalendarFollower:
         for projector in self.projectors if self._count else ():
             if not await has_current_amendments(projector):
                 await rebuild_read_model(projector)
-        while True:
-            await asyncio.sleep(POLL_SECONDS)
-            await self.catch_up()
+        self.store.integration_event_wakeups.add(wakeup := asyncio.Event())
+        try:
+            while True:
+                wakeup.clear()
+                await self.catch_up()
+                await asyncio.sleep(MIN_SECONDS_BETWEEN_READS)
+                with suppress(TimeoutError):
+                    async with asyncio.timeout(MAX_SECONDS_BETWEEN_READS):
+                        await wakeup.wait()
+        finally:
+            self.store.integration_event_wakeups.discard(wakeup)
 
     async def catch_up(self) -> None:
         """Rebuild even if another worker already has, because this one may have written old deadlines since then."""

@@ -67,8 +67,20 @@ def _detect_encoding(file: Path) -> str:
         if _can_decode_file(file, encoding):
             if encoding == KAZAKH_ENCODING and _contains_some_utf8_text(file):
                 raise MixedTextEncodings
+            if encoding == KAZAKH_ENCODING and _looks_like_dos_text(file):
+                raise UnknownEncoding
             return encoding
     raise UnknownEncoding
+
+
+def _looks_like_dos_text(file: Path) -> bool:
+    """Recognise cp866, which would decode as nonsense. It is refused, because saving in it has lost the Kazakh letters.
+
+    Half of its letters are rare bytes in KZ-1048, and it has no letters where that has its capitals.
+    """
+    with file.open("rb") as stream:
+        start = stream.read(_SAMPLE_LENGTH)
+    return bool(re.search(rb"[\x80-\x9f][\x80-\xaf]{2}", start)) and not re.search(rb"[\xc0-\xdf\xf2-\xfb]", start)
 
 
 def _contains_some_utf8_text(file: Path) -> bool:

@@ -273,6 +273,8 @@ intake:
   GET /providers/{provider}/imports/{key}: account-readers no-example
   POST /providers/{provider}/imports/{key}/approval: executor head
   POST /providers/{provider}/imports/{key}/rejection: executor head
+  POST /providers/{provider}/imports/{key}/reversals/{record}/approval: executor head
+  POST /providers/{provider}/imports/{key}/reversals/{record}/rejection: executor head
   POST /providers/{provider}/spendings/{record}/reversal: head
   POST /applications/{application}/corrections: clerk clerk@settlement
   POST /applications/{application}/password-code: clerk clerk@settlement

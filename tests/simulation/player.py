@@ -18,7 +18,7 @@ from tests.simulation.bank import Bank
 from tests.simulation.forms import PEOPLE, Variations, fill_plainly
 from tests.simulation.moves import Move
 from tests.simulation.office import INTAKE, Json
-from tests.simulation.takeover import import_rows, reverse_spending
+from tests.simulation.takeover import decide_waiting_reversals, import_rows, reverse_spending
 from tests.simulation.violations import Violation, require
 from tests.simulation.world import World
 from tests.support.body_schemas import find_body_violations
@@ -135,6 +135,8 @@ class Player:
             self.sent.append(SentCommand(move, offer, body, system.clock.at))
             if is_step and head == await store.get_head_position():
                 raise Violation("command-without-effect", f"{move.do} was accepted and did nothing")
+            if move.do == "reverse-takeover":
+                await decide_waiting_reversals(self.world.office)
             return True
         problem = response.json()
         code = "/".join([problem["code"], *(error.get("code", "") for error in problem.get("errors") or ())])

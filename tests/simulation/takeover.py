@@ -63,3 +63,14 @@ async def reverse_spending(office: Office, path: str) -> None:
     await office.command(
         "official", f"{INTAKE}/providers/{PROVIDER}/spendings/{row['record']}/reversal", {"reason": "Typo"}
     )
+    await decide_waiting_reversals(office)
+
+
+async def decide_waiting_reversals(office: Office) -> None:
+    """Have a second official approve what `four-eyes` holds back, or else reject it."""
+    for waiting in await office.find("official", IMPORTS, waiting=True):
+        path = f"{IMPORTS}/{waiting['id']}"
+        for reversal in (await office.find("official", path))["reversals_to_approve"]:
+            own = f"{path}/reversals/{reversal['record']}"
+            if not (await office.send(office.tokens["substitute"], "POST", f"{own}/approval")).is_success:
+                await office.command("substitute", f"{own}/rejection", {})

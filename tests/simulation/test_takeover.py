@@ -8,7 +8,7 @@ import pytest
 from reglament.demo.people import make_valid_iin_or_bin
 from services.intake.cases.takeover import domain
 from services.intake.cases.takeover.steps import list_reachable_steps
-from tests.simulation.acts import SOURCE_BY_KIND, build_edition
+from tests.simulation.acts import PROVIDER, SOURCE_BY_KIND, build_edition
 from tests.simulation.history import History, replay
 from tests.simulation.inspection import inspect_installation
 from tests.simulation.moves import Move, format_history
@@ -84,6 +84,19 @@ async def test_help_given_in_may_blocks_a_second_grant_that_year(office: Office)
     assert (await world.fetch_state(world.cases["A"]))["number"] in refused.json()["detail"]
 
 
+async def test_expiring_list_says_whom_to_call(office: Office) -> None:
+    world = await start(office)
+    rows = [BENEFIT | {"number": f"person-{n}", "name": name, "old_number": None} for n, name in enumerate("CAB", 1)]
+    await import_rows(office, *world.resolve([row | {"phone": "+77015550123"} for row in rows]))
+    await office.system.settle()
+    path, period = f"/api/notification/v1/expiring-benefits/{PROVIDER}", {"since": "2026-12-01", "until": "2026-12-31"}
+    first = await office.find("official", path, **period, limit=1)
+    items = first["items"] + (await office.find("official", path, **period, cursor=first["next"]))["items"]
+    assert [(one["applicant"], one["phone"], one["has_no_cabinet"]) for one in items] == [
+        (name, "+77015550123", True) for name in "ABC"
+    ]
+
+
 async def test_takeover_invents_nothing(office: Office) -> None:
     running = PERSON | {"of": "grant", "number": "firm-2"} | build_running_case("grant", "convene")
     moves = take_over(BENEFIT), take_over(CONTRACT, "B"), take_over(running | {"reached_on": "2026-10-07"}, "C")
@@ -110,7 +123,7 @@ async def test_time_limit_after_a_skipped_step_runs_from_the_stated_day(office: 
 
 @pytest.mark.parametrize("text", ["17/2026", "№ 17-2026"])
 async def test_search_finds_the_old_number(office: Office, text: str) -> None:
-    world = await start(office, take_over(BENEFIT))
+    world = await start(office, take_over(BENEFIT), take_over(HELP | {"old_number": "170/2026"}, "B"))
     found = await office.command("official", f"{INTAKE}/applications/searches", {"sought": text})
     assert [item["id"] for item in found["items"]] == [world.cases["A"].id]
 
@@ -167,7 +180,55 @@ async def test_contract_with_a_corrected_date_is_noticed(office: Office) -> None
     corrected = CONTRACT | {"decided_on": "2026-06-02"}
     numbered, unnumbered = await check(world, corrected | {"decision_number": "7"}), await check(world, corrected)
     assert list_codes(numbered["problems"]) == [(2, "number", "row-differs-from-imported")]
-    assert list_codes(unnumbered["warnings"]) == [(2, "number", "row-resembles-another")]
+    assert list_codes(unnumbered["problems"]) == [(2, "decision_number", "contract-may-be-repeated")]
+    other_year = await check(world, CONTRACT | {"decided_on": "2025-06-01", "decision_number": "7"})
+    assert list_codes(other_year["problems"]) == [(2, "decision_number", "contract-may-be-repeated")]
+    second = await check(world, corrected | {"decision_number": "8"})
+    assert (second["new"], list_codes(second["warnings"])) == (1, [(2, "number", "row-resembles-another")])
+
+
+async def test_spending_with_another_reference_counts_once(office: Office) -> None:
+    world = await start(office)
+    first, second, unnamed = world.resolve([SPENDING | {"reference": "1"}, SPENDING | {"reference": "2"}, SPENDING])
+    paths = [await import_rows(office, first), await import_rows(office, unnamed)]
+    await office.system.settle()
+    assert sum([(await office.find("official", path))["skipped"] for path in paths]) == 1
+    assert await read_statement(office) == {"committed": 1000000, "sent": 1000000}
+    assert list_codes((await check(world, second))["problems"]) == [(2, "sum", "spending-may-be-imported")]
+    assert await import_rows(office, first, second)
+    await office.system.settle()
+    assert await read_statement(office) == {"committed": 2000000, "sent": 2000000}
+    assert list_codes((await check(world, first, unnamed))["problems"]) == [(3, "sum", "spending-may-be-imported")]
+
+
+async def test_implausible_sums_are_noticed_and_charged_to_their_years(office: Office) -> None:
+    competition = CONTRACT | {"of": "competition"}
+    preview = await check(
+        await start(office),
+        competition | {"sum": "60000000"},
+        competition | {"number": "firm-2", "sum": "2000000"},
+        SPENDING | {"sum": "100000000", "spent_on": "2025-04-01"},
+        SPENDING | {"sum": "600"},
+        BENEFIT | {"sum": "4325"},
+    )
+    assert list_codes(preview["problems"]) == [(2, "sum", "row-sum-far-above-act")]
+    assert list_codes(preview["warnings"]) == [
+        (3, "sum", "row-sum-differs-from-act"),
+        (4, "sum", "row-sum-unusual"),
+        (5, "sum", "row-sum-unusual"),
+    ]
+    assert preview["budgets"] == [{"year": 2025, "sum": "100000000.00"}, {"year": 2026, "sum": "2043850.00"}]
+
+
+async def test_family_benefit_granted_here_is_noticed_for_a_member(office: Office) -> None:
+    enter = {"applicant.number": "person-1", "household": [{"number": "person-2", "name": "Text"}]}
+    register = Move("register", at="counter direct", enter=enter, name="A")
+    world = await start(office, register)
+    path = f"{COMMISSION}/determinations/{world.cases['A'].id}/grant"
+    await office.command("official", path, {"what": "low-income"})
+    await office.system.settle()
+    preview = await check(world, HELP | {"benefit": "low-income", "number": "person-2"})
+    assert list_codes(preview["problems"]) == [(2, "number", "row-repeats-case")]
 
 
 async def test_family_gets_its_benefit_once(office: Office) -> None:
@@ -217,7 +278,9 @@ async def test_four_eyes_needs_a_second_official_whom_no_row_names(office: Offic
     for official in ("official", "colleague"):
         refused = await office.send(office.tokens[official], "POST", f"{path}/approval")
         assert refused.json()["code"] == "import-needs-another-official"
-    assert (await office.find("substitute", path))["items"][0]["stated"]["old_number"] == "17/2026"
+    [row] = (await office.find("substitute", path))["items"]
+    assert (row["stated"]["old_number"], len(row["titles"])) == ("17/2026", 2)
+    assert [one["state"] for one in await office.find("substitute", IMPORTS, waiting=True)] == ["awaiting-approval"]
     await office.command("substitute", f"{path}/approval", {})
     await office.system.settle()
     [line] = (await office.find("auditor", f"{PAYMENTS}/review"))["imports"]
@@ -244,6 +307,21 @@ async def test_reversed_row_can_be_imported_again(office: Office, row: Json) -> 
     assert await import_rows(office, world.resolve(row | {"iban": "account-2"}))
 
 
+async def test_reversal_under_four_eyes_waits_for_a_second_official(office: Office) -> None:
+    world = await start(office, Move("policy", enter={"four-eyes": True}), take_over(HELP))
+    [found], case = await office.find("official", IMPORTS), world.cases["A"].id
+    reversal = f"{IMPORTS}/{found['id']}/reversals/{case}"
+    for decision, statement in (("rejection", {"committed": 86500, "sent": 86500}), ("approval", {})):
+        await office.command("official", f"{INTAKE}/applications/{case}/takeover/reversal", {"reason": "Typo"})
+        refused = await office.send(office.tokens["official"], "POST", f"{reversal}/approval")
+        assert refused.json()["code"] == "reversal-needs-another-official"
+        assert len(await office.find("colleague", IMPORTS, waiting=True)) == 1
+        await office.command("colleague", f"{reversal}/{decision}", {})
+        await office.system.settle()
+        assert await read_statement(office) == statement
+    assert await office.find("colleague", IMPORTS, waiting=True) == []
+
+
 async def test_row_cannot_be_reversed_after_a_payment(office: Office) -> None:
     world = await start(office, take_over(BENEFIT | {"paid_through": "2026-10-01"}))
     await office.command("official", f"{PAYMENTS}/pay-lists", {})
@@ -253,6 +331,8 @@ async def test_row_cannot_be_reversed_after_a_payment(office: Office) -> None:
     assert await read_statement(office) == {"committed": 173000, "sent": 155700, "due": 17300}
     refused = await office.send(office.tokens["official"], "POST", path, json={"reason": "Typo"})
     assert refused.json()["code"] == "takeover-already-acted-on"
+    [found] = await office.find("official", IMPORTS)
+    assert not (await office.find("official", f"{IMPORTS}/{found['id']}"))["items"][0]["is_reversible"]
 
 
 @pytest.mark.parametrize("place", variations(REACHABLE_STEPS, always=["benefit determine"]))

@@ -31,6 +31,8 @@ from services.intake.cases.recipient_list.publish import recipient_event_to_inte
 from services.intake.cases.takeover import api as takeover_api
 from services.intake.cases.takeover import domain as takeover_domain
 from services.intake.cases.takeover import handlers as takeover_handlers
+from services.intake.cases.takeover import reversals as takeover_reversals
+from services.intake.cases.takeover.projections import HOUSEHOLDS_PROJECTION
 from services.intake.cases.takeover.publish import publish_import, publish_spending
 from services.intake.cases.takeover.table import api as takeover_table_api
 from shared.web.area import Area
@@ -60,6 +62,7 @@ AREA = Area(
         recipient_list_handlers.router,
         takeover_api.router,
         takeover_handlers.router,
+        takeover_reversals.router,
         takeover_table_api.router,
     ),
     event_classes=(
@@ -78,5 +81,6 @@ AREA = Area(
         takeover_domain.Import: publish_import,
         takeover_domain.Spending: publish_spending,
     },
+    projections=(HOUSEHOLDS_PROJECTION,),
     document_finders=documents_api.VERIFIABLE_DOCUMENT_LOADERS | incomplete_api.VERIFIABLE_DOCUMENT_LOADERS,
 )

@@ -10,6 +10,7 @@ from pydantic_core import from_json
 from services.notification.expiring import projections
 from services.notification.expiring.schemas import ExpiringBenefit, ExpiringBenefitCounts
 from shared.case.loading import load_regulation_edition_contents
+from shared.case.people.notice_channels import load_account_online_access
 from shared.case.people.read_access import (
     READER_ROLES_BY_CASE_PART,
     CaseAccessScope,
@@ -19,13 +20,14 @@ from shared.case.people.read_access import (
 )
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
+from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
 from shared.pagination import Cursor, Page, PageSize, decode_cursor, encode_cursor
 from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
 from shared.web.access import allow_roles
 from shared.web.command_execution import get_service_node
-from shared.web.command_request import log_data_access
+from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
 from shared.web.commands import InputDate
 from shared.web.language import RequestLanguage
 
@@ -56,7 +58,7 @@ async def count_expiring_benefits(
     return [ExpiringBenefitCounts(title=titles[row["provider"]], **dict(row)) for row in rows]
 
 
-@router.get("/{provider}", summary="List a provider's benefits that end in a period, earliest first")
+@router.get("/{provider}", summary="List a provider's benefits that end in a period, earliest first and then by name")
 async def list_expiring_benefits(
     provider: str,
     request: Request,
@@ -72,11 +74,18 @@ async def list_expiring_benefits(
     rows = await projections.fetch_expiring_benefits(
         get_service_node(request).store, provider, (since, until), (day, str(application)), limit + 1
     )
-    items = [_build_item(row, language) for row in rows[:limit]]
+    work = await begin_unit_of_work_for_reading(request, caller)
+    await work.prefetch_events({str(row["reader"]) for row in rows[:limit] if row["reader"]})
+    items = [await _build_item(work, row, language) for row in rows[:limit]]
     await log_data_access(request, caller, [item.application for item in items])
     return Page(items=items, next=encode_cursor(items[-1].last_day, items[-1].application) if rows[limit:] else None)
 
 
-def _build_item(row: EventRow, language: Language) -> ExpiringBenefit:
-    title, is_renewed = from_json(row["title"])[language], bool(row["is_renewed"])
-    return ExpiringBenefit(**dict(row) | {"application": row["subject"], "title": title, "is_renewed": is_renewed})
+async def _build_item(work: UnitOfWork, row: EventRow, language: Language) -> ExpiringBenefit:
+    own = {
+        "application": row["subject"],
+        "title": from_json(row["title"])[language],
+        "is_renewed": bool(row["is_renewed"]),
+        "has_no_cabinet": row["reader"] is not None and await load_account_online_access(work, row["reader"]) is None,
+    }
+    return ExpiringBenefit(**dict(row) | own)

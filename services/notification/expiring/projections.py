@@ -8,6 +8,7 @@ from datetime import date, datetime
 
 from services.notification.cabinet.projections import SERVICE_NAME
 from services.notification.deadline.benefit_end import calculate_reminder_period, find_end_of_standing_benefit
+from shared.case.people.representation import get_representative
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
 from shared.case.successors import get_original_application_id
 from shared.contracts.notification import BenefitEndAnnounced
@@ -17,7 +18,8 @@ from shared.kernel.store.event_store import EventRow, EventStore
 CREATE_TABLE_SQL = """create table {table}(
   subject text primary key, person uuid not null, provider text not null, service text not null, chain uuid not null,
   predecessors int not null, number text not null, registered_at timestamptz not null,
-  applicant text, benefit text, title json, last_day date, apply_from date,
+  applicant text, phone text, reader uuid, -- the only account that could read it online, unless it is surely read
+  benefit text, title json, last_day date, apply_from date,
   remind_from timestamptz, remind_until timestamptz, reminded_at timestamptz
 );
 create index on {table}(person);
@@ -34,7 +36,10 @@ FROM_ENDING_BENEFITS_SQL = """from views.expiring ending left join lateral (
     and successor.predecessors > ending.predecessors and successor.last_day is not null)"""
 """The newest grant of each chain, with the person's later grant of the same benefit, or else their running application."""
 PAGE_SQL = f"""select * {FROM_ENDING_BENEFITS_SQL} and provider = $1 and last_day between $2 and $3
-  and (last_day, subject) > ($4, $5) order by last_day, subject limit $6"""
+  and (last_day, coalesce(applicant, ''), subject)
+    > ($4, coalesce((select applicant from views.expiring where subject = $5), ''), $5)
+  order by last_day, coalesce(applicant, ''), subject limit $6"""
+"""A cursor appears in URLs, so it holds the last row's id and not its name."""
 COUNTS_SQL = f"""select provider, count(*) as total, count(*) filter (where renewal is null) as not_applied
   {FROM_ENDING_BENEFITS_SQL} and provider = any($1::text[]) and last_day between $2 and $3 group by 1 order by 1"""
 DUE_REMINDERS_SQL = f"""select subject {FROM_ENDING_BENEFITS_SQL} and reminded_at is null and last_day is not null
@@ -68,6 +73,10 @@ def build_expiring_rows(subject: str, rows: list[EventRow], context: ProjectionC
             **row,
             **end._asdict(),
             "applicant": case.corrected_fields.get("applicant.name", registered.applicant.name.text),
+            "phone": case.corrected_fields.get("applicant.phone", registered.applicant.phone.text) or None,
+            "reader": None
+            if registered.channel == "portal" or get_representative(case)
+            else registered.applicant.account,
             "title": gives.get_benefit(end.benefit).title.text_by_language,
             "remind_from": since,
             "remind_until": until,

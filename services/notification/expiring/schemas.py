@@ -12,6 +12,10 @@ class ExpiringBenefit(BaseModel):
     application: UUID
     number: str
     applicant: str
+    phone: str | None
+    has_no_cabinet: bool = Field(
+        description="The recipient has never been able to log in, and so sees no reminder there"
+    )
     title: str
     last_day: date
     apply_from: date = Field(description="The first day on which a new application can continue it")

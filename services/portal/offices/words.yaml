@@ -601,5 +601,14 @@ import-row-reversed: {kk: "Көшіру болдырылмады", ru: "Пере
 import-row-skipped: {kk: "Көшірілмеді", ru: "Не перенесена", en: "Not imported"}
 import-reverse: {kk: "Көшіруді болдырмау", ru: "Отменить перенос", en: "Reverse"}
 import-reason: {kk: "Жолда не қате", ru: "Что в строке неверно", en: "What is wrong in the row"}
+import-all-rows: {kk: "Жолдар", ru: "Строки", en: "Rows"}
+import-waiting-reversals: {kk: "Екінші қызметкерді күтіп тұрған болдырмаулар: {0}", ru: "Отмен ждёт второго сотрудника: {0}", en: "Reversals that await a second official: {0}"}
+import-reversal-how: {kk: "Болдырмау жолдың төлемдерін тоқтатады және оның сомаларын бюджеттен шығарады. Растауға дейін жол күшінде қалады.", ru: "Отмена прекращает выплаты по строке и убирает её суммы из бюджета. До подтверждения строка действует.", en: "A reversal ends the row's payments and takes its sums out of the budget. Until it is approved, the row stays in force."}
+import-approve-reversal: {kk: "Болдырмауды растау", ru: "Подтвердить отмену", en: "Approve the reversal"}
+import-budgets: {kk: "Бюджет", ru: "Бюджет", en: "Budget"}
+import-budget-takes: {kk: "{0} жылғы бюджеттен жаңа жолдар алатын сома: {1}.", ru: "Новые строки займут в бюджете {0} года {1}.", en: "The new rows take {1} from the budget for {0}."}
+import-budget-left: {kk: "Қалатыны: {0}.", ru: "Останется {0}.", en: "{0} will remain."}
+import-budget-overdrawn: {kk: "Бюджеттен асатын сома: {0}. Сомаларды тексеріңіз немесе бюджетті ұлғайтыңыз.", ru: "Бюджет будет превышен на {0}. Проверьте суммы или увеличьте бюджет.", en: "It will be overdrawn by {0}. Check the sums, or raise the budget."}
+import-budget-missing: {kk: "Бұл бюджет енгізілмеген және нөлдік сомамен ашылады. Одан тағайындау үшін бүкіл жылдық соманы енгізіңіз.", ru: "Этот бюджет не внесён и будет открыт с нулевой суммой. Чтобы назначать из него, внесите сумму на весь год.", en: "That budget is not entered, and will be opened with zero tenge. To grant from it, enter the whole year's amount."}
 import-paid: {kk: "төленгені {0}", ru: "выплачено {0}", en: "paid {0}"}
 import-paid-through: {kk: "төленген соңғы ай: {0}", ru: "последний выплаченный месяц: {0}", en: "paid through {0}"}

@@ -3,10 +3,10 @@ commands:
     routine: true
     title: {kk: "Істі көшіруді болдырмау", ru: "Отменить перенос дела", en: "Reverse the takeover of the case"}
     effect:
-      kk: Іс кабинеттен, журналдан және есептерден алынады, оның сомалары бюджеттен шығарылады. Содан кейін түзетілген жолды қайта жүктеуге болады.
-      ru: Дело исчезнет из кабинета, журнала и отчётов, а его суммы — из бюджета. Затем исправленную строку можно загрузить заново.
-      en: The case leaves the cabinet, the register and the reports, and its sums leave the budget. You can then import the corrected row.
-    done: {kk: "Көшіруді болдырмау жазылды", ru: "Отмена переноса записана", en: "The reversal is recorded"}
+      kk: Іс кабинеттен, журналдан және есептерден алынады, оның сомалары бюджеттен шығарылады. Содан кейін түзетілген жолды қайта жүктеуге болады. Екінші қызметкер ережесі қосылса, көмекті не шартты болдырмау ол растағаннан кейін ғана орындалады.
+      ru: Дело исчезнет из кабинета, журнала и отчётов, а его суммы — из бюджета. Затем исправленную строку можно загрузить заново. Если включено правило второго сотрудника, помощь или договор отменяются только после его подтверждения.
+      en: The case leaves the cabinet, the register and the reports, and its sums leave the budget. You can then import the corrected row. If the office requires a second official, a benefit or a contract is reversed only after their approval.
+    done: {kk: "Көшіруді болдырмау туралы сұрау жазылды", ru: "Запрос на отмену переноса записан", en: "The request to reverse is recorded"}
     fields:
       reason: {title: {kk: "Жолда не қате", ru: "Что в строке неверно", en: "What is wrong in the row"}}
 
@@ -15,10 +15,6 @@ problems:
     title: {kk: "Жолдарда қателер бар", ru: "В строках есть ошибки", en: "The rows have problems"}
     detail: {kk: "Қателер саны: {problems}. Ештеңе көшірілген жоқ.", ru: "Ошибок: {problems}. Ничего не перенесено.", en: "Problems: {problems}. Nothing was imported."}
     fix: {kk: "Кестені тексеріп, көрсетілген жолдарды түзетіңіз.", ru: "Проверьте таблицу и исправьте указанные строки.", en: "Check the table and correct the listed rows."}
-  too-many-rows-to-import:
-    title: {kk: "Жол тым көп", ru: "Слишком много строк", en: "There are too many rows"}
-    detail: {kk: "Бір ретте көшірілетін жолдардың ең көп саны: {most}.", ru: "Наибольшее число строк за один раз: {most}.", en: "One import takes at most {most} rows."}
-    fix: {kk: "Кестені бірнеше файлға бөліңіз.", ru: "Разделите таблицу на несколько файлов.", en: "Split the table into several files."}
   nothing-new-to-import:
     title: {kk: "Барлық жол бұрын көшірілген", ru: "Все строки уже перенесены", en: "Every row was imported earlier"}
     fix: {kk: "Ештеңе істеудің қажеті жоқ.", ru: "Ничего делать не нужно.", en: "There is nothing to do."}
@@ -28,6 +24,15 @@ problems:
   import-needs-another-official:
     title: {kk: "Көшіруді басқа қызметкер растауы керек", ru: "Перенос должен подтвердить другой сотрудник", en: "Another official must approve the import"}
     detail: {kk: "Сіз оны өзіңіз бастадыңыз немесе оның жолдарында аталғансыз.", ru: "Вы сами его начали или названы в его строках.", en: "You started it yourself, or its rows name you."}
+    fix: {kk: "Басқа басшыға немесе орындаушыға жүгініңіз.", ru: "Обратитесь к другому руководителю или исполнителю.", en: "Ask another head or executor."}
+  reversal-already-proposed:
+    title: {kk: "Болдырмау екінші қызметкерді күтіп тұр", ru: "Отмена уже ждёт второго сотрудника", en: "The reversal already awaits a second official"}
+    fix: {kk: "Басқа басшы немесе орындаушы оны «Кестелерден көшіру» бетінде растайды.", ru: "Другой руководитель или исполнитель подтверждает её на странице «Перенос из таблиц».", en: "Another head or an executor approves it on the page “Import from tables”."}
+  reversal-not-awaiting-approval:
+    title: {kk: "Бұл жолды болдырмау растауды күтіп тұрған жоқ", ru: "Отмена этой строки не ждёт подтверждения", en: "No reversal of this row awaits approval"}
+    fix: {kk: "Оның күйін көру үшін бетті жаңартыңыз.", ru: "Обновите страницу, чтобы увидеть её состояние.", en: "Reload the page to see its state."}
+  reversal-needs-another-official:
+    title: {kk: "Болдырмауды басқа қызметкер растауы керек", ru: "Отмену должен подтвердить другой сотрудник", en: "Another official must approve the reversal"}
     fix: {kk: "Басқа басшыға немесе орындаушыға жүгініңіз.", ru: "Обратитесь к другому руководителю или исполнителю.", en: "Ask another head or executor."}
   case-was-not-taken-over:
     title: {kk: "Бұл іс кестеден көшірілмеген", ru: "Это дело не перенесено из таблицы", en: "This case was not taken over from a table"}
@@ -55,7 +60,7 @@ problems:
     fix: {kk: "Күн мен жылды тексеріңіз.", ru: "Проверьте дату и год.", en: "Check the date and its year."}
   row-day-too-early:
     title: {kk: "Жолдағы күндердің реті бұзылған", ru: "Даты в строке идут не по порядку", en: "The row's dates are out of order"}
-    detail: {kk: "Ең ерте мүмкін күн: {earliest}.", ru: "Самая ранняя возможная дата: {earliest}.", en: "The earliest possible day is {earliest}."}
+    detail: {kk: "Ең ерте мүмкін күн: {earliest}.", ru: "Здесь возможна дата {earliest} или более поздняя.", en: "The earliest possible day is {earliest}."}
     fix: {kk: "Жолдағы күндерді тексеріңіз.", ru: "Проверьте даты в строке.", en: "Check the row's dates."}
   row-month-too-late:
     title: {kk: "Көмек бұл айға дейін аяқталады", ru: "Помощь заканчивается раньше этого месяца", en: "The benefit ends before this month"}
@@ -84,12 +89,28 @@ problems:
     fix: {kk: "Жолды алып тастаңыз немесе оның күндерін тексеріңіз.", ru: "Уберите строку или проверьте её даты.", en: "Remove the row, or check its dates."}
   row-sum-differs-from-act:
     title: {kk: "Сома актіге сәйкес келмейді", ru: "Сумма расходится с актом", en: "The sum differs from the act"}
-    detail: {kk: "Акт бойынша бір төлем ең көбі {sum:money} теңге.", ru: "По акту одна выплата — не больше {sum:money} тенге.", en: "Under the act, one payment is at most {sum:money} tenge."}
+    detail: {kk: "Акт бойынша бір төлем немесе шарт ең көбі {sum:money} теңге.", ru: "По акту одна выплата или договор — не больше {sum:money} тенге.", en: "Under the act, one payment or contract is at most {sum:money} tenge."}
     fix: {kk: "Соманы шешіммен салыстырыңыз. Жолдағы сома көшіріледі.", ru: "Сверьте сумму с решением. Перенесена будет сумма из строки.", en: "Compare the sum with the decision. The row's sum will be imported."}
   row-sum-far-above-act:
     title: {kk: "Сома актідегіден кемінде он есе көп", ru: "Сумма не меньше чем в десять раз выше, чем по акту", en: "The sum is at least ten times the act's"}
-    detail: {kk: "Акт бойынша бір төлем ең көбі {sum:money} теңге.", ru: "По акту одна выплата — не больше {sum:money} тенге.", en: "Under the act, one payment is at most {sum:money} tenge."}
+    detail: {kk: "Акт бойынша бір төлем немесе шарт ең көбі {sum:money} теңге.", ru: "По акту одна выплата или договор — не больше {sum:money} тенге.", en: "Under the act, one payment or contract is at most {sum:money} tenge."}
     fix: {kk: "Үтірді және көмек түрін тексеріңіз.", ru: "Проверьте запятую и вид помощи.", en: "Check the decimal comma and the benefit."}
+  sum-may-be-total:
+    title: {kk: "Бұл бірнеше айдың сомасы сияқты", ru: "Похоже, это сумма за несколько месяцев", en: "This looks like the sum of several months"}
+    detail: {kk: "Акт бойынша бір төлем — {sum:money} теңге.", ru: "По акту одна выплата — {sum:money} тенге.", en: "Under the act, one payment is {sum:money} tenge."}
+    fix: {kk: "Бір төлемнің сомасын жазыңыз.", ru: "Укажите сумму одной выплаты.", en: "State the sum of one payment."}
+  row-sum-unusual:
+    title: {kk: "Сома әдеттен тыс", ru: "Необычная сумма", en: "The sum is unusual"}
+    detail: {kk: "Ол {least:money} теңгеден аз немесе {most:money} теңгеден көп.", ru: "Она меньше {least:money} или больше {most:money} тенге.", en: "It is below {least:money} or above {most:money} tenge."}
+    fix: {kk: "Үтірді және соманың мыңмен жазылмағанын тексеріңіз. Жолдағы сома көшіріледі.", ru: "Проверьте запятую и не указана ли сумма в тысячах. Перенесена будет сумма из строки.", en: "Check the decimal comma, and that the sum is not in thousands. The row's sum will be imported."}
+  spending-may-be-imported:
+    title: {kk: "Күні мен сомасы осындай шығыс бұрын көшірілген", ru: "Расход с такой датой и суммой уже перенесён", en: "A spending with this day and sum was imported earlier"}
+    detail: {kk: "Оның төлем құжаты немесе көмек түрі басқа болған.", ru: "У него был другой платёжный документ или вид помощи.", en: "It had another payment document or benefit."}
+    fix: {kk: "Бұл сол шығыс болса, жолды алып тастаңыз. Басқа болса, одан жоғары бұрынғы жолды өзгертпей қосыңыз: ол екінші рет есептелмейді.", ru: "Если это тот же расход, уберите строку. Если другой, добавьте выше неё прежнюю строку без изменений: второй раз она не учитывается.", en: "If it is the same one, remove the row. If not, add the earlier row above it, unchanged. That row is not counted again."}
+  contract-may-be-repeated:
+    title: {kk: "Бұл шарт қайталануы мүмкін", ru: "Возможно, этот договор повторяется", en: "This contract may be a repetition"}
+    detail: {kk: "Өтініш берушінің осы қызмет бойынша кестеде не жүйеде басқа шарты бар, ал нөмірі оларды ажыратпайды.", ru: "У заявителя по этой услуге уже есть договор в таблице или в системе, и номер их не различает.", en: "The applicant has another contract of this service, in the table or stored, and no number tells them apart."}
+    fix: {kk: "Бұл сол шарт болса, жолды алып тастаңыз немесе алдымен бұрынғы көшіруді болдырмаңыз. Әйтпесе әр шарттың нөмірін көрсетіңіз.", ru: "Если это тот же договор, уберите строку или сначала отмените прежний перенос. Иначе укажите номер каждого договора.", en: "If it is the same one, remove the row or first reverse the earlier one. Otherwise give each contract its number."}
   row-has-arrears:
     title: {kk: "Өткен айлар төленбеген", ru: "Не выплачены прошлые месяцы", en: "Past months are unpaid"}
     detail: {kk: "Бірден төленетін өткен төлемдер саны: {months}.", ru: "Прошлых выплат, которые уйдут сразу: {months}.", en: "Past payments that will be due at once: {months}."}

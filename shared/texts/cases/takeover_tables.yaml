@@ -12,6 +12,14 @@ problems:
   matching-names-unknown-part:
     title: {kk: "Сәйкестендіруде белгісіз парақ, баған немесе мағына аталған", ru: "В сопоставлении назван неизвестный лист, столбец или смысл столбца", en: "The matching names an unknown sheet, column or meaning"}
     fix: {kk: "Оны файлдың парақтарымен және бағандарымен салыстырыңыз.", ru: "Сверьте его с листами и столбцами файла.", en: "Compare it with the file's sheets and columns."}
+  matching-names-unknown-code:
+    title: {kk: "Сәйкестендіруде белгісіз код аталған", ru: "В сопоставлении назван неизвестный код", en: "The matching names an unknown code"}
+    detail: {kk: "Бұл өріс үшін «{code}» коды жоқ.", ru: "Для этого поля нет кода «{code}».", en: "This field has no code “{code}”."}
+    fix: {kk: "Ұсынылған кодтардың бірін таңдаңыз.", ru: "Выберите один из предложенных кодов.", en: "Choose one of the offered codes."}
+  matched-text-not-found:
+    title: {kk: "Сәйкестендірудегі мән кестеде жоқ", ru: "Значения из сопоставления нет в таблице", en: "A value of the matching is not in the table"}
+    detail: {kk: "Ол «{column}» өрісі үшін берілген және ешбір жолға әсер етпейді.", ru: "Оно задано для поля «{column}» и не действует ни на одну строку.", en: "It is given for the field “{column}”, and affects no row."}
+    fix: {kk: "Оның жазылуын ұяшықтармен салыстырыңыз.", ru: "Сверьте его написание с ячейками.", en: "Compare its spelling with the cells."}
   column-matched-twice:
     title: {kk: "Екі бағанның мағынасы бірдей", ru: "Два столбца означают одно и то же", en: "Two columns have the same meaning"}
     detail: {kk: "Екіншісінің тақырыбы {other} ұяшығында.", ru: "Заголовок второго — в ячейке {other}.", en: "The other one's heading is in cell {other}."}
@@ -49,10 +57,6 @@ problems:
     title: {kk: "Қай ай соңғы болып төленгені түсініксіз", ru: "Неясно, какой месяц выплачен последним", en: "It is unclear which month was paid last"}
     detail: {kk: "Бос ұяшықты, сызықшаны, ай ортасындағы күнді және «до» сөзін екі түрлі түсінуге болады.", ru: "Пустую ячейку, прочерк, день в середине месяца и слово «до» можно понять по-разному.", en: "An empty cell, a dash, a day inside a month and the word “until” can each be read in two ways."}
     fix: {kk: "«Төленген соңғы ай» бағанына айды жазыңыз, мысалы 11.2026, ал төлем болмаса — «жоқ».", ru: "Назовите столбец «Выплачено по» и напишите месяц, например 11.2026, или «нет», если выплат не было.", en: "Head the column “Paid through” and write the month, like 11.2026, or “none” if nothing was paid."}
-  sum-may-be-total:
-    title: {kk: "Бұл бірнеше айдың сомасы сияқты", ru: "Похоже, это сумма за несколько месяцев", en: "This looks like the sum of several months"}
-    detail: {kk: "Акт бойынша бір төлем — {sum:money} теңге.", ru: "По акту одна выплата — {sum:money} тенге.", en: "Under the act, one payment is {sum:money} tenge."}
-    fix: {kk: "Бір төлемнің сомасын жазыңыз.", ru: "Укажите сумму одной выплаты.", en: "State the sum of one payment."}
   paid-sum-disagrees:
     title: {kk: "Төленген сома жолдың басқа ұяшықтарына сәйкес келмейді", ru: "Выплаченная сумма расходится с остальной строкой", en: "The sum paid disagrees with the rest of the row"}
     detail: {kk: "Сома мен айлар бойынша {sum:money} теңге шығады.", ru: "По сумме и месяцам выходит {sum:money} тенге.", en: "The sum and the months give {sum:money} tenge."}

@@ -8,7 +8,8 @@ from reglament.operate.moving_in import _format_preview
 from services.portal.offices.imports.table_form import build_choice_name
 from tests.browser.visitors import Visitors
 from tests.journeys.installation import Installation
-from tests.journeys.officials import hire_official
+from tests.journeys.officials import apply_policy, hire_official
+from tests.support.waiting import eventually
 
 PAGE = "/imports/sozak-social"
 TABLE = """Список получателей;;;;;;;
@@ -46,6 +47,36 @@ async def test_head_matches_previews_and_confirms(
     result = await import_table(client, "sozak-social", file, matching)
     assert result["import"]["state"] == "finished"
     assert "Total of benefit: rows 1 (0 imported earlier), paid 19089.00, due 2121.00" in _format_preview(result)
-    assert (await import_table(client, "sozak-social", file, matching))["new"] == 0
+    matching["values"]["benefit"]["уголь"] = "-"
+    again = await import_table(client, "sozak-social", file, matching)
+    assert (again["new"], [one["code"] for one in again["warnings"]]) == (0, ["matched-text-not-found"])
     await page.goto(f"{PAGE}/{result['import']['id']}")
     assert page.select("a[href*=reverse-takeover]")
+
+
+async def test_spending_is_imported_and_reversed_with_a_second_official(
+    installation: Installation, visitors: Visitors
+) -> None:
+    await installation.set_clock("2019-06-03 10:00")
+    for name, role in (("spender", "head"), ("approver", "executor")):
+        visitors.numbers[name] = (await hire_official(installation, [role], ["sozak-social"])).number
+    async with apply_policy(installation, "sozak-social", "four-eyes"):
+        head = await visitors.open_plain("spender", PAGE)
+        await head.submit({"file": ("spent.csv", "Дата;Сумма;Вид помощи\n01.06.2015;5000;taught-at-home".encode())})
+        assert "from the budget for 2015. That budget is not entered" in head.read()
+        await head.submit(button="Import the rows")
+        second = await visitors.open_plain("approver", "/work")
+        [link] = second.select(f"a[href^='{PAGE}/']")
+        await second.goto(path := str(link["href"]))
+        await second.submit(button="Approve the import")
+
+        async def has_finished() -> bool:
+            await head.goto(path)
+            return "The import has finished" in head.read()
+
+        await eventually(has_finished)
+        await head.submit({"reason": "Entered twice"}, "Reverse")
+        await second.goto(path)
+        assert "Entered twice" in second.read()
+        await second.submit(button="Approve the reversal")
+        assert "Reversed" in second.read()

@@ -10,7 +10,7 @@ from openpyxl import Workbook, load_workbook
 from reglament.demo.people import make_valid_iin_or_bin
 from services.intake.cases.takeover.table.catalogue import build_blank_workbook, build_catalogue
 from services.intake.cases.takeover.table.choices import Catalogue
-from services.intake.cases.takeover.table.matching import ReadTable, TableMatching
+from services.intake.cases.takeover.table.matching import ReadRow, ReadTable, TableMatching
 from services.intake.cases.takeover.table.reading import read_office_table
 from shared.procedure.editions import load_all_editions
 from shared.texts.languages import LANGUAGES
@@ -19,6 +19,7 @@ IIN = make_valid_iin_or_bin("05031260011")
 HEADINGS = "ИИН;ФИО;Вид помощи;Дата решения;Сумма;Выплачено по"
 CELLS = dict(zip(HEADINGS.split(";"), (IIN, "Ким Ян", "taught-at-home", "20.03.2026", "17300", "11.2026"), strict=True))
 ROW = ";".join(CELLS.values())
+GRANTS = {"": {"defaults": {"service": "example-2026/competition"}}}
 EXPECTED = {
     **{"kind": "benefit", "procedure": "example-2026/hardship", "benefit": "taught-at-home", "cash": False},
     **{"number": IIN, "name": "Ким Ян", "decided_on": "2026-03-20", "sum": "17300", "paid_through": "2026-11-01"},
@@ -33,16 +34,17 @@ def catalogue() -> Catalogue:
 
 @pytest.fixture
 def read(catalogue: Catalogue, tmp_path: Path):
-    def read_content(content: str | Workbook, **matching: object) -> list[object]:
+    def read_content(content: str | Workbook, encoding: str = "kz1048", **matching: object) -> list[object]:
         """Return the place and code of each problem, or else the fields of each row."""
         file, into = tmp_path / "table", tmp_path / "rows"
-        file.write_bytes(content.encode("kz1048")) if isinstance(content, str) else content.save(file)
+        file.write_bytes(content.encode(encoding)) if isinstance(content, str) else content.save(file)
         outcome = read_office_table(file, catalogue, TableMatching.model_validate(matching), 5, into)
         found = ReadTable.model_validate_json(into.read_bytes())
         problems = [(one.cell, one.code) for one in outcome.problems] + [
             (one.column, one.code) for one in found.problems
         ]
-        return problems or [{k: v for k, v in row.fields.items() if k not in ("row", "sheet")} for row in found.rows]
+        rows = map(ReadRow.model_validate_json, found.rows)
+        return problems or [{k: v for k, v in row.fields.items() if k not in ("row", "sheet")} for row in rows]
 
     return read_content
 
@@ -141,8 +143,8 @@ def test_what_is_ambiguous_is_a_problem(read, table: str, problem: tuple[str, st
 )
 def test_end_of_payments_is_noticed(read, tmp_path: Path, table: str, has_ended: bool) -> None:
     assert read(table) == [EXPECTED]
-    warnings = ReadTable.model_validate_json((tmp_path / "rows").read_bytes()).warnings
-    assert [one.code for one in warnings] == ["row-mentions-end"] * has_ended
+    [row] = ReadTable.model_validate_json((tmp_path / "rows").read_bytes()).rows
+    assert ReadRow.model_validate_json(row).mentions_end == has_ended
 
 
 def test_status_leaves_a_decided_row_out(read) -> None:
@@ -155,3 +157,26 @@ def test_user_matches_columns_and_values(read) -> None:
     assert read(table, values=values) == [("sum", "column-not-matched")]
     assert read(table, values=values, sheets={"": {"columns": {"Деньги": "sum"}}}) == [EXPECTED]
     assert (None, "matching-names-unknown-part") in read(table, sheets={"": {"columns": {"Денги": "sum"}}})
+
+
+@pytest.mark.parametrize(
+    "matching", [{"sheets": {"": {"defaults": {"kind": "hlep"}}}}, {"values": {"benefit": {"уголь": "coal"}}}]
+)
+def test_unknown_code_is_named_as_the_matchings_fault(read, matching: dict[str, object]) -> None:
+    assert read(f"{HEADINGS}\n{ROW}", **matching) == [(None, "matching-names-unknown-code")]
+
+
+def test_dos_encoding_is_named(read) -> None:
+    assert read(f"{HEADINGS}\n{ROW}", "cp866") == [(None, "unknown-encoding")]
+
+
+def test_table_of_contracts_needs_no_matching(read) -> None:
+    headings = "БИН;Наименование получателя;Проект;Дата договора;№ договора;Сумма гранта, тг;Перечислено"
+    number = make_valid_iin_or_bin("15014000011")
+    assert read(f"{headings}\n{number};ТОО «Үлгі»;Пекарня;01.06.2026;7;600 000;200 000", sheets=GRANTS) == [
+        {
+            **{"kind": "contract", "procedure": "example-2026/competition", "number": number, "name": "ТОО «Үлгі»"},
+            **{"title": "Пекарня", "decided_on": "2026-06-01", "decision_number": "7", "cash": False},
+            **{"sum": "600000", "paid": "200000"},
+        }
+    ]

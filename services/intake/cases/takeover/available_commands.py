@@ -1,6 +1,6 @@
 """Offers to reverse the import of a case."""
 
-from services.intake.cases.takeover.handlers import reverse_takeover
+from services.intake.cases.takeover.reversals import reverse_takeover
 from shared.case.case import Case
 from shared.web.available_commands.offer import CandidateCommand
 

@@ -13,6 +13,7 @@ from services.intake.cases.takeover.checking import CheckedRow, RowChecker
 from services.intake.cases.takeover.commands import ImportedFile
 from services.intake.cases.takeover.domain import Import, ImportBatch, RowKey, RowResult, Spending
 from services.intake.cases.takeover.drafts import CaseDraft, ImportOrigin, get_payment_input
+from services.intake.cases.takeover.editions import ProviderEditions
 from services.intake.cases.takeover.keys import KeyedRow
 from services.intake.cases.takeover.rows import SpendingRow
 from services.intake.identity.account import accounts
@@ -57,7 +58,7 @@ async def _take_over_batch(work: UnitOfWork, running: Import) -> None:
     summary = running.summary
     origin = ImportOrigin(running.key, ImportedFile(name=summary.file, digest=summary.digest), running.by)
     batch = await work.load_aggregate(ImportBatch, ImportBatch.create_id(running.key, running.next_part))
-    checked = await RowChecker(work, summary.provider, origin).check_rows(read_stored_rows(batch))
+    checked = await RowChecker(work, ProviderEditions(summary.provider), origin).check_batch(read_stored_rows(batch))
     drafts = [one.draft for one in checked if one.draft and one.is_new]
     people = await accounts.get_or_open_accounts_by_holder(work, {d.keyed.holders[0]: d.row.number for d in drafts})
     results, key_id = [], derive_provider_encryption_key_id(summary.provider)

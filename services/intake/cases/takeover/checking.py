@@ -1,29 +1,25 @@
 """Checks rows against their procedures, each other and all that is stored. Nothing is written here."""
 
 import asyncio
-import re
-from collections import defaultdict
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
+from collections import Counter, defaultdict
+from collections.abc import AsyncIterator, Iterable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from uuid import UUID
 
 from services.intake.cases.application.publish import registration_to_integration_event
 from services.intake.cases.application.registering import build_provisional_case
-from services.intake.cases.takeover import grants, refusals
+from services.intake.cases.takeover import grants, refusals, sums
 from services.intake.cases.takeover.claims import Claim, find_claim
 from services.intake.cases.takeover.domain import RowKey, Spending, split_into_batches
-from services.intake.cases.takeover.drafts import (
-    CaseDraft,
-    ImportOrigin,
-    check_row_against_procedure,
-    get_day_of_receipt,
-)
+from services.intake.cases.takeover.drafts import CaseDraft, ImportOrigin, check_row_against_procedure
+from services.intake.cases.takeover.editions import ProviderEditions
 from services.intake.cases.takeover.keys import KeyedRow
+from services.intake.cases.takeover.projections import query_applications_by_member
 from services.intake.cases.takeover.rows import CaseRow, RunningCaseRow, SignedContractRow, SpendingRow
 from services.intake.identity.account.domain import Account
-from services.intake.regulations.edition.editions import load_regulation_editions, select_current_edition
 from shared.case.annulment import is_annulled
 from shared.case.loading import load_case
 from shared.case.money.figures import load_entered_reference_amounts
@@ -32,8 +28,9 @@ from shared.identity.names import can_be_same_person
 from shared.identity.number import compute_check_digit, is_bin
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.editions import PublishedEdition
-from shared.procedure.figures import OperatorEnteredReferenceAmounts
+from shared.procedure.figures import OperatorEnteredReferenceAmounts, ReferenceAmountNotSet
 from shared.refusal import Refused
+from shared.texts.pasted_numbers import find_unbroken_iins
 
 UNASSIGNED_ID = UUID(int=0)
 
@@ -70,24 +67,35 @@ class CheckedRow:
 
 @dataclass
 class RowChecker:
-    """Checks the rows of one file. `importer` is the digest of the IIN of the head who imports it, if that is known."""
+    """Checks the rows of one file. `importer` is the digest of the IIN of the head who imports it, if that is known.
+
+    `is_table` says that the meaning of the sums was read from a heading, and so may be mistaken.
+    """
 
     work: UnitOfWork
-    provider: str
+    editions: ProviderEditions
     origin: ImportOrigin
     importer: str | None = None
-    _editions: dict[str, list[PublishedEdition]] = field(default_factory=dict)
+    is_table: bool = False
     _entered_amounts: dict[str, OperatorEnteredReferenceAmounts] = field(default_factory=dict)
     _rows_by_key: dict[str, int] = field(default_factory=dict)
     _claims_by_holder: defaultdict[str, list[tuple[int, Claim]]] = field(default_factory=lambda: defaultdict(list))
+    _distinct_claims: dict[Claim, Claim] = field(default_factory=dict)
+    _repeated_records: set[UUID] = field(default_factory=set)
+    _places_by_day_key: Counter[str] = field(default_factory=Counter)
 
-    async def check_rows(self, rows: Sequence[KeyedRow]) -> list[CheckedRow]:
-        checked = []
+    async def check_file(self, rows: Iterable[KeyedRow]) -> AsyncIterator[CheckedRow]:
+        """Each batch reads in a unit of work of its own, because one keeps all that it has loaded."""
         for batch in split_into_batches(rows):
-            await self._prefetch(batch)
-            for keyed in batch:
-                await asyncio.sleep(0)  # let requests run in between
-                checked.append(await self._check_row(keyed))
+            for checked in await replace(self, work=self.work.begin_rehearsal()).check_batch(batch):
+                yield checked
+
+    async def check_batch(self, batch: Sequence[KeyedRow]) -> list[CheckedRow]:
+        await self._prefetch(batch)
+        checked = []
+        for keyed in batch:
+            await asyncio.sleep(0)  # let requests run in between
+            checked.append(await self._check_row(keyed))
         return checked
 
     async def _prefetch(self, batch: Sequence[KeyedRow]) -> None:
@@ -98,29 +106,21 @@ class RowChecker:
 
     async def _check_row(self, keyed: KeyedRow) -> CheckedRow:
         row, checked = keyed.row, CheckedRow(keyed)
-        day = row.spent_on if isinstance(row, SpendingRow) else get_day_of_receipt(row)
-        if (published := await self._find_edition(row.procedure, day)) is None:
+        if (published := await self.editions.find_edition(self.work, row)) is None:
             return CheckedRow(keyed, problems=[refusals.ProcedureCannotTakeRow()])
         checked.published, today = published, published.edition.act.get_local_date(self.work.now)
         if isinstance(row, SpendingRow):
             checked.problems += _check_spending(row, published, today)
+            checked.warnings += sums.check_sum_is_usual(row.sum)
         else:
             checked.problems += check_row_against_procedure(row, published, today)
             await self._draft_case(checked, row, published, today)
         await self._check_keys(checked)
+        if keyed.day_key and checked.is_new:
+            await self._place_among_equal_spendings(checked)
         if checked.draft and checked.is_new:
             await self._check_person(checked, checked.draft)
         return checked
-
-    async def _find_edition(self, procedure: str, day: date) -> PublishedEdition | None:
-        """Return the edition of that day or, if Reglament has none, the latest."""
-        if procedure not in self._editions:
-            editions = await load_regulation_editions(self.work.store, procedure)
-            self._editions[procedure] = [
-                one for one in editions if one.edition.procedure.provider.code == self.provider
-            ]
-        editions = self._editions[procedure]
-        return select_current_edition(editions, self.work.now, day)[0] if editions else None
 
     async def _draft_case(self, checked: CheckedRow, row: CaseRow, published: PublishedEdition, today: date) -> None:
         try:
@@ -134,21 +134,34 @@ class RowChecker:
         self, checked: CheckedRow, row: CaseRow, published: PublishedEdition, today: date
     ) -> OldGrant | None:
         if isinstance(row, SignedContractRow):
+            await self._check_sum_of_contract(checked, row, published)
             return grants.build_contract_grant(row)
-        gives, act = published.edition.procedure.gives, published.edition.act.code
+        gives = published.edition.procedure.gives
         if isinstance(row, RunningCaseRow) or gives is None:
             return None
-        if act not in self._entered_amounts:
-            self._entered_amounts[act] = await load_entered_reference_amounts(self.work, act)
-        most = grants.calculate_most_by_act(row, gives, self._entered_amounts[act])
-        if row.sum >= Decimal(most.sum) * grants.TIMES_THE_ACT_THAT_IS_A_TYPO:
-            raise refusals.RowSumFarAboveAct(sum=most.sum)
-        if row.sum > Decimal(most.sum) or (row.sum < Decimal(most.sum) and not gives.get_benefit(row.benefit).up_to):
-            checked.warnings.append(refusals.RowSumDiffersFromAct(sum=most.sum))
+        most = grants.calculate_most_by_act(row, gives, await self._load_entered_amounts(published))
+        may_be_less = gives.get_benefit(row.benefit).up_to
+        checked.warnings += sums.compare_sum_with_act(row.sum, Decimal(most.sum), may_be_less=may_be_less)
         grant = grants.build_benefit_grant(row, most, today)
+        if self.is_table:
+            sums.require_sum_of_one_payment(grant, Decimal(most.sum))
         if (months := grants.count_unpaid_past_months(grant, today)) > grants.USUAL_UNPAID_PAST_MONTHS:
             checked.warnings.append(refusals.RowHasArrears(months=months))
         return grant
+
+    async def _check_sum_of_contract(
+        self, checked: CheckedRow, row: SignedContractRow, published: PublishedEdition
+    ) -> None:
+        if ceiling := published.edition.procedure.asks:
+            with suppress(ReferenceAmountNotSet):  # An old contract needs no index to be paid.
+                most = ceiling.to_tenge(row.received_on or row.decided_on, await self._load_entered_amounts(published))
+                checked.warnings += sums.compare_sum_with_act(row.sum, most, may_be_less=True)
+        checked.warnings += sums.check_sum_is_usual(row.sum)
+
+    async def _load_entered_amounts(self, published: PublishedEdition) -> OperatorEnteredReferenceAmounts:
+        if (act := published.edition.act.code) not in self._entered_amounts:
+            self._entered_amounts[act] = await load_entered_reference_amounts(self.work, act)
+        return self._entered_amounts[act]
 
     async def _check_keys(self, checked: CheckedRow) -> None:
         keyed = checked.keyed
@@ -158,14 +171,36 @@ class RowChecker:
                 checked.problems.append(refusals.RowRepeatsRow(row=self._rows_by_key[key]).attach_to_field(pointer))
                 return
             self._rows_by_key[key] = keyed.row.row
-            taken = await self.work.find_aggregate(RowKey, RowKey.create_id(key))
-            if taken is None or await _is_record_reversed(self.work, taken.record, keyed.row.kind):
+            if (taken := await self._find_live_key(key, keyed.row.kind)) is None:
                 continue
             if taken.content != keyed.content:
-                number = (await load_case(self.work, taken.record)).registered.number
-                checked.problems.append(refusals.RowDiffersFromImported(number=number).attach_to_field(pointer))
+                checked.problems.append((await self._describe_difference(keyed, taken)).attach_to_field(pointer))
                 return
             checked.is_repeated = True
+            self._repeated_records.add(taken.record)
+
+    async def _find_live_key(self, key: str, kind: str) -> RowKey | None:
+        taken = await self.work.find_aggregate(RowKey, RowKey.create_id(key))
+        return None if taken is None or await _is_record_reversed(self.work, taken.record, kind) else taken
+
+    async def _describe_difference(self, keyed: KeyedRow, taken: RowKey) -> Refused:
+        if isinstance(keyed.row, SpendingRow):
+            return refusals.SpendingMayBeImported()
+        return refusals.RowDiffersFromImported(number=(await load_case(self.work, taken.record)).registered.number)
+
+    async def _place_among_equal_spendings(self, checked: CheckedRow) -> None:
+        """The spendings of one day and sum are numbered. A new one follows them, if the rows above repeat them all."""
+        keyed = checked.keyed
+        while True:
+            key = f"{keyed.day_key}:{self._places_by_day_key[keyed.day_key]}"
+            taken = await self.work.find_aggregate(RowKey, RowKey.create_id(key))
+            if taken and taken.record not in self._repeated_records and await self._find_live_key(key, "spending"):
+                checked.problems.append(refusals.SpendingMayBeImported())
+                return
+            self._places_by_day_key[keyed.day_key] += 1
+            if taken is None:
+                checked.keyed = keyed.model_copy(update={"keys": (*keyed.keys, key), "day_key": ""})
+                return
 
     async def _check_person(self, checked: CheckedRow, draft: CaseDraft) -> None:
         row, account = draft.row, await self._find_account(checked, draft.keyed.holders[0])
@@ -192,19 +227,22 @@ class RowChecker:
         )
         claim = find_claim(build_provisional_case(self.work, UNASSIGNED_ID, registered, draft.published))
         assert claim
+        claim = self._distinct_claims.setdefault(claim, claim)  # Most rows of a long file can share one object.
         rows = [earlier for holder in draft.claimants for earlier in self._claims_by_holder[holder]]
         cases = await self._load_stored_claims(checked, draft)
         if row := next((row for row, other in rows if claim.repeats(other)), None):
             checked.problems.append(refusals.RowRepeatsRow(row=row))
         elif number := next((number for number, other in cases if claim.repeats(other)), None):
             checked.problems.append(refusals.RowRepeatsCase(number=number))
+        elif any(claim.may_repeat_contract(other) for _, other in (*rows, *cases)):
+            checked.problems.append(refusals.ContractMayBeRepeated())
         elif any(claim.resembles(other) for _, other in (*rows, *cases)):
             checked.warnings.append(refusals.RowResemblesAnother())
         for holder in draft.claimants:
             self._claims_by_holder[holder].append((draft.row.row, claim))
 
     async def _load_stored_claims(self, checked: CheckedRow, draft: CaseDraft) -> list[tuple[str, Claim]]:
-        """Return the claimants' own cases, and the imported ones in whose household they are, with their numbers."""
+        """Return the claimants' own cases, and those in whose household they are, with their numbers."""
         applications: list[UUID] = []
         for holder in draft.claimants:
             account = await self._find_account(checked, holder)
@@ -212,8 +250,10 @@ class RowChecker:
         for key in draft.family_keys:
             taken = await self.work.find_aggregate(RowKey, RowKey.create_id(key))
             applications += [taken.record] if taken else []
+        if draft.family_keys:
+            applications += await query_applications_by_member(self.work.store, draft.keyed.marks)
         cases = [await load_case(self.work, application) for application in applications]
-        own = (case for case in cases if case.registered.provider == self.provider)
+        own = (case for case in cases if case.registered.provider == self.editions.provider)
         return [(case.registered.number, claim) for case in own if (claim := find_claim(case))]
 
 
@@ -236,7 +276,7 @@ def _check_spending(row: SpendingRow, published: PublishedEdition, today: date) 
 
 
 def _contains_iin(text: str) -> bool:
-    numbers = re.findall("(?<![0-9])[0-9]{12}(?![0-9])", text)
+    numbers = find_unbroken_iins(text)
     return any(compute_check_digit(one[:11]) == int(one[11]) and not is_bin(one) for one in numbers)
 
 

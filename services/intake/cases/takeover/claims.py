@@ -1,16 +1,31 @@
 """Finds out whether a row states an application or a benefit that the same person already has."""
 
 from datetime import date
+from decimal import Decimal
 from typing import NamedTuple
 
+from services.intake.cases.takeover.keys import normalise_old_number
 from shared.calendar.deadline import add_months
 from shared.case.annulment import is_annulled
 from shared.case.case import Case
 from shared.case.money.payment_status import calculate_payment_status, list_payment_months
 from shared.case.successors import find_grant_replaced_event, get_year_that_grant_counts_for
 from shared.case.takeover import get_old_grant
-from shared.contracts.commission import ApplicationDetermined, Giving
+from shared.contracts.commission import ApplicationDetermined, ContractSigned, Giving
 from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
+
+
+class HeldContract(NamedTuple):
+    """`number` is that of the old books, and may be empty."""
+
+    number: str
+    sum: Decimal
+    year: int
+
+    def may_repeat(self, earlier: "HeldContract") -> bool:
+        if self.number and earlier.number:
+            return (self.number, self.sum) == (earlier.number, earlier.sum)
+        return not self.number or (self.sum, self.year) == (earlier.sum, earlier.year)
 
 
 class Claim(NamedTuple):
@@ -21,6 +36,7 @@ class Claim(NamedTuple):
     benefit: str | None = None
     year: int | None = None
     months: frozenset[date] = frozenset()
+    contract: HeldContract | None = None
 
     def repeats(self, other: "Claim") -> bool:
         if self.procedure != other.procedure:
@@ -29,6 +45,11 @@ class Claim(NamedTuple):
             return self.received_on is not None and self.received_on == other.received_on
         is_same_year = self.year is not None and self.year == other.year
         return self.benefit == other.benefit and (is_same_year or bool(self.months & other.months))
+
+    def may_repeat_contract(self, earlier: "Claim") -> bool:
+        if self.procedure != earlier.procedure or self.contract is None or earlier.contract is None:
+            return False
+        return self.contract.may_repeat(earlier.contract)
 
     def resembles(self, other: "Claim") -> bool:
         """Two applications or contracts of one procedure may be the same one, with a corrected date."""
@@ -48,10 +69,21 @@ def find_claim(case: Case) -> Claim | None:
     elif decision and decision.gives:
         gives, decided_at = decision.gives, decision.happened_at
     else:
-        return claim
+        return claim._replace(contract=_find_contract(case))
     is_once_a_year = case.procedure.gives and case.procedure.gives.once_a_year
     year = get_year_that_grant_counts_for(case, decided_at, gives) if is_once_a_year else None
     return claim._replace(benefit=gives.what, year=year, months=_list_covered_months(case, gives))
+
+
+def _find_contract(case: Case) -> HeldContract | None:
+    takeover, grant, signed = case.registered.takeover, get_old_grant(case), case.get_latest_event(ContractSigned)
+    if takeover and grant:
+        number, signed_at = normalise_old_number(grant.decision_number), takeover.passed_at
+    elif signed:
+        number, signed_at = "", signed.happened_at
+    else:
+        return None
+    return HeldContract(number, Decimal(case.awarded or 0), case.calendar.to_local_date(signed_at).year)
 
 
 def _list_covered_months(case: Case, gives: Giving) -> frozenset[date]:

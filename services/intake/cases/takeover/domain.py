@@ -2,15 +2,22 @@
 
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator
 from datetime import datetime
+from itertools import islice
 from typing import Literal, TypeVar
 from uuid import UUID
 
 from eventsourcing.domain import event
 from pydantic import BaseModel, ConfigDict
 
-from services.intake.cases.takeover.refusals import ImportNeedsAnotherOfficial, ImportNotAwaitingApproval
+from services.intake.cases.takeover.refusals import (
+    ImportNeedsAnotherOfficial,
+    ImportNotAwaitingApproval,
+    ReversalAlreadyProposed,
+    ReversalNeedsAnotherOfficial,
+    ReversalNotAwaitingApproval,
+)
 from services.intake.cases.takeover.rows import RowKind
 from shared.contracts.common import Digest
 from shared.contracts.personal import Personal
@@ -23,8 +30,10 @@ ROWS_PER_BATCH = 50
 RowT = TypeVar("RowT")
 
 
-def split_into_batches(rows: Sequence[RowT]) -> list[Sequence[RowT]]:
-    return [rows[start : start + ROWS_PER_BATCH] for start in range(0, len(rows), ROWS_PER_BATCH)]
+def split_into_batches(rows: Iterable[RowT]) -> Iterator[list[RowT]]:
+    remaining = iter(rows)
+    while batch := list(islice(remaining, ROWS_PER_BATCH)):
+        yield batch
 
 
 class ImportSummary(ProviderSecret):
@@ -52,6 +61,16 @@ class RowResult(BaseModel):
     record: UUID | None
 
 
+class ProposedReversal(BaseModel):
+    """A head's request to reverse a row, which waits for a second official."""
+
+    model_config = ConfigDict(frozen=True)
+
+    record: UUID
+    reason: Personal
+    by: UUID
+
+
 class Import(Aggregate):
     class ImportConfirmed(Aggregate.Created):
         key: UUID
@@ -70,6 +89,12 @@ class Import(Aggregate):
     class ReversalRequested(Aggregate.Event):
         record: UUID
 
+    class ReversalProposed(Aggregate.Event):
+        proposal: ProposedReversal
+
+    class ReversalRejected(Aggregate.Event):
+        record: UUID
+
     @staticmethod
     def create_id(key: UUID) -> str:
         return f"import:{key}"
@@ -81,6 +106,7 @@ class Import(Aggregate):
         self.second_official: UUID | None = None
         self.done = self.skipped = 0
         self.reversals: frozenset[UUID] = frozenset()
+        self.proposed_reversals: dict[UUID, ProposedReversal] = {}
 
     @property
     def parts(self) -> range:
@@ -118,6 +144,34 @@ class Import(Aggregate):
     @event(ReversalRequested)
     def record_reversal_request(self, record: UUID) -> None:
         self.reversals |= {record}
+        self.proposed_reversals.pop(record, None)
+
+    def propose_reversal(self, proposal: ProposedReversal) -> None:
+        if proposal.record in self.proposed_reversals:
+            raise ReversalAlreadyProposed
+        self._record_reversal_proposed(proposal)
+
+    def get_reversal_to_approve(self, record: UUID, by: UUID) -> ProposedReversal:
+        self._require_proposed_reversal(record)
+        if (proposal := self.proposed_reversals[record]).by == by:
+            raise ReversalNeedsAnotherOfficial
+        return proposal
+
+    def reject_reversal(self, record: UUID) -> None:
+        self._require_proposed_reversal(record)
+        self._record_reversal_rejected(record)
+
+    def _require_proposed_reversal(self, record: UUID) -> None:
+        if record not in self.proposed_reversals:
+            raise ReversalNotAwaitingApproval
+
+    @event(ReversalProposed)
+    def _record_reversal_proposed(self, proposal: ProposedReversal) -> None:
+        self.proposed_reversals[proposal.record] = proposal
+
+    @event(ReversalRejected)
+    def _record_reversal_rejected(self, record: UUID) -> None:
+        del self.proposed_reversals[record]
 
 
 class ImportBatch(Aggregate):
@@ -200,6 +254,8 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "import.decided": Import.ImportDecided,
     "import.batch-done": Import.BatchDone,
     "import.reversal-requested": Import.ReversalRequested,
+    "import.reversal-proposed": Import.ReversalProposed,
+    "import.reversal-rejected": Import.ReversalRejected,
     "import-batch.stored": ImportBatch.BatchStored,
     "import-batch.taken-over": ImportBatch.BatchTakenOver,
     "import-row.taken": RowKey.KeyTaken,

@@ -15,7 +15,6 @@ from shared.procedure.figures import OperatorEnteredReferenceAmounts
 
 TIYN = Decimal("0.01")
 USUAL_UNPAID_PAST_MONTHS = 2
-TIMES_THE_ACT_THAT_IS_A_TYPO = 10
 MAX_MONTHS_FROM_DECISION_TO_FIRST_MONTH = 11
 """In either direction. A larger gap is taken for a mistyped year, unless the application is that old."""
 

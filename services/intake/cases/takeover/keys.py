@@ -26,6 +26,7 @@ class KeyedRow(BaseModel):
     - `content`: tells a repeated row from one with other values.
     - `holders` and `marks`: the digests and pseudonyms of the applicant and then of the household.
     - `family_keys`: one for each of them with the row's benefit. A later row finds a family's grant by any of them.
+    - `day_key`: shared by the spendings of one day and sum. The first check turns it into a numbered key in `keys`.
     """
 
     row: TakeoverRow
@@ -34,6 +35,7 @@ class KeyedRow(BaseModel):
     holders: tuple[str, ...] = ()
     marks: tuple[str, ...] = ()
     family_keys: tuple[str, ...] = ()
+    day_key: str = ""
 
 
 def add_keys_to_row(secret: bytes, provider: str, row: TakeoverRow) -> KeyedRow:
@@ -43,7 +45,7 @@ def add_keys_to_row(secret: bytes, provider: str, row: TakeoverRow) -> KeyedRow:
 
     if isinstance(row, SpendingRow):
         key = digest(row.kind, row.benefit, row.spent_on, f"{row.sum:.2f}", row.reference.casefold())
-        return KeyedRow(row=row, keys=(key,), content=key)
+        return KeyedRow(row=row, keys=(key,), content=key, day_key=digest("day", row.spent_on, f"{row.sum:.2f}"))
     numbers = (row.number, *(member.number for member in row.household))
     benefit = row.benefit if isinstance(row, BenefitRow | GivenHelpRow) else None
     return KeyedRow(
@@ -64,14 +66,14 @@ def _list_identities(row: CaseRow) -> list[tuple[object, ...]]:
         what = "" if isinstance(row, SignedContractRow) else row.benefit
         fact, year = (f"grant {what}", row.number, row.decided_on), (row.received_on or row.decided_on).year
     identities: list[tuple[object, ...]] = [fact]
-    if isinstance(row, SignedContractRow) and (contract := _normalise_number(row.decision_number)):
+    if isinstance(row, SignedContractRow) and (contract := normalise_old_number(row.decision_number)):
         identities.append(("contract", row.number, row.decided_on.year, contract))
-    if old_number := _normalise_number(row.old_number):
+    if old_number := normalise_old_number(row.old_number):
         identities.append(("number", year, old_number))
     return identities
 
 
-def _normalise_number(number: str | None) -> str:
+def normalise_old_number(number: str | None) -> str:
     return "".join((number or "").casefold().replace("№", "").split())
 
 

@@ -21,6 +21,7 @@ def publish_import(_: DomainEvent, running: Import, work: UnitOfWork) -> Iterabl
         done=running.done,
         skipped=running.skipped,
         reversals=len(running.reversals),
+        waiting_reversals=len(running.proposed_reversals),
         **dict(running.summary),
     )
     return [(get_subject_of_imports(running.summary.provider), changed)]

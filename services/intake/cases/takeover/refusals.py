@@ -11,14 +11,6 @@ class ImportHasWrongRows(Refused):
     param_names = ("problems",)
 
 
-class TooManyRowsToImport(Refused):
-    """One import takes at most `most` rows."""
-
-    status = 422
-    field = "/rows"
-    param_names = ("most",)
-
-
 class NothingNewToImport(Refused):
     """Every row was imported earlier."""
 
@@ -29,6 +21,18 @@ class ImportNotAwaitingApproval(Refused):
 
 class ImportNeedsAnotherOfficial(Refused):
     """The second official can be neither the head who confirmed the import nor a person whom its rows name."""
+
+
+class ReversalAlreadyProposed(Refused):
+    """The reversal of this row already waits for a second official."""
+
+
+class ReversalNotAwaitingApproval(Refused):
+    """Nobody has asked to reverse this row, or the request was already approved or rejected."""
+
+
+class ReversalNeedsAnotherOfficial(Refused):
+    """The head who asked to reverse a row cannot approve that."""
 
 
 class CaseWasNotTakenOver(Refused):
@@ -145,8 +149,22 @@ class RowRepeatsCase(Refused):
     param_names = ("number",)
 
 
+class SpendingMayBeImported(Refused):
+    """A spending with this day and sum was imported with another reference or benefit, and no row above states it."""
+
+    status = 422
+    field = "/sum"
+
+
+class ContractMayBeRepeated(Refused):
+    """The applicant has another contract of this procedure, and no number tells the two apart."""
+
+    status = 422
+    field = "/decision_number"
+
+
 class RowSumDiffersFromAct(Refused):
-    """A warning: the act gives `sum` tenge for this benefit, or at most that much."""
+    """A warning: the act gives `sum` tenge for this benefit or contract, or at most that much."""
 
     status = 422
     field = "/sum"
@@ -159,6 +177,22 @@ class RowSumFarAboveAct(Refused):
     status = 422
     field = "/sum"
     param_names = ("sum",)
+
+
+class SumMayBeTotal(Refused):
+    """In a table, the sum of one payment equals several of the act's payments of `sum` tenge."""
+
+    status = 422
+    field = "/sum"
+    param_names = ("sum",)
+
+
+class RowSumUnusual(Refused):
+    """A warning: a contract or a spending is below `least` or above `most` tenge."""
+
+    status = 422
+    field = "/sum"
+    param_names = ("least", "most")
 
 
 class RowHasArrears(Refused):

@@ -1,16 +1,14 @@
 """Response bodies: the preview of an import, and what became of its rows."""
 
-from collections.abc import Iterable, Sequence
-from decimal import Decimal
+from datetime import date
 from typing import Literal
 from uuid import UUID
 
 from pydantic import BaseModel, Field
 
-from services.intake.cases.takeover.checking import CheckedRow
+from services.intake.cases.takeover.results import CheckResult, RowFinding
 from services.intake.cases.takeover.rows import RowKind
 from shared.case.takeover import ImportResponse
-from shared.refusal import Refused
 from shared.texts.languages import Language
 from shared.texts.texts import render_problem_text
 
@@ -35,12 +33,20 @@ class ImportTotal(BaseModel):
     due: str = Field(description="What is still to be paid, including future months, in tenge")
 
 
+class ImportBudgetCharge(BaseModel):
+    """What the new rows take from a year's budget. They may overdraw it, and a missing budget is opened with zero tenge."""
+
+    year: int
+    sum: str = Field(description="In tenge. Compare it with `available` in the commission service's budget")
+
+
 class ImportPreview(BaseModel):
     """The result of checking rows. A problem blocks the import, and a warning does not."""
 
     problems: list[ImportRowProblem]
     warnings: list[ImportRowProblem]
     totals: list[ImportTotal]
+    budgets: list[ImportBudgetCharge]
     new: int = Field(description="The number of rows that a confirmation would import")
 
 
@@ -54,6 +60,19 @@ class ImportedRow(BaseModel):
     record: UUID | None = Field(None, description="The id of the case, or of the spending")
     number: str | None = Field(None, description="Of the case")
     stated: dict[str, str] | None = Field(None, description="The row's values by field, while it waits")
+    titles: list[str] = Field([], description="Of its service and its benefit or next step, while it waits")
+    is_reversible: bool = Field(False, description="False once it is paid, stopped or decided, or its reversal waits")
+
+
+class WaitingReversal(BaseModel):
+    """A head's request to reverse a row, which a second official approves or rejects."""
+
+    record: UUID = Field(description="The id of the case, or of the spending")
+    number: str | None = Field(None, description="Of the case")
+    spent_on: date | None = Field(None, description="Of the spending")
+    sum: str | None = Field(description="Of the whole grant or the spending, in tenge. Null after an erasure")
+    reason: str | None = Field(description="Null after an erasure")
+    by: str | None
 
 
 class ImportDetails(ImportResponse):
@@ -61,37 +80,41 @@ class ImportDetails(ImportResponse):
 
     pages: int
     items: list[ImportedRow]
+    reversals_to_approve: list[WaitingReversal]
 
 
-def build_preview(rows: Sequence[CheckedRow], language: Language) -> ImportPreview:
-    sound = [one for one in rows if not one.problems]
+def build_preview(result: CheckResult, language: Language) -> ImportPreview:
     return ImportPreview(
-        problems=[_describe_problem(one, problem, language) for one in rows for problem in one.problems],
-        warnings=[_describe_problem(one, w, language) for one in rows if not one.is_repeated for w in one.warnings],
-        totals=[_add_up(kind, sound) for kind in dict.fromkeys(one.keyed.row.kind for one in sound)],
-        new=sum(one.is_new for one in rows),
+        problems=[describe_finding(one, language) for one in result.problems],
+        warnings=[describe_finding(one, language) for one in result.warnings],
+        totals=list_totals(result),
+        budgets=list_budget_charges(result),
+        new=result.new.rows,
     )
 
 
-def _describe_problem(checked: CheckedRow, problem: Refused, language: Language) -> ImportRowProblem:
-    row, texts = checked.keyed.row, render_problem_text(problem.text_key(), language, problem.params)
+def describe_finding(finding: RowFinding, language: Language) -> ImportRowProblem:
+    refused = finding.refused
+    texts = render_problem_text(refused.text_key(), language, refused.params)
     return ImportRowProblem(
-        sheet=row.sheet,
-        row=row.row,
-        field=problem.field.removeprefix("/"),
-        code=problem.code(),
+        sheet=finding.sheet,
+        row=finding.row,
+        field=refused.field.removeprefix("/"),
+        code=refused.code(),
         title=texts.title,
         detail=texts.detail,
         fix=texts.fix,
     )
 
 
-def _add_up(kind: RowKind, rows: Iterable[CheckedRow]) -> ImportTotal:
-    own = [one for one in rows if one.keyed.row.kind == kind]
-    return ImportTotal(
-        kind=kind,
-        rows=len(own),
-        repeated=sum(one.is_repeated for one in own),
-        paid=f"{sum((one.paid for one in own), Decimal(0)):.2f}",
-        due=f"{sum((one.due for one in own), Decimal(0)):.2f}",
-    )
+def list_totals(result: CheckResult) -> list[ImportTotal]:
+    return [
+        ImportTotal(
+            kind=kind, rows=one.rows, repeated=result.repeated[kind], paid=f"{one.paid:.2f}", due=f"{one.due:.2f}"
+        )
+        for kind, one in result.totals.items()
+    ]
+
+
+def list_budget_charges(result: CheckResult) -> list[ImportBudgetCharge]:
+    return [ImportBudgetCharge(year=year, sum=f"{amount:.2f}") for year, amount in sorted(result.charges.items())]

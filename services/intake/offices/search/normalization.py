@@ -12,6 +12,7 @@ MAX_SEARCH_WORD_LENGTH = 60
 """Longer words are truncated to this many characters."""
 IIN_PATTERN = re.compile(r"\D*([0-9]{12})\D*")
 _SERIAL_PATTERN = re.compile(r"№\s*([0-9]{1,6})(?![0-9]|[-/.][0-9])")
+_OLD_NUMBER_PATTERN = re.compile(r"[№#\s]*[0-9]+(?: ?[-/] ?[0-9]+)+\s*")
 _IYA_OR_YA_SPELLING_PATTERN = re.compile("(?<=[^аеиоуюя])и?я")
 """Matches the Cyrillic «ия» (iya) or «я» (ya) after a consonant, so that search finds both spellings of a name.
 
@@ -60,8 +61,10 @@ def build_tsquery(search_text: str) -> str:
     """Return a PostgreSQL tsquery that requires every word as a prefix, or an empty string if there are no words.
 
     A serial number also matches without its leading zeros, and the two words of a patronymic also match as one. A serial
-    after `№` is enough on its own, whatever words surround it.
+    after `№` is enough on its own, whatever words surround it. The parts of a number such as `5/2026` match only whole.
     """
+    if _OLD_NUMBER_PATTERN.fullmatch(search_text):
+        return " & ".join(f"'{word}'" for word in extract_search_words([search_text]))
     terms = {
         word: f"('{word}':* | '{word.zfill(APPLICATION_SERIAL_DIGIT_COUNT)}')" if word.isdecimal() else f"'{word}':*"
         for word in extract_search_words([search_text])

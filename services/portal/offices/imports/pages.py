@@ -1,13 +1,27 @@
 """The pages on which an office moves in: the upload with its preview, the list of imports, and one import."""
 
+import asyncio
+from decimal import Decimal
+from typing import NamedTuple
+
 from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, ApiError, encode_path_segment
 from services.portal.downloads import DOWNLOAD_TIMEOUT_SECONDS
 from services.portal.offices.imports.table_form import SentTable, build_choice_name, group_problems, read_sent_table
+from services.portal.outages import none_if_service_down
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 
+STATUSES_OF_YEAR_WITHOUT_BUDGET = (404, 422)
 CODES_THAT_NEED_A_NEW_PREVIEW = ("preview-is-outdated", "import-has-wrong-rows", "nothing-new-to-import", "key-reused")
+
+
+class BudgetLine(NamedTuple):
+    """What an import takes from a year's budget. `available` is None if the year has no budget."""
+
+    year: int
+    sum: Decimal
+    available: Decimal | None
 
 
 async def imports_page(visit: PortalRequestContext) -> Response:
@@ -42,9 +56,22 @@ async def _render_preview(
         timeout=DOWNLOAD_TIMEOUT_SECONDS,
     )
     values |= {"problems": group_problems(preview["problems"]), "warnings": group_problems(preview["warnings"])}
+    lines = (_fetch_budget_line(visit, one["year"], one["sum"]) for one in preview["budgets"])
+    values["budgets"] = list(filter(None, await asyncio.gather(*map(none_if_service_down, lines))))
     return visit.render_page(
         "offices/imports/preview.html", status, preview=preview, table=table, choice_name=build_choice_name, **values
     )
+
+
+async def _fetch_budget_line(visit: PortalRequestContext, year: int, taken: str) -> BudgetLine:
+    provider = visit.request.path_params["provider"]
+    try:
+        budget = await visit.api.read("/api/commission/v1/budgets/{provider}/{year}", provider=provider, year=year)
+    except ApiError as problem:
+        if problem.status not in STATUSES_OF_YEAR_WITHOUT_BUDGET:
+            raise
+        return BudgetLine(year, Decimal(taken), None)
+    return BudgetLine(year, Decimal(taken), Decimal(budget["available"]))
 
 
 async def _confirm_table(visit: PortalRequestContext, table: SentTable, digest: str, key: str) -> Response:
@@ -70,7 +97,7 @@ async def download_import_template(visit: PortalRequestContext) -> Response:
 
 
 async def import_page(visit: PortalRequestContext) -> Response:
-    """Show an import's progress and rows, and handle its approval, its rejection and the reversal of a spending."""
+    """Show an import's progress and rows, and handle the reversal of a spending and a second official's decisions."""
     if visit.request.method != "POST":
         return await _render_import(visit)
     form, provider_path = await visit.read_form(), _get_provider_path(visit)
@@ -78,7 +105,8 @@ async def import_page(visit: PortalRequestContext) -> Response:
         path, body = f"spendings/{encode_path_segment(form['spending'])}/reversal", {"reason": form.get("reason", "")}
     else:
         decision = "approval" if "approve" in form else "rejection"
-        path, body = f"imports/{visit.request.path_params['key']}/{decision}", {}
+        reversal = f"/reversals/{encode_path_segment(form['reversal'])}" if "reversal" in form else ""
+        path, body = f"imports/{visit.request.path_params['key']}{reversal}/{decision}", {}
     try:
         await visit.api.send_command("POST", f"{provider_path}/{path}", form.get("key", ""), json=body)
     except ApiError as problem:

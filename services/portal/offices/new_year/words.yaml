@@ -219,6 +219,10 @@ expiring-reminded:
   kk: "Кабинеттегі еске салу"
   ru: "Напоминание в кабинете"
   en: "Reminder in the cabinet"
+expiring-no-cabinet:
+  kk: "Кабинеті жоқ"
+  ru: "Нет кабинета"
+  en: "No cabinet"
 expiring-renewal:
   kk: "Жаңа өтініш"
   ru: "Новое заявление"

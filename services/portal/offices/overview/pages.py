@@ -16,6 +16,7 @@ from starlette.responses import Response
 from services.portal.api_client import INTAKE_API_PATH
 from services.portal.api_types import PayerTotalsResponse, RegisterReportResponse
 from services.portal.formatting import DEFAULT_TIME_ZONE, PageFormatter
+from services.portal.offices.imports.waiting import fetch_waiting_imports
 from services.portal.offices.new_year.checklist import fetch_checklist_in_season
 from services.portal.offices.operator.policies import fetch_recently_switched_off_policies
 from services.portal.offices.overview.benefits import BENEFIT_FIGURES, add_benefit_sheet, fetch_benefit_sums
@@ -105,7 +106,7 @@ async def _count_users_own_tasks(visit: PortalRequestContext) -> OwnWork | None:
     """Count the user's open tasks, tasks due today and requests to confirm. Return None if the user has no work queue."""
     if not visit.has_work_queue:
         return None
-    queue, waiting, requests = await asyncio.gather(
+    queue, waiting, requests, imports = await asyncio.gather(
         none_if_refused_or_down(visit.api.read("/api/notification/v1/work", limit=1)),
         none_if_service_down(
             fetch_if_role_allows(visit, SITTING_PARTICIPANT_ROLES, visit.api.read("/api/commission/v1/waiting"))
@@ -113,6 +114,7 @@ async def _count_users_own_tasks(visit: PortalRequestContext) -> OwnWork | None:
         none_if_service_down(
             fetch_if_role_allows(visit, CONFIRMING_ROLES, visit.api.read("/api/intake/v1/counter-requests"))
         ),
+        fetch_waiting_imports(visit),
     )
     at_sittings = [task for task in (waiting["items"] if waiting else ()) if task["sitting"]]
     formatter = PageFormatter(visit.language, visit.api.now, {})
@@ -122,7 +124,7 @@ async def _count_users_own_tasks(visit: PortalRequestContext) -> OwnWork | None:
         "late": queue["own"]["late"] + urgencies.count("late") if queue else 0,
         "escalated": queue["counts"]["all"] - queue["own"]["all"] if queue else 0,
         "today": queue["own"]["today"] + urgencies.count("soon") if queue else 0,
-        "confirmations": len(requests or ()),
+        "confirmations": len(requests or ()) + len(imports),
     }
 
 

@@ -12,7 +12,7 @@ from pydantic import ValidationError
 
 from services.intake.access import INTAKE_API_PREFIX, OfficeHeadCaller
 from services.intake.cases.takeover.commands import ImportedFile
-from services.intake.cases.takeover.handlers import IMPORTS_PATH, MAX_ROWS_PER_IMPORT
+from services.intake.cases.takeover.handlers import IMPORTS_PATH
 from services.intake.cases.takeover.table import preview
 from services.intake.cases.takeover.table.catalogue import build_blank_workbook, build_catalogue
 from services.intake.cases.takeover.table.choices import Catalogue
@@ -41,6 +41,7 @@ from shared.web.load_shedding import ConcurrencyLimit
 from shared.web.openapi import describe_file_response
 from shared.web.table_uploads import save_upload_and_compute_sha256
 
+MAX_ROWS_PER_IMPORT = 10_000
 MAX_FILE_NAME_LENGTH = 200
 UPLOAD_CONCURRENCY_LIMIT = ConcurrencyLimit(2, retry_after_seconds=10)
 
@@ -75,7 +76,7 @@ async def preview_import_table(
     table = await _read_upload(await _load_catalogue(request, caller, provider), file, matching)
     work, secret = await begin_unit_of_work_for_reading(request, caller), request.app.state.secret
     checked = await preview.check_table(work, ActorContext(caller, secret=secret), provider, table)
-    await log_data_access(request, caller, {account for one in checked for account in one.known_accounts})
+    await log_data_access(request, caller, checked.result.known_accounts)
     return await asyncio.to_thread(preview.build_table_preview, table, checked, secret, language)
 
 
@@ -131,9 +132,7 @@ async def _read_upload(catalogue: Catalogue, upload: UploadFile, matching_json: 
         found = ReadTable.model_validate_json(into.read_bytes()) if into.exists() else ReadTable()
     name = "".join(filter(str.isprintable, PureWindowsPath(upload.filename or "").name)).strip()
     imported = ImportedFile(name=name[:MAX_FILE_NAME_LENGTH] or "table", digest=digest)
-    table = preview.UploadedTable(imported, catalogue, outcome, found)
-    await table.validate_rows()
-    return table
+    return preview.UploadedTable(imported, catalogue, outcome, found)
 
 
 def _parse_matching(text: str) -> TableMatching:

@@ -12,6 +12,7 @@ from shared.tables import people
 from shared.tables.cells import CellValue, drop_zero_decimals, parse_date_text, text
 from shared.tables.placeholders import is_placeholder_for_no_value
 from shared.tables.refusals import CellIsNotValidDate
+from shared.texts.pasted_numbers import find_unbroken_iins
 
 CASH = "cash"
 SERIAL_EPOCH = date(1899, 12, 30)
@@ -139,8 +140,8 @@ def household(cell: CellValue) -> list[dict[str, str]]:
         return []
     members = []
     for member in filter(str.strip, re.split(r"[;\n]", str(cell))):
-        numbers = re.findall("[0-9]{12}", member)
-        name = re.sub(r"[0-9]{12}|ИИН|ЖСН|IIN|[(),:]", " ", member).strip(" -–")
+        numbers = find_unbroken_iins(member)
+        name = re.sub(r"[0-9]|ИИН|ЖСН|IIN|[(),:]", " ", member).strip(" -–")
         if len(numbers) != 1 or not name:
             raise refusals.CellIsNotHousehold
         members.append({"number": people.iin(numbers[0]), "name": people.name(name)})

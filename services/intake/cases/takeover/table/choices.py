@@ -7,7 +7,12 @@ from datetime import date
 from functools import cache
 from typing import NamedTuple
 
-from services.intake.cases.takeover.table.matching import MAX_MATCHED_TEXT_LENGTH, MatchedValue, TableMatching
+from services.intake.cases.takeover.table.matching import (
+    LEAVE_OUT,
+    MAX_MATCHED_TEXT_LENGTH,
+    MatchedValue,
+    TableMatching,
+)
 from services.intake.cases.takeover.table.vocabulary import ChoiceField, load_vocabulary
 from shared.procedure.basics import TrilingualName
 from shared.texts.spelling import normalize_to_russian_letters
@@ -71,6 +76,16 @@ class ValueMatcher:
 
     def find_choices(self, name: ChoiceField, code: str) -> list[Choice]:
         return [choice for choice in self.catalogue.choices[name] if choice.code == code]
+
+    def find_unknown_code(self) -> str | None:
+        """Return the first code of the matching that is none of the choices."""
+        named = [(name, code) for (name, _), code in self._chosen.items()]
+        named += (pair for sheet in self.matching.sheets.values() for pair in sheet.defaults.items())
+        unknown = (code for name, code in named if code not in ("", LEAVE_OUT) and not self.find_choices(name, code))
+        return next(unknown, None)
+
+    def list_fields_with_unused_match(self) -> list[ChoiceField]:
+        return list(dict.fromkeys(name for name, words in self._chosen if (name, words) not in self.seen))
 
     def _guess(self, name: ChoiceField, words: Words) -> tuple[str | None, bool]:
         """Only whole words count for settlements, which often begin alike, and for steps, which share their words."""

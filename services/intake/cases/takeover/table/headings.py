@@ -21,10 +21,10 @@ from shared.tables.headings import (
 )
 from shared.tables.refusals import BothCombinedAndSplitColumnsPresent, TableImportError
 from shared.tables.sheets import TableRow, UnreadableCell, is_blank
+from shared.texts.pasted_numbers import find_unbroken_iins
 
 MIN_HEADINGS = 2
 SUM_COLUMNS = ("sum", "paid")
-TWELVE_DIGITS_PATTERN = re.compile(r"(?<![0-9])[0-9]{12}(?![0-9])")
 THOUSANDS_PATTERN = re.compile(
     r"\b(тыс|млн|мың|thousands?)\w*\.? ?(of )?(т[еге]|₸|kzt|tenge)|\bв тысячах", re.IGNORECASE
 )
@@ -118,7 +118,7 @@ def join_subheadings(header: TableRow, below: TableRow) -> TableRow | None:
 
 
 def has_id_number(row: TableRow) -> bool:
-    return any(TWELVE_DIGITS_PATTERN.search(str(cell)) for cell in row.cells if isinstance(cell, str | int | float))
+    return any(find_unbroken_iins(str(cell)) for cell in row.cells if isinstance(cell, str | int | float))
 
 
 def _has_known_headings(row: TableRow) -> bool:

@@ -78,18 +78,25 @@ class TableFinding(BaseModel):
 
 
 class ReadRow(BaseModel):
-    """`fields` are those of a `TakeoverRow`, not yet validated. `paid` is a sum that they must add up to."""
+    """`fields` are those of a `TakeoverRow`, not yet validated. `paid` is a sum that they must add up to.
+
+    `mentions_end` says that a note or a title speaks of a refusal, a stop, a death or a move.
+    """
 
     fields: dict[str, object]
     paid: Decimal | None = None
+    mentions_end: bool = False
 
 
 class ReadTable(BaseModel):
-    """`left_out` has the numbers of the rows that the matching excludes, by sheet."""
+    """- `rows`: each a `ReadRow` as JSON, which takes a fifth of the memory.
+    - `left_out`: the numbers of the rows that the matching excludes, by sheet.
+    - `unused_matches`: the fields for which the matching names a text that the file does not have.
+    """
 
-    rows: list[ReadRow] = []
+    rows: list[bytes] = []
     sheets: list[MatchedSheet] = []
     values: list[MatchedValue] = []
     problems: list[TableFinding] = []
-    warnings: list[TableFinding] = []
     left_out: dict[str, list[int]] = {}
+    unused_matches: list[ChoiceField] = []

@@ -1,20 +1,20 @@
 """Checks the rows that were read from a table, and puts every problem at its sheet, row and column."""
 
-import asyncio
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections import deque
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
-from decimal import Decimal
+from typing import NamedTuple
 
 from pydantic import TypeAdapter, ValidationError
 
 from services.intake.cases.takeover import handlers
 from services.intake.cases.takeover.checking import CheckedRow
 from services.intake.cases.takeover.commands import ImportedFile
-from services.intake.cases.takeover.domain import split_into_batches
-from services.intake.cases.takeover.refusals import ImportHasWrongRows, RowSumDiffersFromAct
+from services.intake.cases.takeover.refusals import ImportHasWrongRows
+from services.intake.cases.takeover.results import CheckResult, RowFinding
 from services.intake.cases.takeover.rows import TakeoverRow
-from services.intake.cases.takeover.schemas import build_preview
+from services.intake.cases.takeover.schemas import describe_finding, list_budget_charges, list_totals
 from services.intake.cases.takeover.table import refusals
 from services.intake.cases.takeover.table.catalogue import list_titles_by_code
 from services.intake.cases.takeover.table.choices import Catalogue
@@ -48,82 +48,75 @@ _COLUMNS_BY_FIELD = {
 """The columns that a field can come from, where they are not named like it. The last one that a sheet has counts."""
 
 
-@dataclass
-class UploadedTable:
-    """A file after reading. `outcome` and `found` hold the problems that need no stored data."""
+class UploadedTable(NamedTuple):
+    """A file after reading. `outcome` and `found` hold the problems that the reader saw."""
 
     file: ImportedFile
     catalogue: Catalogue
     outcome: TableValidationResult
     found: ReadTable
-    rows: list[TakeoverRow] = field(default_factory=list)
-    stated_paid: dict[tuple[str, int], Decimal] = field(default_factory=dict)
 
-    async def validate_rows(self) -> None:
-        for batch in split_into_batches(self.found.rows):
-            await asyncio.sleep(0)  # let requests run in between
-            self.rows += filter(None, map(self._validate_row, batch))
-        self.found.rows = []
+
+class CheckedTable(NamedTuple):
+    """`problems` and `warnings` concern the cells that do not fit a typed row."""
+
+    result: CheckResult
+    problems: list[TableFinding]
+    warnings: list[TableFinding]
+
+
+@dataclass
+class _RowTyper:
+    """Turns read rows into typed ones, and remembers what else the table says until each has been checked."""
+
+    problems: list[TableFinding] = field(default_factory=list)
+    warnings: list[TableFinding] = field(default_factory=list)
+    _unchecked: deque[ReadRow] = field(default_factory=deque)
+
+    def iter_typed_rows(self, rows: Iterable[bytes]) -> Iterator[TakeoverRow]:
+        for read in map(ReadRow.model_validate_json, rows):
+            if row := self._validate_row(read):
+                self._unchecked.append(read)
+                yield row
 
     def _validate_row(self, read: ReadRow) -> TakeoverRow | None:
         """Old tables are full of local phone numbers, which are not worth refusing a row for."""
         place = {"sheet": read.fields.get("sheet", ""), "row": read.fields["row"]}
         try:
-            row = _TYPED_ROW.validate_python(read.fields)
+            return _TYPED_ROW.validate_python(read.fields)
         except ValidationError as invalid:
             errors = [error for error in invalid.errors() if error["loc"][1] != "phone"]
-            for error in errors:
-                params = {name: str(value) for name, value in error.get("ctx", {}).items() if name != "error"}
-                finding = {"column": error["loc"][1], "code": error["type"], "params": params}
-                self.found.problems.append(TableFinding.model_validate(place | finding))
-            if errors:
-                return None
-            warning = {"column": "phone", "code": refusals.PhoneNotKept.code()}
-            self.found.warnings.append(TableFinding.model_validate(place | warning))
-            row = _TYPED_ROW.validate_python(read.fields | {"phone": None})
-        if read.paid is not None:
-            self.stated_paid[row.sheet, row.row] = read.paid
-        return row
+        for error in errors:
+            params = {name: str(value) for name, value in error.get("ctx", {}).items() if name != "error"}
+            finding = {"column": error["loc"][1], "code": error["type"], "params": params}
+            self.problems.append(TableFinding.model_validate(place | finding))
+        if errors:
+            return None
+        warning = {"column": "phone", "code": refusals.PhoneNotKept.code()}
+        self.warnings.append(TableFinding.model_validate(place | warning))
+        return _TYPED_ROW.validate_python(read.fields | {"phone": None})
 
-    def count_problems(self, checked: Sequence[CheckedRow]) -> int:
-        return len(self.outcome.problems) + len(self.found.problems) + sum(len(one.problems) for one in checked)
-
-
-async def check_table(work: UnitOfWork, acting: ActorContext, provider: str, table: UploadedTable) -> list[CheckedRow]:
-    checked = await handlers.check_import(work, acting, provider, table.file, table.rows)
-    ended = {(one.sheet, one.row) for one in table.found.warnings if one.code == refusals.RowMentionsEnd.code()}
-    for one in checked:
-        if one.is_new:
-            place = one.keyed.row.sheet, one.keyed.row.row
-            _check_sums(one, table.stated_paid.get(place))
-            if one.due and place in ended:
-                one.problems.append(refusals.DueDespiteEnd().attach_to_field("/sum"))
-    return checked
+    def compare_with_table(self, checked: CheckedRow) -> None:
+        """Call this for every typed row, in their order."""
+        read, is_new = self._unchecked.popleft(), checked.is_new
+        if is_new and read.paid not in (None, checked.paid):
+            checked.problems.append(refusals.PaidSumDisagrees(sum=f"{checked.paid:.2f}").attach_to_field("/paid"))
+        if read.mentions_end and is_new and checked.due:
+            checked.problems.append(refusals.DueDespiteEnd().attach_to_field("/sum"))
+        elif read.mentions_end:
+            checked.warnings.append(refusals.RowMentionsEnd())
 
 
-def _check_sums(checked: CheckedRow, stated_paid: Decimal | None) -> None:
-    """A column headed «Сумма» may hold the sum of all months, which would then be paid every month."""
-    grant = checked.draft.grant if checked.draft else None
-    if grant is None or grant.gives is None:
-        return
-    for warning in checked.warnings:
-        if isinstance(warning, RowSumDiffersFromAct):
-            multiple = Decimal(grant.gives.sum) / Decimal(str(warning.params["sum"]))
-            counts = (grant.gives.payments, len(grant.paid_months), grant.gives.payments - len(grant.paid_months))
-            if multiple > 1 and multiple in counts:
-                checked.problems.append(refusals.SumMayBeTotal(sum=warning.params["sum"]).attach_to_field("/sum"))
-    if stated_paid not in (None, checked.paid):
-        checked.problems.append(refusals.PaidSumDisagrees(sum=f"{checked.paid:.2f}").attach_to_field("/paid"))
+async def check_table(work: UnitOfWork, acting: ActorContext, provider: str, table: UploadedTable) -> CheckedTable:
+    typer = _RowTyper()
+    rows = typer.iter_typed_rows(table.found.rows)
+    result = await handlers.check_import(work, acting, provider, table.file, rows, typer.compare_with_table)
+    return CheckedTable(result, [*table.found.problems, *typer.problems], typer.warnings)
 
 
-def compute_preview_digest(secret: bytes, table: UploadedTable, checked: Sequence[CheckedRow]) -> str:
-    """The digest covers each new row with its edition and sums, so it changes if a confirmation would store anything else."""
-    digest = table.file.digest
-    for one in checked:
-        if one.is_new and one.published:
-            stated = one.keyed.row.model_dump_json(), one.published.digest, str(one.paid), str(one.due)
-            digest = compute_keyed_digest(secret, "import preview", digest, *stated)
-    return digest
+def _compute_preview_digest(secret: bytes, table: UploadedTable, result: CheckResult) -> str:
+    """The digest changes if a confirmation would store anything else."""
+    return compute_keyed_digest(secret, "import preview", table.file.digest, result.digest)
 
 
 async def confirm_table(
@@ -131,29 +124,25 @@ async def confirm_table(
 ) -> str:
     """Raises ImportHasWrongRows, PreviewIsOutdated or NothingNewToImport."""
     checked = await check_table(work, acting, provider, table)
-    if problems := table.count_problems(checked):
+    if problems := len(table.outcome.problems) + len(checked.problems) + len(checked.result.problems):
         raise ImportHasWrongRows(problems=problems)
-    if any(one.is_new for one in checked) and digest != compute_preview_digest(acting.secret, table, checked):
+    if checked.result.new_rows and digest != _compute_preview_digest(acting.secret, table, checked.result):
         raise refusals.PreviewIsOutdated
-    checked.clear()  # The confirmation builds these again.
-    return await handlers.confirm_import(work, acting, provider, table.file, table.rows)
+    return await handlers.start_import(work, acting, provider, table.file, checked.result)
 
 
-def build_table_preview(
-    table: UploadedTable, checked: Sequence[CheckedRow], secret: bytes, language: Language
-) -> TablePreview:
-    typed, found, locator = build_preview(checked, language), table.found, _ProblemLocator(table.found, language)
-    problems = [*map(locator.describe_cell_error, table.outcome.problems), *map(locator.describe, found.problems)]
-    problems += (locator.locate(one.field, dict(one)) for one in typed.problems)
-    warnings = [
-        *map(locator.describe, found.warnings),
-        *(locator.locate(one.field, dict(one)) for one in typed.warnings),
-    ]
+def build_table_preview(table: UploadedTable, checked: CheckedTable, secret: bytes, language: Language) -> TablePreview:
+    result, found, locator = checked.result, table.found, _ProblemLocator(table.found, language)
+    problems = [*map(locator.describe_cell_error, table.outcome.problems), *map(locator.describe, checked.problems)]
+    problems += map(locator.describe_row_finding, result.problems)
+    warnings = [*map(locator.describe, checked.warnings), *map(locator.describe_row_finding, result.warnings)]
+    warnings += map(locator.describe_unused_match, found.unused_matches if found.sheets else ())
     choices = {str(name): list_titles_by_code(table.catalogue, name, language) for name in CHOICE_FIELDS}
     return TablePreview(
-        digest=compute_preview_digest(secret, table, checked) if typed.new and not problems else None,
-        new=typed.new,
-        totals=typed.totals,
+        digest=_compute_preview_digest(secret, table, result) if result.new_rows and not problems else None,
+        new=result.new.rows,
+        totals=list_totals(result),
+        budgets=list_budget_charges(result),
         problems=sorted(problems, key=locator.get_sort_key),
         warnings=sorted(warnings, key=locator.get_sort_key),
         remarks=[*_iter_remarks_on_choices(found, language), *build_remarks_on_unread_parts(table.outcome, language)],
@@ -187,6 +176,14 @@ class _ProblemLocator:
 
     def describe(self, finding: TableFinding) -> TableProblem:
         return self.locate(finding.column, dict(finding) | self._render(finding.code, finding.params))
+
+    def describe_row_finding(self, finding: RowFinding) -> TableProblem:
+        described = describe_finding(finding, self.language)
+        return self.locate(described.field, dict(described))
+
+    def describe_unused_match(self, name: str) -> TableProblem:
+        unused = refusals.MatchedTextNotFound(column=self.titles[name])
+        return self.describe_cell_error(TableErrorWithLocation(None, None, unused.code(), unused.params))
 
     def describe_cell_error(self, error: TableErrorWithLocation) -> TableProblem:
         cell, sheet = re.match("([A-Z]+)([0-9]+)", error.cell or ""), self.sheets.get(error.sheet or "")

@@ -53,9 +53,10 @@ def read_office_table(
 ) -> TableValidationResult:
     """Write a `ReadTable` to `into`. Its rows are there also if others have problems, so that all can be checked."""
     reader = _OfficeTableReader(ValueMatcher(catalogue, matching), max_rows, progress)
-    rows = [row for row in reader.read_file(file) if row is not _COUNTED_ROW]
+    rows = [row.model_dump_json().encode() for row in reader.read_file(file) if row is not _COUNTED_ROW]
     reader.found.rows = rows if reader.records <= max_rows else []
     reader.found.values = list(islice(reader.matcher.seen.values(), MAX_LISTED_VALUES))
+    reader.found.unused_matches = reader.matcher.list_fields_with_unused_match()
     into.write_text(reader.found.model_dump_json(), encoding="utf-8")
     return reader.result
 
@@ -71,6 +72,8 @@ class _OfficeTableReader(TableChecker[ReadRow]):
         self._used_keys: set[str] = set()
 
     def iter_valid_rows(self, sheets: Iterator[TableSheet]) -> Iterator[ReadRow]:
+        if unknown := self.matcher.find_unknown_code():
+            raise refusals.MatchingNamesUnknownCode(code=unknown)
         yield from super().iter_valid_rows(filter(None, map(self._open_sheet, sheets)))
         chosen, meanings = self.matcher.matching.sheets, {"", *(column.code for column in self.table.columns)}
         columns = [pair for sheet in chosen.values() if not sheet.skip for pair in sheet.columns.items()]
@@ -166,9 +169,8 @@ class _OfficeTableReader(TableChecker[ReadRow]):
         sheet.rows, sheet.sum = sheet.rows + 1, sheet.sum + (record.values.get("sum") or 0)
         for column, refused in record.missing:
             self._refuse_sheet_once(row, column, refused)
-        if self._title_mentions_end or self._subtitle_mentions_end or _has_note_about_end(row):
-            code = refusals.RowMentionsEnd.code()
-            self.found.warnings.append(TableFinding(sheet=sheet.name, row=row.row.number, column="", code=code))
+        if read:
+            read.mentions_end = self._title_mentions_end or self._subtitle_mentions_end or _has_note_about_end(row)
         return read or _COUNTED_ROW
 
     def _refuse_sheet_once(self, row: TableRowReader, column: str, refused: Refused) -> None:

@@ -83,8 +83,7 @@ class RecordReader:
             code = self.matcher.match(name, text) if text else ""
             if code := self.defaults.get(name, "") if code == "" else code:
                 self.codes[name] = code
-            if code is None or (code not in ("", LEAVE_OUT) and not self.matcher.find_choices(name, code)):
-                self.codes.pop(name, None)
+            if code is None:
                 self._refuse(column, refusals.ValueNotMatched())
 
     def _find_service(self) -> Service | None:

@@ -20,6 +20,18 @@ class MatchingNamesUnknownPart(TableImportError):
     """The matching names a sheet or a column that the file does not have, or an unknown meaning of a column."""
 
 
+class MatchingNamesUnknownCode(TableImportError):
+    """The matching names the code `code`, which is none of the provider's choices for its field."""
+
+    param_names = ("code",)
+
+
+class MatchedTextNotFound(TableImportError):
+    """A warning: the matching gives a code to a text that no cell of the column `column` has."""
+
+    param_names = ("column",)
+
+
 class ColumnMatchedTwice(TableImportError):
     """The column whose heading is in the cell `other` has the same meaning."""
 
@@ -64,12 +76,6 @@ class DayAndMonthUnclear(TableImportError):
 
 class PaidMonthUnclear(TableImportError):
     """The cell does not say for certain which month was paid last."""
-
-
-class SumMayBeTotal(TableImportError):
-    """The sum of one payment equals several of the act's payments of `sum` tenge."""
-
-    param_names = ("sum",)
 
 
 class PaidSumDisagrees(TableImportError):

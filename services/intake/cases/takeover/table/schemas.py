@@ -2,7 +2,7 @@
 
 from pydantic import BaseModel, Field
 
-from services.intake.cases.takeover.schemas import ImportTotal
+from services.intake.cases.takeover.schemas import ImportBudgetCharge, ImportTotal
 from services.intake.cases.takeover.table.matching import MatchedSheet, MatchedValue
 
 
@@ -23,6 +23,7 @@ class TablePreview(BaseModel):
     digest: str | None = Field(description="Confirms exactly these rows. Null if there is a problem or nothing new")
     new: int = Field(description="The rows without a problem that were not imported earlier")
     totals: list[ImportTotal]
+    budgets: list[ImportBudgetCharge]
     problems: list[TableProblem]
     warnings: list[TableProblem]
     remarks: list[str] = Field(description="The sheets, rows and columns that were not read")

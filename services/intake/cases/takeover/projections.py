@@ -1,0 +1,42 @@
+"""The read model of the households that applications name. A member has no account that could list them."""
+
+from collections.abc import Sequence
+from uuid import UUID
+
+from shared.case.projections import ProjectionContext, load_projection_context
+from shared.contracts.intake import AnyRegistered
+from shared.contracts.topics import BY_TYPE
+from shared.kernel.projections.projection import Projection, ReadModelRows
+from shared.kernel.store.event_store import EventRow, EventStore
+
+CREATE_TABLE_SQL = """create table {table}(
+  subject text not null, person uuid not null, mark text not null, primary key (subject, mark)
+);
+create index on {table}(mark);
+create index on {table}(person)"""
+APPLICATIONS_BY_MEMBER_SQL = "select subject from views.households where mark = any($1::text[]) order by subject"
+
+
+def is_registration(row: EventRow) -> bool:
+    return issubclass(BY_TYPE[row.source_service, row.type].fact, AnyRegistered)
+
+
+def build_household_rows(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
+    case = context.get_case("intake", subject, rows)
+    members = () if case.is_erased else case.registered.household
+    return [{"subject": subject, "person": case.person, "mark": member.mark} for member in members if member.mark]
+
+
+HOUSEHOLDS_PROJECTION = Projection(
+    "households",
+    CREATE_TABLE_SQL,
+    is_registration,
+    load_projection_context,
+    build_household_rows,
+    person_column="person",
+)
+
+
+async def query_applications_by_member(store: EventStore, marks: Sequence[str]) -> list[UUID]:
+    """Return the applications, at any provider, whose household has a person with one of these pseudonyms."""
+    return [UUID(row["subject"]) for row in await store.pool.fetch(APPLICATIONS_BY_MEMBER_SQL, marks)]
