@@ -42,6 +42,8 @@ SERVER_SETTINGS = {
     "log_timezone": "UTC",
     "log_checkpoints": "off",
 }
+MALLOC_SETTINGS = {"MALLOC_MMAP_THRESHOLD_": str(128 << 10), "MALLOC_TRIM_THRESHOLD_": str(1 << 20)}
+"""By default, glibc raises both after a large statement, and each connection then keeps that statement's memory."""
 START_TIMEOUT_SECONDS = 60
 """How long a start may take. After a crash, the server first replays its write-ahead log."""
 BYTES_PER_MEGABYTE = 2**20
@@ -185,7 +187,7 @@ class EmbeddedPostgres:
                 stdin=subprocess.DEVNULL,
                 stdout=log,
                 stderr=log,
-                env=CLEAN_ENVIRONMENT,
+                env={**CLEAN_ENVIRONMENT, **MALLOC_SETTINGS},
                 pass_fds=[lock.fileno()],
                 preexec_fn=preexec,
                 start_new_session=True,  # Ctrl-C must reach only us; we stop the server after our last write

@@ -41,8 +41,8 @@ from shared.transport.relay import run_outbox_relay
 
 CLOSE_TIMEOUT_SECONDS = 3.0
 """How long to wait for each database pool or HTTP client to close."""
-EMBEDDED_POOL_SIZE = 5
-"""The most connections of each service's event store. Each takes about 7 MB in PostgreSQL.
+EMBEDDED_POOL_SIZE = 4
+"""The most connections of each service's event store. Each takes 7 to 10 MB in PostgreSQL.
 
 All services share one core here, so more connections would not make them faster.
 """

@@ -66,8 +66,8 @@ async def test_spending_is_imported_and_reversed_with_a_second_official(
         assert "from the budget for 2015. That budget is not entered" in head.read()
         await head.submit(button="Import the rows")
         second = await visitors.open_plain("approver", "/work")
-        [link] = second.select(f"a[href^='{PAGE}/']")
-        await second.goto(path := str(link["href"]))
+        [link] = second.select("a[href*=imports]")
+        await second.goto(path := link.attrib["href"])
         await second.submit(button="Approve the import")
 
         async def has_finished() -> bool:
