@@ -322,6 +322,12 @@ async def test_reversal_under_four_eyes_waits_for_a_second_official(office: Offi
     assert await office.find("colleague", IMPORTS, waiting=True) == []
 
 
+async def test_history_approves_a_waiting_reversal(office: Office) -> None:
+    policy = Move("policy", enter={"four-eyes": True})
+    await play(office, policy, take_over(CONTRACT), Move("reverse-takeover", at="intake A"), until="inspection")
+    assert await read_statement(office) == {}
+
+
 async def test_row_cannot_be_reversed_after_a_payment(office: Office) -> None:
     world = await start(office, take_over(BENEFIT | {"paid_through": "2026-10-01"}))
     await office.command("official", f"{PAYMENTS}/pay-lists", {})

@@ -602,7 +602,7 @@ import-row-skipped: {kk: "Көшірілмеді", ru: "Не перенесен�
 import-reverse: {kk: "Көшіруді болдырмау", ru: "Отменить перенос", en: "Reverse"}
 import-reason: {kk: "Жолда не қате", ru: "Что в строке неверно", en: "What is wrong in the row"}
 import-all-rows: {kk: "Жолдар", ru: "Строки", en: "Rows"}
-import-waiting-reversals: {kk: "Екінші қызметкерді күтіп тұрған болдырмаулар: {0}", ru: "Отмен ждёт второго сотрудника: {0}", en: "Reversals that await a second official: {0}"}
+import-waiting-reversals: {kk: "Екінші қызметкерді күтіп тұрған болдырмаулар: {0}", ru: "Отмены, которые ждут второго сотрудника: {0}", en: "Reversals that await a second official: {0}"}
 import-reversal-how: {kk: "Болдырмау жолдың төлемдерін тоқтатады және оның сомаларын бюджеттен шығарады. Растауға дейін жол күшінде қалады.", ru: "Отмена прекращает выплаты по строке и убирает её суммы из бюджета. До подтверждения строка действует.", en: "A reversal ends the row's payments and takes its sums out of the budget. Until it is approved, the row stays in force."}
 import-approve-reversal: {kk: "Болдырмауды растау", ru: "Подтвердить отмену", en: "Approve the reversal"}
 import-budgets: {kk: "Бюджет", ru: "Бюджет", en: "Budget"}
