@@ -3,7 +3,6 @@
 import asyncio
 from collections import Counter, defaultdict
 from collections.abc import AsyncIterator, Iterable, Iterator, Sequence
-from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
@@ -27,8 +26,10 @@ from shared.contracts.takeover import OldGrant
 from shared.identity.names import can_be_same_person
 from shared.identity.number import compute_check_digit, is_bin
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.calculator import Calculator
 from shared.procedure.editions import PublishedEdition
-from shared.procedure.figures import OperatorEnteredReferenceAmounts, ReferenceAmountNotSet
+from shared.procedure.figures import OperatorEnteredReferenceAmounts
+from shared.procedure.stated_amounts import find_amount_in_tenge
 from shared.refusal import Refused
 from shared.texts.pasted_numbers import find_unbroken_iins
 
@@ -153,8 +154,9 @@ class RowChecker:
         self, checked: CheckedRow, row: SignedContractRow, published: PublishedEdition
     ) -> None:
         if ceiling := published.edition.procedure.asks:
-            with suppress(ReferenceAmountNotSet):  # An old contract needs no index to be paid.
-                most = ceiling.to_tenge(row.received_on or row.decided_on, await self._load_entered_amounts(published))
+            day, entered = row.received_on or row.decided_on, await self._load_entered_amounts(published)
+            # An old contract needs no index to be paid.
+            if most := find_amount_in_tenge(Calculator(published.edition, {}, day, entered=entered), ceiling):
                 checked.warnings += sums.compare_sum_with_act(row.sum, most, may_be_less=True)
         checked.warnings += sums.check_sum_is_usual(row.sum)
 
