@@ -210,13 +210,14 @@ async def _fetch_subject_of_command_form(
 async def _fetch_public_service_for_form(visit: PortalRequestContext, act: str, procedure: str) -> dict[str, object]:
     """Fetch the public service that a command's form is about.
 
-    If the service is not found, it belongs to an example act, because only those offer commands before they are
-    published.
+    If the service is not found, it belongs to an example or a template, because only those offer commands before they
+    are published.
     """
     try:
         service = await visit.api.read("/api/intake/v1/procedures/{act}/{procedure}", act=act, procedure=procedure)
     except ApiError as problem:
         if problem.status != 404:
             raise
-        return {"is_example": True, "way_back": "/acts"}
+        acts = await visit.api.read("/api/intake/v1/acts", examples="true")
+        return {"is_example": any(one["example"] for one in acts if one["code"] == act), "way_back": "/acts"}
     return {"service": service, "is_example": service["act"].get("example")}

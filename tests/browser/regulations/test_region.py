@@ -62,7 +62,7 @@ async def test_district_copies_the_law_in_force_and_changes_a_number(
     await installation.set_clock("2026-03-02 10:00")
     page = await visitors.open_plain("operator", "/acts", "en")
     await page.follow("a[href=/services/social-code-2026/targeted-assistance/take-over-act]")
-    assert not page.select("input[name=number]:not([type=hidden])")
+    assert not page.select("[name=number]")
     names = {f"name.{language}": DEPARTMENT for language in ("kk", "ru", "en")}
     await page.submit(
         {"units": "Аксуат", "code": "abai-2026", "prefix": "ABA", "since": "2026-02-02", "policies": []} | names

@@ -121,7 +121,8 @@ def _build_copy_act_for_region_command(
             "also": others,
             "policies": {policy: get_display_name_for_code("policies", policy, language) for policy in Policy},
         },
-        example={"code": act},  # this act already exists, so a dry run writes nothing
+        # This act already exists, so a dry run writes nothing.
+        example={"code": act} | ({"since": edition.act.in_force.since.isoformat()} if edition.act.template else {}),
         schema=schemas | {"policies": {"type": "array", "default": [*RECOMMENDED_POLICIES]}},
     )
 
