@@ -33,6 +33,7 @@ BENCHMARK_NAMES = (
     "protocol",
     "people",
     "import",
+    "calculation",
     "diagrams",
 )
 RESULTS_FILE = Path(__file__).parent / "RESULTS.md"
