@@ -8,23 +8,36 @@ from pathlib import Path
 import pytest
 
 SCRIPT = Path(__file__).parents[2] / "deploy" / "environment.sh"
-REQUIRED_TOOLS = ("sort", "head", "cut", "mkdir", "rm")
+REQUIRED_TOOLS = ("mkdir", "rm")
 FAKE_PYTHON_SCRIPT = """#!/bin/sh
-case "$*" in
-*process_time*) echo "{seconds} $0" ;;
-*venv\\ --clear*) mkdir "$4" && echo {name} > "$4/made-by" ;;
+case "$1" in
+-c) exec "{python}" -c "import ensurepip, sys, sysconfig, venv; {pretence}$2" ;;
+-m) mkdir "$4" && echo {name} > "$4/made-by" ;;
 esac
 """
-"""A fake Python that prints its benchmark time and path, and pretends to create a virtual environment."""
+"""A fake Python that runs the checks after some statements of its own, and pretends to create a virtual environment."""
+BUILDS = {
+    "plain": ("/opt/python", "--enable-shared"),
+    "optimised": ("/opt/python", "--enable-shared --enable-optimizations"),
+    "debian": ("/usr", "--enable-shared"),
+}
+"""The prefix and the options of each build."""
 
 
 def install_fake_python(folder: Path, name: str, text: str) -> str:
     """Write a fake Python into its own folder, and return that folder for PATH."""
     (folder / name).mkdir()
-    program = folder / name / ("python3" if name == "quick" else "python3.11")
+    program = folder / name / ("python3" if name == "debian" else "python3.11")
     program.write_text(text)
     program.chmod(0o755)
     return str(program.parent)
+
+
+def install_fake_build(folder: Path, name: str) -> str:
+    prefix, options = BUILDS[name]
+    pretence = f"sysconfig.get_config_vars()['CONFIG_ARGS'] = '{options}'; sys.base_prefix = '{prefix}'"
+    script = FAKE_PYTHON_SCRIPT.format(python=sys.executable, pretence=pretence, name=name)
+    return install_fake_python(folder, name, script)
 
 
 def run_environment_script(folder: Path, *pythons: str, named: str = "") -> subprocess.CompletedProcess[str]:
@@ -36,14 +49,12 @@ def run_environment_script(folder: Path, *pythons: str, named: str = "") -> subp
     return subprocess.run(words, env={"PATH": path}, capture_output=True, text=True)
 
 
-def test_fastest_working_python_creates_the_environment(tmp_path: Path) -> None:
+@pytest.mark.parametrize("builds", [["plain"], ["plain", "optimised"], ["plain", "debian"]], ids=" ".join)
+def test_optimised_python_is_preferred_to_an_earlier_one(tmp_path: Path, builds: list[str]) -> None:
     broken_python = install_fake_python(tmp_path, "cant", "#!/bin/sh\nexit 1\n")
-    slow, quick = (
-        install_fake_python(tmp_path, name, FAKE_PYTHON_SCRIPT.format(name=name, seconds=seconds))
-        for name, seconds in (("slow", "0.0011"), ("quick", "9.8e-04"))
-    )
-    assert run_environment_script(tmp_path, broken_python, slow, quick).stderr == ""
-    assert (tmp_path / "environment" / "made-by").read_text() == "quick\n"
+    pythons = [install_fake_build(tmp_path, name) for name in builds]
+    assert run_environment_script(tmp_path, broken_python, *pythons).stderr == ""
+    assert (tmp_path / "environment" / "made-by").read_text() == f"{builds[-1]}\n"
 
 
 def test_broken_python_leaves_no_environment_behind(tmp_path: Path) -> None:

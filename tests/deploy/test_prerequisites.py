@@ -7,9 +7,9 @@ from pathlib import Path
 import pytest
 
 SCRIPT = Path(__file__).parents[1] / "prerequisites.sh"
-REAL_TOOLS = ("sed", "grep", "sort", "head", "cut", "env", "cp")
+REAL_TOOLS = ("sed", "grep", "env", "cp")
 INSTALLED_PROGRAMS = {
-    "python3": 'echo "0.001 $0"',
+    "python3": "",
     "java": "echo 'openjdk version \"21.0.4\" 2024-07-16' >&2",
     "locale": "echo UTF-8",
     **dict.fromkeys(("mvn", "git", "ps", "ip", "nft", "chromium-headless-shell"), ""),
