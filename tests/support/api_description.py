@@ -24,6 +24,7 @@ SERVICE_BY_API = {
 """The service whose node each API needs, by the API's name in its path."""
 API_PATH_PATTERN = re.compile(rf"/api/({'|'.join(SERVICE_BY_API)})/v1(/|$)")
 DOCUMENTATION_PATH_PATTERN = re.compile(r"/api/\w+/v1/(openapi\.json|docs(/[\w.-]+)?)")
+SCHEMA_REFERENCE_PATTERN = re.compile(r'"#/components/schemas/([^"/]+)')
 LOCAL_TIME_PATTERN = r"\d\d:\d\d:\d\d(\.\d+)?"
 LOCAL_FORMATS = {
     "time-local": lambda text: bool(re.fullmatch(LOCAL_TIME_PATTERN, text)),
@@ -89,8 +90,17 @@ class ApiDescription:
 
     def _get_validator(self, schema: Json) -> Draft202012Validator:
         if (key := json.dumps(schema)) not in self._validators:
-            self._validators[key] = compile_schema({**schema, "components": self.document["components"]})
+            self._validators[key] = compile_schema({**schema, "components": {"schemas": self._find_used_schemas(key)}})
         return self._validators[key]
+
+    def _find_used_schemas(self, schema_json: str) -> Json:
+        """Return the named schemas that a schema needs. With all of them, compiling would take many times as long."""
+        used, waiting = {}, SCHEMA_REFERENCE_PATTERN.findall(schema_json)
+        while waiting:
+            if (name := waiting.pop()) not in used:
+                used[name] = self.document["components"]["schemas"][name]
+                waiting += SCHEMA_REFERENCE_PATTERN.findall(json.dumps(used[name]))
+        return used
 
 
 def compile_schema(schema: Json) -> Draft202012Validator:
