@@ -5,18 +5,17 @@ import gc
 import os
 import signal
 import socket
-import ssl
 from collections.abc import AsyncIterator, Callable, Generator, Iterator
-from functools import partial
+from functools import cache, partial
 from pathlib import Path
 from pkgutil import resolve_name
 from typing import Any
 
-import httpx
 import pytest
 import uvloop
 from argon2 import PasswordHasher
 from hypothesis import settings
+from typer.main import get_command
 
 from deploy.kafka.broker import LocalKafkaBroker
 from deploy.kafka.jars import KafkaUnavailable
@@ -27,6 +26,7 @@ from reglament.interpreter import tune_interpreter_after_startup, tune_interpret
 from shared.identity import passwords
 from tests.support.bundled_acts import load_editions_with_cache
 from tests.support.containers import ContainerPostgres, are_containers_requested, kafka_container, postgres_container
+from tests.support.root_certificates import PLACES_THAT_CREATE_CONTEXTS, SharedTlsContexts
 from tests.support.run_files import lock_run_file
 from tests.support.stores import skip_disk_upkeep
 from tests.support.warm_stores import WarmStores
@@ -106,17 +106,18 @@ def fast_password_hashing() -> Iterator[None]:
 
 @pytest.fixture(scope="session", autouse=True)
 def root_certificates_parsed_once() -> Iterator[None]:
-    """Share one TLS context among the HTTP clients with default settings, because building one is slow."""
-    default_file, default_context = os.environ.get("SSL_CERT_FILE"), httpx.create_ssl_context()
-
-    def create_context(**options: Any) -> ssl.SSLContext:
-        is_default = options == {"verify": True, "cert": None, "trust_env": True}
-        if is_default and os.environ.get("SSL_CERT_FILE") == default_file:
-            return default_context
-        return httpx.create_ssl_context(**options)
-
+    contexts = SharedTlsContexts()
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr("httpx._transports.default.create_ssl_context", create_context)
+        for place in PLACES_THAT_CREATE_CONTEXTS:
+            patch.setattr(place, contexts.create)
+        yield
+
+
+@pytest.fixture(scope="session", autouse=True)
+def command_line_built_once() -> Iterator[None]:
+    """`CliRunner` would analyse all commands again for each call."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr("typer.testing._get_command", cache(get_command))
         yield
 
 

@@ -14,11 +14,13 @@ import signal
 import socket
 import sys
 import threading
-from functools import partial
+from functools import cache, partial
 from importlib import import_module
 from pkgutil import resolve_name
 from typing import NoReturn
+from unittest.mock import patch
 
+import typer.main
 from argon2 import PasswordHasher
 from fastapi.routing import iter_route_contexts
 
@@ -26,9 +28,17 @@ from deploy.child import exit_with_parent
 from reglament.interpreter import tune_interpreter_for_startup
 from shared.identity import passwords
 from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR, find_legal_act_folders, load_editions_from_act_folder
+from shared.texts.texts import load_problem_texts
+from tests.support.root_certificates import PLACES_THAT_CREATE_CONTEXTS, SharedTlsContexts
 
 SUPERVISOR_MODULES = ("reglament.cli", "reglament.distributed.processes", "reglament.demo.attachment")
 COMMAND_MODULES = ("reglament.embedded.demo_commands", "reglament.embedded.backup_check", "reglament.stack.start")
+LATE_MODULES = (
+    "shared.telemetry.recorder",
+    "anyio._backends._asyncio",
+    "uvicorn.protocols.websockets.websockets_sansio_impl",
+)
+"""Every server imports these only while it starts."""
 MAX_REQUEST_BYTES = 2**20
 
 
@@ -101,17 +111,28 @@ def analyse_routes_once() -> None:
         setattr(module, builder, partial(build_with_borrowed_routes, getattr(module, builder)))
 
 
+def fill_caches() -> None:
+    """Do once what each forked process would repeat."""
+    for folder in find_legal_act_folders(BUILT_IN_LEGAL_ACTS_DIR):
+        load_editions_from_act_folder(folder)  # Its cache is keyed by the files' content.
+    load_problem_texts()
+    typer.main.get_command = cache(typer.main.get_command)
+    typer.main.get_command(resolve_name("reglament.cli:app"))
+    contexts = SharedTlsContexts()
+    for place in PLACES_THAT_CREATE_CONTEXTS:
+        patch(place, contexts.create).start()
+
+
 def main() -> None:
     tune_interpreter_for_startup()
     for module in SUPERVISOR_MODULES:
         import_module(module)
     opened_count = len(os.listdir("/proc/self/fd")) - 4  # noqa: PTH208 - without the standard streams and the listing
     os.write(0, json.dumps({"threads": threading.active_count(), "opened": opened_count}).encode())
-    for module in COMMAND_MODULES:
+    for module in (*COMMAND_MODULES, *LATE_MODULES):
         import_module(module)
     analyse_routes_once()
     passwords._HASHER = PasswordHasher(time_cost=1, memory_cost=8, parallelism=1)
-    for folder in find_legal_act_folders(BUILT_IN_LEGAL_ACTS_DIR):
-        load_editions_from_act_folder(folder)  # fills a cache that is keyed by the files' content
+    fill_caches()
     gc.freeze()
     serve(socket.socket(fileno=os.dup(0)))
