@@ -14,8 +14,9 @@ from reglament.embedded.system import EmbeddedSystem
 from reglament.service_apps import build_service_apps
 from shared.calendar.clock import Clock
 from shared.eds.notary import SignatureVerifier
+from shared.kernel.node import ServiceNode
 from shared.kernel.runtime.cancellation import cancel_and_wait
-from tests.support.apis import borrow_routes
+from tests.support.apis import borrow_routes, skip_declaring_routes
 
 SENDER_LOOP_PREFIXES = ("copy:", "relay")
 
@@ -75,5 +76,6 @@ class PartitionableSystem(EmbeddedSystem):
             return super()._build_gateway(clock, notary)
 
 
-def _build_apps_with_borrowed_routes(*arguments: Any) -> dict[str, ASGIApp]:
-    return {prefix: borrow_routes(api) for prefix, api in build_service_apps(*arguments).items()}
+def _build_apps_with_borrowed_routes(node: ServiceNode, *arguments: Any) -> dict[str, ASGIApp]:
+    with skip_declaring_routes(after_first=node.service.name):
+        return {prefix: borrow_routes(api) for prefix, api in build_service_apps(node, *arguments).items()}

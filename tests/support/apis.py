@@ -1,7 +1,8 @@
 """Lets tests share the analysed routes of a service's API, because analysing them takes longer than most tests do."""
 
 import json
-from collections.abc import Callable
+from collections.abc import Callable, Hashable, Iterator
+from contextlib import contextmanager
 from functools import cache, partial
 from typing import Any
 from unittest.mock import patch
@@ -12,7 +13,7 @@ from shared.web.body_limit import BodyLimitMiddleware
 from tests.support.run_files import lock_run_file
 
 _route_owners: dict[str, FastAPI] = {}
-_used_builders: set[Callable[..., FastAPI]] = set()
+_used_builders: set[Hashable] = set()
 
 
 def borrow_routes(fresh_api: FastAPI) -> FastAPI:
@@ -31,13 +32,19 @@ def borrow_routes(fresh_api: FastAPI) -> FastAPI:
 
 
 def build_with_borrowed_routes(build: Callable[..., FastAPI], *arguments: Any) -> FastAPI:
-    """Return `borrow_routes(build(*arguments))`. Later calls skip declaring the routes, which would be thrown away."""
-    if build not in _used_builders:
-        api = borrow_routes(build(*arguments))
-        _used_builders.add(build)
-        return api
-    with patch.multiple(APIRouter, add_api_route=lambda *_, **__: None, include_router=lambda *_, **__: None):
+    with skip_declaring_routes(after_first=build):
         return borrow_routes(build(*arguments))
+
+
+@contextmanager
+def skip_declaring_routes(after_first: Hashable) -> Iterator[None]:
+    """Only the first block with this key declares routes. Later ones borrow them, and would throw their own away."""
+    if after_first in _used_builders:
+        with patch.multiple(APIRouter, add_api_route=lambda *_, **__: None, include_router=lambda *_, **__: None):
+            yield
+    else:
+        yield
+        _used_builders.add(after_first)
 
 
 def _describe_once_per_run(title: str, describe: Callable[[], dict[str, Any]]) -> dict[str, Any]:
