@@ -21,8 +21,8 @@ SERVER_PROGRAMS = {"initdb", "postgres", "java", "mvn", "docker", "node", "prome
 """Playwright starts the browser through `node`."""
 SERVER_COMMANDS = {"run", "demo", "stack", "serve", "restore"}
 """Subcommands of `reglament` that start a server."""
-FOLDERS_OF_AREAS = ("tests/browser/", "tests/journeys/")
-"""The tests of each subfolder share one installation per mode."""
+FOLDERS_OF_AREAS = ("tests/browser/", "tests/journeys/", "tests/simulation/")
+"""The tests of each folder and subfolder share one installation per mode."""
 PATHS_BY_SHARED_PROGRAM = {
     "Chromium": ("tests/browser/",),
     "Kafka": (

@@ -1,25 +1,31 @@
 """Gives each area's folder of tests its own running installation, which stops when the folder's tests have ended."""
 
 import asyncio
-from contextlib import AsyncExitStack
+from collections.abc import Callable
+from contextlib import AbstractAsyncContextManager, AsyncExitStack
+from typing import Any, TypeVar
 
 import pytest
 
 from tests.journeys.installation import Installation
 from tests.support.whole_system import run_installation
 
-INSTALLATIONS_BY_MODE = pytest.StashKey[dict[str, Installation]]()
+T = TypeVar("T")
+RUNNING_BY_NAME = pytest.StashKey[dict[str, Any]]()
 
 
 async def get_area_installation(
     area: pytest.Dir, mode: str, bootstrap: str | None, tmp_path_factory: pytest.TempPathFactory
 ) -> Installation:
-    """Start the installation on first use. Pytest has no scope for a plain folder, so it is kept on the folder's node."""
-    running: dict[str, Installation] = area.stash.setdefault(INSTALLATIONS_BY_MODE, {})
-    if mode not in running:
+    return await keep_running(area, mode, lambda: run_installation(mode, bootstrap, tmp_path_factory.mktemp(area.name)))
+
+
+async def keep_running(area: pytest.Dir, name: str, run: Callable[[], AbstractAsyncContextManager[T]]) -> T:
+    """Start something on first use. Pytest has no scope for a plain folder, so it is kept on the folder's node."""
+    running = area.stash.setdefault(RUNNING_BY_NAME, {})
+    if name not in running:
         stack, loop = AsyncExitStack(), asyncio.get_running_loop()
         area.addfinalizer(lambda: loop.run_until_complete(stack.aclose()))
-        folder = tmp_path_factory.mktemp(area.name)
-        running[mode] = await stack.enter_async_context(run_installation(mode, bootstrap, folder))
-        stack.callback(running.pop, mode)
-    return running[mode]
+        running[name] = await stack.enter_async_context(run())
+        stack.callback(running.pop, name)
+    return running[name]
