@@ -8,12 +8,15 @@ from services.commission.benefits.entitlement.chain import BenefitChain
 from tests.simulation.history import History, play_seed, replay
 from tests.simulation.moves import Move, format_history, parse_history
 from tests.simulation.office import Office
+from tests.simulation.player import Player
 from tests.simulation.shrinking import Shrinker
+from tests.simulation.violations import require
 from tests.support.variations import variations
 
 HISTORIES = Path(__file__).with_name("histories")
 ENDING_WITH_A_REFUSED_MOVE = {"successor-stays-in-the-register"}
 FOUND_BY_THE_INSPECTION = {"annulled-grant-leaves-the-received-benefits", "return-that-stops-a-chain-is-reconciled"}
+LAGGING_NOTE = Move("add-note", at="intake A", lag=1)
 
 pytestmark = pytest.mark.server
 
@@ -53,10 +56,24 @@ async def test_one_seed_gives_one_history(office: Office) -> None:
     assert list_events(office) == events
 
 
-async def test_fault_is_found_and_shrunk(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_fault_is_found_and_shrunk(office: Office, monkeypatch: pytest.MonkeyPatch, exhaustive: bool) -> None:
+    """Shrinking replays this history dozens of times, so `make test` shrinks the shorter one below."""
     monkeypatch.setattr(BenefitChain, "was_stop_undone", lambda *_: False)
     monkeypatch.setattr(BenefitChain, "was_stop_quashed", lambda *_: False)
     register, *rest = needed = load_history("quashed-stop-stays-undone")
-    history = await replay(office, [register, Move("add-note", at="intake A", lag=1), *rest], "moves")
+    history = await replay(office, [register, LAGGING_NOTE, *rest], "moves")
     assert history.violation.invariant == "quashed-stop-is-back"
-    assert (await Shrinker(office, history).shrink()).moves == needed
+    if exhaustive:
+        assert (await Shrinker(office, history).shrink()).moves == needed
+
+
+async def test_shrinking_keeps_only_the_needed_moves(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
+    async def forbid_grants(player: Player) -> None:
+        await player.settle()
+        require("grant-service" not in [sent.move.do for sent in player.sent], "planted", "a grant was made")
+
+    monkeypatch.setattr("tests.simulation.history.audit", forbid_grants)
+    register, grant, notify, *_ = load_history("quashed-stop-stays-undone")
+    history = await replay(office, moves := [register, LAGGING_NOTE, grant, notify], "moves")
+    assert history.moves == moves
+    assert (await Shrinker(office, history).shrink()).moves == [register, grant]
