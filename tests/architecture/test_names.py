@@ -4,6 +4,7 @@ import importlib
 import inspect
 import re
 from collections.abc import Iterable, Mapping
+from functools import cache
 from graphlib import CycleError, TopologicalSorter
 from pathlib import Path
 from typing import Any
@@ -37,6 +38,7 @@ FILE_ROLES = {
 """The standard file names in a service, and what each holds. Rules that need several files use domain names instead."""
 
 
+@cache
 def defined_in(source: Source) -> dict[str, Any]:
     """Return the classes and values that a module defines itself, by name."""
     module = importlib.import_module(source.module.removesuffix(".__init__"))

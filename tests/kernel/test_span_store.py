@@ -8,6 +8,7 @@ from unittest.mock import AsyncMock
 
 import asyncpg
 import pytest
+from opentelemetry.sdk.resources import Resource
 from opentelemetry.sdk.trace import ReadableSpan
 from opentelemetry.trace import SpanContext, SpanKind
 
@@ -22,6 +23,8 @@ from shared.web.request_span import add_route_and_status_to_span
 
 SECOND = 10**9
 REQUEST = "6f1f2c1e-0000-4000-8000-000000000009"
+RESOURCE = Resource.get_empty()
+"""Without one, the SDK starts threads to detect a resource for each span."""
 
 
 def build_span(trace=None, seconds=0.01, **fields):
@@ -35,7 +38,9 @@ def add_spans(buffer, spans):
     for kept in spans:
         context = SpanContext(int(kept.trace, 16), int(kept.id, 16), is_remote=False)
         attributes = {"error.type": kept.error, "reglament.correlation": kept.correlation, "db.statement": "not kept"}
-        buffer.add(ReadableSpan(kept.name, context, attributes=attributes, start_time=kept.start, end_time=kept.end))
+        buffer.add(
+            ReadableSpan(kept.name, context, None, RESOURCE, attributes, start_time=kept.start, end_time=kept.end)
+        )
 
 
 async def keep(store, spans, **limits):

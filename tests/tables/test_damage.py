@@ -35,7 +35,8 @@ def write_patched_workbook(path: Path, part: str, pattern: bytes, replacement: b
 
 
 class TestWorkbookBombs:
-    def test_zip_bomb_is_refused(self, tmp_path: Path) -> None:
+    def test_zip_bomb_is_refused(self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+        monkeypatch.setattr(archive, "MAX_UNPACKED_BYTES", 20_000_000)  # Packing the real limit takes seconds.
         file = write_patched_workbook(tmp_path / "parcels.xlsx", SHEET_PATH, rb"</sheetData>", rb"</sheetData>")
         with ZipFile(file, "a", ZIP_DEFLATED) as stream, stream.open("xl/worksheets/sheet2.xml", "w") as part:
             for _ in range(archive.MAX_UNPACKED_BYTES // 10_000_000 + 1):
