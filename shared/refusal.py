@@ -41,6 +41,8 @@ class Refused(Exception):
     """
     schema_violations: Collection[tuple[str, str, object]] = ()
     """The fields that violate a JSON Schema, as (pointer, keyword, allowed value)."""
+    field_faults: Collection[tuple[str, str, Mapping[str, object]]] = ()
+    """The invalid fields, as (pointer, error type in `shared/texts/fields.yaml`, the message's parameters)."""
     other_refusals: Collection["Refused"] = ()
     """Further refusals of the same request, which are reported in the same response."""
     text_to_sign: str | None = None

@@ -8,6 +8,7 @@ import random
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
+from itertools import cycle
 from time import monotonic
 from typing import Any
 
@@ -22,16 +23,20 @@ from reglament.demo.seed_data import (
     ensure_commission_or_council_exists,
     ensure_demo_budgets_exist,
     ensure_subsistence_minimum_is_set,
+    enter_figures_of_example_case,
     list_provider_codes,
 )
+from reglament.demo.typed_answers import build_answers_of_step
 from reglament.examples.form_answers import build_demo_application_form_answers, cap_requested_amount
 from reglament.examples.format import COMMISSION_MEMBER_USERNAMES, ExampleCase, parse_local_time
 from shared.case.money.payment_details import pays_money_to_applicant
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.procedure.editions import PublishedEdition
+from shared.procedure.form_fields import HOUSEHOLD_ROWS_CODE
 from shared.procedure.format import Procedure
 
 BENEFICIARY_NAMES = ("Әбдіқадыр Сейітов", "Мария Ивановна Ким", "Зейнеп Оразбаева")
+RELATIVE_NAMES = ("Марат Серікқызы", "Айдос Маратұлы", "Аружан Маратқызы", "Нұрлан Маратұлы", "Дана Маратқызы")
 MAX_CACHED_LOGIN_AGE_SECONDS = 600.0
 """How long a login is reused. Access tokens last a little longer."""
 
@@ -79,6 +84,7 @@ class DemoEnvironment:
         first = example_case.acts[0]
         day = parse_local_time(first.receipt or first.at, self.time_zone)
         await self.prepare_demo_data(day)
+        await enter_figures_of_example_case(self.operator, self.published.edition, example_case)
         if self.published.edition.procedure.scores:
             clerk = await self.get_client("clerk")
             await ensure_call_for_applications_is_empty(
@@ -135,18 +141,30 @@ class FictionalApplicant:
         documents = tuple((code, make_sample_scan_pdf(f"{seed} {code}")) for code in codes)
         kinds = published.edition.procedure.applicants
         kind = "entrepreneur" if "entrepreneur" in kinds else kinds[0]
+        procedure = published.edition.procedure
+        typed = build_answers_of_step(
+            published.edition, None, procedure.demonstration.starts_on, {}, seed=int(number[-8:])
+        )
         return cls(
             _generate_bin(rng) if kind == "legal-entity" else number,
             "Алия Серікқызы",
             documents,
-            cap_requested_amount(
-                build_demo_application_form_answers(published.edition.procedure.form.project),
-                published.edition.procedure,
-            ),
+            cap_requested_amount(build_demo_application_form_answers(procedure.form.project) | typed, procedure),
             kind,
             relative,
             people,
         )
+
+    def list_household(self, procedure: Procedure) -> list[dict[str, str]]:
+        """Return as many members as the answers describe, or one if the procedure only calculates their income."""
+        count = (
+            int(self.project.get(HOUSEHOLD_ROWS_CODE, 1)) - 1
+            if procedure.form.household_rows
+            else int(bool(procedure.means))
+        )
+        rng = random.Random(self.relative)  # noqa: S311 - generates demo data, not secrets
+        numbers = [self.relative, *(_generate_iin(rng) for _ in range(1, count))][:count]
+        return [{"number": number, "name": name} for number, name in zip(numbers, cycle(RELATIVE_NAMES))]
 
     def build_beneficiary_csv(self) -> bytes:
         """Return the list of beneficiaries as the CSV file that an organisation would send."""

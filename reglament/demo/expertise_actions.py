@@ -48,7 +48,9 @@ class ExpertiseActions:
         """Submit a signed report on the application, with the outcome that the example case's script states."""
         step = self.case.find_step_for_action(act)
         request = step_requests.submit_report(self.case.application, step.code, act.outcome, "Үй-жай орнында қаралды.")
-        return await self.case.send_signed_command(DEMO_USERNAME_BY_ROLE[step.role], *request)
+        return await self.case.send_signed_command(
+            DEMO_USERNAME_BY_ROLE[step.role], request.path, request.body | self.case.build_answers_field(act)
+        )
 
     async def forward_documents(self, act: ScriptedCaseAction) -> str:
         """Forward the case's documents to the next participant, as the demo user responsible for this step."""

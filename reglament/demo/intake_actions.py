@@ -24,6 +24,13 @@ class IntakeActions:
 
     async def file_application(self, act: ScriptedCaseAction) -> str:
         """File the application, online or at the counter."""
+        if act.answers is not None:
+            plain = {
+                k: text
+                for k, text in self.case.applicant.project.items()
+                if not self.case.procedure.form.is_typed_path(k)
+            }
+            self.case.applicant = replace(self.case.applicant, project=plain | self.case.answer_typed_fields(act, None))
         if act.amount is not None:
             self.case.applicant = replace(
                 self.case.applicant, project=self.case.applicant.project | {"amount": f"{act.amount:.2f}"}
@@ -53,8 +60,8 @@ class IntakeActions:
             extra_fields = {"unit": next(iter(edition.act.units)), "counter": act.counter}
         if edition.procedure.people:
             extra_fields["what"] = self.case.build_benefit_fields(act)["what"]
-        if edition.procedure.means:
-            extra_fields["household"] = [{"number": self.case.applicant.relative, "name": "Марат Серікқызы"}]
+        if household := self.case.applicant.list_household(edition.procedure):
+            extra_fields["household"] = household
         request = step_requests.register_application(
             edition.code,
             self.case.parse_local_time(act.receipt or act.at),
@@ -76,6 +83,7 @@ class IntakeActions:
         if act.outcome == "admitted":
             answers = {question.code: True for question in list_checklist_questions(self.case.stage.published.edition)}
             body = {**({"checklist": answers} if answers else {}), **self.case.build_backdated_time_field(act)}
+            body |= self.case.build_answers_field(act)
             return await self.case.send_command(
                 self.case.find_username_for_step_kind("check"),
                 *step_requests.admit_application(self.case.application, **body),
@@ -84,7 +92,12 @@ class IntakeActions:
         return await self.case.send_signed_command(
             self.case.find_username_for_step_kind("check"),
             f"{step_requests.get_application_path(self.case.application)}/refusal",
-            {**self.hearing.build_refusal_fields(act), "reasons": reasons, **self.case.build_backdated_time_field(act)},
+            {
+                **self.hearing.build_refusal_fields(act),
+                "reasons": reasons,
+                **self.case.build_backdated_time_field(act),
+                **self.case.build_answers_field(act, "field_answers"),
+            },
         )
 
     async def assign_executor(self, act: ScriptedCaseAction) -> str:

@@ -15,7 +15,7 @@ async def fill_draft_application(caller: Client, applicant: FictionalApplicant, 
     own_data = {name: value for name, value in applicant.to_payload().items() if name != "number"}
     own_data |= applicant.build_payment_fields(edition.procedure)
     units = {"unit": next(iter(edition.act.units))} if edition.act.units else {}
-    household = [{"number": applicant.relative, "name": "Марат Серікқызы"}] if edition.procedure.means else []
+    household = applicant.list_household(edition.procedure)
     await caller.command(f"{DRAFTS_PATH}/{draft}/own-data", {**own_data, **units, "household": household})
     await caller.command(f"{DRAFTS_PATH}/{draft}/project", {"project": applicant.project})
     documents = list[dict[str, Any]]()

@@ -12,6 +12,7 @@ from reglament.demo import signing, step_requests
 from reglament.demo.environment import DemoEnvironment, FictionalApplicant
 from reglament.demo.login import log_in_with_certificate
 from reglament.demo.people import DEMO_PASSWORD, DEMO_USERNAME_BY_ROLE
+from reglament.demo.typed_answers import build_answers_of_step
 from reglament.examples.format import (
     COMMISSION_MEMBER_USERNAMES,
     ExampleCase,
@@ -47,6 +48,7 @@ class ScriptedCase:
     announced_ground: str | None = field(default=None, init=False)
     predecessors: list[dict[str, Any]] = field(default_factory=list, init=False)
     rivals: dict[Rival, str] = field(default_factory=dict, init=False)
+    _answers_by_step: dict[str | None, dict[str, str]] = field(default_factory=dict, init=False)
     _cabinet: Client | None = field(default=None, init=False)
     _last_action_time: str = field(default="", init=False)
 
@@ -133,6 +135,24 @@ class ScriptedCase:
     def build_backdated_time_field(self, act: ScriptedCaseAction) -> dict[str, str]:
         """Return `{"at": time}` if an example case's action is recorded later than it really happened, or else an empty dict."""
         return {"at": self.parse_local_time(act.stated).isoformat()} if act.stated else {}
+
+    def answer_typed_fields(self, act: ScriptedCaseAction, step: str | None) -> dict[str, str]:
+        """Return the answers that the action states, or else invented ones. A `step` of None stands for the applicant."""
+        others = (answers for code, answers in self._answers_by_step.items() if code not in (step, None))
+        earlier = self.applicant.project | {path: text for answers in others for path, text in answers.items()}
+        day, seed = self.parse_local_time(act.at).date(), int(self.applicant.number[-8:])
+        answers = build_answers_of_step(self.stage.published.edition, step, day, earlier, act.answers, seed)
+        self._answers_by_step[step] = answers
+        return answers
+
+    def build_answers_field(self, act: ScriptedCaseAction, name: str = "answers") -> dict[str, Any]:
+        """Return the request field with the typed answers of a check or a report, if it has any."""
+        if act.answers is None and (act.outcome in ("negative", "refused") or not self.procedure.form.fields):
+            return {}
+        step = self.find_step_for_action(act).code
+        answers = self.answer_typed_fields(act, step)
+        own = {path: text for path, text in answers.items() if path not in self.applicant.project}
+        return {name: own} if own else {}
 
     async def send_command(self, handle: str, path: str, body: Any = None, **options: Any) -> str:
         """Send a command as this demo user.

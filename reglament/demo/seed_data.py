@@ -12,7 +12,7 @@ from uuid import uuid4
 from reglament.client.client import PATIENCE, PENDING_EVENTS_RETRY_SECONDS, Answered, Client
 from reglament.demo.login import log_in_demo_user
 from reglament.demo.people import DEMO_OFFICIALS, DEMO_PASSWORD, DEMO_USERS, DemoUser
-from reglament.examples.format import COMMISSION_MEMBER_USERNAMES
+from reglament.examples.format import COMMISSION_MEMBER_USERNAMES, ExampleCase
 from shared.procedure.act import RegulationEdition
 from shared.procedure.figures import find_reference_amount
 from shared.procedure.format import Procedure
@@ -92,6 +92,14 @@ async def ensure_subsistence_minimum_is_set(operator: Client, edition: Regulatio
                 "source": DEMO_REFERENCE_AMOUNT_SOURCE,
             }
             await operator.command(f"{LEGAL_ACTS_API_PATH}/{edition.act.code}/figures", figure_entry)
+
+
+async def enter_figures_of_example_case(
+    operator: Client, edition: RegulationEdition, example_case: ExampleCase
+) -> None:
+    for entered in example_case.figures:
+        entry = entered.model_dump(mode="json") | {"source": DEMO_REFERENCE_AMOUNT_SOURCE}
+        await operator.command(f"{LEGAL_ACTS_API_PATH}/{edition.act.code}/figures", entry)
 
 
 async def ensure_call_for_applications_is_empty(

@@ -18,7 +18,10 @@ from reglament.examples.format import (
 )
 from shared.case.disputes.refusal_grounds import list_refusal_grounds
 from shared.procedure.act import LegalActValidityPeriod
+from shared.procedure.answers import flatten_answers
 from shared.procedure.checks import RegulationFault
+from shared.procedure.field_checks import STEP_KINDS_WITH_ANSWERS
+from shared.procedure.figures import load_reference_amounts
 from shared.procedure.format import PrescribedAction, Procedure, ProcedureStep, StepPrecondition
 from shared.procedure.kinds import STEP_KINDS
 
@@ -37,6 +40,7 @@ def find_example_case_errors(
         _check_application_filing_channel,
         _check_scripted_actions,
         _check_form_can_be_filled,
+        _check_typed_answers,
         _check_step_prerequisites,
         _check_call_for_applications_is_open,
         _check_competition_points,
@@ -109,7 +113,7 @@ def _check_scripted_action(act: ScriptedCaseAction, procedure: Procedure) -> Ite
         yield "do", f"give the outcome of {act.do}: {' or '.join(outcomes)}"
     if act.outcome is not None and act.outcome not in outcomes:
         yield "outcome", f"{act.do} cannot have the outcome {act.outcome}; write {' or '.join(outcomes) or 'none'}"
-    if act.amount is not None and (act.do != "register" or "amount" not in procedure.form.project["properties"]):
+    if act.amount is not None and (act.do != "register" or not procedure.form.has_field("amount")):
         yield "amount", "only register takes an amount, and only if the form asks for one"
     if act.do == "sign-contract" and steps and act.party not in steps[0].parts:
         yield "party", f"name who signs, one of: {', '.join(steps[0].parts)}"
@@ -126,6 +130,23 @@ def _check_form_can_be_filled(_: ExampleCase, procedure: Procedure) -> Iterator[
         ):
             message = f"the demo applicant has no answer to {name}; give that question `examples` in the form"
             yield RegulationFault(("acts", 0, "do"), message)
+
+
+def _check_typed_answers(example_case: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
+    """Check the answers' shape and names. Their values are checked when the case runs."""
+    for i, entered in enumerate(example_case.figures):
+        if entered.figure not in (known := load_reference_amounts()):
+            yield RegulationFault(("figures", i, "figure"), f"write one of: {', '.join(known)}")
+    for i, act in enumerate(example_case.acts):
+        if act.answers is not None and act.do not in ("register", *STEP_KINDS_WITH_ANSWERS):
+            yield RegulationFault(("acts", i, "answers"), "only register, check and report take answers")
+        flat = flatten_answers(procedure.form, act.answers or {})
+        for fault in flat.faults:
+            message = f"{fault.path}: write rows as a list of mappings, and a number with a fraction in quotes"
+            yield RegulationFault(("acts", i, "answers"), message)
+        for path in () if act.refused_with else flat.answers:
+            if not procedure.form.has_field(path):
+                yield RegulationFault(("acts", i, "answers"), f"the form has no field {path}")
 
 
 def _check_actions_in_time_order(example_case: ExampleCase) -> Iterator[RegulationFault]:
@@ -179,12 +200,12 @@ def _find_skipped_steps(acts: Sequence[ScriptedCaseAction], procedure: Procedure
     """Return the codes of the procedure's conditional steps that an example case's script does not reach.
 
     A conditional step requires a certain outcome of an earlier step. It is skipped if the earlier step had another
-    outcome or was itself skipped.
+    outcome or was itself skipped. A step with `when` counts as skipped unless the script does it.
     """
     ended = {a.step or step.code: a.outcome for a in acts for step in _find_steps_of_kind(procedure, a.do)[:1]}
     skipped: set[str] = set()
     for _, step in procedure.steps.values():
-        if any(
+        if (step.when and step.code not in ended) or any(
             only.step in skipped or _differs_from_required_outcome(only, ended.get(only.step)) for only in step.only
         ):
             skipped.add(step.code)

@@ -5,7 +5,7 @@ from decimal import Decimal
 from typing import Annotated, Literal
 from zoneinfo import ZoneInfo
 
-from pydantic import AfterValidator, Field
+from pydantic import AfterValidator, Field, JsonValue
 
 from shared.case.policies import Policy
 from shared.procedure.basics import Code, RegulationModel
@@ -78,6 +78,8 @@ class ScriptedCaseAction(RegulationModel):
     - `what`: the benefit that is proposed or granted.
     - `count`: the quantity of that benefit.
     - `amount`: the sum that the application asks for.
+    - `answers`: answers to the typed fields of `register`, `check` or `report`, with rows as lists. Without it, the demo
+      invents them.
     - `refused_with`: the error code with which the action must be refused. The script then goes on.
     """
 
@@ -98,6 +100,7 @@ class ScriptedCaseAction(RegulationModel):
     count: str | None = None
     amount: Tenge | None = None
     points: CommissionMemberScores | None = Field(None, min_length=1)
+    answers: dict[str, JsonValue] | None = None
     refused_with: Code | None = None
 
     @property
@@ -112,6 +115,14 @@ class Rival(RegulationModel):
     amount: Tenge | None = None
     points: CommissionMemberScores = Field(min_length=1)
     at: LocalTime | None = None
+
+
+class EnteredFigure(RegulationModel):
+    """A value that the operator enters for the act."""
+
+    figure: Code
+    since: date
+    tenge: Tenge
 
 
 class ExpectedAction(RegulationModel):
@@ -182,6 +193,7 @@ class ExampleCase(RegulationModel):
     act.
 
     - `policies`: the provider's policies that are on while the case is played.
+    - `figures`: the figures that the operator enters before the case begins, such as a quarter's poverty line.
     - `members`: the size of the commission or council.
     """
 
@@ -189,6 +201,7 @@ class ExampleCase(RegulationModel):
     channel: Literal["paper", "portal"]
     policies: tuple[Policy, ...] = ()
     members: int = Field(len(COMMISSION_MEMBER_USERNAMES), ge=3, le=len(COMMISSION_MEMBER_USERNAMES))
+    figures: tuple[EnteredFigure, ...] = ()
     rivals: tuple[Rival, ...] = Field((), max_length=50)
     acts: tuple[ScriptedCaseAction, ...] = Field(min_length=1)
     expect: ExpectedCaseResult

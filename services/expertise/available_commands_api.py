@@ -20,7 +20,9 @@ from shared.web.available_commands import filter_available_commands
 from shared.web.available_commands.schemas import AvailableCommandResponse
 from shared.web.available_commands.selection import SelectedCommands
 from shared.web.available_commands.time_limits import list_suspend_resume_extend_commands
+from shared.web.available_commands.typed_fields import shows_earlier_answers
 from shared.web.command_execution import get_service_node
+from shared.web.command_request import log_data_access
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
 
@@ -48,4 +50,7 @@ async def list_application_commands(
         offers += list_examination_commands(case, examination, own.drafts if own else {}, caller, language)
     if offers or case.is_this_service_responsible:
         offers += list_suspend_resume_extend_commands(case, language)
-    return await filter_available_commands(request, selection.apply(offers, case), case)
+    commands = await filter_available_commands(request, selection.apply(offers, case), case)
+    if any(shows_earlier_answers(command.form) for command in commands):
+        await log_data_access(request, caller, [application])
+    return commands

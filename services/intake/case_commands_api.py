@@ -24,6 +24,7 @@ from shared.web.available_commands import filter_available_commands
 from shared.web.available_commands.hearing import adapt_commands_to_hearing, has_prefilled_refusal_reasons
 from shared.web.available_commands.schemas import AvailableCommandResponse
 from shared.web.available_commands.selection import SelectedCommands
+from shared.web.available_commands.typed_fields import shows_earlier_answers
 from shared.web.command_execution import get_service_node
 from shared.web.command_request import log_data_access
 from shared.web.language import RequestLanguage
@@ -65,7 +66,9 @@ async def list_application_commands(
         work, case, caller, offers, build_announce_refusal_commands(case), language
     )
     commands = await filter_available_commands(request, selection.apply(offers, case), case)
-    has_applicant_data = any(command.name in COMMAND_NAMES_WITH_APPLICANT_DATA for command in commands)
+    has_applicant_data = any(
+        c.name in COMMAND_NAMES_WITH_APPLICANT_DATA or shows_earlier_answers(c.form) for c in commands
+    )
     if has_applicant_data or has_prefilled_refusal_reasons(commands):
         await log_data_access(request, caller, [application])
     return commands

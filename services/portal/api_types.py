@@ -2198,6 +2198,40 @@ class RepresentativeResponse(TypedDict):
 
 
 @final
+class AnswerLine(TypedDict):
+    code: str
+    title: str
+    value: str
+
+
+@final
+class AnswerColumn(TypedDict):
+    code: str
+    title: str
+    is_number: bool
+
+
+@final
+class AnswerRow(TypedDict):
+    title: str
+    cells: list[str]
+
+
+@final
+class AnswerTable(TypedDict):
+    code: str
+    title: str
+    columns: list[AnswerColumn]
+    rows: list[AnswerRow]
+
+
+@final
+class LaidOutAnswers(TypedDict):
+    lines: list[AnswerLine]
+    tables: list[AnswerTable]
+
+
+@final
 class ApplicationDocumentResponse(TypedDict):
     code: str
     digest: str | None
@@ -2300,6 +2334,7 @@ class ApplicationResponse(TypedDict):
     address: str | None
     representative: RepresentativeResponse | None
     project: dict[str, str]
+    answers: LaidOutAnswers | None
     documents: list[ApplicationDocumentResponse]
     received_at: str
     registered_at: str

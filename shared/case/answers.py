@@ -4,7 +4,10 @@ from datetime import date
 from functools import partial
 
 from shared.case.case import Case
-from shared.procedure.answers import drop_unasked_answers
+from shared.case.reports import collect_reports
+from shared.contracts.answers import unpack_answers
+from shared.contracts.intake import ApplicationAdmitted, ApplicationRefused
+from shared.procedure.answers import CalculatorFactory, drop_unasked_answers
 from shared.procedure.calculator import Calculator
 from shared.procedure.figures import OperatorEnteredReferenceAmounts
 from shared.procedure.form_fields import HOUSEHOLD_ROWS_CODE
@@ -12,19 +15,54 @@ from shared.procedure.form_fields import HOUSEHOLD_ROWS_CODE
 
 def collect_case_answers(case: Case, entered: OperatorEnteredReferenceAmounts) -> dict[str, str]:
     """Return everybody's answers by path, after corrections. It is empty after an erasure."""
-    form, project = case.procedure.form, case.registered.project
-    if not form.fields or case.is_erased:
+    answers = {path: text for of_step in collect_answers_by_step(case).values() for path, text in of_step.items()}
+    return drop_unasked_answers(answers, create_calculator_factory(case, entered)) if answers else {}
+
+
+def collect_answers_by_step(case: Case) -> dict[str | None, dict[str, str]]:
+    """Return the applicant's answers under None, and those of the checks and reports that are still in effect.
+
+    Some may not be asked any more. A successor copies the applicant's answers, and its officials answer again.
+    """
+    if not case.procedure.form.fields or case.is_erased:
         return {}
+    by_step: dict[str | None, dict[str, str]] = {None: _collect_applicants_answers(case)}
+    for event in (event for done in case.progress.done for event in done.events):
+        if event.step and isinstance(event.body, ApplicationAdmitted):
+            by_step[event.step.step] = unpack_answers(event.body.answers)
+        elif event.step and isinstance(event.body, ApplicationRefused):
+            by_step[event.step.step] = unpack_answers(event.body.field_answers)
+    by_step.update((step, unpack_answers(report.latest.answers)) for step, report in collect_reports(case).items())
+    return by_step
+
+
+def _collect_applicants_answers(case: Case) -> dict[str, str]:
+    form, project = case.procedure.form, case.registered.project
     answers = {**project.model_dump(exclude={"other"}), **project.other}
     answers |= {
         name.removeprefix("project."): text
         for name, text in case.corrected_fields.items()
         if name.startswith("project.")
     }
-    answers[HOUSEHOLD_ROWS_CODE] = str(len(case.registered.household) + 1)
-    current = {path: text for path, text in answers.items() if text and form.find_field(path)}
-    received = case.calendar.to_local_date(case.applied_at)
-    return drop_unasked_answers(current, partial(Calculator, case.edition, received=received, entered=entered))
+    answers[HOUSEHOLD_ROWS_CODE] = str(len(case.household) + 1)
+    return {path: text for path, text in answers.items() if text and form.find_field(path)}
+
+
+def is_past_last_decision(case: Case) -> bool:
+    """Return whether the official has decided or, if no official decides, the commission. Nothing is corrected then."""
+    steps = case.get_steps_of_kind("determine") or case.get_steps_of_kind("decide")
+    return any(case.progress.get_step_completion(step.code) for step in steps)
+
+
+def list_household_row_names(case: Case) -> list[str]:
+    """Return the name of the person in each row of the household. The applicant is the first."""
+    applicant = case.corrected_fields.get("applicant.name") or case.registered.applicant.name.text
+    return [name or "–" for name in (applicant, *(member.name.text for member in case.household))]
+
+
+def create_calculator_factory(case: Case, entered: OperatorEnteredReferenceAmounts) -> CalculatorFactory:
+    """Its calculators say which fields are asked, so they use the figures of the application's day."""
+    return partial(Calculator, case.edition, received=case.calendar.to_local_date(case.applied_at), entered=entered)
 
 
 def create_case_calculator(case: Case, decided: date, entered: OperatorEnteredReferenceAmounts) -> Calculator:

@@ -13,6 +13,8 @@ from typing import Any, TypeVar
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
+from pydantic_core import from_json
+
 from shared.calendar.calendar import Calendar
 from shared.calendar.deadline import (
     CalculatedDeadline,
@@ -28,7 +30,8 @@ from shared.case.events import CaseEvent
 from shared.case.progress import CaseProgress, OpenStep, calculate_progress
 from shared.contracts.commission import ApplicationDecided
 from shared.contracts.common import Because, CaseFact, PublicFact, StepDone
-from shared.contracts.intake import AnyRegistered, RegistrationCorrected
+from shared.contracts.intake import CORRECTED_HOUSEHOLD_FIELD, AnyRegistered, RegistrationCorrected, Relative
+from shared.contracts.personal import Personal
 from shared.contracts.sensitive import DataOwner
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
@@ -121,7 +124,19 @@ class Case:
     def corrected_fields(self) -> dict[str, str | None]:
         """The current value of each corrected registration field. The value is None if it was erased."""
         events = sorted(self.events.values(), key=lambda e: e.version)
-        return {e.body.field: e.body.now.text for e in events if isinstance(e.body, RegistrationCorrected)}
+        corrections = (e.body for e in events if isinstance(e.body, RegistrationCorrected))
+        return {field: now for correction in corrections for field, _, now in correction.list_changes()}
+
+    @property
+    def household(self) -> tuple[Relative, ...]:
+        """The people who live with the applicant, after corrections."""
+        corrected = self.corrected_fields if self.procedure.form.household_rows else {}
+        if CORRECTED_HOUSEHOLD_FIELD not in corrected:
+            return self.registered.household
+        return tuple(
+            Relative(mark=m["mark"], **{key: Personal(person=self.person, text=m[key]) for key in ("number", "name")})
+            for m in from_json(corrected[CORRECTED_HOUSEHOLD_FIELD] or "[]")
+        )
 
     @property
     def requested_amount(self) -> str:

@@ -76,6 +76,8 @@ def _is_prerequisite_met(procedure: Procedure, events: CaseEventSet, after: Step
 
 
 def _is_step_skipped(procedure: Procedure, events: CaseEventSet, step: ProcedureStep, event: CaseEvent) -> bool:
+    if step.when and step.code in events.skipped_steps:
+        return True
     return any(_find_step_outcome_as_of_event(procedure, events, a.step, event) != a.outcome for a in step.only)
 
 

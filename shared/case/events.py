@@ -78,6 +78,11 @@ class CaseEventSet:
                 return (event, event.body.takeover) if event.body.takeover else None
         return None
 
+    @cached_property
+    def skipped_steps(self) -> tuple[str, ...]:
+        """The steps whose `when` was false at the registration."""
+        return next((e.body.skipped_steps for e in self.ordered if isinstance(e.body, AnyRegistered)), ())
+
     def get_events_for_step(self, step: str) -> list[CaseEvent]:
         return self._events_by_step.get(step, [])
 

@@ -186,7 +186,7 @@ def _is_prerequisite_impossible(procedure: Procedure, after: StepPrecondition, p
     step = procedure.steps[after.step][1]
     if done := progress.get_step_completion_or_skip(after.step):
         return after.outcome not in (None, done.outcome)
-    if step.only and after.outcome is None:  # if that step is skipped, the case still continues
+    if step.may_be_skipped and after.outcome is None:  # if that step is skipped, the case still continues
         return any(_is_prerequisite_impossible(procedure, before, progress) for before in step.after)
     return is_step_unreachable(procedure, step, progress)
 
@@ -292,7 +292,9 @@ class StepEvaluator:
         return StepCompletion(step, action, tuple(events), SKIPPED_STEP_OUTCOME, skipped=True, passed_at=passed_at)
 
     def is_step_applicable(self, step: ProcedureStep) -> bool:
-        """Return whether the step applies to this case, that is, whether the conditions in its `only` field are met."""
+        """Return whether the step applies to this case, that is, whether its `only` and its `when` are met."""
+        if step.when and step.code in self.events.skipped_steps:
+            return False
         return all(map(self.is_prerequisite_met, step.only))
 
     def is_prerequisite_met(self, after: StepPrecondition) -> bool:

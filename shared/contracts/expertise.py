@@ -7,6 +7,7 @@ service's own event store.
 from typing import Annotated, Literal
 from uuid import UUID
 
+from shared.contracts.answers import EncryptedAnswers
 from shared.contracts.common import CaseFact, Contract, Digest
 from shared.contracts.personal import Personal
 from shared.contracts.sensitive import FreeText, Sensitive, SensitiveModel
@@ -79,6 +80,7 @@ class ReportFiled(CaseFact, SensitiveModel):
     income: Annotated[Income | None, Sensitive(None)] = None
     attachments: tuple[ReportAttachment, ...] = ()
     members: tuple[Personal, ...] = ()
+    answers: EncryptedAnswers = None
 
 
 class ReportCorrected(CaseFact, SensitiveModel):
@@ -94,6 +96,7 @@ class ReportCorrected(CaseFact, SensitiveModel):
     reason: Personal
     attachments: tuple[ReportAttachment, ...] = ()
     members: tuple[Personal, ...] = ()
+    answers: EncryptedAnswers = None
 
 
 class ExpertiseConcluded(CaseFact):

@@ -10,6 +10,7 @@ from uuid import UUID
 
 from pydantic import Field
 
+from shared.contracts.answers import EncryptedAnswers, unpack_answers
 from shared.contracts.common import (
     Because,
     CaseFact,
@@ -226,6 +227,7 @@ class AnyRegistered(CaseFact, SensitiveModel):
     - `what`: for a list of benefit recipients, the benefit requested for each of them.
     - `periods_from_real_day`: whether the applicant's periods run from the real day of their event, even a day off. If
       not, they run from the next working day, as they did when the case was registered.
+    - `skipped_steps`: the steps whose `when` was false for the applicant's answers. It is never worked out again.
 
     A successor is the case in which a cancelled decision is made again. Its `receipt` is the time of the cancellation,
     and its `moments` also have `applied` and `first-decision`, the receipt and the decision of the first case.
@@ -257,6 +259,7 @@ class AnyRegistered(CaseFact, SensitiveModel):
     total_due: Instant | None = None
     total_because: tuple[Because, ...] = ()
     periods_from_real_day: bool = False
+    skipped_steps: tuple[str, ...] = ()
     anew_of: UUID | None = None
     predecessors: tuple[Predecessor, ...] = ()
     after_complaint: bool = False
@@ -281,16 +284,29 @@ class ApplicationRegistered(AnyRegistered):
     project: Annotated[Project, Sensitive(Project(title="", amount=""))]
 
 
+CORRECTED_ANSWERS_FIELD, CORRECTED_HOUSEHOLD_FIELD = "project", "household"
+
+
 class RegistrationCorrected(CaseFact, SensitiveModel):
     """A clerk's data-entry error in the registration was corrected.
 
     The old value stays in the event history. `was` and `now` are encrypted, because they may be personal data.
+
+    For two fields they are JSON: `project` has the changed answers to typed fields by path, with an empty text for no
+    answer, and `household` has the list of all members, each with `number`, `name` and `mark`.
     """
 
     field: str
     was: Personal
     now: Personal
     reason: FreeText
+
+    def list_changes(self) -> list[tuple[str, str | None, str | None]]:
+        """Return each corrected field with its old and new text. Every typed answer is a field of its own."""
+        if self.field != CORRECTED_ANSWERS_FIELD:
+            return [(self.field, self.was.text, self.now.text)]
+        old = unpack_answers(self.was)
+        return [(f"project.{path}", old[path], text) for path, text in unpack_answers(self.now).items()]
 
 
 class CorrectionsAsked(StopsClock):
@@ -363,6 +379,7 @@ class ApplicationAdmitted(CaseFact):
     """
 
     people: int | None = None
+    answers: EncryptedAnswers = None
 
 
 class ApplicationRefused(AnswersObjections, SensitiveModel):
@@ -376,6 +393,7 @@ class ApplicationRefused(AnswersObjections, SensitiveModel):
     reasons: Personal
     codes: PaperCodes = Field(default_factory=dict)
     explains_complaint: ExplainsComplaint = False
+    field_answers: EncryptedAnswers = None
 
 
 class MaterialsSent(CaseFact):

@@ -13,6 +13,7 @@ from shared.identity.roles import Role
 from shared.procedure.act import RegulationEdition
 from shared.procedure.checks import get_possible_step_outcomes
 from shared.procedure.display_names import get_participant_title
+from shared.procedure.explanation import describe_answer_path
 from shared.procedure.format import (
     CaseEndingRule,
     PrescribedAction,
@@ -20,6 +21,8 @@ from shared.procedure.format import (
     StepPrecondition,
     TimeLimitStartPoint,
 )
+from shared.rules.expression import iter_names
+from shared.rules.parsing import parse_expression
 from shared.texts.languages import Language
 from shared.texts.paragraphs import format_paragraph_reference
 from shared.texts.texts import format_value_in_language, load_display_names
@@ -155,7 +158,11 @@ class ActionDiagramBuilder:
             return self._translate("from-action", limit=limit, number=self._get_action_number(step))
         return self._translate(f"from-{start.moment}", limit=limit)
 
-    def _format_yes_no_question(self, after: StepPrecondition) -> str:
+    def _format_yes_no_question(self, after: StepPrecondition | str) -> str:
+        if isinstance(after, str):
+            names = dict.fromkeys(iter_names(parse_expression(after)))
+            titles = (describe_answer_path(self.edition.procedure, name, self.language) for name in names)
+            return self._translate("ask-when", names=", ".join(titles) or after)
         step = self.edition.procedure.steps[after.step][1]
         if isinstance(step.office, tuple) and after.outcome:
             return self._translate("ask-office", office=self._get_actor_title(after.outcome))

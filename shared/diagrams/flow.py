@@ -47,7 +47,7 @@ def group_steps_into_boxes(procedure: Procedure) -> list[list[ProcedureStep]]:
         if (
             group
             and procedure.steps[group[0].code][0] is procedure.steps[step.code][0]
-            and not (step.only or group[0].only)
+            and not (step.may_be_skipped or group[0].may_be_skipped)
             and all(uses.count(earlier.code) == 1 for earlier in (group[:-1] if step.automatic else group))
         ):
             group_by_last_step[step.code] = [*group_by_last_step.pop(group[-1].code), step]
@@ -61,11 +61,11 @@ def group_steps_into_boxes(procedure: Procedure) -> list[list[ProcedureStep]]:
 class FlowChartBuilder:
     """Connects a diagram's nodes with edges, adding yes-or-no questions and parallel branches where needed.
 
-    `ask` returns the text of the question that tests a step's outcome.
+    `ask` returns the text of the question that tests a step's outcome, or the expression in a step's `when`.
     """
 
     procedure: Procedure
-    ask: Callable[[StepPrecondition], str]
+    ask: Callable[[StepPrecondition | str], str]
     nodes: dict[str, Node]
     targets: dict[EdgeStart, list[str]] = field(default_factory=dict)
     entries: dict[str, str] = field(default_factory=dict)
@@ -79,7 +79,7 @@ class FlowChartBuilder:
         """
         boxes = [(node, self.procedure.steps[node.code][1]) for node in self.nodes.values() if node.steps]
         for box, step in boxes:
-            self._add_bypass_around_optional_step(box, step.only)
+            self._add_bypass_around_optional_step(box, step)
         for box, step in boxes:
             self._join_branches_at_node(
                 self._find_edge_starts_for_preconditions(step.after) or [(start, None)], self.entries[box.code]
@@ -97,11 +97,12 @@ class FlowChartBuilder:
     def _add_edge_to_node(self, source: EdgeStart, target: str) -> None:
         self.targets.setdefault(source, []).append(target)
 
-    def _add_bypass_around_optional_step(self, box: Node, conditions: Sequence[StepPrecondition]) -> None:
+    def _add_bypass_around_optional_step(self, box: Node, step: ProcedureStep) -> None:
         """Add a path that skips an optional step's box.
 
         Each condition becomes a yes-or-no question before the box. The answer "no" leads around the box.
         """
+        conditions: list[StepPrecondition | str] = [*step.only, *filter(None, [step.when])]
         entry, last = box.code, self._add_node("merge", box.code) if conditions else box.code
         if conditions:
             self._add_edge_to_node((box.code, None), last)
@@ -124,12 +125,14 @@ class FlowChartBuilder:
         box = next(node.code for node in self.nodes.values() if after.step in node.steps)
         step = self.procedure.steps[after.step][1]
         possible = [o for o in step.outcomes if o in get_possible_step_outcomes(self.procedure, step)]
-        if after.outcome is None or (possible == [after.outcome] and not step.only):
+        if after.outcome is None or (possible == [after.outcome] and not step.may_be_skipped):
             return self.exits[box, None]
         if (box, after.outcome) not in self.exits:
             # A skipped step has neither outcome, so "no" would not mean the second one.
             outcomes = (
-                possible if len(possible) == 2 and after.outcome in possible and not step.only else [after.outcome]
+                possible
+                if len(possible) == 2 and after.outcome in possible and not step.may_be_skipped
+                else [after.outcome]
             )
             question = self._add_node("decision", box, self.ask(StepPrecondition(step=step.code, outcome=outcomes[0])))
             self._add_edge_to_node(self.unanswered.get(box, self.exits[box, None]), question)

@@ -73,7 +73,7 @@ def build_grant_decision_document(
                 "title": to_bilingual_text(get_form_field_title(case.edition, name)),
                 "text": case.corrected_fields.get(f"project.{name}") or text,
             }
-            for name, text in sorted(case.registered.project.other.items())
+            for name, text in sorted(case.procedure.form.select_plain_answers(case.registered.project.other).items())
         ],
         "gives": describe_benefit(case.procedure, gives) if gives else None,
         "in_kind": in_kind,

@@ -1,6 +1,7 @@
 """The application form of a procedure (the YAML key `form`)."""
 
 import re
+from collections.abc import Mapping
 from functools import cached_property
 from typing import Any, Literal, NamedTuple
 
@@ -8,7 +9,7 @@ from pydantic import Field
 
 from shared.contracts.schema_names import published_as
 from shared.procedure.basics import RuleWithLegalSource
-from shared.procedure.form_fields import MAX_FIELDS, MAX_ROWS, FormColumn, FormField
+from shared.procedure.form_fields import HOUSEHOLD_ROWS_CODE, MAX_FIELDS, MAX_ROWS, FormColumn, FormField
 from shared.texts.strict_yaml import YamlKeyPath
 
 _CELL_PATH_PATTERN = re.compile(r"(?P<rows>[a-z0-9_]+)\.(?P<row>[1-9][0-9]{0,2})\.(?P<column>[a-z0-9_]+)")
@@ -56,6 +57,24 @@ class ApplicationFormDefinition(RuleWithLegalSource):
     @cached_property
     def fields_by_code(self) -> dict[str, PlacedField]:
         return {placed.field.code: placed for placed in self.fields_with_key_paths}
+
+    @cached_property
+    def household_rows(self) -> FormField | None:
+        """The rows that add columns to the application's household."""
+        return next((field for field in self.fields if field.code == HOUSEHOLD_ROWS_CODE), None)
+
+    def has_fields_entered_in(self, step: str | None) -> bool:
+        return any(placed.step == step for placed in self.fields_with_key_paths)
+
+    def is_typed_path(self, path: str) -> bool:
+        """Return whether a key among the answers starts with the code of a typed field, even if the rest is wrong."""
+        placed = self.fields_by_code.get(path.partition(".")[0])
+        return placed is not None and placed.rows is None
+
+    def select_plain_answers(self, stored: Mapping[str, str]) -> dict[str, str]:
+        """Leave out the typed answers, and a title that is only the procedure's."""
+        plain = {name: text for name, text in stored.items() if not self.is_typed_path(name)}
+        return {name: text for name, text in plain.items() if name != "title" or self.has_field(name)}
 
     def find_field(self, path: str) -> FormColumn | None:
         """Return the typed field that an answer's path names, such as `conditional` or `household.2.born`."""

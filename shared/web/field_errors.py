@@ -117,6 +117,9 @@ def list_field_errors_of_refused_request(refused: Refused, language: Language) -
 def _iter_field_errors_of_refused_request(refused: Refused, language: Language) -> Iterator[RequestFieldError]:
     for schema_error in refused.schema_violations:
         yield _translate_schema_error(*schema_error, language)
+    for pointer, error_type, params in refused.field_faults:
+        what, how = render_field_error_text(error_type, language, params)
+        yield RequestFieldError(place="body", pointer=pointer, what=what, how=how)
     if refused.field:
         yield describe_refusal_as_field_error(refused, language)
     for other in refused.other_refusals:

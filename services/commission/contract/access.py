@@ -19,7 +19,7 @@ def should_case_get_contract(case: Case) -> bool:
     for step in (*case.get_steps_of_kind("determine"), *case.get_steps_of_kind("decide")):
         if step.code in earlier and (done := progress.get_step_completion(step.code)):
             return done.outcome == "granted"
-        if step.code in earlier and (not step.only or progress.get_open_step(step.code)):
+        if step.code in earlier and (not step.may_be_skipped or progress.get_open_step(step.code)):
             return False
     return False
 

@@ -1,6 +1,7 @@
 """The commands that are available to an official who has to file a report or pass documents on."""
 
 from collections.abc import Collection, Iterable, Iterator
+from dataclasses import replace
 from typing import Any
 
 from services.expertise.report import corrections, handlers, inquiry_letters
@@ -14,30 +15,28 @@ from services.expertise.report.handlers import (
 from shared.case.case import Case
 from shared.case.progress import OpenStep, StepCompletion
 from shared.case.reports import collect_reports
+from shared.contracts.answers import unpack_answers
 from shared.documents.scans import SCAN_LIMITS_SCHEMA
 from shared.identity.tokens import Caller
 from shared.procedure.display_names import get_custom_display_names
+from shared.texts.commands import get_command_text
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 from shared.web.available_commands.offer import CandidateCommand
+from shared.web.available_commands.typed_fields import add_answers_of_step
 
 REPORT_PARTICIPANTS_FIELD_SCHEMA = {"type": "string", "maxLength": 8000, "send_blank": True}
 
 
 def list_commands_for_filing_reports(case: Case, caller: Caller, language: Language) -> Iterator[CandidateCommand]:
-    """Yield the caller's available commands for filing reports, at most one for each kind of procedure step.
+    """Yield the caller's available commands for filing reports.
 
     If the caller may perform several steps of one kind, the command's form lets them choose the step.
     """
     path_params = {"application": case.application}
-    if step_titles := _get_open_steps_allowed_for_caller(case, caller, REPORT_STEP_KIND, language):
-        yield CandidateCommand(
-            "file-report",
-            handlers.file_report,
-            path_params,
-            step_kind=REPORT_STEP_KIND,
-            **_build_report_form(case, step_titles, language),
-        )
+    file = CandidateCommand("file-report", handlers.file_report, path_params, step_kind=REPORT_STEP_KIND)
+    step_titles = _get_open_steps_allowed_for_caller(case, caller, REPORT_STEP_KIND, language)
+    yield from _iter_report_commands(file, case, step_titles, language)
     if step_titles := _get_open_steps_allowed_for_caller(case, caller, FORWARD_DOCUMENTS_STEP_KIND, language):
         yield CandidateCommand(
             "pass-on",
@@ -58,6 +57,22 @@ def list_commands_for_filing_reports(case: Case, caller: Caller, language: Langu
     yield from _list_report_correction_commands(case, caller, language)
 
 
+def _iter_report_commands(
+    offer: CandidateCommand, case: Case, step_titles: dict[str, str], language: Language
+) -> Iterator[CandidateCommand]:
+    """Steps without typed fields share one form. Each other step has its own, which `item` names if there are several."""
+    typed = {step: title for step, title in step_titles.items() if case.procedure.form.has_fields_entered_in(step)}
+    plain = {step: title for step, title in step_titles.items() if step not in typed}
+    forms = [*filter(None, [plain]), *({step: title} for step, title in typed.items())]
+    for titles in forms:
+        step, title = next(iter(titles.items()))
+        present = {} if offer.step_kind else _prefill_report_correction_form(case, titles)
+        command = replace(offer, present_values=present, **_build_report_form(case, titles, language))
+        if len(forms) > 1 and step in typed:
+            command = replace(command, item=step, title=f"{get_command_text(offer.name, language).title}: {title}")
+        yield add_answers_of_step(command, case, step, language, may_be_missing=True)
+
+
 def _list_inquiry_commands(case: Case, caller: Caller, language: Language) -> Iterator[CandidateCommand]:
     path_params, kind = {"application": case.application}, REQUEST_MISSING_DOCUMENT_STEP_KIND
     asked = [done for done in case.progress.done if done.outcome == "asked"]
@@ -70,14 +85,9 @@ def _list_inquiry_commands(case: Case, caller: Caller, language: Language) -> It
 
 def _list_report_correction_commands(case: Case, caller: Caller, language: Language) -> Iterator[CandidateCommand]:
     path_params = {"application": case.application}
-    if filed := _filter_steps_allowed_for_caller(case, caller, REPORT_STEP_KIND, language, case.progress.done):
-        yield CandidateCommand(
-            "correct-report",
-            corrections.correct_report,
-            path_params,
-            present_values=_prefill_report_correction_form(case, filed),
-            **_build_report_form(case, filed, language),
-        )
+    correct = CandidateCommand("correct-report", corrections.correct_report, path_params)
+    filed = _filter_steps_allowed_for_caller(case, caller, REPORT_STEP_KIND, language, case.progress.done)
+    yield from _iter_report_commands(correct, case, filed, language)
     if computed := _filter_steps_allowed_for_caller(
         case, caller, COMPUTE_INCOME_STEP_KIND, language, case.progress.done
     ):
@@ -99,9 +109,11 @@ def _prefill_report_correction_form(case: Case, steps: Collection[str]) -> dict[
     if report is None:
         return {}
     members = "\n".join(member.text or "" for member in report.latest.members)
-    return {"outcome": report.outcome, "findings": report.latest.findings.text} | (
-        {"members": members} if members else {}
-    )
+    return {
+        "outcome": report.outcome,
+        "findings": report.latest.findings.text,
+        "answers": unpack_answers(report.latest.answers),
+    } | ({"members": members} if members else {})
 
 
 def _build_report_form(case: Case, step_titles: dict[str, str], language: Language) -> dict[str, Any]:

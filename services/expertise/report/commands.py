@@ -10,6 +10,7 @@ from pydantic import BeforeValidator, Field
 from pydantic_core import PydanticKnownError
 
 from services.expertise.report.domain import ReportVerdict
+from shared.case.entered_answers import AnswersByPath
 from shared.contracts.common import Digest
 from shared.contracts.expertise import ReportAttachment
 from shared.contracts.schema_names import published_as
@@ -75,6 +76,11 @@ class SubmitOfficialReport(BackdatableCommand):
         description="Who took part, each with their post: a list, or a text with one person per line."
         " A correction without any keeps the earlier ones",
         examples=[["Серік Ахметов, төраға", "Гүлнар Әбенова, фельдшер"]],
+    )
+    answers: AnswersByPath | None = Field(
+        None,
+        description="Answers to the typed fields that are entered in this step, by path. A negative report may leave"
+        " them out. In a correction they replace all earlier ones, which are kept if this field is absent",
     )
     signature: Signature | None = None
 

@@ -11,17 +11,24 @@ from services.expertise.access import API_PREFIX
 from services.expertise.report.commands import CorrectHouseholdIncome, CorrectOfficialReport
 from services.expertise.report.documents import build_report_document
 from services.expertise.report.domain import OfficialReport, ReportVerdict
-from services.expertise.report.handlers import COMPUTE_INCOME_STEP_KIND, REPORT_STEP_KIND, assess_household_income
+from services.expertise.report.handlers import (
+    COMPUTE_INCOME_STEP_KIND,
+    REPORT_STEP_KIND,
+    accept_report_answers,
+    assess_household_income,
+)
 from services.expertise.report.refusals import (
     NoReportToCorrect,
     ReportLockedAfterDecision,
     ReportOutcomeAlreadyAffectedLaterSteps,
 )
+from shared.case.answers import is_past_last_decision
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.people.officials import load_official_name
 from shared.case.refusals import NoSuchStep
 from shared.case.reports import ReportHistory, collect_reports, list_report_attachments
+from shared.contracts.answers import pack_answers
 from shared.contracts.expertise import Income
 from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer, build_document_location
@@ -80,10 +87,7 @@ async def _require_caller_may_correct_report(
     case.require_case_not_ended()
     if (history := collect_reports(case).get(step.code)) is None:
         raise NoReportToCorrect
-    if any(
-        case.progress.get_step_completion(s.code)
-        for s in case.get_steps_of_kind("determine") or case.get_steps_of_kind("decide")
-    ):
+    if is_past_last_decision(case):
         raise ReportLockedAfterDecision
     case.validate_step_completion_time(at := command.resolve_action_time(work), work.now, step.code)
     case.require_step_time_not_too_early(history.latest.happened_at, at, case.get_step_action(step.code))
@@ -114,14 +118,17 @@ async def _store_corrected_report(
     files = command.merge_attachments(kept_files) if isinstance(command, CorrectOfficialReport) else ()
     names = command.members if isinstance(command, CorrectOfficialReport) else ()
     members = tuple(Personal(person=case.person, text=name) for name in names) or history.latest.members
+    answers = await accept_report_answers(work, case, step, command)
     document = build_report_document(
-        case, step, outcome, command.findings, income, official, at, issuer.specimens, files, members
+        case, step, outcome, command.findings, income, official, at, issuer.specimens, files, members, answers
     )
     location = build_document_location("report", case.application, step.code, version=len(history.versions) + 1)
     await issuer.store_and_sign_document(work, case, document, location, command.signature)
     findings, reason = (Personal(person=case.person, text=text) for text in (command.findings, command.reason))
     filed = await work.load_aggregate(OfficialReport, OfficialReport.create_id(case.application, step.code))
-    filed.correct_report(outcome, findings, income, reason, acting.account, at, files, members)
+    filed.correct_report(
+        outcome, findings, income, reason, acting.account, at, files, members, pack_answers(case.person, answers)
+    )
     work.save_aggregate(filed)
     return case.subject
 

@@ -1,15 +1,17 @@
 """Builds the printable document of an official's report or of a household's income calculation."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
+from shared.case.answers import list_household_row_names
 from shared.case.case import Case
 from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER
 from shared.case.reports import get_attachment_title, pair_attachments_with_title_codes
 from shared.contracts.expertise import Income, ReportAttachment
 from shared.contracts.personal import Personal
 from shared.documents.rendering import PdfDocument
+from shared.documents.typed_answers import build_typed_answers_values
 from shared.documents.values import (
     build_applicant_template_values,
     build_signature_line_values,
@@ -35,6 +37,7 @@ def build_report_document(
     specimen: bool,
     attachments: Sequence[ReportAttachment] = (),
     members: Sequence[Personal] = (),
+    answers: Mapping[str, str] | None = None,
 ) -> PdfDocument:
     """Build the printable report. `official` is the author's name and `at` the time of the report."""
     role = to_bilingual_text(get_participant_title(case.edition, case.get_step_performer(step)))
@@ -45,7 +48,7 @@ def build_report_document(
         "about": to_bilingual_text(case.get_step_action(step.code).title),
         "applicant": build_applicant_template_values(case),
         "unit": to_bilingual_text(unit) if (unit := case.edition.act.units.get(case.registered.unit or "")) else None,
-        "household": [relative.name.text or UNKNOWN_NAME_PLACEHOLDER for relative in case.registered.household],
+        "household": [relative.name.text or UNKNOWN_NAME_PLACEHOLDER for relative in case.household],
         "received": format_document_date(case, case.applied_at),
         "service": to_bilingual_text(get_display_names(case.edition).service),
         "project": case.registered.project.title,
@@ -57,6 +60,7 @@ def build_report_document(
         ],
         "members": _describe_report_participants(case, step, members) if members else None,
         "income": income and _format_income_details(income),
+        **(build_typed_answers_values(case.procedure, answers, list_household_row_names(case)) if answers else {}),
         "signers": [{"name": official, "role": role}],
         "signed": [build_signature_line_values(case, official, role, at)],
         **({"provider": role} if case.get_step_performer(step) != step.role else {}),

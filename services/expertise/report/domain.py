@@ -42,6 +42,7 @@ class OfficialReport(Aggregate):
         income: Annotated[Income | None, Sensitive(None)] = None
         attachments: tuple[ReportAttachment, ...] = ()
         members: tuple[Personal, ...] = ()
+        answers: Personal | None = None
 
     class InquiryLetterWritten(Aggregate.Event):
         to: Personal
@@ -58,6 +59,7 @@ class OfficialReport(Aggregate):
         at: datetime
         attachments: tuple[ReportAttachment, ...] = ()
         members: tuple[Personal, ...] = ()
+        answers: Personal | None = None
 
     @staticmethod
     def create_id(application: UUID, step: str) -> str:
@@ -75,6 +77,7 @@ class OfficialReport(Aggregate):
         income: Income | None = None,
         attachments: tuple[ReportAttachment, ...] = (),
         members: tuple[Personal, ...] = (),
+        answers: Personal | None = None,
     ) -> None:
         self.application, self.step, self.outcome, self.by = application, step, outcome, by
         self.letters: list[InquiryLetter] = []
@@ -94,6 +97,7 @@ class OfficialReport(Aggregate):
         at: datetime,
         attachments: tuple[ReportAttachment, ...] = (),
         members: tuple[Personal, ...] = (),
+        answers: Personal | None = None,
     ) -> None:
         self.outcome, self.by = outcome, by
 

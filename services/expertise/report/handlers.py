@@ -15,10 +15,12 @@ from services.expertise.report.domain import OfficialReport, ReportStepOutcome, 
 from services.expertise.report.income import assess_income, build_income_details
 from services.expertise.report.refusals import HouseholdMemberIncomesMissing
 from shared.case.case import Case
+from shared.case.entered_answers import accept_answers_of_step
 from shared.case.loading import load_case
 from shared.case.money.figures import load_entered_reference_amounts
 from shared.case.people.officials import load_official_name
 from shared.case.refusals import NoSuchStep
+from shared.contracts.answers import pack_answers
 from shared.contracts.expertise import Income
 from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer, build_document_location
@@ -114,7 +116,7 @@ async def assess_household_income(
 
 def list_household_names(case: Case) -> list[Personal]:
     """Return the names of the household's members, the applicant first."""
-    return [case.registered.applicant.name, *(relative.name for relative in case.registered.household)]
+    return [case.registered.applicant.name, *(relative.name for relative in case.household)]
 
 
 async def _load_open_step_for_caller(
@@ -162,26 +164,27 @@ async def _store_report(
     files = command.merge_attachments() if isinstance(command, SubmitOfficialReport) else ()
     names = command.members if isinstance(command, SubmitOfficialReport) else ()
     members = tuple(_as_personal_data(case, name) for name in names)
+    answers = await accept_report_answers(work, case, step, command)
     document = build_report_document(
-        case, step, outcome, findings, income, official, at, issuer.specimens, files, members
+        case, step, outcome, findings, income, official, at, issuer.specimens, files, members, answers
     )
     await issuer.store_and_sign_document(
         work, case, document, build_document_location("report", case.application, step.code), command.signature
     )
+    text, packed = _as_personal_data(case, findings), pack_answers(case.person, answers)
     work.save_aggregate(
-        OfficialReport(
-            case.application,
-            step.code,
-            outcome,
-            _as_personal_data(case, findings),
-            acting.account,
-            at,
-            income,
-            files,
-            members,
-        )
+        OfficialReport(case.application, step.code, outcome, text, acting.account, at, income, files, members, packed)
     )
     return case.subject
+
+
+async def accept_report_answers(
+    work: UnitOfWork, case: Case, step: ProcedureStep, command: SubmitOfficialReport | ComputeHouseholdIncome
+) -> dict[str, str]:
+    if not isinstance(command, SubmitOfficialReport):
+        return {}
+    is_negative = command.outcome == "negative"
+    return await accept_answers_of_step(work, case, step.code, command.answers, may_be_missing=is_negative)
 
 
 def _as_personal_data(case: Case, text: str) -> Personal:

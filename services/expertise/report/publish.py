@@ -24,6 +24,7 @@ def publish(event: DomainEvent, report: OfficialReport, work: UnitOfWork) -> Ite
                     "income": event.income,
                     "attachments": event.attachments,
                     "members": event.members,
+                    "answers": event.answers,
                 }
                 yield str(application), ReportFiled(happened_at=at, step=step, **fields)
         case OfficialReport.OfficialReportCorrected(outcome=outcome, reason=reason, at=at):
@@ -32,6 +33,7 @@ def publish(event: DomainEvent, report: OfficialReport, work: UnitOfWork) -> Ite
                 "income": event.income,
                 "attachments": event.attachments,
                 "members": event.members,
+                "answers": event.answers,
             }
             corrected = ReportCorrected(happened_at=at, report=report.step, outcome=outcome, reason=reason, **fields)
             yield str(report.application), corrected

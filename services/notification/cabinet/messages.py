@@ -420,7 +420,7 @@ def _join_field_titles(case: Case, fields: Iterable[str]) -> dict[str, str]:
     """Return the titles of the application's corrected fields as a comma-separated list, in each language."""
     form_titles = {f"project.{name}": word.title for name, word in get_display_names(case.edition).fields.items()}
     common = {name: field_text.title for name, field_text in load_command_texts().fields.items()}
-    specific_titles = {"representative.name": common["representative_name"]} | form_titles
+    specific_titles = {"representative.name": common["representative_name"], "project": common["about"]} | form_titles
     titles = [specific_titles.get(f) or common.get(f.rpartition(".")[2]) or common["project"] for f in fields]
     return {language: ", ".join(getattr(title, language).lower() for title in titles) for language in LANGUAGES}
 

@@ -141,7 +141,7 @@ def _build_registration_fields(case: Case) -> JsonObject:
         "answers": [
             {"field": n, "title": build_display_name_placeholder("field", n), "value": v}
             for n, v in project.items()
-            if n != "title"
+            if n != "title" and not case.procedure.form.is_typed_path(n)
         ],
     }
 
@@ -152,7 +152,7 @@ def _build_applicant_fields(case: Case) -> JsonObject:
     return {
         "applicant": {"kind": applicant.kind, "name": case.corrected_fields.get("applicant.name", applicant.name.text)},
         "unit": registered.unit and build_display_name_placeholder("unit", registered.unit),
-        "household": [relative.name.text for relative in registered.household],
+        "household": [relative.name.text for relative in case.household],
     }
 
 
@@ -403,7 +403,8 @@ def build_case_result_json(case: Case) -> JsonObject | None:
 def _get_application_form_answers(case: Case) -> dict[str, str]:
     """Return the answers to the application form, by field name."""
     project = case.registered.project
-    return {**project.model_dump(exclude={"other"}, exclude_none=True), **project.other}
+    plain = case.procedure.form.select_plain_answers(project.other)
+    return {**project.model_dump(exclude={"other"}, exclude_none=True), **plain}
 
 
 def _build_step_identity_fields(step: str, action: str, case: Case) -> JsonObject:

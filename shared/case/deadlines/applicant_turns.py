@@ -25,7 +25,7 @@ def iter_started_applicant_document_steps(case: Case) -> Iterator[StartedApplica
             (after, case.progress.get_step_completion_or_skip(after.step)) for after in (*step.after, *step.only)
         ]
         satisfied = [done for after, done in prerequisites if done and after.outcome in (None, done.outcome)]
-        if satisfied and len(satisfied) == len(prerequisites):
+        if satisfied and len(satisfied) == len(prerequisites) and step.code not in case.registered.skipped_steps:
             yield StartedApplicantStep(
                 step,
                 max((e for done in satisfied for e in done.events), key=get_event_time_sort_key),

@@ -53,7 +53,7 @@ def get_applicant_and_representative_accounts(case: Case) -> set[UUID]:
 
 def get_iins_of_parties_without_linked_account(case: Case) -> set[str]:
     """Return the IINs of the parties whose accounts the case does not name, such as the members of the household."""
-    numbers = {member.number.text for member in case.registered.household}
+    numbers = {member.number.text for member in case.household}
     numbers |= {r.number.text for r in list_representatives(case) if r and not r.account}
     return {number for number in numbers if number}
 

@@ -22,6 +22,7 @@
       #if said.representative.at("signs", default: false) [\ #both([Шартқа қол қоя алады], [Вправе подписать договор])]]),)
   },
 )
+#if "typed" in said { typed-answers(said.typed) }
 
 #part([Қоса берілген құжаттар], [Приложенные документы])
 #table(columns: (8mm, 1fr), align: (center, left), ..numbered(said.documents.map(d => (both(d.kk + files-of(d).kk, d.ru + files-of(d).ru),))))

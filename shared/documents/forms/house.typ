@@ -168,6 +168,26 @@
 #let values(..rows, width: 52mm) = table(columns: (width, 1fr), align: left, ..rows.pos().map(r => (r.at(0), strong(r.at(1)))).flatten())
 #let numbered(rows) = rows.enumerate(start: 1).map(((n, row)) => (str(n), ..row)).flatten()
 
+// Answers to typed fields: single answers as a list, and rows as tables. `typed` has the same answers in each language.
+#let typed-answers(typed) = {
+  set par(justify: false)
+  let cell(kk, russian) = if kk == russian { kk } else { both(kk, russian) }
+  if typed.kk.lines.len() > 0 {
+    values(width: 1.6fr, ..typed.kk.lines.zip(typed.ru.lines).map(((k, r)) => (both(k.title, r.title), cell(k.value, r.value))))
+  }
+  for (kk, russian) in typed.kk.tables.zip(typed.ru.tables) {
+    caption(kk.title, russian.title)
+    // A wide table is divided, and each part repeats the rows' titles.
+    for places in range(kk.columns.len()).chunks(6) {
+      set text(size: if places.len() > 3 { 7.5pt } else { 9pt }, hyphenate: true)
+      table(columns: (if kk.code == "household" { 1.4fr } else { auto }, ..places.map(_ => 1fr)),
+        align: (left, ..places.map(i => if kk.columns.at(i).is_number { right } else { left })),
+        table.header([], ..places.map(i => strong(both(kk.columns.at(i).title, russian.columns.at(i).title)))),
+        ..kk.rows.zip(russian.rows).map(((k, r)) => (k.title, ..places.map(i => cell(k.cells.at(i), r.cells.at(i))))).flatten())
+    }
+  }
+}
+
 // A block for a handwritten signature: the signer's capacity, a line and the name.
 #let signers(rows) = {
   v(0.8em)

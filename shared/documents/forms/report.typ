@@ -24,6 +24,7 @@
 
 #part([Анықталғаны], [Установлено])
 #quoted(said.findings)
+#if "typed" in said { typed-answers(said.typed) }
 
 #part([Қорытынды], [Заключение])
 #if said.outcome == "positive" { strong(both([Оң], [Положительное])) } else { strong(both([Теріс], [Отрицательное])) }

@@ -247,6 +247,43 @@ problems:
       ru: "Сведения о проекте неполны или неверны"
       en: "The project details are incomplete or wrong"
     fix: {kk: "Белгіленген жерлерді түзетіңіз.", ru: "Исправьте отмеченные места.", en: "Correct the marked fields."}
+  answers-not-valid:
+    title: {kk: "Жауаптар толық емес немесе қате", ru: "Ответы неполны или неверны", en: "The answers are incomplete or wrong"}
+    fix: {kk: "Белгіленген жерлерді түзетіңіз.", ru: "Исправьте отмеченные места.", en: "Correct the marked fields."}
+  answers-too-large:
+    title: {kk: "Жауаптар тым көп", ru: "Ответов слишком много", en: "The answers are too long"}
+    detail:
+      kk: "Бір істің барлық жауабы {kilobytes} КБ-тан аспауы керек."
+      ru: "Все ответы по одному делу должны уместиться в {kilobytes} КБ."
+      en: "All answers of one case must fit into {kilobytes} KB."
+    fix:
+      kk: "Мәтіндерді қысқартыңыз немесе жолдарды бірнеше өтінішке бөліңіз."
+      ru: "Сократите тексты или разделите строки на несколько заявлений."
+      en: "Shorten the texts, or divide the rows among several applications."
+  answers-locked-after-decision:
+    title: {kk: "Жауаптарды енді түзетуге болмайды", ru: "Ответы уже нельзя исправить", en: "The answers can no longer be corrected"}
+    detail: {kk: "Олар бойынша шешім қабылданды.", ru: "По ним уже принято решение.", en: "The decision has been made on them."}
+    fix: {kk: "Қате туралы басшыға хабарлаңыз.", ru: "Сообщите об ошибке руководителю.", en: "Tell the head about the mistake."}
+  rows-already-examined:
+    title: {kk: "Жолдарды алып тастауға не ауыстыруға болмайды", ru: "Строки нельзя убрать или переставить", en: "The rows cannot be removed or moved"}
+    detail:
+      kk: "Тексеру кезінде оларға жауаптар енгізілген, олар басқа жолға өтіп кетер еді."
+      ru: "При проверке в них внесены ответы, которые перешли бы к другой строке."
+      en: "An official has entered answers in them, which would pass to another row."
+    fix:
+      kk: "Жолдағы мәндерді түзетіңіз немесе соңына жол қосыңыз. Жолды алып тастау үшін алдымен қорытындыны теріс деп түзетіп, ондағы осы жауаптарды өшіру керек."
+      ru: "Исправьте значения в строке или добавьте строку в конец. Чтобы убрать строку, сначала нужно исправить заключение на отрицательное и стереть в нём эти ответы."
+      en: "Correct the row's values, or add a row at the end. To remove a row, the report must first be corrected to a negative one without these answers."
+  correction-changes-steps:
+    title: {kk: "Бұл түзету істің қадамдарын өзгертер еді", ru: "Это исправление изменило бы шаги по делу", en: "This correction would change the case's steps"}
+    detail:
+      kk: "Қадамдар тіркеу кезінде анықталған. Жауапқа тәуелді қадамдар: {steps}."
+      ru: "Шаги определены при регистрации. От ответа зависят: {steps}."
+      en: "The steps were fixed at registration. These depend on the answer: {steps}."
+    fix:
+      kk: "Өтінішті кері қайтарып, дұрыс жауаптармен қайта тіркеу керек."
+      ru: "Заявление нужно отозвать и зарегистрировать заново с верными ответами."
+      en: "The application must be withdrawn and registered again with the right answers."
   unknown-documents:
     title: {kk: "Бұл қызметке ондай құжаттар керек емес", ru: "Таких документов для этой услуги не нужно", en: "The service asks for no such documents"}
     detail: {kk: "Керек құжаттар: {known}.", ru: "Нужны: {known}.", en: "Documents of the service: {known}."}

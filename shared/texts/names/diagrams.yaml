@@ -67,6 +67,7 @@ ask-signed: {kk: "Қол қойылды ма?", ru: "Подписано?", en: "
 ask-not-signed: {kk: "Қол қоюдан бас тартылды ма?", ru: "В подписи отказано?", en: "Was signing refused?"}
 ask-complete: {kk: "Құжаттар толық па?", ru: "Все документы на месте?", en: "Are all documents present?"}
 ask-asked: {kk: "Басқа органға сұрау салынды ма?", ru: "Направлен запрос в другой орган?", en: "Was another body asked?"}
+ask-when: {kk: "Қажет пе ({names})?", ru: "Требуется ({names})?", en: "Needed ({names})?"}
 ask-office: {kk: "{office} құжаттарды қабылдай ма?", ru: "{office} принимает документы?", en: "Received by: {office}?"}
 
 state-done: {kk: Орындалды, ru: Выполнено, en: Done}

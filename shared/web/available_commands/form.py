@@ -40,7 +40,7 @@ def build_command_form_schema(offer: CandidateCommand, language: Language) -> Js
         all_properties[name] = {**all_properties[name], "rare": True}
     verdicts = _build_verdict_fields(all_properties, offer, language)
     all_properties |= verdicts
-    described = [name for name, field_schema in offer.schema.items() if field_schema.get("required") != []]
+    described = [name for name, s in offer.schema.items() if s.get("required") != [] or s.get("ordered")]
     form = {
         "type": "object",
         **({"partial": True} if offer.is_partial else {}),
@@ -74,9 +74,20 @@ def prefill_schema_defaults(schema: Mapping[str, Any], entered: Any) -> JsonSche
     """Return the schema with previously entered values as its defaults."""
     if "properties" in schema:
         defaults = entered or {}
-        properties = {name: prefill_schema_defaults(s, defaults.get(name)) for name, s in schema["properties"].items()}
+        properties = {
+            name: prefill_schema_defaults(s, _select_entered(name, s, defaults))
+            for name, s in schema["properties"].items()
+        }
         return {**schema, "properties": properties}
     return {**schema, **({} if entered is None or "const" in schema else {"default": entered})}
+
+
+def _select_entered(name: str, schema: Mapping[str, Any], entered: Mapping[str, Any]) -> Any:
+    """Typed rows get their number under an empty key, and their cells under keys such as `2.born`."""
+    if schema.get("format") != "rows":
+        return entered.get(name)
+    parts = ((path.partition("."), text) for path, text in entered.items())
+    return {cell: text for (rows, _, cell), text in parts if rows == name} or None
 
 
 def apply_signature_policy(form: JsonSchemaDict, signatures: SignaturePolicy) -> JsonSchemaDict:
@@ -155,6 +166,8 @@ def _simplify_schema(schema: JsonSchemaDict, root: JsonSchemaDict) -> JsonSchema
 def _localize_field(
     name: str, schema: Mapping[str, Any], offer: CandidateCommand, language: Language
 ) -> JsonSchemaDict:
+    if schema.get("typed"):  # The act chose its code and its texts, so nothing that is known by that name applies.
+        return dict(schema)
     if name in offer.preset_fields:
         return {"const": offer.preset_fields[name]}
     localized = {**_get_field_texts(name, schema, offer, language), **schema}

@@ -61,7 +61,9 @@ def test_draft_that_was_stored_with_a_short_phone_can_still_be_filed() -> None:
     content = DraftContent(
         applicant={"kind": "citizen", "name": "Әлия", "phone": "+7701555012", "language": "kk", "household": []},
         project={"title": "Нан"},
-        documents={document.code: "0" * 64 for document in list_documents_to_upload(procedure)},
+        documents={document.code: "0" * 64 for document in list_documents_to_upload(procedure.documents)},
     )
-    command = content.to_registration_command(procedure, "a/b", "900101300017", datetime(2019, 12, 2, tzinfo=UTC))
+    command = content.to_registration_command(
+        procedure.documents, "a/b", "900101300017", datetime(2019, 12, 2, tzinfo=UTC)
+    )
     assert command.applicant.phone == "+7701555012"

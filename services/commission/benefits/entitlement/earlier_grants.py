@@ -41,7 +41,7 @@ class EarlierGrant(NamedTuple):
 
 def list_beneficiary_pseudonyms(case: Case, definition: BenefitDefinition) -> list[str]:
     """Return the marks (pseudonymous ids) of the applicant and, for a family benefit, of all household members."""
-    relatives = case.registered.household if definition.family else ()
+    relatives = case.household if definition.family else ()
     return [mark for mark in (case.registered.applicant.mark, *(relative.mark for relative in relatives)) if mark]
 
 

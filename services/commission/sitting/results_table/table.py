@@ -113,7 +113,7 @@ async def load_table_for_entering_sitting_results(
 
 def _list_household_pseudonyms(case: Case) -> list[str]:
     """Return the pseudonymous ids of the applicant and the household, if the procedure grants benefits."""
-    marks = (case.registered.applicant.mark, *(relative.mark for relative in case.registered.household))
+    marks = (case.registered.applicant.mark, *(relative.mark for relative in case.household))
     return list(filter(None, marks)) if case.procedure.gives else []
 
 

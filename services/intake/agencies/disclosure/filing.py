@@ -35,7 +35,7 @@ async def find_household_and_representative_ids(work: UnitOfWork, secret: bytes,
     People who were erased after the application was registered are left out. Their data in the application is still
     readable, because it is encrypted with the applicant's key instead of their own.
     """
-    named: list[Relative | Representative] = [*case.registered.household, *filter(None, [get_representative(case)])]
+    named: list[Relative | Representative] = [*case.household, *filter(None, [get_representative(case)])]
     streams = {p.number.text: account_stream_id(secret, p.number.text) for p in named if p.number.text}
     if not streams:
         return {}
@@ -79,7 +79,7 @@ def build_filed_application_response(
         else None,
         household=[
             NamedPersonResponse(number=member.number.text, name=member.name.text)
-            for member in registered.household
+            for member in case.household
             if member.number.text in others
         ],
         project=get_corrected_form_answers(case),

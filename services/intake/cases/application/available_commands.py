@@ -1,6 +1,6 @@
 """The intake commands available for an application or a procedure, with their choices and form schemas."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime
 from typing import Any
 
@@ -13,6 +13,7 @@ from services.intake.cases.application import (
     registering,
     representatives,
 )
+from services.intake.cases.application.answer_corrections import select_answers_fixed_at_handover
 from services.intake.cases.application.body_rules import build_documents_rules, build_registration_rules
 from services.intake.cases.application.checklist import add_checklist_to_form
 from services.intake.cases.application.consent import build_data_consent_checkbox_schema
@@ -29,6 +30,7 @@ from services.intake.cases.application.schemas import get_corrected_form_answers
 from services.intake.cases.recipient_list.available_commands import list_commands_for_benefit_recipients
 from services.intake.identity.account.known_names import NAME_CONFIRMATION_FIELD_SCHEMA
 from shared.case import corrections
+from shared.case.answers import is_past_last_decision
 from shared.case.case import Case
 from shared.case.deadlines.total_deadline import BRING_DOCUMENTS_STEP_KIND
 from shared.case.disputes.refusal_grounds import get_applicable_refusal_ground_titles
@@ -40,12 +42,16 @@ from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.procedure.act import RegulationEdition
 from shared.procedure.display_names import get_display_names, get_form_field_title, get_participant_title
+from shared.procedure.field_conditions import FieldConditions
+from shared.procedure.form_fields import HOUSEHOLD_ROWS_CODE
 from shared.procedure.format import Procedure
 from shared.procedure.wording import DisplayNameWithHint
 from shared.texts.commands import get_choice_titles, load_command_texts
 from shared.texts.languages import Language
+from shared.texts.texts import get_display_name_for_code
 from shared.web.available_commands.offer import CandidateCommand, preset_fields_to_stop_applicant_backdating
 from shared.web.available_commands.time_limits import list_suspend_resume_extend_commands
+from shared.web.available_commands.typed_fields import TypedForm, add_answers_of_step
 
 POWER_OF_ATTORNEY_DOCUMENT_CODE = "power-of-attorney"
 EXAMPLE_REPRESENTATIVE = {
@@ -102,6 +108,9 @@ def _iter_admit_and_refuse_commands(case: Case, language: Language, now: datetim
     choices = {"ground": get_applicable_refusal_ground_titles(case, language, now)}
     admit = CandidateCommand("admit", handlers.admit_application, path_params, step_kind="check", summary_values=fee)
     refuse = CandidateCommand("refuse", handlers.refuse_application, path_params, choices=choices, step_kind="check")
+    step = case.get_current_step("check").code
+    admit = add_answers_of_step(admit, case, step, language)
+    refuse = add_answers_of_step(refuse, case, step, language, name="field_answers", may_be_missing=True)
     yield add_checklist_to_form(admit, case, language, is_required=True)
     yield add_checklist_to_form(refuse, case, language, is_required=False)
 
@@ -151,32 +160,41 @@ def _build_registration_correction_command(case: Case, language: Language) -> Ca
     The bank account is not prefilled: a clerk may not read it, and submitting it again would count as a change.
     """
     fields, representative = get_corrected_registration_fields(case), case.registered.representative
-    project = build_application_form_schema(case.edition, language)
-    in_form_order = {
-        name: project["properties"][name] for name in (*project.get("required", ()), *project["properties"])
-    }
+    project = _build_schema_of_correctable_answers(case, language)
+    has_household = HOUSEHOLD_ROWS_CODE in project["properties"]
     is_correctable = {
         "representative_name": representative is not None and representative == get_representative(case),
         "address": not case.procedure.people,
         "payment": pays_money_to_applicant(case.procedure),
-        "project": case.is_this_service_responsible,
+        "project": bool(project["properties"]),
     }
     return CandidateCommand(
         "correct-registration",
         handlers.correct_registration,
         {"application": case.application},
         {name: None for name, can_change in is_correctable.items() if not can_change},
-        schema={"project": {**project, "properties": in_form_order, "required": []}},
+        schema={"project": project, **({"household": HOUSEHOLD_SCHEMA} if has_household else {})},
+        omitted_fields=() if has_household else ("household",),
         example={"name": "–"},
         present_values={
             **{name: fields[f"applicant.{name}"] for name in ("name", "phone", "email", "language")},
             "address": get_applicant_address(case),
             "representative_name": fields.get("representative.name"),
             "project": get_corrected_form_answers(case),
+            "household": [{"number": member.number.text, "name": member.name.text} for member in case.household],
         },
         is_partial=True,
         field_texts=select_form_labels_for_applicant_kinds(case.procedure),
     )
+
+
+def _build_schema_of_correctable_answers(case: Case, language: Language) -> dict[str, Any]:
+    project = build_application_form_schema(case.edition, language)
+    order = (*(() if project.get("ordered") else project.get("required", ())), *project["properties"])
+    fixed = select_answers_fixed_at_handover(case, dict.fromkeys(order, ""))
+    may_change_typed = bool(case.procedure.form.fields) and not is_past_last_decision(case)
+    names = [name for name in order if (case.is_this_service_responsible if name in fixed else may_change_typed)]
+    return {**project, "properties": {name: project["properties"][name] for name in names}, "required": []}
 
 
 def _iter_submit_documents_commands(case: Case, caller: Caller, language: Language) -> Iterator[CandidateCommand]:
@@ -223,7 +241,10 @@ def build_register_application_command(
     edition: RegulationEdition, caller: Caller, now: str, language: Language
 ) -> CandidateCommand:
     procedure, compared = edition.procedure, bool(edition.procedure.originals)
-    codes, required = [d.code for d in procedure.documents], [d.code for d in procedure.documents if d.required]
+    codes, required = (
+        [d.code for d in procedure.documents],
+        [d.code for d in procedure.documents if d.required and not d.when],
+    )
     unit, counter = _list_settlement_and_counter_choices(edition, caller, language)
     household, pays = needs_household_data(procedure), pays_money_to_applicant(procedure)
     project = build_application_form_schema(edition, language)
@@ -324,8 +345,30 @@ def get_settlement_names(edition: RegulationEdition, language: Language) -> dict
     return {code: getattr(title, language) for code, title in units.items()}
 
 
-def build_application_form_schema(edition: RegulationEdition, language: Language) -> dict[str, Any]:
-    """Return the JSON Schema of the procedure's application form, with a translated label and hint for each field."""
+def build_application_form_schema(
+    edition: RegulationEdition, language: Language, household_names: Sequence[str] = ()
+) -> dict[str, Any]:
+    """Return the JSON Schema of the procedure's application form, with a translated label and hint for each field.
+
+    Without `household_names`, the household's members are entered in the same form, in its field `household`.
+    """
+    plain = _build_schema_of_plain_fields(edition, language)
+    if not edition.procedure.form.fields:
+        return plain
+    known = {HOUSEHOLD_ROWS_CODE: str(len(household_names))} if household_names else {}
+    typed = TypedForm(FieldConditions(edition, {None}, known), language, household_names).build_group("heading")
+    if HOUSEHOLD_ROWS_CODE in typed["properties"] and not household_names:
+        typed["properties"][HOUSEHOLD_ROWS_CODE]["people"] = "household"
+    return plain | {
+        "title": typed["title"],
+        "ordered": True,
+        "required": [*plain.get("required", ()), *typed["required"]],
+        "properties": {name: plain["properties"][name] for name in (*plain.get("required", ()), *plain["properties"])}
+        | typed["properties"],
+    }
+
+
+def _build_schema_of_plain_fields(edition: RegulationEdition, language: Language) -> dict[str, Any]:
     form, words = edition.procedure.form.project, get_display_names(edition).fields
     properties = {
         name: {
@@ -352,8 +395,11 @@ def build_documents_form_schema(
     Each document is given as a scan or as a number of paper sheets. `upload` is the URL for uploading scans.
     """
     words = get_display_names(edition).documents
+    note = {"condition": get_display_name_for_code("typed-fields", "document-in-some-cases", language)}
+    conditional = {document.code for document in edition.procedure.documents if document.when} - set(required)
     options = [
         {"const": code, **_get_field_title_and_hint(words[code], language), "needed": code in required}
+        | (note if code in conditional else {})
         for code in codes
     ]
     upload = f"{INTAKE_API_PREFIX}/applications/{case.subject}/documents" if case else f"{INTAKE_API_PREFIX}/documents"

@@ -8,6 +8,7 @@ from typing import Any
 
 from shared.procedure.benefits import LIFE_EVENT_DATE_FIELD
 from shared.procedure.format import Procedure
+from shared.web.available_commands.typed_fields import build_typed_answers_rules
 
 EXAMPLE_BY_REWRITTEN_ANSWER = {"amount": "3000000.00", LIFE_EVENT_DATE_FIELD: "25.11.2019"}
 """`normalize_form_answers` rewrites these answers before the form checks them, so the form's limits do not bind a sender."""
@@ -31,13 +32,18 @@ def build_documents_rules(procedure: Procedure, required_codes: Iterable[str] = 
 def build_form_answers_rules(form: Mapping[str, Any]) -> dict[str, Any]:
     """Return the rules for the answers to an application form. An empty answer counts as none."""
     required = form.get("required", [])
-    is_closed = form.get("additionalProperties") is False and "patternProperties" not in form
+    is_closed = (
+        form.get("additionalProperties") is False and "patternProperties" not in form and not form.get("ordered")
+    )
+    typed = build_typed_answers_rules(form)
+    plain = {name: field for name, field in form["properties"].items() if not field.get("typed")}
+    rows = {name for name, field in form["properties"].items() if field.get("format") == "rows"}
+    properties = {name: _build_answer_rules(name, field, name in required) for name, field in plain.items()}
     return {
+        **typed,
         "type": "object",
-        "required": required,
-        "properties": {
-            name: _build_answer_rules(name, field, name in required) for name, field in form["properties"].items()
-        },
+        "required": [name for name in required if name not in rows],
+        "properties": properties | {name: {"type": "string"} for name in rows} | typed["properties"],
         **({"additionalProperties": {"type": "string", "maxLength": 0}} if is_closed else {}),
     }
 
@@ -58,7 +64,7 @@ def _build_answer_rules(name: str, field: Mapping[str, Any], is_required: bool) 
 
 def build_registration_rules(procedure: Procedure, form: Mapping[str, Any]) -> dict[str, Any]:
     """Return the rules for registering at the counter. A backdated registration may fall under another edition's."""
-    required_codes = [document.code for document in procedure.documents if document.required]
+    required_codes = [document.code for document in procedure.documents if document.required and not document.when]
     of_this_edition = {
         "applicant": {"type": "object", "properties": {"kind": {"enum": list(procedure.applicants)}}},
         "project": build_form_answers_rules(form),

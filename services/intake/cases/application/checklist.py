@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 from datetime import datetime
+from typing import Any
 
 from services.intake.cases.application.commands import AnswersChecklist
 from services.intake.cases.application.refusals import UnknownChecklistQuestion
@@ -10,10 +11,12 @@ from shared.contracts.intake import ChecklistAnswered
 from shared.contracts.personal import Personal
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.checklist import list_checklist_questions
-from shared.texts.commands import get_choice_titles
+from shared.procedure.form_fields import FormColumn
+from shared.procedure.format import ChecklistQuestion
 from shared.texts.languages import Language
 from shared.texts.paragraphs import format_paragraph_reference
 from shared.web.available_commands.offer import CandidateCommand
+from shared.web.available_commands.typed_fields import describe_typed_field
 
 
 def record_checklist_answers(work: UnitOfWork, case: Case, command: AnswersChecklist, at: datetime) -> None:
@@ -37,16 +40,14 @@ def add_checklist_to_form(
     questions = list_checklist_questions(case.edition)
     if not questions:
         return replace(offer, preset_fields={**offer.preset_fields, "checklist": {}, "checklist_note": None})
-    titles = get_choice_titles(["answer-yes", "answer-no"], language)
-    options = [{"const": True, "title": titles["answer-yes"]}, {"const": False, "title": titles["answer-no"]}]
-    fields = {
-        question.code: {
-            "type": "boolean",
-            "title": getattr(question.title, language),
-            **({"description": format_paragraph_reference(question.paragraph, language)} if question.paragraph else {}),
-            "oneOf": options,
-        }
-        for question in questions
-    }
+    fields = {question.code: _describe_question(question, language) for question in questions}
     group = {"type": "object", "required": [*fields] if is_required else [], "properties": fields}
     return replace(offer, schema={**offer.schema, "checklist": group})
+
+
+def _describe_question(question: ChecklistQuestion, language: Language) -> dict[str, Any]:
+    """A question is a yes-no field whose answer the released route takes as a boolean."""
+    field = describe_typed_field(FormColumn(code="question", type="yes-no", title=question.title), language)
+    options = [option | {"const": option["const"] == "true"} for option in field["oneOf"]]
+    hint = {"description": format_paragraph_reference(question.paragraph, language)} if question.paragraph else {}
+    return field | hint | {"type": "boolean", "oneOf": options}

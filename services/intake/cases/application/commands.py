@@ -20,6 +20,7 @@ from pydantic_core import PydanticCustomError
 from services.intake.cases.application.form_answers import normalize_form_answers
 from services.intake.cases.application.refusals import EitherScanOrPageCountRequired
 from services.intake.identity.account.commands import Email, IinOrBin, NameText
+from shared.case.entered_answers import AnswersByPath
 from shared.contracts.common import Digest
 from shared.contracts.schema_names import published_as
 from shared.identity.contact import has_valid_phone_length, normalize_phone, trim_invisible_characters_at_ends
@@ -223,6 +224,9 @@ class CorrectRegistration(Command):
     language: Language | None = None
     representative_name: NameText | None = None
     project: FormAnswers | None = Field(None, examples=[{"title": "Наубайхана мен дүкен"}])
+    household: Annotated[tuple[HouseholdMemberInput, ...], Field(max_length=30)] | None = Field(
+        None, description="All members of the household, if the procedure's form has the rows `household`"
+    )
     payment: PaymentInput | None = None
     at: EffectiveTime = None
 
@@ -307,6 +311,7 @@ class AnswersChecklist(Command):
 class AdmitApplication(AnswersChecklist):
     """Request to admit an application for further processing after its documents were checked."""
 
+    answers: AnswersByPath = Field(default_factory=dict)
     at: EffectiveTime = None
 
 
@@ -320,6 +325,7 @@ class RefuseApplicationAtIntake(AnswersChecklist):
     ground: ProcedureDefinedCode = Field(examples=["incomplete-package"])
     reasons: Annotated[ReasonsText, PRINTABLE_TEXT_VALIDATOR]
     answers: ObjectionAnswers = Field(default_factory=dict)
+    field_answers: AnswersByPath = Field(default_factory=dict)
     at: EffectiveTime = None
     signature: Signature | None = None
 

@@ -14,6 +14,7 @@ from shared.case.case import Case
 from shared.case.deadlines.total_deadline import get_overall_case_deadline
 from shared.contracts.intake import Document
 from shared.documents.rendering import PdfDocument
+from shared.documents.typed_answers import build_typed_answers_values
 from shared.documents.values import (
     build_applicant_template_values,
     build_signature_line_values,
@@ -46,6 +47,7 @@ def build_receipt(case: Case, clerk: str | None, code: OneTimeCodeOnReceipt | No
         "received": format_datetime_in_case_time_zone(case, registered.moments["receipt"]),
         "registered": format_datetime_in_case_time_zone(case, registered.happened_at),
         "documents": [_build_document_table_row(case, document) for document in registered.documents],
+        **_build_typed_answers_as_filed(case),
         "terms": _build_receipt_deadline_rows(case),
         "cabinet": code and code.code,
         "cabinet_for": code and code.holder,
@@ -81,6 +83,7 @@ def build_unsigned_application_pdf(case: Case, specimen: bool) -> PdfDocument:
             "signs": representative.signs,
         },
         "answers": _build_form_answer_rows(case),
+        **_build_typed_answers_as_filed(case),
         "documents": [
             to_bilingual_text(titles[d.code].title) | ({"files": len(d.digests)} if d.more_digests else {})
             for d in registered.documents
@@ -90,10 +93,20 @@ def build_unsigned_application_pdf(case: Case, specimen: bool) -> PdfDocument:
     return PdfDocument("application", case.edition, _to_local_date(case, registered.happened_at), values, specimen)
 
 
+def _build_typed_answers_as_filed(case: Case) -> dict[str, Any]:
+    registered, form = case.registered, case.procedure.form
+    if not form.fields or case.is_erased:
+        return {}
+    answers = StoredFormAnswers.model_validate(registered.project).as_flat_form_answers()
+    people = (registered.applicant, *registered.household)
+    return build_typed_answers_values(case.procedure, answers, [person.name.text or "–" for person in people])
+
+
 def _build_form_answer_rows(case: Case) -> list[dict[str, Any]]:
     """Return the rows of the application form: the settlement, the applicant's answers and the household."""
     registered = case.registered
-    answers = StoredFormAnswers.model_validate(registered.project).as_flat_form_answers()
+    stored = StoredFormAnswers.model_validate(registered.project).as_flat_form_answers()
+    answers = case.procedure.form.select_plain_answers(stored)
     if registered.household:
         answers["household"] = ", ".join(
             f"{member.name.text} ({member.number.text})" for member in registered.household

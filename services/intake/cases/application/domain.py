@@ -94,6 +94,7 @@ class Application(Aggregate):
         step: str
         at: datetime
         people: int | None = None
+        answers: Personal | None = None
 
     class RefusedAfterDocumentCheck(Aggregate.Event, SensitiveModel):
         step: str
@@ -103,6 +104,7 @@ class Application(Aggregate):
         code: Personal | None = None
         explains_complaint: bool = False
         answers: tuple[ObjectionAnswer, ...] = ()
+        field_answers: Personal | None = None
 
     class RefusedForUnpaidFee(Aggregate.Event, SensitiveModel):
         ground: SensitiveText
@@ -182,14 +184,13 @@ class Application(Aggregate):
                 field, self._wrap_as_personal_data(old_value), self._wrap_as_personal_data(new_value), reason, at
             )
 
-    def correct_address(self, old_address: str, new_address: str, reason: str, at: datetime) -> None:
-        """Record the old address, the new address and the reason for the correction.
+    def record_correction(self, field: str, old_value: str, new_value: str, reason: str, at: datetime) -> None:
+        """Record a correction of the address, the household or the typed answers.
 
-        The caller passes the old address, because the address is published in its own event and this aggregate lacks
-        it.
+        The caller passes the old value, because this aggregate does not keep it.
         """
-        was, now = self._wrap_as_personal_data(old_address), self._wrap_as_personal_data(new_address)
-        self._apply_field_corrected("address", was, now, reason, at)
+        was, now = self._wrap_as_personal_data(old_value), self._wrap_as_personal_data(new_value)
+        self._apply_field_corrected(field, was, now, reason, at)
 
     def request_document_corrections(
         self, documents: tuple[str, ...], reasons: str, at: datetime, until: datetime
@@ -224,12 +225,12 @@ class Application(Aggregate):
         if step_is_open or executor != self.executor:
             self._apply_executor_appointed(executor, at)
 
-    def admit_application(self, step: str, at: datetime, people: int | None) -> None:
+    def admit_application(self, step: str, at: datetime, people: int | None, answers: Personal | None = None) -> None:
         """Admit the application for further processing.
 
         `people` is the number of benefit recipients, if the application contains a list of them.
         """
-        self._apply_application_admitted(step, at, people)
+        self._apply_application_admitted(step, at, people, answers)
 
     def refuse_application(
         self,
@@ -240,10 +241,11 @@ class Application(Aggregate):
         code: Personal,
         explains_complaint: bool = False,
         answers: tuple[ObjectionAnswer, ...] = (),
+        field_answers: Personal | None = None,
     ) -> None:
         """Refuse the application. `code` is the verification code printed on the refusal document."""
         self._apply_application_refused(
-            step, ground, self._wrap_as_personal_data(reasons), at, code, explains_complaint, answers
+            step, ground, self._wrap_as_personal_data(reasons), at, code, explains_complaint, answers, field_answers
         )
 
     def refuse_for_unpaid_fee(self, ground: str, reasons: str, at: datetime, explains_complaint: bool) -> None:
@@ -308,7 +310,9 @@ class Application(Aggregate):
         self.executor = executor
 
     @event(AdmittedAfterDocumentCheck)
-    def _apply_application_admitted(self, step: str, at: datetime, people: int | None) -> None: ...
+    def _apply_application_admitted(
+        self, step: str, at: datetime, people: int | None, answers: Personal | None
+    ) -> None: ...
 
     @event(RefusedAfterDocumentCheck)
     def _apply_application_refused(
@@ -320,6 +324,7 @@ class Application(Aggregate):
         code: Personal,
         explains_complaint: bool,
         answers: tuple[ObjectionAnswer, ...],
+        field_answers: Personal | None,
     ) -> None: ...
 
     @event(RefusedForUnpaidFee)

@@ -7,6 +7,7 @@ from uuid import UUID
 
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.application import submission
+from services.intake.cases.application.answer_corrections import correct_typed_answers, select_answers_fixed_at_handover
 from services.intake.cases.application.checklist import record_checklist_answers
 from services.intake.cases.application.commands import (
     AdmitApplication,
@@ -37,6 +38,7 @@ from shared.case import corrections
 from shared.case.case import Case
 from shared.case.disputes.hearing_guard import load_policies_and_check_if_hearing_required, require_applicant_heard
 from shared.case.disputes.refusal_grounds import require_applicable_refusal_ground
+from shared.case.entered_answers import accept_answers_of_step
 from shared.case.loading import load_case
 from shared.case.money.held_grant import forbid_refusal_if_granted_before_complaint
 from shared.case.people.address import get_applicant_address
@@ -49,6 +51,7 @@ from shared.case.refusals import (
     StepTimeBeforePrerequisite,
 )
 from shared.case.withdrawal import answer_withdrawal_requests, list_unanswered_withdrawal_requests
+from shared.contracts.answers import pack_answers
 from shared.contracts.intake import ExecutorAssigned
 from shared.documents.decisions import build_refusal_document
 from shared.documents.hearing import add_objection_answers_to_refusal
@@ -76,8 +79,10 @@ async def admit_application(
 ) -> str:
     case, caller = await load_current_case(work, acting, application_id), acting.caller
     step, at, application = await authorize_procedure_step(work, caller, case, "check", command.at)
+    answers = await accept_answers_of_step(work, case, step, command.answers, may_be_missing=False)
     record_checklist_answers(work, case, command, at)
-    application.admit_application(step, at, await count_remaining_recipients(work, case))
+    people = await count_remaining_recipients(work, case)
+    application.admit_application(step, at, people, pack_answers(case.person, answers))
     return save_application(work, application)
 
 
@@ -95,6 +100,9 @@ async def refuse_application(
     require_applicable_refusal_ground(case, command.ground, at)
     is_required = await load_policies_and_check_if_hearing_required(work, case, at)
     answers = require_applicant_heard(case, step, command.ground, at, command.answers, is_required=is_required)
+    typed = await accept_answers_of_step(
+        work, case, step, command.field_answers, may_be_missing=True, pointer="/field_answers"
+    )
     official = await find_account_holder_name(work, acting.account)
     document = build_refusal_document(case, "check", command.ground, command.reasons, official, at, press.specimens)
     document = add_objection_answers_to_refusal(document, case, answers)
@@ -104,7 +112,14 @@ async def refuse_application(
     explains_complaint = await press.explains_complaint(work, document)
     record_checklist_answers(work, case, command, at)
     application.refuse_application(
-        step, command.ground, command.reasons, at, stored_document.code, explains_complaint, answers
+        step,
+        command.ground,
+        command.reasons,
+        at,
+        stored_document.code,
+        explains_complaint,
+        answers,
+        pack_answers(case.person, typed),
     )
     return save_application(work, application)
 
@@ -172,27 +187,30 @@ async def assign_executor(
     name="correct",
 )
 async def correct_registration(
-    work: UnitOfWork, acting: ActorContext, application_id: UUID, command: CorrectRegistration
+    work: UnitOfWork, acting: ActorContext, secret: bytes, application_id: UUID, command: CorrectRegistration
 ) -> str:
     """Correct data-entry errors in the registration.
 
     Names, contacts and payment details can be corrected until the case ends. The application form's answers can be
-    corrected only until intake hands the case over, because other services base decisions on them.
+    corrected only until intake hands the case over, because other services base decisions on them. Answers to typed
+    fields and the household can be corrected until the application is decided.
     """
     case, caller = await load_current_case(work, acting, application_id), acting.caller
     at = command.at or work.now
     work.actor = build_event_actor(caller, Role.CHANCELLERY, provider=case.registered.provider)
-    check = _require_intake_responsible_for_case if command.project else require_running_case
+    fixed = select_answers_fixed_at_handover(case, command.project or {})
+    check = _require_intake_responsible_for_case if fixed else require_running_case
     check(case, at, work.now)
     application = await work.load_aggregate(Application, Application.create_id(case.application))
     if command.representative_name and get_representative(case) != case.registered.representative:
         raise RegistrationFieldNotFound
     _correct_address_and_payment(work, case, application, command, at, caller.account)
     await require_requested_sum_within_ceiling(work, case.edition, command.project or {}, case.applied_at)
+    await correct_typed_answers(work, secret, case, application, command, at)
     old_name = application.fields[APPLICANT_NAME_FIELD]
     for field, new_value in (
         *command.changed_fields(),
-        *_iter_changed_form_answers(case, application, command.project or {}),
+        *_iter_changed_form_answers(case, application, fixed),
     ):
         application.correct_registration_field(field, new_value, command.reason, at)
     if application.fields[APPLICANT_NAME_FIELD] != old_name:
@@ -208,7 +226,7 @@ def _correct_address_and_payment(
     old_address = get_applicant_address(case)
     address = command.address if command.address != old_address else None
     if address:
-        application.correct_address(old_address or "", address, command.reason, at)
+        application.record_correction("address", old_address or "", address, command.reason, at)
     emit_address_and_payment_details_event(work, case, address, payment, at, corrected_by=clerk)
 
 
@@ -317,14 +335,15 @@ def _iter_changed_form_answers(
 
     Raise a refusal if the new answers do not fit the form's schema.
     """
-    if not changes:
+    form = case.procedure.form
+    if not (changes := {name: text for name, text in changes.items() if not form.is_typed_path(name)}):
         return
     prefix = "project."
     current = {
         field.removeprefix(prefix): text for field, text in application.fields.items() if field.startswith(prefix)
     }
     project = {**current, **changes}
-    raise_combined_request_errors(check_form_answers(case.procedure, project))
+    raise_combined_request_errors(check_form_answers(case.procedure, form.select_plain_answers(current) | changes))
     raise_combined_request_errors(check_life_event_date(case.edition, changes, case.applied_at))
     normalised = build_stored_form_answers(project).as_flat_form_answers()
     for field in changes:

@@ -20,8 +20,9 @@ from shared.refusal import Refused
 
 
 def needs_household_data(procedure: Procedure) -> bool:
-    """Return whether the procedure considers the household's income or the benefits it has received."""
-    return bool(procedure.means or (procedure.gives and any(benefit.family for benefit in procedure.gives.what)))
+    """Return whether the procedure considers the household's income, answers or the benefits it has received."""
+    is_for_family = procedure.gives and any(benefit.family for benefit in procedure.gives.what)
+    return bool(procedure.means or is_for_family or procedure.form.household_rows)
 
 
 def check_household(
@@ -50,7 +51,7 @@ def add_household_to_registration(
 
     Members have no account, so their data is encrypted with the applicant's key.
     """
-    if procedure.gives is None and procedure.means is None:
+    if procedure.gives is None and not needs_household_data(procedure):
         return draft
     person, mark = draft.applicant.person, compute_person_pseudonym(secret, command.applicant.number)
     household = tuple(

@@ -11,10 +11,14 @@ from jsonschema import Draft202012Validator
 
 from services.intake.cases.application.refusals import InvalidApplicationFormAnswers, InvalidLifeEventDate
 from services.intake.cases.application.registration import COMMON_APPLICATION_FORM_FIELDS, StoredFormAnswers
+from services.intake.cases.application.typed_answers import ApplicantAnswers
+from shared.case.entered_answers import AnswersNotValid, require_answers_fit_event
 from shared.procedure.act import RegulationEdition
 from shared.procedure.benefits import LIFE_EVENT_DATE_FIELD, parse_life_event_date
 from shared.procedure.format import Procedure
+from shared.refusal import Refused
 from shared.texts.amounts import parse_tenge
+from shared.texts.languages import Language
 
 COMMON_APPLICATION_FORM_SCHEMA = {"properties": {"amount": {"pattern": r"^[0-9]{1,18}(\.[0-9]{1,2})?$"}}}
 """A schema that applies in addition to every procedure's form: `amount` must be a sum in tenge."""
@@ -32,6 +36,20 @@ def build_stored_form_answers(answers: Mapping[str, str]) -> StoredFormAnswers:
         amount=f"{parse_tenge(answers['amount']):.2f}" if "amount" in answers else None,
         other={name: text for name, text in answers.items() if name not in COMMON_APPLICATION_FORM_FIELDS},
     )
+
+
+def build_answers_to_store(answers: ApplicantAnswers, language: Language) -> StoredFormAnswers:
+    """An application whose form gives it no title has the procedure's, in the applicant's language."""
+    title = getattr(answers.edition.procedure.title, language)
+    return build_stored_form_answers({"title": title} | _drop_empty_answers(answers.plain) | answers.typed.answers)
+
+
+def check_applicant_answers(answers: ApplicantAnswers) -> Iterator[Refused]:
+    """Yield the mistakes in the plain and the typed answers. Raise AnswersTooLarge."""
+    yield from check_form_answers(answers.edition.procedure, answers.plain)
+    if answers.typed.faults:
+        yield AnswersNotValid.from_faults("/project", answers.typed.faults)
+    require_answers_fit_event(answers.typed.answers)
 
 
 def check_form_answers(procedure: Procedure, answers: Mapping[str, str]) -> Iterator[InvalidApplicationFormAnswers]:

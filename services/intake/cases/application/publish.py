@@ -69,7 +69,7 @@ def _translate(event: DomainEvent, application: Application, case: Case) -> Iter
             yield build_executor_assigned_event(event, case)
         case Application.AdmittedAfterDocumentCheck():
             step = case.build_step_completion_data(event.step, outcome="admitted", at=event.at)
-            yield ApplicationAdmitted(happened_at=event.at, step=step, people=event.people)
+            yield ApplicationAdmitted(happened_at=event.at, step=step, people=event.people, answers=event.answers)
         case Application.RefusedAfterDocumentCheck():
             yield build_application_refused_event(event, case)
         case Application.DocumentsSentToInstitute():
@@ -128,6 +128,7 @@ def build_application_refused_event(event: Application.RefusedAfterDocumentCheck
         reasons=event.reasons,
         codes=codes,
         answers=event.answers,
+        field_answers=event.field_answers,
         explains_complaint=event.explains_complaint,
     )
 

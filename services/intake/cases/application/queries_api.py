@@ -28,6 +28,7 @@ from shared.case.case import Case
 from shared.case.corrections import EVENT_TYPES_WITH_DOCUMENTS, list_digests_of_removed_files
 from shared.case.disputes.complaints import list_complaint_file_digests
 from shared.case.disputes.hearing import list_hearing_file_digests
+from shared.case.entered_answers import load_figures_for_answers
 from shared.case.loading import load_case
 from shared.case.people.read_access import (
     READER_ROLES_BY_CASE_PART,
@@ -76,8 +77,9 @@ async def get_application(
     request: Request, response: Response, application: UUID, caller: CallerAllowedToReadCases, language: RequestLanguage
 ) -> ApplicationResponse:
     case = await load_case_with_access_check(request, application, caller)
-    remedies = await load_appeal_options_response(await get_service_node(request).begin_unit_of_work(), case, language)
-    body = build_application_response(case, language, remedies)
+    work = await get_service_node(request).begin_unit_of_work()
+    remedies = await load_appeal_options_response(work, case, language)
+    body = build_application_response(case, language, remedies, await load_figures_for_answers(work, case.edition))
     response.headers["ETag"] = format_etag(body.version)
     return body
 

@@ -244,3 +244,20 @@ class UnknownChecklistQuestion(Refused):
     status = 422
     field = "/checklist"
     param_names = ("known",)
+
+
+class AnswersLockedAfterDecision(Refused):
+    """Typed answers and the household cannot be corrected, because the application has been decided on them."""
+
+
+class RowsAlreadyExamined(Refused):
+    """Rows cannot be removed or moved, because an official has entered answers in them."""
+
+    status = 422
+
+
+class CorrectionChangesSteps(Refused):
+    """The corrected answers would need other steps than those that were fixed at registration."""
+
+    status = 422
+    param_names = ("steps",)

@@ -31,6 +31,7 @@ from services.intake.cases.application.representatives import (
     validate_representative,
 )
 from services.intake.cases.application.sum_ceiling import require_requested_sum_within_ceiling
+from services.intake.cases.application.typed_answers import ApplicantAnswers
 from services.intake.identity.account import accounts
 from services.intake.identity.account.counter import get_office_that_registered_case, set_account_name_from_application
 from services.intake.identity.account.domain import Account
@@ -40,6 +41,7 @@ from services.intake.numbers import issue_next_application_number
 from services.intake.regulations.edition import editions
 from shared.case.case import Case
 from shared.case.date_plausibility import require_plausible_date
+from shared.case.entered_answers import load_figures_for_answers
 from shared.case.events import CaseEvent
 from shared.case.loading import load_case
 from shared.case.people.parties import require_caller_not_party_to_case
@@ -162,7 +164,9 @@ async def prepare_registration(
     procedure, number = published.edition.procedure, command.applicant.number
     channel = submission.PAPER_CHANNEL if caller else submission.PORTAL_CHANNEL
     office = _act_as_registering_office(work, caller, published.edition, command)
-    submission.validate_submission(command, published.edition, channel, receipt)
+    figures = await load_figures_for_answers(work, published.edition)
+    answers = ApplicantAnswers(published.edition, command.project, len(command.household), receipt, figures)
+    submission.validate_submission(command, answers, channel)
     await require_requested_sum_within_ceiling(work, published.edition, command.project, receipt)
     package_stream = DocumentPackage.create_id(_hash_documents_to_detect_repeat_filing(secret, command))
     await work.prefetch_events((), [accounts.account_stream_id(secret, number), package_stream])
@@ -172,7 +176,7 @@ async def prepare_registration(
     representative = command.representative
     represented_by = await resolve_representative_account(work, secret, representative) if representative else None
     draft = submission.build_registration(
-        command, published, person, at, receipt, stored_scans, represented_by, channel
+        command, published, person, at, answers, stored_scans, represented_by, channel
     )
     draft = draft.model_copy(update={"received_by": None if office == procedure.provider.code else office})
     draft = add_household_to_registration(draft, secret, command, procedure)

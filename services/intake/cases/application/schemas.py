@@ -6,6 +6,7 @@ from typing import Literal
 from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
+from pydantic_core import from_json
 
 from services.intake.cases.application.answers import (
     CaseFeeResponse,
@@ -20,6 +21,7 @@ from services.intake.cases.application.findings import (
     describe_reports_filed_in_case,
 )
 from services.intake.cases.application.registration import CorrectableRegistrationFields
+from shared.case.answers import collect_case_answers, list_household_row_names
 from shared.case.case import Case, decode_deadline_reasons
 from shared.case.checklist import ChecklistResponse, build_checklist_response, collect_checklist_answers
 from shared.case.deadlines.limits import list_time_limits
@@ -38,9 +40,11 @@ from shared.case.people.address import get_applicant_address
 from shared.case.people.representation import get_representative, get_representative_name
 from shared.case.progress import OpenStep
 from shared.contracts.common import Because
-from shared.contracts.intake import Document, RegistrationCorrected
+from shared.contracts.intake import CORRECTED_HOUSEHOLD_FIELD, Document, RegistrationCorrected
 from shared.contracts.schema_names import published_as
+from shared.procedure.answer_tables import LaidOutAnswers, lay_out_answers
 from shared.procedure.display_names import get_display_names
+from shared.procedure.figures import OperatorEnteredReferenceAmounts
 from shared.texts.languages import Language
 from shared.web.codes import CaseRunningOrFinalStatusCode, RoleCode
 
@@ -117,6 +121,7 @@ class ApplicationResponse(BaseModel):
     address: PersonalText = Field(None, description="Where the applicant lives; null if it was not given")
     representative: RepresentativeResponse | None
     project: dict[str, str]
+    answers: LaidOutAnswers | None = Field(None, description="Everybody's answers to typed fields, if there are any")
     documents: list[ApplicationDocumentResponse]
     received_at: AwareDatetime
     registered_at: AwareDatetime
@@ -158,11 +163,12 @@ def get_corrected_registration_fields(case: Case) -> dict[str, str]:
 def get_corrected_form_answers(case: Case) -> dict[str, str]:
     """Return the answers to the procedure's form with all corrections applied."""
     fields = get_corrected_registration_fields(case).items()
-    return {name.removeprefix("project."): text for name, text in fields if name.startswith("project.")}
+    answers = {name.removeprefix("project."): text for name, text in fields if name.startswith("project.")}
+    return {name: text for name, text in answers.items() if text or not case.procedure.form.is_typed_path(name)}
 
 
 def build_application_response(
-    case: Case, language: Language, remedies: RemediesResponse | None
+    case: Case, language: Language, remedies: RemediesResponse | None, figures: OperatorEnteredReferenceAmounts
 ) -> ApplicationResponse:
     registered, progress = case.registered, case.progress
     documents, deadlines = list_filed_application_documents(case), list_case_deadlines(case, list_time_limits(case))
@@ -178,6 +184,7 @@ def build_application_response(
         address=get_applicant_address(case),
         representative=_build_representative_response(case),
         project=get_corrected_form_answers(case),
+        answers=_lay_out_case_answers(case, figures, language),
         documents=[ApplicationDocumentResponse.model_validate(localize_entry_texts(d, language)) for d in documents],
         received_at=registered.moments["receipt"],
         registered_at=registered.happened_at,
@@ -188,7 +195,7 @@ def build_application_response(
         path=CasePath.model_validate(describe_case_step_states_and_ending(case)),
         deadlines=[CaseDeadline.model_validate(localize_entry_texts(deadline, language)) for deadline in deadlines],
         open=[_build_open_step_response(case, open_step, language) for open_step in progress.open_steps],
-        corrections=[_build_correction_response(c) for c in list_registration_corrections(case)],
+        corrections=[one for c in list_registration_corrections(case) for one in _build_correction_responses(c)],
         reports=describe_reports_filed_in_case(case, language),
         checklist=build_checklist_response(collect_checklist_answers(case), language),
         remedies=remedies,
@@ -197,6 +204,13 @@ def build_application_response(
         questions=describe_questions_asked_of_agencies(case, language),
         version=get_case_version(case),
     )
+
+
+def _lay_out_case_answers(
+    case: Case, figures: OperatorEnteredReferenceAmounts, language: Language
+) -> LaidOutAnswers | None:
+    answers = collect_case_answers(case, figures)
+    return lay_out_answers(case.procedure.form, answers, list_household_row_names(case), language) if answers else None
 
 
 def render_deadline_explanation(case: Case, because: Iterable[Because], language: Language) -> list[str]:
@@ -223,10 +237,15 @@ def _build_representative_response(case: Case) -> RepresentativeResponse | None:
     )
 
 
-def _build_correction_response(event: RegistrationCorrected) -> RegistrationCorrectionResponse:
-    return RegistrationCorrectionResponse(
-        field=event.field, was=event.was.text, now=event.now.text, reason=event.reason, at=event.happened_at
-    )
+def _build_correction_responses(event: RegistrationCorrected) -> Iterable[RegistrationCorrectionResponse]:
+    for field, was, now in event.list_changes():
+        texts = map(_describe_household, (was, now)) if field == CORRECTED_HOUSEHOLD_FIELD else (was, now)
+        old, new = texts
+        yield RegistrationCorrectionResponse(field=field, was=old, now=new, reason=event.reason, at=event.happened_at)
+
+
+def _describe_household(stored: str | None) -> str | None:
+    return stored and ", ".join(f"{member['name']} ({member['number']})" for member in from_json(stored))
 
 
 def _build_open_step_response(case: Case, open_step: OpenStep, language: Language) -> StepShown:

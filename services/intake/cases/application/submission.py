@@ -13,8 +13,8 @@ from services.intake.cases.application.commands import (
     SubmittedDocumentInput,
 )
 from services.intake.cases.application.project import (
-    build_stored_form_answers,
-    check_form_answers,
+    build_answers_to_store,
+    check_applicant_answers,
     check_life_event_date,
 )
 from services.intake.cases.application.refusals import (
@@ -37,6 +37,7 @@ from services.intake.cases.application.registration import (
     StoredRepresentative,
 )
 from services.intake.cases.application.scan_files import ScanDigestsByDocumentCode, group_scan_digests_by_document_code
+from services.intake.cases.application.typed_answers import ApplicantAnswers
 from shared.contracts.intake import Document
 from shared.contracts.personal import Personal
 from shared.identity.number import can_id_number_belong_to, get_kind_of_id_number_holder
@@ -54,16 +55,15 @@ PAPER_CHANNEL: SubmissionChannel = "paper"
 PORTAL_CHANNEL: SubmissionChannel = "portal"
 
 
-def validate_submission(
-    command: RegisterApplication, edition: RegulationEdition, channel: SubmissionChannel, receipt: datetime
-) -> None:
+def validate_submission(command: RegisterApplication, answers: ApplicantAnswers, channel: SubmissionChannel) -> None:
     """Raise one refusal that lists every way in which the application violates the procedure's rules."""
-    raise_combined_request_errors(_iter_submission_errors(command, edition, channel, receipt))
+    raise_combined_request_errors(_iter_submission_errors(command, answers, channel))
 
 
 def _iter_submission_errors(
-    command: RegisterApplication, edition: RegulationEdition, channel: SubmissionChannel, receipt: datetime
+    command: RegisterApplication, answers: ApplicantAnswers, channel: SubmissionChannel
 ) -> Iterator[Refused]:
+    edition = answers.edition
     procedure, submitted_codes = edition.procedure, {d.code for d in command.documents}
     if not command.consent:
         yield PersonalDataConsentRequired()
@@ -74,7 +74,8 @@ def _iter_submission_errors(
     else:
         yield from check_iin_or_bin_fits_applicant_kind(command.applicant.number, command.applicant.kind, procedure)
     yield from check_unknown_documents(submitted_codes, edition)
-    yield from check_missing_documents((d.code for d in procedure.documents if d.required), submitted_codes, edition)
+    required_codes = (d.code for d in answers.list_asked_documents() if d.required)
+    yield from check_missing_documents(required_codes, submitted_codes, edition)
     if command.representative and command.representative.power_of_attorney not in submitted_codes:
         yield PowerOfAttorneyMissing()
     needs_originals = procedure.originals and channel == PAPER_CHANNEL
@@ -86,8 +87,8 @@ def _iter_submission_errors(
     yield from household.check_household(command.household, command.applicant.number, procedure)
     yield from details.check_payment_details(command.payment)
     yield from list_benefit.check_recipient_list_specifies_benefit(command, procedure)
-    yield from [*check_form_answers(procedure, command.project)] or check_life_event_date(
-        edition, command.project, receipt
+    yield from [*check_applicant_answers(answers)] or check_life_event_date(
+        edition, command.project, answers.received_at
     )
 
 
@@ -139,7 +140,7 @@ def build_registration(
     published: PublishedEdition,
     person: UUID,
     at: datetime,
-    receipt: datetime,
+    answers: ApplicantAnswers,
     stored_scans: dict[str, StoredDocumentMetadata],
     represented_by: UUID | None,
     channel: SubmissionChannel,
@@ -148,6 +149,7 @@ def build_registration(
 
     Raise DocumentsNotUploaded or NoOpenCallForApplications.
     """
+    receipt = answers.received_at
     edition, procedure, moments = published.edition, published.edition.procedure, {"receipt": receipt}
     if call := find_open_call_for_applications(published, receipt):
         moments["call-close"] = local_time_to_instant(call.closes, edition.act.zone)
@@ -163,7 +165,8 @@ def build_registration(
         channel=channel,
         applicant=_build_stored_applicant(command.applicant, person),
         representative=command.representative and build_representative(command.representative, person, represented_by),
-        project=build_stored_form_answers(command.project),
+        project=build_answers_to_store(answers, command.applicant.language),
+        skipped_steps=answers.list_skipped_steps(),
         documents=build_filed_documents(command.documents, stored_scans, edition),
         unit=command.unit if counter.has_separate_office_per_settlement(edition) else None,
         what=benefit.code if benefit else None,

@@ -59,7 +59,8 @@ def list_available_commands(
     path_params, content, edition = {"draft": draft.id}, draft.content, draft.edition
     yield _build_applicant_details_command(draft, caller, language)
     project = prefill_schema_defaults(
-        build_application_form_schema(edition, language), content.project or content.suggested.get("project")
+        build_application_form_schema(edition, language, draft.household_names),
+        content.project or content.suggested.get("project"),
     )
     yield CandidateCommand(
         "give-project",
@@ -72,7 +73,7 @@ def list_available_commands(
     yield _build_attach_documents_command(draft, language)
     if POWER_OF_ATTORNEY_DOCUMENT_CODE in [document.code for document in edition.procedure.documents]:
         yield _build_set_representative_command(draft)
-    if not content.find_incomplete_sections(edition.procedure):
+    if not content.find_incomplete_sections(draft.asked_documents):
         preset, previews = (
             {"digest": content.compute_content_digest()},
             [("application", f"{INTAKE_API_PREFIX}/drafts/{draft.id}/paper")],
@@ -150,8 +151,8 @@ def _build_applicant_details_command(
 def _build_attach_documents_command(draft: LoadedDraftApplication, language: Language) -> CandidateCommand:
     """Build the command that attaches documents. Documents already attached need not be sent again."""
     edition, attached = draft.edition, draft.content.files
-    codes = [document.code for document in list_documents_to_upload(edition.procedure)]
-    missing = draft.content.find_incomplete_sections(edition.procedure).get("documents", [])
+    codes = [document.code for document in list_documents_to_upload(draft.asked_documents)]
+    missing = draft.content.find_incomplete_sections(draft.asked_documents).get("documents", [])
     field_schemas = build_documents_form_schema(edition, language, codes, missing)
     options = [
         {**item, "there": item["const"] in attached, "files": attached.get(item["const"], ())}

@@ -27,7 +27,7 @@ async def list_draft_commands(
     current_draft = await load_visible_draft(work, caller, draft)
     edition = current_draft.edition
     offers = await add_fee_to_filing_forms(work, edition, list_available_commands(current_draft, caller, language))
-    if current_draft.content.list_missing_documents(edition.procedure):
+    if current_draft.content.list_missing_documents(current_draft.asked_documents):
         offers = [*offers, CandidateCommand("list-missing-documents", list_missing_documents, {"draft": draft})]
     return await filter_available_commands(
         request,

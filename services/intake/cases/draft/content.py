@@ -1,5 +1,6 @@
 """The content of a draft application, and its conversion to a registration command."""
 
+from collections.abc import Sequence
 from datetime import datetime
 from typing import Any
 
@@ -20,8 +21,8 @@ from shared.texts.texts import RenderedProblem
 from shared.web.commands import STORED_INPUT_VALIDATION_CONTEXT
 
 
-def list_documents_to_upload(procedure: Procedure) -> list[Document]:
-    return [document for document in procedure.documents if document.code != APPLICATION_FORM_DOCUMENT_CODE]
+def list_documents_to_upload(asked: Sequence[Document]) -> list[Document]:
+    return [document for document in asked if document.code != APPLICATION_FORM_DOCUMENT_CODE]
 
 
 class PendingSubmission(BaseModel):
@@ -67,6 +68,10 @@ class DraftContent(BaseModel):
     def files(self) -> ScanDigestsByDocumentCode:
         return wrap_single_digests_in_tuples(self.documents)
 
+    @property
+    def household(self) -> list[dict[str, str]]:
+        return list((self.applicant or {}).get("household") or ())
+
     def compute_content_digest(self, part: str | None = None) -> str:
         """Return the digest of one section, or of all the content that will be filed."""
         data = self.model_dump(mode="json", exclude={"suggested", "handed_in", "refused"})
@@ -79,37 +84,35 @@ class DraftContent(BaseModel):
         """
         if self.handed_in:
             return self
-        accepted_codes = {document.code for document in list_documents_to_upload(procedure)}
+        accepted_codes = {document.code for document in list_documents_to_upload(procedure.documents)}
         documents = {code: digest for code, digest in self.documents.items() if code in accepted_codes}
         return self.model_copy(update={"documents": documents})
 
-    def list_missing_documents(self, procedure: Procedure) -> list[str]:
+    def list_missing_documents(self, asked: Sequence[Document]) -> list[str]:
         """Return the codes of the required documents that are not attached."""
-        required = [document.code for document in list_documents_to_upload(procedure) if document.required]
+        required = [document.code for document in list_documents_to_upload(asked) if document.required]
         if self.representative:
             required.append(self.representative["power_of_attorney"])
         return [code for code in required if code not in self.documents]
 
-    def find_incomplete_sections(self, procedure: Procedure) -> dict[str, list[str]]:
+    def find_incomplete_sections(self, asked: Sequence[Document]) -> dict[str, list[str]]:
         """Return the incomplete sections. The entry for `documents` lists the codes of the missing documents."""
-        absent = self.list_missing_documents(procedure)
-        if not (absent or self.documents) and len(list_documents_to_upload(procedure)) == len(procedure.documents):
-            absent = [document.code for document in procedure.documents]  # any one will do: a package cannot be empty
+        absent = self.list_missing_documents(asked)
+        if not (absent or self.documents) and len(list_documents_to_upload(asked)) == len(asked):
+            absent = [document.code for document in asked]  # any one will do: a package cannot be empty
         empty: dict[str, list[str]] = {name: [] for name in ("applicant", "project") if getattr(self, name) is None}
         return empty | ({"documents": absent} if absent else {})
 
     def to_registration_command(
-        self, procedure: Procedure, code: str, number: str, at: datetime
+        self, asked: Sequence[Document], code: str, number: str, at: datetime
     ) -> RegisterApplication:
         """Convert the content to a registration command. Raise DraftIncomplete if a required section is missing."""
-        if self.applicant is None or self.project is None or self.find_incomplete_sections(procedure):
+        if self.applicant is None or self.project is None or self.find_incomplete_sections(asked):
             raise DraftIncomplete
         documents = [
             {"code": code, "digest": first, "more_digests": more} for code, (first, *more) in self.files.items()
         ]
-        rendered_form = [
-            {"code": d.code, "sheets": 1} for d in procedure.documents if d.code == APPLICATION_FORM_DOCUMENT_CODE
-        ]
+        rendered_form = [{"code": d.code, "sheets": 1} for d in asked if d.code == APPLICATION_FORM_DOCUMENT_CODE]
         top_level = {name: self.applicant.get(name) for name in ("unit", "household", "payment", "address")}
         applicant_fields = {name: value for name, value in self.applicant.items() if name not in top_level}
         return RegisterApplication.model_validate(

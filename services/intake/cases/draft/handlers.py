@@ -1,5 +1,6 @@
 """Command handlers that start, fill in and discard a draft application."""
 
+from dataclasses import replace
 from datetime import datetime
 from typing import Any, NamedTuple
 from uuid import UUID
@@ -7,7 +8,7 @@ from uuid import UUID
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.application import counter, details, household, submission
 from services.intake.cases.application.commands import RegisterApplication
-from services.intake.cases.application.project import check_form_answers
+from services.intake.cases.application.project import check_applicant_answers
 from services.intake.cases.application.refusals import ApplicantNotEligible, SubmissionChannelNotAllowed
 from services.intake.cases.application.representatives import validate_representative
 from services.intake.cases.application.scan_files import (
@@ -18,6 +19,7 @@ from services.intake.cases.application.scan_files import (
 )
 from services.intake.cases.application.submission import check_iin_or_bin_fits_applicant_kind
 from services.intake.cases.application.sum_ceiling import require_requested_sum_within_ceiling
+from services.intake.cases.application.typed_answers import ApplicantAnswers, move_household_answers
 from services.intake.cases.application.uploads import store_scan
 from services.intake.cases.draft.commands import (
     DiscardDraft,
@@ -38,12 +40,14 @@ from services.intake.regulations.edition.editions import (
     load_regulation_editions,
     select_current_edition,
 )
+from shared.case.entered_answers import load_figures_for_answers
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store import documents
 from shared.procedure.act import RegulationEdition
 from shared.procedure.editions import PublishedEdition
+from shared.procedure.format import Document
 from shared.refusal import NotFound, Refused, raise_combined_request_errors
 from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
@@ -57,6 +61,7 @@ class LoadedDraftApplication(NamedTuple):
 
     - `published`: the edition in force now or, for a submitted draft, the edition under which it was signed.
     - `saved`: the system time of the draft's last change.
+    - `answers`: the answers to the form, as they would be received now.
     """
 
     id: UUID
@@ -64,10 +69,26 @@ class LoadedDraftApplication(NamedTuple):
     published: PublishedEdition
     content: DraftContent
     saved: datetime
+    answers: ApplicantAnswers
 
     @property
     def edition(self) -> RegulationEdition:
         return self.published.edition
+
+    @property
+    def asked_documents(self) -> list[Document]:
+        """The documents that the answers call for, and any other that is still attached."""
+        asked = {document.code: document for document in self.answers.list_asked_documents()}
+        return [
+            asked.get(document.code) or document.model_copy(update={"required": False})
+            for document in self.edition.procedure.documents
+            if document.code in asked or document.code in self.content.documents
+        ]
+
+    @property
+    def household_names(self) -> list[str]:
+        applicant = (self.content.applicant or {}).get("name") or (self.account.name and self.account.name.text)
+        return [applicant or "1", *(member["name"] for member in self.content.household)]
 
     def to_registration_command(self, at: datetime) -> RegisterApplication:
         """Return the registration command for this draft, as received at `at`.
@@ -75,7 +96,7 @@ class LoadedDraftApplication(NamedTuple):
         Raise DraftIncomplete if parts are missing.
         """
         return self.content.to_registration_command(
-            self.edition.procedure, self.edition.code, self.account.number.text or "", at
+            self.asked_documents, self.edition.code, self.account.number.text or "", at
         )
 
 
@@ -171,8 +192,11 @@ async def _combine_draft_with_edition(
     )
     signed = [candidate for candidate in editions if parsed.handed_in and candidate.digest == parsed.handed_in.edition]
     published, _ = select_current_edition(signed or editions, work.now)
+    edition, received_at = published.edition, parsed.handed_in.at if parsed.handed_in else work.now
+    figures = await load_figures_for_answers(work, edition)
+    answers = ApplicantAnswers(edition, parsed.project or {}, len(parsed.household), received_at, figures)
     return LoadedDraftApplication(
-        stored.id, owner, published, parsed.without_obsolete_documents(published.edition.procedure), stored.saved
+        stored.id, owner, published, parsed.without_obsolete_documents(edition.procedure), stored.saved, answers
     )
 
 
@@ -195,7 +219,18 @@ async def set_applicant_details(
     raise_combined_request_errors(errors)
     absent = {name for name in ("payment", "address") if getattr(command, name) is None}
     omitted = {"digest", *absent}  # keeps the digests of drafts that were saved before these fields existed
-    return await save_draft(work, current, applicant=command.model_dump(mode="json", exclude=omitted))
+    reopened = _reopen_answers_about_household(current, [member.number for member in command.household])
+    return await save_draft(work, current, applicant=command.model_dump(mode="json", exclude=omitted), **reopened)
+
+
+def _reopen_answers_about_household(draft: LoadedDraftApplication, numbers: list[str]) -> dict[str, Any]:
+    """If the members change, the answers move with them and become suggestions, which the applicant saves again."""
+    content = draft.content
+    old_numbers = [member["number"] for member in content.household]
+    if not draft.edition.procedure.form.household_rows or old_numbers == numbers:
+        return {}
+    moved = move_household_answers(content.project or content.suggested.get("project", {}), old_numbers, numbers)
+    return {"project": None, "suggested": content.suggested | {"project": moved}}
 
 
 @router.command(
@@ -204,9 +239,10 @@ async def set_applicant_details(
 async def set_form_answers(work: UnitOfWork, acting: ActorContext, draft: UUID, command: SetDraftFormAnswers) -> str:
     """Save the answers to the procedure's form. Raise InvalidApplicationFormAnswers if they do not fit the form."""
     current = await load_editable_draft(work, acting, draft, "project", command.digest)
-    raise_combined_request_errors(check_form_answers(current.edition.procedure, command.project))
+    answers = replace(current.answers, written=command.project)
+    raise_combined_request_errors(check_applicant_answers(answers))
     await require_requested_sum_within_ceiling(work, current.edition, command.project, work.now)
-    return await save_draft(work, current, project=command.project)
+    return await save_draft(work, current, project=answers.plain | answers.typed.answers)
 
 
 @router.command("/{draft}/package", "Attach or remove documents", roles=[Role.APPLICANT], name="give_documents")

@@ -22,7 +22,7 @@ async def record_documents_missing_from_draft(
     """
     current = await load_editable_draft(work, acting, draft)
     await load_edition_in_force(work.store, current.edition.code, work.now)
-    absent = current.content.list_missing_documents(current.edition.procedure)
+    absent = current.content.list_missing_documents(current.asked_documents)
     if not (missing := [document.code for document in current.edition.procedure.documents if document.code in absent]):
         raise NoDocumentMissing
     day = current.edition.provider_calendar.to_local_date(work.now)

@@ -26,7 +26,7 @@ async def load_suggested_values(work: UnitOfWork, caller: Caller, previous: UUID
         "address": get_applicant_address(case),
         "household": [
             {"number": member.number.text, "name": member.name.text}
-            for member in registered.household
+            for member in case.household
             if member.number.text and member.name.text
         ],
     }

@@ -12,6 +12,7 @@ from services.intake.cases.draft.handlers import LoadedDraftApplication
 from shared.contracts.schema_names import published_as
 from shared.kernel.store.documents import StoredDocumentMetadata
 from shared.procedure.act import RegulationEdition
+from shared.procedure.answer_tables import lay_out_answers
 from shared.procedure.calls import Call, local_time_to_instant
 from shared.procedure.display_names import get_display_names, get_form_field_title
 from shared.texts.commands import get_choice_titles, get_command_field_texts, get_command_text
@@ -100,7 +101,7 @@ def build_draft_response(
     `scans` is keyed by digest. `call` holds the currently open call for applications and the next one.
     """
     content, edition = draft.content, draft.edition
-    missing, zone = content.find_incomplete_sections(edition.procedure), edition.act.zone
+    missing, zone = content.find_incomplete_sections(draft.asked_documents), edition.act.zone
     open_call, next_call = call
     return DraftApplicationResponse(
         **build_draft_summary(draft, language).model_dump(),
@@ -122,7 +123,10 @@ def _build_draft_sections(
     )
     answers = {
         "applicant": _format_applicant_answers(draft.edition, content.applicant, language),
-        "project": _format_application_form_answers(draft.edition, content.project, language),
+        "project": [
+            *_format_application_form_answers(draft.edition, draft.answers.plain, language),
+            *_format_typed_answers(draft, language),
+        ],
         "documents": [],
         "representative": _format_representative_answers(content.representative, language),
     }
@@ -173,6 +177,17 @@ def _format_application_form_answers(
     ]
 
 
+def _format_typed_answers(draft: LoadedDraftApplication, language: Language) -> list[CommandConfirmationValue]:
+    """Each row becomes one line."""
+    shown = lay_out_answers(draft.edition.procedure.form, draft.answers.typed.answers, draft.household_names, language)
+    lines = [(line.title, line.value) for line in shown.lines]
+    for table in shown.tables:
+        for row in table.rows:
+            cells = (f"{column.title} – {cell}" for column, cell in zip(table.columns, row.cells, strict=True) if cell)
+            lines.append((f"{table.title}, {row.title}", "; ".join(cells) or "–"))
+    return [CommandConfirmationValue(title=title, value=value, format=None) for title, value in lines]
+
+
 def _format_representative_answers(
     answers: dict[str, Any] | None, language: Language
 ) -> list[CommandConfirmationValue]:
@@ -199,7 +214,7 @@ def _build_draft_document_responses(
     language: Language,
 ) -> list[DraftDocumentResponse]:
     titles, attached = get_display_names(draft.edition).documents, draft.content.files
-    accepted = list_documents_to_upload(draft.edition.procedure)
+    accepted = list_documents_to_upload(draft.asked_documents)
     required = {document.code for document in accepted if document.required} | set(missing_codes)
     codes_and_digests = [(document.code, attached.get(document.code, ())) for document in accepted]
     return [

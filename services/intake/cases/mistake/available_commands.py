@@ -144,7 +144,7 @@ def _collect_values_to_prefill_registration(case: Case, caller: Caller) -> dict[
         "unit": registered.unit,
         "what": registered.what,
         "project": get_corrected_form_answers(case),
-        "household": [{"number": member.number.text, "name": member.name.text} for member in registered.household],
+        "household": [{"number": member.number.text, "name": member.name.text} for member in case.household],
         "payment": {"cash": True} if shows_cash else None,
         "representative": representative
         and {

@@ -25,7 +25,7 @@ def build_successor_registration(
     """Return the registration for the case that replaces `case`: a copy with all corrections, received at the time `at`."""
     registered = case.registered
     inherited = registered.model_dump(
-        include={"edition", "procedure", "provider", "channel", "received_by", "unit", "what"}
+        include={"edition", "procedure", "provider", "channel", "received_by", "unit", "what", "skipped_steps"}
     )
     return StoredApplicationRegistration.model_validate(
         {
@@ -37,7 +37,7 @@ def build_successor_registration(
             "representative": _copy_representative(case),
             "project": build_stored_form_answers(get_corrected_form_answers(case)),
             "documents": [StoredFiledDocument.model_validate(d) for d in list_filed_application_documents(case)],
-            "household": registered.household,
+            "household": case.household,
             "anew_of": case.application,
             "predecessors": (
                 *registered.predecessors,

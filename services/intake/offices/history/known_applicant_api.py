@@ -60,7 +60,7 @@ def _build_details(case: Case) -> KnownApplicantDetails:
         address=get_applicant_address(case),
         household=[
             KnownHouseholdMember(number=member.number.text, name=member.name.text)
-            for member in registered.household
+            for member in case.household
             if member.number.text and member.name.text
         ],
     )

@@ -198,6 +198,6 @@ def _iter_steps_visible_to_applicant(edition: RegulationEdition) -> Iterator[Gui
     """Yield the main steps of a successful application, without conditional steps and those that follow a refusal."""
     for action, step in edition.procedure.steps.values():
         is_after_refusal = any(earlier.outcome == "refused" for earlier in step.after)
-        if step.kind in STEP_KINDS_SHOWN_IN_GUIDE and not step.only and not is_after_refusal:
+        if step.kind in STEP_KINDS_SHOWN_IN_GUIDE and not step.may_be_skipped and not is_after_refusal:
             who = "commission" if step.kind == "decide" else action.responsible_actor
             yield GuideStageResponse(kind=step.kind, who=get_participant_title(edition, who))

@@ -144,7 +144,7 @@ def _build_call_for_applications_response(call: Call, zone: str) -> CallForAppli
 
 def _build_procedure_detail_fields(edition: RegulationEdition) -> dict[str, Any]:
     procedure, words = edition.procedure, get_display_names(edition)
-    is_required = {d.code: d.required for d in procedure.documents}
+    is_required = {d.code: d.required and d.when is None for d in procedure.documents}
     return {
         "documents": [{"code": c, "required": is_required[c], **w.model_dump()} for c, w in words.documents.items()],
         "fields": words.fields,

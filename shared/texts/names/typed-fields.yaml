@@ -1,0 +1,16 @@
+# The words beside a procedure's typed fields in a form.
+heading: {kk: "Өтініштегі мәліметтер", ru: "Сведения для заявления", en: "Details of the application"}
+heading-of-step: {kk: "Анықталған мәліметтер", ru: "Установленные сведения", en: "What was established"}
+only-if: {kk: "Тек мына жағдайда: {field} – {values}.", ru: "Только если: {field} – {values}.", en: "Only if: {field} – {values}."}
+depends-on:
+  kk: "Бұл сұрақ бәріне қойылмайды. Ол мыналарға байланысты: {fields}."
+  ru: "Этот вопрос задают не всем. Он зависит от следующего: {fields}."
+  en: "Not everybody is asked this. It depends on: {fields}."
+optional: {kk: "Толтырмауға болады.", ru: "Можно не заполнять.", en: "You may leave it empty."}
+tenge: {kk: "Теңгемен.", ru: "В тенге.", en: "In tenge."}
+at-least: {kk: "Кемінде {bound}.", ru: "Не меньше {bound}.", en: "At least {bound}."}
+at-most: {kk: "Ең көбі {bound}.", ru: "Не больше {bound}.", en: "At most {bound}."}
+document-in-some-cases:
+  kk: "Жауаптарға қарай қажет болады."
+  ru: "Нужен в зависимости от ответов."
+  en: "Whether it is needed depends on the answers."
