@@ -149,7 +149,9 @@ class FictionalApplicant:
             _generate_bin(rng) if kind == "legal-entity" else number,
             "Алия Серікқызы",
             documents,
-            cap_requested_amount(build_demo_application_form_answers(procedure.form.project) | typed, procedure),
+            cap_requested_amount(
+                build_demo_application_form_answers(procedure.form.project) | typed, published.edition
+            ),
             kind,
             relative,
             people,
