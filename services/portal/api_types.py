@@ -3455,6 +3455,7 @@ class ServiceGuideResponse(TypedDict):
     time_limit: GuideTimeLimitResponse | None
     stages: list[GuideStageResponse]
     offices: list[str]
+    estimate_form: dict[str, OpenJson] | None
 
 
 @final
@@ -4688,6 +4689,48 @@ class DocumentVerificationResponse(TypedDict):
 
 
 @final
+class CalculatedPayment(TypedDict):
+    month: str
+    sum: str
+    provisional: bool
+
+
+@final
+class EstimateGround(TypedDict):
+    code: str
+    title: str
+    source: str | None
+
+
+@final
+class MissingAnswer(TypedDict):
+    path: str
+    title: str
+
+
+@final
+class EstimateLine(TypedDict):
+    title: str
+    value: str
+    working: str
+    source: str
+
+
+@final
+class EstimateResponse(TypedDict):
+    day: str
+    outcome: Literal["grant", "refuse", "incomplete"]
+    benefit: str | None
+    is_ceiling: bool
+    payments: list[CalculatedPayment]
+    total: str
+    grounds: list[EstimateGround]
+    unjudged_grounds: list[EstimateGround]
+    missing: list[MissingAnswer]
+    explanation: list[EstimateLine]
+
+
+@final
 class ImportTotal(TypedDict):
     kind: Literal["case", "benefit", "contract", "help", "spending"]
     rows: int
@@ -5171,6 +5214,8 @@ class TypedRoutes:
         async def post(self, route: Literal["/api/intake/v1/papers/checks"], /, **request: Unpack[RequestParts]) -> DocumentVerificationResponse: ...
         @overload
         async def post(self, route: Literal["/api/intake/v1/procedures/{act}/{procedure}/amendments"], /, *, act: PathValue, procedure: PathValue, **request: Unpack[RequestParts]) -> CommandAcceptedResponse: ...
+        @overload
+        async def post(self, route: Literal["/api/intake/v1/procedures/{act}/{procedure}/estimates"], /, *, act: PathValue, procedure: PathValue, **request: Unpack[RequestParts]) -> EstimateResponse: ...
         @overload
         async def post(self, route: Literal["/api/intake/v1/procedures/{act}/{procedure}/takeover"], /, *, act: PathValue, procedure: PathValue, **request: Unpack[RequestParts]) -> CommandAcceptedResponse: ...
         @overload

@@ -27,12 +27,14 @@ from services.portal.forms import (
     attach_errors_to_fields,
     build_form_fields,
     drop_unneeded_override_checkboxes,
+    fetch_no_options,
     list_all_fields,
     restore_submitted_values,
 )
 from services.portal.resource_commands import fetch_resource_commands
 from services.portal.submit_labels import choose_submit_label
 from services.portal.table_errors import group_spreadsheet_errors
+from services.portal.typed_fields import lay_out_typed_fields
 from services.portal.visit import PortalRequestContext
 
 PROTOCOL_SIGNING_COMMANDS = ("sign-protocol", "approve-protocol", "add-dissent")
@@ -121,6 +123,17 @@ async def prepare_command_form(visit: PortalRequestContext, offer: CommandWithFo
     }
 
 
+async def build_filled_fields(
+    visit: PortalRequestContext, form: JsonSchema, submitted: SubmittedForm, *, with_options: bool = False
+) -> list[FormField]:
+    """Return a form's fields with the submitted values and rows or, if nothing was submitted, with the prefilled ones."""
+    fields = await build_form_fields(form, visit.api.read_supplied_url if with_options else fetch_no_options)
+    if submitted:
+        restore_submitted_values(fields, submitted)
+    await lay_out_typed_fields(visit, fields, submitted)
+    return fields
+
+
 def prefill_from_query(fields: list[FormField], query: QueryParams) -> None:
     """Prefill form fields from the URL's query parameters."""
     for field in list_all_fields(fields):
@@ -177,6 +190,7 @@ async def _fill_fields(
         advance_untouched_times(fields, visit.api.now, offer["zone"])
     if offer["name"] == "register":
         await offer_known_applicant(visit, fields, submitted)
+    await lay_out_typed_fields(visit, fields, submitted)
 
 
 async def _fetch_import_progress(visit: PortalRequestContext, offer: AvailableCommandResponse) -> object:

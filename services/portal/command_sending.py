@@ -18,18 +18,17 @@ from services.portal.cases.known_applicant import (
     list_inputs_of_another_person,
 )
 from services.portal.cases.receipt_time import REGISTERING_COMMANDS, choose_registration_time
-from services.portal.command import find_available_command, find_same_command, render_command_form
+from services.portal.command import build_filled_fields, find_available_command, find_same_command, render_command_form
 from services.portal.expertise.forms import (
     DRAFT_DIGEST_INPUT,
     DRAFT_KIND_BY_COMMAND,
     is_draft_unchanged,
     keep_draft,
 )
-from services.portal.form_types import FormValue, FormValues, JsonSchema, SubmittedForm
+from services.portal.form_types import FormValue, FormValues, SubmittedForm
 from services.portal.forms import (
     FormField,
     attach_errors_to_fields,
-    build_form_fields,
     build_request_body,
     has_identification_number_field,
     list_all_fields,
@@ -38,6 +37,7 @@ from services.portal.forms import (
 )
 from services.portal.stale_commands import describe_changed_fields, find_changed_fields, merge_changed_fields
 from services.portal.stale_forms import HTTP_STATUS_OF_STALE_FORM, ChangedInput
+from services.portal.typed_fields import ROW_BUTTON_NAMES, apply_row_button, put_typed_answers_into_body
 from services.portal.visit import PortalRequestContext
 from shared.texts.commands import load_command_texts
 
@@ -97,7 +97,7 @@ async def _submit_command(visit: PortalRequestContext, back: str, submitted: dic
     if visit.api.token is None or "keep" in visit.request.query_params:
         return await session.render_login(visit, 401, to=back, kept=submitted)
     offer: AvailableCommandResponse = visit.signer.verify(visit.account_id, submitted.get("command", [""])[0])
-    fields = await build_form_fields(offer["form"], _fetch_drop_down_choices_stub)
+    fields = await build_filled_fields(visit, offer["form"], submitted)
     if "turn-away" in submitted and offer["name"] == "register" and not list_inputs_of_another_person(submitted):
         return await _render_turn_away_form(visit, offer, submitted, back)
     try:
@@ -130,11 +130,13 @@ async def _send_form(
     """Do what the pressed button asks for. Raises ApiError."""
     dry_run = _get_dry_run_mode(visit)
     await upload_chosen_files(visit, fields, submitted)
-    if unfinished := await _render_unfinished_form(visit, offer, submitted, back):
+    if unfinished := await _render_unfinished_form(visit, offer, fields, submitted, back):
         return unfinished
     if not dry_run:
         await copy_files_from_other_case(visit, fields, submitted)
-    body = build_request_body(offer["form"], fields, submitted, offer["zone"])
+    body = put_typed_answers_into_body(
+        build_request_body(offer["form"], fields, submitted, offer["zone"]), fields, submitted
+    )
     present = await _fetch_present_form(visit, offer, fields, submitted)
     is_draft = "keep-draft" in submitted and offer["name"] in DRAFT_KIND_BY_COMMAND
     if present.changed and (dry_run or is_draft):
@@ -163,14 +165,18 @@ async def _send_form(
 
 
 async def _render_unfinished_form(
-    visit: PortalRequestContext, offer: AvailableCommandResponse, submitted: SubmittedForm, back: str
+    visit: PortalRequestContext,
+    offer: AvailableCommandResponse,
+    fields: list[FormField],
+    submitted: SubmittedForm,
+    back: str,
 ) -> Response | None:
     """Show the form again if it holds another person's details, or if the pressed button only adds to it."""
     if others := list_inputs_of_another_person(submitted):
         own = {name: values for name, values in submitted.items() if name not in (*others, FILLED_INPUT_NAME)}
         return await render_command_form(visit, offer, own, back, visit.build_portal_error("known-other"), 409)
-    if submitted.keys() & {"upload-only", *KNOWN_APPLICANT_BUTTON_NAMES}:
-        return await render_command_form(visit, offer, submitted, back)
+    if submitted.keys() & {"upload-only", *KNOWN_APPLICANT_BUTTON_NAMES, *ROW_BUTTON_NAMES}:
+        return await render_command_form(visit, offer, apply_row_button(fields, submitted), back)
     return None
 
 
@@ -197,8 +203,8 @@ async def _fetch_present_form(
         return PresentForm(offer, [])
     if (present := await none_if_unavailable(find_same_command(visit, offer))) is None:
         return PresentForm(offer, [])
-    present_fields = await build_form_fields(present["form"], _fetch_drop_down_choices_stub)
-    return PresentForm(present, find_changed_fields(fields, present_fields, submitted))
+    before, now = [await build_filled_fields(visit, one["form"], {}) for one in (offer, present)]
+    return PresentForm(present, find_changed_fields(before, now, submitted))
 
 
 async def _render_stale_form(
@@ -209,7 +215,7 @@ async def _render_stale_form(
     back: str,
 ) -> Response:
     now, before = await asyncio.gather(
-        *(build_form_fields(one["form"], visit.api.read_supplied_url) for one in (present.offer, offer))
+        *(build_filled_fields(visit, one["form"], {}, with_options=True) for one in (present.offer, offer))
     )
     visit.form_changes = describe_changed_fields(visit, present.changed, now, before)
     merged = merge_changed_fields(submitted, present.changed, now)
@@ -311,14 +317,6 @@ async def _handle_rejected_command(
         submitted = {name: values for name, values in submitted.items() if name != DRAFT_DIGEST_INPUT}
     status = eds.HTTP_STATUS_OVERRIDE_BY_ERROR_CODE.get(problem.details.get("code", ""), problem.status)
     return await render_command_form(visit, offer, submitted, back, visit.describe_error(problem), status)
-
-
-async def _fetch_drop_down_choices_stub(_: str) -> list[JsonSchema]:
-    """Return an empty list of drop-down choices.
-
-    It replaces the real fetch when a submitted form is parsed, because parsing does not need the choices.
-    """
-    return []
 
 
 def _build_command_request_arguments(offer: AvailableCommandResponse, body: FormValues) -> FormValues:

@@ -53,6 +53,7 @@ from services.portal.payments import budgets, statement
 from services.portal.payments import pages as payments
 from services.portal.regulations.catalogue import catalogue_page, expired_services_page, public_service_page
 from services.portal.regulations.diagrams import pages as diagrams
+from services.portal.regulations.estimate import estimate_page
 from services.portal.regulations.region import pages as region
 from services.portal.session import clear_session, renew_session, serve_page_with_current_token
 from services.portal.sittings import letters
@@ -118,6 +119,7 @@ ROUTES: tuple[PageRoute, ...] = (
     ("/services", catalogue_page, ()),
     ("/services/archive", expired_services_page, ()),
     ("/services/{act}/{procedure}", public_service_page, ()),
+    ("/services/{act}/{procedure}/estimate", estimate_page, GET_AND_POST),
     *register.ROUTES,
     ("/cases/{application:uuid}", case_page, ()),
     ("/cases/{application:uuid}/receipt", receipt_page, ()),

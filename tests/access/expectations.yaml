@@ -157,6 +157,7 @@ intake:
   GET /procedures: public
   GET /procedures/{act}/{procedure}: public
   GET /procedures/{act}/{procedure}/guide: public
+  POST /procedures/{act}/{procedure}/estimates: public no-example
   GET /procedures/{act}/{procedure}/diagrams: public
   GET /procedures/{act}/{procedure}/diagrams/{diagram}: public
   GET /procedures/{act}/{procedure}/commands: logged-in

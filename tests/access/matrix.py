@@ -40,7 +40,7 @@ class Operation:
 
     @property
     def is_read(self) -> bool:
-        return self.method in ("GET", "WEBSOCKET") or self.path.endswith("/searches")
+        return self.method in ("GET", "WEBSOCKET") or self.path.endswith(("/searches", "/estimates"))
 
     @property
     def can_be_batched(self) -> bool:

@@ -32,6 +32,7 @@ UNLISTED_COMMANDS = {
     r"intake/v1/(sessions.*|second-factor/.*|accounts/claims)": "logging in or out is not part of a case",
     r"intake/v1/(accounts/(me|passwords|codes).*|accounts/{account}/(revocations|password)|persons.*)": "no page lists them",
     r"intake/v1/installation/operator": "it is the start page of a new installation",
+    r"intake/v1/procedures/.*/estimates": "it changes nothing, and its form is in the service's guide",
     r"intake/v1/(accounts|applicants)/searches": "it is a search and changes nothing",
     r"intake/v1/agencies.*": "agencies have their own pages",
     r"(agencies/v1|commission/v1/orders)/.*": "an agency's program sends them",

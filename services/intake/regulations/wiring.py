@@ -8,11 +8,13 @@ from services.intake.regulations.calendar import api as calendar_api
 from services.intake.regulations.calendar import handlers as calendar_handlers
 from services.intake.regulations.diagram import api as diagram_api
 from services.intake.regulations.edition import api as edition_api
+from services.intake.regulations.estimate import api as estimate_api
 from shared.web.area import Area
 
 AREA = Area(
     routers=(
         edition_api.router,
+        estimate_api.router,
         diagram_api.router,
         act_api.router,
         act_handlers.router,

@@ -20,6 +20,14 @@ case-file-decision-cancelled:
   ru: "Решение по этому делу отменено {0}. Заявление перенесено в дело № {1}, у которого свой архив."
   en: "The decision in this case was cancelled on {0}. The application went on as case {1}, which has its own archive."
 
+# Typed answers and their rows.
+answers-heading: {kk: "Істегі мәліметтер", ru: "Сведения по делу", en: "Details of the case"}
+row-n: {kk: "{0}-жол", ru: "Строка {0}", en: "Row {0}"}
+household-member-n: {kk: "Отбасының {0}-мүшесі", ru: "Член семьи {0}", en: "Family member {0}"}
+add-row: {kk: "Жол қосу", ru: "Добавить строку", en: "Add a row"}
+add-household-member: {kk: "Отбасы мүшесін қосу", ru: "Добавить члена семьи", en: "Add a family member"}
+remove-row: {kk: "Алып тастау", ru: "Убрать", en: "Remove"}
+
 # The answers to the checklist of the document check.
 checklist-heading: {kk: "Тексеру нәтижесі", ru: "Что показала проверка", en: "What the check found"}
 checklist-yes: {kk: "Иә", ru: "Да", en: "Yes"}

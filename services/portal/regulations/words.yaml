@@ -395,3 +395,27 @@ example-act-start-how:
   kk: Бүгінгі заң бойынша жазылған, ойдан шығарылған акт. Қызметті таңдап, оны өз атауларыңызбен және сомаларыңызбен өңіріңізге енгізіңіз.
   ru: Вымышленный акт, написанный по сегодняшнему закону. Выберите услугу и введите её в своём регионе со своими названиями и суммами.
   en: An invented act, written for today's law. Choose a service and introduce it in your region with your own names and amounts.
+
+# The estimate on a service's page.
+estimate: {kk: "Маған тиесілі ме және қанша?", ru: "Положено ли мне и сколько?", en: "May I get it, and how much?"}
+estimate-how:
+  kk: "Сұрақтарға жауап беріп, алдын ала есепті көріңіз. Жүйеге кірудің қажеті жоқ, жауаптар сақталмайды."
+  ru: "Ответьте на вопросы и узнайте предварительный расчёт. Входить не нужно, ответы не сохраняются."
+  en: "Answer the questions to see an estimate. You need not log in, and the answers are not stored."
+estimate-button: {kk: "Есептеу", ru: "Рассчитать", en: "Estimate"}
+estimate-grant: {kk: "Жауаптарыңыз бойынша тағайындалуы мүмкін", ru: "По вашим ответам могут назначить", en: "By your answers, it may be granted"}
+estimate-no-ground:
+  kk: "Жауаптарыңызда бас тартуға негіз жоқ, төлем есептелмеді"
+  ru: "В ваших ответах нет оснований для отказа, выплата не начислена"
+  en: "Your answers show no ground of refusal, and no payment"
+estimate-refuse: {kk: "Жауаптарыңыз бойынша бас тартылуы мүмкін", ru: "По вашим ответам могут отказать", en: "By your answers, it may be refused"}
+estimate-incomplete: {kk: "Есеп үшін мына жауаптар жетіспейді", ru: "Для расчёта не хватает ответов", en: "The estimate needs these answers"}
+estimate-ceiling: {kk: "Бұл – ең көп сома, азырақ тағайындалуы мүмкін.", ru: "Это наибольшая сумма, назначить могут меньше.", en: "This is the most; less may be granted."}
+estimate-provisional: {kk: "алдын ала", ru: "предварительно", en: "provisional"}
+estimate-total: {kk: "Барлығы", ru: "Всего", en: "Total"}
+estimate-advice:
+  kk: "Бұл – бүгін берілген өтінішке арналған алдын ала есеп. Ол бюджетті және бұрын тағайындалған көмекті ескермейді. Шешімді мәліметтерді тексерген соң лауазымды адам қабылдайды. Өтінішті кез келген жағдайда беруге болады."
+  ru: "Это предварительный расчёт для заявления, поданного сегодня. Он не учитывает бюджет и назначенную ранее помощь. Решение принимает должностное лицо после проверки сведений. Подать заявление можно в любом случае."
+  en: "This is an estimate for an application made today. It knows nothing of the budget or of earlier grants. An official decides after checking the facts. You may apply in any case."
+estimate-unjudged: {kk: "Есеп тексере алмайтын бас тарту негіздері", ru: "Основания для отказа, которые расчёт не проверяет", en: "Grounds of refusal that the estimate cannot judge"}
+estimate-working: {kk: "Қалай есептелді", ru: "Как это рассчитано", en: "How it was calculated"}

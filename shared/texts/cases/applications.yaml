@@ -250,6 +250,16 @@ problems:
   answers-not-valid:
     title: {kk: "Жауаптар толық емес немесе қате", ru: "Ответы неполны или неверны", en: "The answers are incomplete or wrong"}
     fix: {kk: "Белгіленген жерлерді түзетіңіз.", ru: "Исправьте отмеченные места.", en: "Correct the marked fields."}
+  estimate-lacks-figure:
+    title: {kk: "Әзірге есептеу мүмкін емес", ru: "Рассчитать пока нельзя", en: "No estimate can be made yet"}
+    detail:
+      kk: "Мекеме бүгінгі күнге мына көрсеткішті әлі енгізбеген: {figure}."
+      ru: "Учреждение ещё не внесло показатель на сегодня: {figure}."
+      en: "The office has not entered this figure for today: {figure}."
+    fix:
+      kk: "Кейінірек қайталаңыз немесе мекемеден сұраңыз. Өтінішті қазір де беруге болады."
+      ru: "Попробуйте позже или спросите в учреждении. Подать заявление можно и сейчас."
+      en: "Try later, or ask the office. You can apply all the same."
   answers-too-large:
     title: {kk: "Жауаптар тым көп", ru: "Ответов слишком много", en: "The answers are too long"}
     detail:

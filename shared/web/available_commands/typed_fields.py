@@ -72,6 +72,8 @@ class TypedForm:
             schema["may_be_empty"] = True
         elif field.default is not None:
             schema["default"] = field.default
+        if field.default is not None:
+            schema["assumed"] = field.default
         if hint := " ".join(self._list_hints(field, asked)):
             schema["description"] = hint
         return schema | {"needed": asked is True and field.must_be_answered}

@@ -58,6 +58,7 @@ NOT_ADDRESSED_TO_A_CASE = {
     r"intake/v1/calendars/.*": "a calendar belongs to no case",
     r"commission/v1/(bodies|budgets)\b.*": "nor are these",
     r"intake/v1/(drafts.*|documents|(applica\w+|register.*)/searches)": "no case exists yet, or nothing changes",
+    r"intake/v1/procedures/.*/estimates": "an estimate belongs to no case, and changes nothing",
     r"intake/v1/incomplete-packages(/searches)?": "a package that is turned away starts no case",
     r"intake/v1/applications": "TestAtTheCounter",
     r"commission/v1/sittings.*": "TestAtASitting",

@@ -72,7 +72,10 @@ async def correct_typed_answers(
 def _check_members(case: Case, given: Sequence[HouseholdMemberInput] | None) -> Sequence[HouseholdMemberInput]:
     """Return the given members, or else the present ones."""
     if given is None:
-        return [HouseholdMemberInput.model_construct(number=m.number.text, name=m.name.text) for m in case.household]
+        return [
+            HouseholdMemberInput.model_construct(number=m.number.text or "", name=m.name.text or "")
+            for m in case.household
+        ]
     if case.procedure.form.household_rows is None:
         raise RegistrationFieldNotFound
     raise_combined_request_errors(check_household(given, case.registered.applicant.number.text or "", case.procedure))

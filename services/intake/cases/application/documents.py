@@ -98,8 +98,8 @@ def _build_typed_answers_as_filed(case: Case) -> dict[str, Any]:
     if not form.fields or case.is_erased:
         return {}
     answers = StoredFormAnswers.model_validate(registered.project).as_flat_form_answers()
-    people = (registered.applicant, *registered.household)
-    return build_typed_answers_values(case.procedure, answers, [person.name.text or "–" for person in people])
+    names = (registered.applicant.name, *(member.name for member in registered.household))
+    return build_typed_answers_values(case.procedure, answers, [name.text or "–" for name in names])
 
 
 def _build_form_answer_rows(case: Case) -> list[dict[str, Any]]:

@@ -174,6 +174,14 @@ async def record_failed_certificate_login(pool: DbPool, secret: bytes, account: 
         await pool.execute(DELETE_OLD_FAILURES_SQL, failure_id - MAX_STORED_LOGIN_FAILURES)
 
 
+async def limit_requests_from_address(pool: DbPool, secret: bytes, purpose: str) -> None:
+    """Count a request to a costly public route. Raise TooManyRequests if its IP address has sent too many."""
+    key = compute_keyed_digest(secret, purpose, _compute_ip_address_digest(secret))
+    limits = [limit for limit in LOGIN_FAILURE_LIMITS if limit.scope == "source"]
+    row_id, _ = await _count_attempt_or_refuse_if_too_many(pool, _FailureCountKeys(key, key, key), limits)
+    await pool.execute(DELETE_OLD_FAILURES_SQL, row_id - MAX_STORED_LOGIN_FAILURES)
+
+
 async def record_failed_agency_login(pool: DbPool, secret: bytes, name: str, account: UUID | None) -> None:
     """Record in the security log that an outside agency tried to log in with a wrong client secret.
 

@@ -21,10 +21,12 @@ from services.intake.regulations.edition.schemas import (
     build_procedure_response,
     build_procedure_summary,
 )
+from services.intake.regulations.estimate.questions import build_estimate_form
 from shared.case.money.figures import load_entered_reference_amounts
 from shared.refusal import NotFound
 from shared.web.access import allow_anyone
 from shared.web.command_execution import get_service_node
+from shared.web.language import RequestLanguage
 
 DateQueryParameter = Annotated[
     date | None, Query(description="The day to ask about; today by the legal clock, if left out")
@@ -57,7 +59,7 @@ async def get_procedure_details(
 
 @router.get("/{act}/{procedure}/guide", summary="Get who can apply, how much is paid in tenge and how long it takes")
 async def get_service_guide(
-    request: Request, act: str, procedure: str, on: DateQueryParameter = None
+    request: Request, act: str, procedure: str, language: RequestLanguage, on: DateQueryParameter = None
 ) -> ServiceGuideResponse:
     node = get_service_node(request)
     editions = await load_regulation_editions(node.store, f"{act}/{procedure}")
@@ -65,4 +67,5 @@ async def get_service_guide(
         raise NotFound
     work = await node.begin_unit_of_work()
     published, day = select_current_edition(editions, work.now, on)
-    return build_service_guide(published.edition, day, await load_entered_reference_amounts(work, act))
+    guide = build_service_guide(published.edition, day, await load_entered_reference_amounts(work, act))
+    return guide.model_copy(update={"estimate_form": build_estimate_form(published.edition, language)})

@@ -7,7 +7,7 @@ calculation index. A portal can show it without knowing the regulation format.
 from collections.abc import Iterator
 from datetime import date
 from decimal import Decimal
-from typing import Literal, get_args
+from typing import Any, Literal, get_args
 
 from pydantic import BaseModel, Field
 
@@ -93,6 +93,9 @@ class ServiceGuideResponse(BaseModel):
     offices: list[str] = Field(
         description="The offices that accept applications. `akim` stands for `akim/shu` and every other settlement's",
         examples=[["sozak-social", "akim"]],
+    )
+    estimate_form: dict[str, Any] | None = Field(
+        None, description="The questions for `POST …/estimates`, like a command's `form`; null if there is no estimate"
     )
 
 
