@@ -8,15 +8,14 @@ from datetime import datetime
 from decimal import Decimal
 from uuid import UUID
 
-from shared.calendar.deadline import add_months
 from shared.case.case import Case
 from shared.case.events import CaseEvent, get_event_time_sort_key
+from shared.case.money.payment_status import list_payment_months
 from shared.contracts.commission import ApplicationDecided, ApplicationDetermined, CaseClosed, Giving
 from shared.contracts.complaints import ComplaintDecided
 from shared.contracts.intake import AnyRegistered, ApplicationRefused
 from shared.contracts.successors import DecisionCancelled, GrantReinstated, GrantReplaced
 from shared.contracts.takeover import ContractTakenOver
-from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
 
 FIRST_DECISION_TIME_KEY = "first-decision"
 DECISION_EVENT_TYPES = (ApplicationDetermined, ApplicationRefused, ApplicationDecided, ContractTakenOver)
@@ -106,8 +105,8 @@ def get_year_that_grant_counts_for(case: Case, decided_at: datetime, benefit: Gi
         return case.calendar.to_local_date(first_decision_at).year
     determined, gives = case.get_latest_event(ApplicationDetermined), case.procedure.gives
     benefit = benefit or (determined.gives if determined else None)
-    if gives and benefit and benefit.every and benefit.payments and not gives.get_benefit(benefit.what).times:
-        return add_months(benefit.first, (benefit.payments - 1) * PAYMENT_INTERVAL_MONTHS[benefit.every]).year
+    if gives and benefit and benefit.payments and gives.get_benefit(benefit.what).ends_with_year:
+        return list_payment_months(benefit)[-1].year
     return case.calendar.to_local_date(decided_at).year
 
 

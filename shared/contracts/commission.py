@@ -9,6 +9,7 @@ from uuid import UUID
 
 from pydantic import Field
 
+from shared.contracts.calculation import CalculatedPayment, Calculation
 from shared.contracts.common import CaseFact, Contract, Decision, Digest, ExplainsComplaint, Instant, PublicFact
 from shared.contracts.hearing import AnswersObjections
 from shared.contracts.money import BenefitEvent
@@ -79,7 +80,8 @@ class Proposed(Contract):
     """A benefit that is proposed for an applicant, and its amount.
 
     - `what`: the benefit's code in the procedure.
-    - `count`: the amount in monthly calculation indices (MCI), or in tenge if the act states amounts in tenge.
+    - `count`: the amount in monthly calculation indices (MCI), or in tenge if the act states amounts in tenge. It is
+      1 if a formula fixes the amount.
     """
 
     what: str
@@ -98,6 +100,8 @@ class Giving(Proposed):
     - `every`: how often the benefit is paid.
     - `people`: for a list of benefit recipients, the number of people who each receive the benefit.
     - `paid_before`: the part of `total` that had been paid under cancelled decisions when this one was made.
+    - `schedule`: each payment of a calculated benefit. Its payments may differ and may skip months, so `sum` is then only
+      the first payment. Read `total` instead of multiplying `sum` by `payments`.
 
     For a non-monetary right, which has no payments:
 
@@ -118,6 +122,7 @@ class Giving(Proposed):
     renew: date | None = None
     renews: str | None = None
     paid_before: str | None = None
+    schedule: tuple[CalculatedPayment, ...] | None = Field(default=None, exclude_if=lambda schedule: schedule is None)
 
 
 class ApplicationDecided(CaseFact, SensitiveModel):
@@ -168,6 +173,7 @@ class ApplicationDetermined(AnswersObjections, SensitiveModel):
     - `late_payment_escalates`: the deadline of its payment goes into the work queues, under the policy `hearing`.
     - `in_kind`: the goods that are provided instead of money.
     - `correction`: the reason for the change, if this decision replaces an earlier one.
+    - `calculation`: what the procedure's rules advised, if it has any.
     """
 
     ground: Annotated[str | None, Sensitive(None)] = None
@@ -178,6 +184,7 @@ class ApplicationDetermined(AnswersObjections, SensitiveModel):
     correction: Personal | None = None
     codes: PaperCodes = Field(default_factory=dict)
     explains_complaint: ExplainsComplaint = False
+    calculation: Annotated[Calculation | None, Sensitive(None)] = None
 
 
 class PaymentMade(BenefitEvent):

@@ -145,7 +145,12 @@ class BenefitDefinition(StatedAmount):
         return self.amount is not None or self.until is not None or self.indexed
 
     @property
+    def ends_with_year(self) -> bool:
+        return self.every is not None and self.times is None and self.until is None
+
+    @property
     def max_amount(self) -> Decimal:
+        """The number of MCI or tenge that a shorthand states. It is 1 for a right and for a formula."""
         return self.mci or self.tenge or Decimal(1)
 
 

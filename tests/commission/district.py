@@ -41,6 +41,7 @@ def _build_edition(provider: str, for_lists: bool, notifies: bool, **gives: Any)
     edition = load_memorial_days_edition().edition.model_dump(mode="json", exclude_unset=True, by_alias=True)
     definition = edition["procedure"]
     definition["provider"]["code"] = provider
+    definition["form"] |= {"fields": gives.pop("fields")} if "fields" in gives else {}
     definition["gives"] |= gives
     if not for_lists:
         what = {"title": definition["title"], "assumed": True}
@@ -107,7 +108,13 @@ class District:
         await self.office.post_ok(HEAD, f"/determinations/{application}/grant", what=what, **more)
         return application
 
-    async def create_application(self, person_index: int, *household: int, received_at: datetime = RECEIVED_AT) -> UUID:
+    async def create_application(
+        self,
+        person_index: int,
+        *household: int,
+        received_at: datetime = RECEIVED_AT,
+        answers: dict[str, str] | None = None,
+    ) -> UUID:
         application = uuid4()
         registered = build_list_registration(application, self.code, self.editions[False])
         applicant = registered.applicant.model_copy(update=_build_person_fields(person_index, application))
@@ -115,6 +122,7 @@ class District:
         relatives = tuple(intake.Relative(**_build_person_fields(other, application)) for other in household)
         own = {"applicant": applicant, "household": relatives, "procedure": f"{self.code}-{self.act}/help"}
         own["moments"] = registered.moments | {"receipt": received_at}
+        own["project"] = registered.project.model_copy(update={"other": answers or {}})
         await self._register_and_admit(application, registered.model_copy(update=own), 0)
         if account := self._get_account(person_index, application):
             given = ApplicantDetailsGiven(happened_at=RECEIVED_AT, payment=PaymentDetails(iban=account))

@@ -6,12 +6,13 @@ from datetime import date
 from decimal import Decimal
 
 from services.commission.benefits.entitlement.earlier_grants import calculate_benefit_of_case, find_earlier_grants
+from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTACLES
 from services.commission.sitting.model.state import AgendaItem
 from shared.case.case import Case
 from shared.case.money.figures import load_entered_reference_amounts
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE
-from shared.procedure.figures import ReferenceAmountNotSet, find_reference_amount, round_to_tiyn
+from shared.procedure.figures import find_reference_amount, round_to_tiyn
 
 
 async def load_monthly_calculation_index_by_act(work: UnitOfWork, acts: Iterable[str], day: date) -> dict[str, Decimal]:
@@ -40,7 +41,7 @@ async def calculate_total_granted_for_item(work: UnitOfWork, case: Case, item: A
         return item.sum or case.requested_amount if case.procedure.awards_sum else None
     benefit = gives.get_benefit(item.proposed.what)
     earlier = await find_earlier_grants(work, case, benefit) if benefit.every else []
-    with suppress(ReferenceAmountNotSet):
+    with suppress(*CALCULATION_OBSTACLES):
         return (
             None if benefit.valid else (await calculate_benefit_of_case(work, case, item.proposed, earlier, day)).total
         )

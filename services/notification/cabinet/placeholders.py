@@ -52,7 +52,16 @@ def build_deadline_reason_placeholders(reasons: Iterable[Because | DeadlineReaso
 
 def build_benefit_placeholder(grant: Giving) -> TranslationPlaceholder:
     """Return a placeholder for a granted benefit and the calculation of its amount."""
-    return {"@": "given:", **{name: str(value) for name, value in grant.model_dump(exclude_none=True).items()}}
+    fields = {name: str(value) for name, value in grant.model_dump(exclude_none=True).items()}
+    if grant.schedule is not None:
+        fields["schedule"] = " ".join(f"{p.month}/{p.sum}/{p.provisional}" for p in grant.schedule)
+    return {"@": "given:", **fields}
+
+
+def _parse_benefit_placeholder(params: TranslationPlaceholder) -> Giving:
+    payments = (payment.split("/") for payment in str(params.get("schedule", "")).split())
+    schedule = [{"month": month, "sum": each, "provisional": flag} for month, each, flag in payments]
+    return Giving.model_validate({**params, "schedule": schedule or None})
 
 
 @lru_cache(50_000)
@@ -71,7 +80,7 @@ def render_placeholder(placeholder: str, edition_text: str, language: Language) 
         case "why":
             value: Any = {"reason": code, "params": params}
         case "given":
-            value = describe_benefit(edition.procedure, Giving.model_validate(params))
+            value = describe_benefit(edition.procedure, _parse_benefit_placeholder(params))
         case _:
             value = DISPLAY_NAME_RESOLVERS[kind](edition, code)
     return to_json(LocalisedValueRenderer(language, edition.provider_calendar.zone).render(value)).decode()

@@ -5,14 +5,13 @@ from datetime import date, datetime, time, timedelta
 from typing import NamedTuple
 
 from services.notification.deadline.rules import load_reminder_rules
-from shared.calendar.deadline import ONE_DAY, add_months
+from shared.calendar.deadline import ONE_DAY
 from shared.case.case import Case
 from shared.case.disputes.revocation import find_standing_revocation
-from shared.case.money.payment_status import calculate_payment_status, get_granted_benefit
+from shared.case.money.payment_status import calculate_payment_status, find_last_covered_day, get_granted_benefit
 from shared.case.successors import get_year_that_grant_counts_for
 from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.notification import BenefitEndAnnounced
-from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
 
 
 class BenefitEnd(NamedTuple):
@@ -29,14 +28,9 @@ def calculate_benefit_end(case: Case) -> BenefitEnd | None:
     determined = case.get_latest_event(ApplicationDetermined)
     if case.is_erased or not (gives and rules and determined):
         return None
-    if gives.last:
-        last_day = gives.last
-    elif gives.every:
-        last_day = (
-            add_months(gives.first.replace(day=1), gives.payments * PAYMENT_INTERVAL_MONTHS[gives.every]) - ONE_DAY
-        )
-    else:
+    if not (gives.last or gives.every):
         return None
+    last_day = find_last_covered_day(gives)
     apply_from = gives.renew or last_day + ONE_DAY
     if rules.once_a_year:
         apply_from = max(apply_from, date(get_year_that_grant_counts_for(case, determined.happened_at) + 1, 1, 1))

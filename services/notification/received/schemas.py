@@ -129,7 +129,8 @@ def _build_received_benefit_response(
 ) -> ReceivedBenefitResponse:
     texts, determined = describe_benefit(case.procedure, gives), case.get_latest_event(ApplicationDetermined)
     benefit = get_benefit_definition(case.procedure, gives)
-    has_known_limit = gives.figure or not benefit.mci  # A sum that was taken over may lack the index.
+    # A sum that was taken over may lack the index, and a schedule has a limit for each month.
+    has_known_limit = (gives.figure or not benefit.mci) and not gives.schedule
     if not status.due or (determined and determined.in_kind):
         extra_fields["held"] = None
     if paid_at is None:

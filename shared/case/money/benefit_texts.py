@@ -7,11 +7,12 @@ of a non-cash benefit.
 from collections.abc import Mapping
 from datetime import date
 from decimal import Decimal
+from itertools import groupby
 
 from babel.dates import format_date
 
-from shared.calendar.deadline import add_months
 from shared.calendar.reason import BABEL_LOCALES, format_day
+from shared.case.money.payment_status import find_last_covered_day
 from shared.contracts.commission import Giving, Proposed
 from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS, BenefitDefinition
 from shared.procedure.figures import round_to_tiyn
@@ -19,7 +20,7 @@ from shared.procedure.format import Procedure
 from shared.texts.amounts import format_money
 from shared.texts.languages import LANGUAGES, Language
 from shared.texts.paragraphs import format_paragraph_reference
-from shared.texts.texts import load_display_names
+from shared.texts.texts import format_month, load_display_names
 
 TextByLanguage = dict[str, str]
 
@@ -47,7 +48,6 @@ def describe_benefit(procedure: Procedure, benefit: Giving) -> dict[str, TextByL
     if benefit.last:
         days = {"last": benefit.last, "renew": benefit.renew}
         return {**title, **{name: _format_day_by_language(on) for name, on in days.items() if on}}
-    every = load_display_names("giving")[benefit.every].model_dump() if benefit.every else {}
     figures = {"count": benefit.count.replace(".", ","), "figure": format_money(benefit.figure or "0")}
     calculation: TextByLanguage = {
         language: _append_legal_paragraph_to_text(
@@ -55,11 +55,7 @@ def describe_benefit(procedure: Procedure, benefit: Giving) -> dict[str, TextByL
         )
         for language in LANGUAGES
     }
-    values = {"sum": format_money(benefit.sum), "payments": benefit.payments}
-    form = "again" if benefit.every else "once"
-    sums: TextByLanguage = {
-        language: _format_benefit_text(form, language, every=every.get(language), **values) for language in LANGUAGES
-    }
+    sums: TextByLanguage = {language: _describe_payments(benefit, language) for language in LANGUAGES}
     return {
         **title,
         "sum": _add_earlier_payments_to_sum_text(sums, benefit),
@@ -67,6 +63,27 @@ def describe_benefit(procedure: Procedure, benefit: Giving) -> dict[str, TextByL
         **({"months": _describe_paid_months(benefit)} if benefit.every and benefit.payments else {}),
         "limit": _describe_benefit_amount_limit(definition, benefit),
     }
+
+
+def _describe_payments(benefit: Giving, language: Language) -> str:
+    """Payments that differ are listed in runs of consecutive months with the same sum."""
+    if benefit.every is None:
+        return _format_benefit_text("once", language, sum=format_money(benefit.sum))
+    every, step = _format_benefit_text(benefit.every, language), PAYMENT_INTERVAL_MONTHS[benefit.every]
+    if not benefit.schedule:
+        return _format_benefit_text(
+            "again", language, every=every, sum=format_money(benefit.sum), payments=benefit.payments
+        )
+    keyed = [(p.month.year * 12 + p.month.month - place * step, p) for place, p in enumerate(benefit.schedule)]
+    texts = []
+    for (_, each, is_provisional), run in groupby(keyed, key=lambda pair: (pair[0], pair[1].sum, pair[1].provisional)):
+        months = [format_month(payment.month, language) for _, payment in run]
+        code, period = ("scheduled-again", f"{months[0]} – {months[-1]}") if months[1:] else ("scheduled", months[0])
+        text = _format_benefit_text(code, language, months=period, sum=format_money(each), every=every)
+        texts.append(_format_benefit_text("provisional", language, payment=text) if is_provisional else text)
+    if len(benefit.schedule) == 1:
+        return texts[0]
+    return _format_benefit_text("schedule", language, payments="; ".join(texts), total=format_money(benefit.total))
 
 
 def _add_earlier_payments_to_sum_text(sums: TextByLanguage, benefit: Giving) -> TextByLanguage:
@@ -108,7 +125,7 @@ def calculate_max_benefit_payment(definition: BenefitDefinition, benefit: Giving
 def describe_benefit_proposal(title: Mapping[str, str], unit: str, count: str) -> dict[Language, str]:
     """Return, by language, the text of a proposed benefit on which a commission or council votes.
 
-    `unit` is "mci" (monthly calculation index), "tenge" or "right" (a non-cash benefit).
+    `unit` is "mci" (monthly calculation index), "tenge", "calculated" (by a formula) or "right" (a non-cash benefit).
     """
     return {
         language: _format_benefit_text(unit, language, what=title[language], count=_format_benefit_amount(count, unit))
@@ -122,8 +139,9 @@ def describe_proposed_sum(amount: str, language: Language) -> str:
 
 def build_benefit_dropdown_label(definition: BenefitDefinition) -> TextByLanguage:
     """Return the label of a benefit in a list of choices: name, amount or limit (in MCI or tenge), and frequency."""
-    unit = f"up-to-{get_benefit_amount_unit(definition)}" if definition.up_to else get_benefit_amount_unit(definition)
-    labels = describe_benefit_proposal(definition.title.text_by_language, unit, str(definition.max_amount))
+    unit = get_benefit_amount_unit(definition) if definition.amount is None else "calculated"
+    form = f"up-to-{unit}" if definition.up_to else unit
+    labels = describe_benefit_proposal(definition.title.text_by_language, form, str(definition.max_amount))
     return {
         language: f"{labels[language]}, {_format_benefit_text(definition.every, language)}"
         if definition.every
@@ -133,6 +151,8 @@ def build_benefit_dropdown_label(definition: BenefitDefinition) -> TextByLanguag
 
 
 def get_benefit_amount_unit(definition: BenefitDefinition) -> str:
+    if definition.amount is not None and not definition.up_to:
+        return "calculated"
     return "right" if definition.valid else "mci" if definition.mci else "tenge"
 
 
@@ -142,6 +162,9 @@ def _format_benefit_amount(count: str, unit: str) -> str:
 
 
 def _describe_benefit_amount_limit(definition: BenefitDefinition, benefit: Giving) -> TextByLanguage:
+    if definition.has_schedule:
+        code = "stated" if definition.up_to else "by-formula"
+        return {language: _format_benefit_text(code, language) for language in LANGUAGES}
     max_payment = calculate_max_benefit_payment(definition, benefit)
     paid, most = Decimal(benefit.sum), Decimal(max_payment)
     if paid == most:
@@ -158,8 +181,7 @@ def _describe_paid_months(benefit: Giving) -> TextByLanguage:
 
     A quarterly payment covers three months.
     """
-    last = add_months(benefit.first, benefit.payments * PAYMENT_INTERVAL_MONTHS[benefit.every or "month"] - 1)
-    ends = dict.fromkeys((benefit.first, last))
+    ends = dict.fromkeys((benefit.first.replace(day=1), find_last_covered_day(benefit).replace(day=1)))
     return {
         language: " – ".join(format_date(end, "LLLL y", locale=BABEL_LOCALES[language]) for end in ends)
         for language in LANGUAGES

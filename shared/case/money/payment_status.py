@@ -5,7 +5,7 @@ from datetime import date
 from decimal import Decimal
 from uuid import UUID
 
-from shared.calendar.deadline import add_months
+from shared.calendar.deadline import ONE_DAY, add_months
 from shared.case.case import Case
 from shared.case.money.earlier_standing import complete_standing_of_share, replay_events_without_standing
 from shared.contracts.commission import (
@@ -32,10 +32,24 @@ from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
 ZERO_TENGE = "0.00"
 
 
-def list_payment_months(gives: Giving) -> list[date]:
-    """Return the month of each payment that was granted."""
+def get_granted_sum_by_month(gives: Giving) -> dict[date, Decimal]:
+    """Return each payment that was granted, in order. Use this and not `sum`, because payments may differ."""
+    if gives.schedule is not None:
+        return {payment.month: Decimal(payment.sum) for payment in gives.schedule}
     step = PAYMENT_INTERVAL_MONTHS[gives.every] if gives.every else 1
-    return [add_months(gives.first, index * step) for index in range(gives.payments)]
+    return dict.fromkeys((add_months(gives.first, index * step) for index in range(gives.payments)), Decimal(gives.sum))
+
+
+def list_payment_months(gives: Giving) -> list[date]:
+    return list(get_granted_sum_by_month(gives))
+
+
+def find_last_covered_day(gives: Giving) -> date:
+    """Return a right's last day, or the last day that the payments cover. A quarterly payment covers three months."""
+    if gives.last or not gives.payments:
+        return gives.last or gives.first - ONE_DAY
+    months = PAYMENT_INTERVAL_MONTHS[gives.every] if gives.every else 1
+    return add_months(list_payment_months(gives)[-1].replace(day=1), months) - ONE_DAY
 
 
 def get_granted_benefit(case: Case) -> Giving | None:
@@ -60,8 +74,8 @@ def calculate_payment_status(case: Case, gives: Giving) -> Standing:
     changes = [by_version[version] for version in sorted(by_version)]
     if changes and changes[-1].standing:
         return changes[-1].standing
-    months = tuple(list_payment_months(gives))
-    granted = Standing(due=months, sums=(gives.sum,) * len(months), owed=ZERO_TENGE, repaid=ZERO_TENGE)
+    sums = get_granted_sum_by_month(gives)
+    granted = Standing(due=tuple(sums), sums=tuple(map(str, sums.values())), owed=ZERO_TENGE, repaid=ZERO_TENGE)
     return replay_events_without_standing(granted, changes) if changes else granted
 
 

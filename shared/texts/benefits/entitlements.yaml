@@ -172,6 +172,26 @@ problems:
     title: {kk: Мөлшері қағиданың өзінде жазылған, ru: Размер напечатан в самих правилах, en: The amount is fixed by the rules}
     detail: {kk: "Мөлшері: {count}.", ru: "Размер: {count}.", en: "It is {count}."}
     fix: {kk: Өрісті бос қалдырыңыз., ru: Оставьте поле пустым., en: Leave the field empty.}
+  answers-missing:
+    title: {kk: Есептеуге жауаптар жетіспейді, ru: Для расчёта не хватает ответов, en: The calculation needs more answers}
+    detail: {kk: "Жетіспейтіні: {fields}.", ru: "Не хватает: {fields}.", en: "Missing: {fields}."}
+    fix:
+      kk: Оларды өтінішке не тиісті қорытындыға енгізіңіз.
+      ru: Внесите их в заявление или в соответствующее заключение.
+      en: Enter them in the application or in the report that asks for them.
+  nothing-to-pay:
+    title: {kk: Есеп бойынша төлем шықпайды, ru: По расчёту выплачивать нечего, en: The calculation gives no payment}
+    fix:
+      kk: Жауаптарды тексеріңіз. Олар дұрыс болса, тиісті негізбен бас тартыңыз.
+      ru: Проверьте ответы. Если они верны, откажите на подходящем основании.
+      en: Check the answers. If they are right, refuse on the ground that applies.
+  value-already-paid-for:
+    title: {kk: Бұл үшін көмек бұрын тағайындалған, ru: За это помощь уже назначена, en: The benefit was already granted for this}
+    detail: {kk: "{answer}. Өтініш нөмірі: {number}.", ru: "{answer}. Номер заявления: {number}.", en: "{answer}. In application {number}."}
+    fix:
+      kk: Жауапты түзетіңіз, жолды алып тастаңыз не бас тартыңыз.
+      ru: Исправьте ответ, уберите строку или откажите.
+      en: Correct the answer, remove the row or refuse the application.
   nothing-proposed:
     title: {kk: Не берілетіні әлі ұсынылмаған, ru: "Ещё не предложено, что дать", en: Nothing is proposed yet}
     fix:

@@ -44,6 +44,9 @@ problems:
     title: {kk: "Істі бұл қадамнан жалғастыруға болмайды", ru: "С этого шага дело продолжить нельзя", en: "A case cannot go on at this step"}
     detail: {kk: "Мүмкін қадамдар: {steps}.", ru: "Возможные шаги: {steps}.", en: "The possible steps are: {steps}."}
     fix: {kk: "Алдыңғы қадамды көрсетіңіз немесе істі қағазда аяқтап, тағайындалған көмек не шарт ретінде көшіріңіз.", ru: "Укажите более ранний шаг или завершите дело на бумаге и перенесите его как назначенную помощь или договор.", en: "Name an earlier step, or finish the case on paper and import it as a benefit or a contract."}
+  calculated-benefit-cannot-be-taken-over:
+    title: {kk: "Бұл көмек өтініштегі жауаптар бойынша есептеледі, сондықтан оны көшіру мүмкін емес", ru: "Эта помощь рассчитывается по ответам заявления, поэтому перенести её нельзя", en: "This benefit is calculated from an application's answers, so it cannot be imported"}
+    fix: {kk: "Оны бұрынғы тәртіппен төлеп бітіріңіз, ал келесі өтінішті осында тіркеңіз.", ru: "Выплатите её до конца прежним порядком, а следующее заявление зарегистрируйте здесь.", en: "Finish paying it the old way, and register the next application here."}
   benefit-cannot-be-taken-over:
     title: {kk: "Бұл қызметте мұндай ақшалай көмек жоқ", ru: "В этой услуге нет такой денежной помощи", en: "The service has no such benefit in money"}
     fix: {kk: "Актідегі көмек түрін таңдаңыз.", ru: "Выберите вид помощи из акта.", en: "Choose one of the act's benefits."}

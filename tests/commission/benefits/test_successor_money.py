@@ -56,7 +56,9 @@ def set_next_january(district: District) -> None:
 
 def test_received_sums_count_towards_their_own_month_first() -> None:
     march, april, may = (date(2026, month, 1) for month in (3, 4, 5))
-    counted = spread_received_sums_over_months({april: Decimal(1), may: Decimal(7)}, [march, april, may], Decimal(3))
+    counted = spread_received_sums_over_months(
+        {april: Decimal(1), may: Decimal(7)}, dict.fromkeys([march, april, may], Decimal(3))
+    )
     assert counted == {march: 3, april: 2, may: 3}
 
 

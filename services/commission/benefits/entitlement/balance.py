@@ -19,17 +19,16 @@ from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
 
 
 def spread_received_sums_over_months(
-    received: Mapping[date, Decimal], months: Iterable[date], each: Decimal
+    received: Mapping[date, Decimal], granted: Mapping[date, Decimal]
 ) -> dict[date, Decimal]:
     """Distribute sums that were already received over a benefit's months, and return the amount counted for each month.
 
-    Each month is worth `each`. A sum counts towards its own month first. Any excess goes to the earliest months not yet
-    full.
+    A sum counts towards its own month first. Any excess goes to the earliest months not yet full.
     """
-    counted = {month: min(received.get(month, Decimal(0)), each) for month in months}
+    counted = {month: min(received.get(month, Decimal(0)), each) for month, each in granted.items()}
     rest = sum(received.values(), Decimal(0)) - sum(counted.values())
     for month, own in counted.items():
-        counted[month] += (more := min(rest, each - own))
+        counted[month] += (more := min(rest, granted[month] - own))
         rest -= more
     return {month: amount for month, amount in counted.items() if amount}
 
@@ -45,6 +44,7 @@ class EntitlementBalance:
     """The base class of `Entitlement` that calculates what is paid, due and owed. The aggregate's events set the
     attributes.
 
+    - `granted_sums`: the sum that was granted for each month.
     - `sent_payments`: every payment that was sent.
     - `unreturned_payments`: the sent payments that the bank has not returned.
     - `spared_payments`: for each stop of the benefit, the ordinals of the payments that the recipient may keep.
@@ -55,7 +55,7 @@ class EntitlementBalance:
     """
 
     gives: Giving
-    months: list[date]
+    granted_sums: dict[date, Decimal]
     budget: str | None
     by_payment_year: bool
     annulled: bool
@@ -69,6 +69,10 @@ class EntitlementBalance:
     earlier_sums: dict[date, Decimal]
     earlier_reservations: dict[str, Decimal]
     replaced_by: UUID | None
+
+    @property
+    def months(self) -> list[date]:
+        return list(self.granted_sums)
 
     @property
     def benefit_stopped_since(self) -> date | None:
@@ -98,8 +102,8 @@ class EntitlementBalance:
     @property
     def unpaid_sum_by_month(self) -> dict[date, Decimal]:
         """The sum that is still unpaid for each month. Months after a stop of the benefit are included."""
-        each, paid, earlier = Decimal(self.gives.sum), self.paid_sum_by_month, self.earlier_sums
-        rests = {month: each - paid.get(month, 0) - earlier.get(month, 0) for month in self.months}
+        granted, paid, earlier = self.granted_sums, self.paid_sum_by_month, self.earlier_sums
+        rests = {month: each - paid.get(month, 0) - earlier.get(month, 0) for month, each in granted.items()}
         return {} if self.replaced_by else {month: rest for month, rest in rests.items() if rest > 0}
 
     @property
@@ -150,7 +154,7 @@ class EntitlementBalance:
         balances[0].unreturned_payments = [other for other in self.unreturned_payments if other != payment]
         for earlier, later in pairwise(balances):
             received = earlier.net_received_sum_by_month
-            later.earlier_sums = spread_received_sums_over_months(received, later.months, Decimal(later.gives.sum))
+            later.earlier_sums = spread_received_sums_over_months(received, later.granted_sums)
         return all(balance.overpaid_amount >= 0 for balance in balances)
 
     def is_payment_claimed_back(self, ordinal: int) -> bool:
@@ -198,9 +202,12 @@ class EntitlementBalance:
     def _calculate_doubled_sums(
         self, payments: Iterable[SentPayment], earlier: Mapping[date, Decimal]
     ) -> dict[date, Decimal]:
-        """Return how much each paid month got beyond its sum. That happens if a mistaken return had it sent again."""
-        each, paid = Decimal(self.gives.sum), _sum_by_month(payments)
-        return {month: max(amount + earlier.get(month, 0) - each, Decimal(0)) for month, amount in paid.items()}
+        """Return how much each paid month got beyond its sum.
+
+        That happens if a mistaken return had it sent again, or if a recalculation lowered the sum.
+        """
+        granted, paid = self.granted_sums, _sum_by_month(payments)
+        return {m: max(amount + earlier.get(m, 0) - granted.get(m, 0), Decimal(0)) for m, amount in paid.items()}
 
     def _is_stopped(self, payment: SentPayment, stops: Collection[PaymentStop]) -> bool:
         """Return whether a payment was made for a month in which the benefit was stopped by one of these stops."""
@@ -283,7 +290,7 @@ class EntitlementBalance:
     def charged_sum_by_month(self) -> dict[date, Decimal]:
         """What each month has got or will get, before repayments, and without money that was sent twice."""
         parts = self.paid_sum_by_month, self.earlier_sums, self.due_sum_by_month
-        return {m: min(sum((p[m] for p in parts if m in p), Decimal(0)), Decimal(self.gives.sum)) for m in self.months}
+        return {m: min(sum((p[m] for p in parts if m in p), Decimal(0)), each) for m, each in self.granted_sums.items()}
 
     def select_sums_of_later_budgets(self, sums_by_month: Mapping[date, Decimal]) -> dict[str, Decimal]:
         """Add up the months that a later year's budget pays for, by that budget's stream id."""

@@ -28,7 +28,8 @@ ZERO_GRANT_SHARE = GrantShare(Decimal(0), is_final=True)
 class YearlyBudget(Aggregate):
     """A provider's budget for one year. Each sum is reserved when it is granted, so no grant exceeds the budget.
 
-    Only a takeover or a bank can overdraw it, the bank by paying a contract twice, or after its money was granted again.
+    Only a takeover, a calculated benefit or a bank can overdraw it. A calculated benefit does so by indexation, or before
+    a coming year's amount is entered. A bank does so by paying a contract twice, or after its money was granted again.
 
     The sums are encrypted with the provider's key (`key_id`), not the recipient's, so that they still add up after a
     recipient's data is erased.
@@ -114,7 +115,7 @@ class YearlyBudget(Aggregate):
         self._record_money_reserved(application, f"{needed:.2f}")
 
     def reserve_spent_money(self, application: UUID, amount: Decimal) -> None:
-        """Reserve money that was granted before a takeover. That is a fact, so it may overdraw the budget."""
+        """Reserve money that cannot be refused, such as a grant from before a takeover. It may overdraw the budget."""
         self._record_money_reserved(application, f"{amount:.2f}")
 
     def release_reserved_money(self, application: UUID, amount: Decimal) -> None:

@@ -23,10 +23,12 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import (
     LIFE_EVENT_DATE_FIELD,
     MONTHLY_CALCULATION_INDEX_CODE,
+    BenefitDefinition,
     BenefitRules,
     parse_life_event_date,
 )
 from shared.procedure.figures import OperatorEnteredReferenceAmounts, ReferenceAmountNotSet, find_reference_amount
+from shared.texts.texts import load_display_names
 
 
 def validate_benefit_proposal(gives: BenefitRules, what: str | None, count: Decimal | None) -> Proposed:
@@ -37,6 +39,8 @@ def validate_benefit_proposal(gives: BenefitRules, what: str | None, count: Deci
     definition = gives.find_benefit(what)
     if definition is None:
         raise UnknownBenefit
+    if definition.amount is not None:
+        return _validate_proposal_of_formula(definition, count)
     if definition.up_to and count is None:
         raise BenefitAmountMissing(most=definition.max_amount)
     if count is not None and count > definition.max_amount:
@@ -44,6 +48,16 @@ def validate_benefit_proposal(gives: BenefitRules, what: str | None, count: Deci
     if not definition.up_to and count not in (None, definition.max_amount):
         raise BenefitAmountFixedByLaw(count=definition.max_amount, paragraph=definition.paragraph)
     return Proposed(what=definition.code, count=f"{(definition.max_amount if count is None else count).normalize():f}")
+
+
+def _validate_proposal_of_formula(definition: BenefitDefinition, count: Decimal | None) -> Proposed:
+    """The ceiling of `up_to` depends on the answers, so it is checked when the payments are calculated."""
+    calculated = load_display_names("giving")["calculated-amount"]
+    if definition.up_to and count is None:
+        raise BenefitAmountMissing(most=calculated)
+    if not definition.up_to and count not in (None, definition.max_amount):
+        raise BenefitAmountFixedByLaw(count=load_display_names("giving")["by-formula"], paragraph=definition.paragraph)
+    return Proposed(what=definition.code, count=f"{(count or definition.max_amount).normalize():f}")
 
 
 def find_missed_application_deadline(case: Case, gives: BenefitRules, proposal: Proposed) -> date | None:
@@ -70,7 +84,7 @@ async def calculate_benefit_as_voted(work: UnitOfWork, case: Case, benefit: Givi
     differs from that of `benefit` only if an earlier release granted it after New Year.
     """
     gives, day = case.procedure.gives, find_day_of_vote(case)
-    if gives is None or day is None or case.procedure.people or not benefit.payments:
+    if gives is None or day is None or case.procedure.people or benefit.schedule or not benefit.payments:
         return None
     entered = await _load_amounts_known_at_vote(work, case, day) if benefit.figure else None
     try:

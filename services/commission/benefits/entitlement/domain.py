@@ -36,7 +36,7 @@ from services.commission.benefits.entitlement.values import (
     SentPayment,
     make_entitlement_key,
 )
-from shared.case.money.payment_status import list_payment_months
+from shared.case.money.payment_status import get_granted_sum_by_month
 from shared.contracts.commission import Giving
 from shared.contracts.payment_details import PaymentDetails
 from shared.contracts.personal import Personal
@@ -253,7 +253,7 @@ class Entitlement(EntitlementBalance, Aggregate):
     ) -> None:
         self.by_payment_year = by_payment_year
         self.application, self.gives, self.budget, self.share = application, gives, budget, share
-        self.key, self.months = make_entitlement_key(application, share), list_payment_months(gives)
+        self.key, self.granted_sums = make_entitlement_key(application, share), get_granted_sum_by_month(gives)
         self.payment_details = share.payment_details if share else None
         self.details_changes: list[PaymentDetailsChange] = []
         self.has_returned_payment = self.is_recipient_told_of_hold = False
@@ -261,8 +261,8 @@ class Entitlement(EntitlementBalance, Aggregate):
         self.months_paid_before_change: tuple[date, ...] = ()
         self.paid_at = share.paid_at if share else None
         self.sent_payments = [
-            SentPayment(month, self.paid_at, self.payment_details, Decimal(gives.sum))
-            for month in self.months
+            SentPayment(month, self.paid_at, self.payment_details, each)
+            for month, each in self.granted_sums.items()
             if self.paid_at
         ]
         self.unreturned_payments = list(self.sent_payments)
@@ -302,7 +302,7 @@ class Entitlement(EntitlementBalance, Aggregate):
 
         Earlier releases stored these values unencrypted, so deleting the recipient's key does not remove them.
         """
-        self.gives, self.months, self.stops, self.recorded_repayments = BLANK_BENEFIT, [], [], []
+        self.gives, self.granted_sums, self.stops, self.recorded_repayments = BLANK_BENEFIT, {}, [], []
         self.sent_payments, self.unreturned_payments, self.earlier_sums = [], [], {}
         self.contradicted_returns, self.revocation_stop = {}, None
 
@@ -333,16 +333,14 @@ class Entitlement(EntitlementBalance, Aggregate):
     def take_over(self, reserved: dict[str, Decimal], received: Mapping[date, Decimal], at: datetime) -> None:
         """Let this benefit replace that of a cancelled decision: move its reserved money here, and count its payments as made."""
         self._record_earlier_benefit_taken_over(reserved)
-        self._record_earlier_payments_counted(
-            spread_received_sums_over_months(received, self.months, Decimal(self.gives.sum)), at
-        )
+        self._record_earlier_payments_counted(spread_received_sums_over_months(received, self.granted_sums), at)
 
     def recount_earlier_payments(self, received: Mapping[date, Decimal], at: datetime) -> None:
         """Update the sums already received under a cancelled decision, after one of those payments was returned or repaid.
 
         Raises PaymentAlreadyRepaid if the recipient has repaid money here that would then not have been overpaid.
         """
-        sums = spread_received_sums_over_months(received, self.months, Decimal(self.gives.sum))
+        sums = spread_received_sums_over_months(received, self.granted_sums)
         if self.repaid_amount > self._calculate_overpayment(self.unreturned_payments, self.stops, sums):
             raise PaymentAlreadyRepaid(owed=f"{self.overpaid_amount:.2f}")
         if sums != self.earlier_sums:
@@ -433,7 +431,7 @@ class Entitlement(EntitlementBalance, Aggregate):
 
     @event(GrantAnnulled)
     def annul_grant(self) -> None:
-        self.months, self.annulled = [], True
+        self.granted_sums, self.annulled = {}, True
         self.earlier_sums, self.earlier_reservations = {}, {}
 
     @event(PaymentsBeforeTakeoverCounted)
@@ -443,7 +441,7 @@ class Entitlement(EntitlementBalance, Aggregate):
 
     @event(TakeoverReversed)
     def reverse_takeover(self, at: datetime) -> None:
-        self.months, self.annulled, self.sent_payments, self.unreturned_payments = [], True, [], []
+        self.granted_sums, self.annulled, self.sent_payments, self.unreturned_payments = {}, True, [], []
 
     @event(EarlierBenefitTakenOver)
     def _record_earlier_benefit_taken_over(self, reserved: dict[str, Decimal]) -> None:
@@ -464,7 +462,12 @@ class Entitlement(EntitlementBalance, Aggregate):
     @event(BenefitGrantedAgain)
     def grant_benefit_again(self, gives: Giving, budget: str | None, by_payment_year: bool = False) -> None:
         self.by_payment_year = by_payment_year
-        self.gives, self.budget, self.months, self.annulled = gives, budget, list_payment_months(gives), False
+        self.gives, self.budget, self.granted_sums, self.annulled = (
+            gives,
+            budget,
+            get_granted_sum_by_month(gives),
+            False,
+        )
 
     @event(BankAccountSet)
     def _replay_bank_account_set(self, account: Personal, by: UUID, at: datetime) -> None:

@@ -15,8 +15,10 @@ from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.recipient import BenefitRecipient
 from services.commission.benefits.entitlement.refusals import MonthsAlreadyCoveredByLaterGrant
+from services.commission.benefits.entitlement.schedule import calculate_scheduled_benefit, find_first_free_month
 from services.commission.benefits.entitlement.updates import load_benefit_recipients
 from shared.calendar.deadline import add_months
+from shared.case.answers import create_case_calculator
 from shared.case.award import find_day_of_vote
 from shared.case.case import Case
 from shared.case.money.benefit_calculation import calculate_benefit
@@ -24,9 +26,11 @@ from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.figures import load_entered_reference_amounts
 from shared.case.money.payment_status import list_payment_months
 from shared.case.successors import get_ids_of_case_and_predecessors, get_year_that_grant_counts_for
+from shared.contracts.calculation import Calculation
 from shared.contracts.commission import ApplicationDetermined, Giving, Proposed
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS, BenefitDefinition
+from shared.procedure.calculation import calculate_grant
 
 
 class EarlierGrant(NamedTuple):
@@ -139,25 +143,42 @@ async def calculate_benefit_of_case(
 
     A successor case, which makes a cancelled decision again, pays what the first decision should have paid. Its
     payments start in the month of the application. They end with the first decision's year, or where a grant made in
-    the meantime begins. Raises ReferenceAmountNotSet.
+    the meantime begins. Raises one of `CALCULATION_OBSTACLES`.
     """
     gives, entered = case.procedure.gives, await load_entered_reference_amounts(work, case.edition.act.code)
     assert gives
+    covered = collect_covered_months(earlier_grants)
+    if gives.get_benefit(proposal.what).has_schedule:
+        return calculate_scheduled_benefit(case, proposal, create_case_calculator(case, day, entered), covered)
     starts_on = _get_benefit_start_date(case, earlier_grants)
     ordinary = calculate_benefit(gives, proposal, starts_on, day, people, entered, find_day_of_vote(case))
     if not (case.registered.anew_of and ordinary.every):
         return ordinary
-    covered = {month for grant in earlier_grants for month in grant.covered_months}
-    first = case.calendar.to_local_date(case.applied_at).replace(day=1)
-    while first in covered:
-        first = add_months(first, 1)
-    benefit = calculate_benefit(gives, proposal, first, day, people, entered)
+    benefit = calculate_benefit(gives, proposal, find_first_free_month(case, covered), day, people, entered)
     span = range(PAYMENT_INTERVAL_MONTHS[ordinary.every])
     free = list(takewhile(lambda m: covered.isdisjoint(add_months(m, n) for n in span), list_payment_months(benefit)))
     if gives.get_benefit(proposal.what).times:
         return benefit if len(free) == benefit.payments else ordinary
     payments = sum(month.year <= get_year_that_grant_counts_for(case, work.now) for month in free)
     return benefit.model_copy(update={"payments": payments, "total": f"{Decimal(benefit.sum) * payments:.2f}"})
+
+
+def collect_covered_months(grants: Iterable[EarlierGrant]) -> set[date]:
+    return {month for grant in grants for month in grant.covered_months}
+
+
+async def calculate_advice(work: UnitOfWork, case: Case, what: str | None, day: date) -> Calculation | None:
+    """Return what the procedure's rules advise on `day`, or None if it has none. `what` defaults to the first benefit
+    that applies.
+
+    Raises CalculationFailed or ReferenceAmountNotSet.
+    """
+    if not case.procedure.is_calculated:
+        return None
+    gives, entered = case.procedure.gives, await load_entered_reference_amounts(work, case.edition.act.code)
+    earlier_grants = await find_earlier_grants(work, case, gives.get_benefit(what)) if gives and what else []
+    first = find_first_free_month(case, collect_covered_months(earlier_grants))
+    return calculate_grant(create_case_calculator(case, day, entered), what, first)
 
 
 def _get_benefit_start_date(case: Case, earlier_grants: list[EarlierGrant]) -> date:

@@ -21,8 +21,13 @@ from services.commission.benefits.entitlement.earlier_grants import (
     link_application_to_beneficiaries,
     load_once_a_year_benefit_grant_records,
 )
-from services.commission.benefits.entitlement.refusals import BenefitAlreadyGrantedThisYear, NoBudgetForYear
+from services.commission.benefits.entitlement.refusals import (
+    BenefitAlreadyGrantedThisYear,
+    NoBudgetForYear,
+    NothingToPay,
+)
 from services.commission.benefits.entitlement.renewal import RenewableNonCashBenefit, find_renewable_non_cash_benefits
+from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTACLES
 from services.commission.benefits.entitlement.succession import (
     annul_entitlement_and_restore_earlier_one,
     find_earlier_entitlement,
@@ -44,7 +49,6 @@ from shared.contracts.commission import Giving, Proposed
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import BenefitRules
-from shared.procedure.figures import ReferenceAmountNotSet
 from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 
@@ -79,7 +83,8 @@ async def grant_benefit(
     succeed.
 
     `at` is the time of the decision, which may have been made on paper last year. Raises BenefitAlreadyGrantedThisYear,
-    LessThanBefore, ShorterThanBefore, NoBudgetForYear, InsufficientBudget or ReferenceAmountNotSet.
+    LessThanBefore, ShorterThanBefore, NoBudgetForYear, InsufficientBudget, NothingToPay or one of
+    `CALCULATION_OBSTACLES`.
     """
     day, definition = case.calendar.to_local_date(at), gives.get_benefit(proposal.what)
     earlier_grants = await find_earlier_grants(work, case, definition)
@@ -87,6 +92,9 @@ async def grant_benefit(
     benefit = await calculate_benefit_of_case(work, case, proposal, earlier_grants, starts_on)
     benefit = benefit.model_copy(update={"renews": renewed and renewed.number})
     claim_year = get_year_that_grant_counts_for(case, at, benefit)
+    applied_in = case.calendar.to_local_date(case.applied_at).replace(day=1)
+    if benefit.schedule == () and not any(applied_in in grant.covered_months for grant in earlier_grants):
+        raise NothingToPay
     _require_benefit_not_granted_yet(gives, benefit, earlier_grants, claim_year)
     if gives.once_a_year:
         await _require_benefit_unclaimed_in_year(work, case, gives, benefit, claim_year)
@@ -113,7 +121,7 @@ async def require_benefit_not_below_earlier_grant(
     )
     starts_on = max([case.calendar.to_local_date(work.now), *(right.last_day + ONE_DAY for right in rights)])
     earlier_grants = await find_earlier_grants(work, case, gives.get_benefit(proposal.what))
-    with suppress(ReferenceAmountNotSet):
+    with suppress(*CALCULATION_OBSTACLES):
         require_benefit_not_below_cancelled_grant(
             case, await calculate_benefit_of_case(work, case, proposal, earlier_grants, starts_on)
         )
@@ -127,28 +135,39 @@ async def _reserve_and_save_entitlement(
     If the case makes a cancelled decision again, the new entitlement replaces the old one and reserves only the
     difference.
     """
-    year = case.calendar.to_local_date(at).year
-    if later_years := await list_later_budget_years(work, case, gives, benefit, year):
-        for needed in (year, *later_years):
-            await _find_yearly_budget(work, case, gives, needed)
+    year, by_payment_year = await _select_budget_year(work, case, gives, benefit, case.calendar.to_local_date(at).year)
     if earlier := await find_earlier_entitlement(work, case):
-        await _find_yearly_budget(work, case, gives, year)
         if received := sum(earlier[1].net_received_sum_by_month.values()):
             benefit = benefit.model_copy(update={"paid_before": f"{received:.2f}"})
-        entitlement = await _create_or_reuse_entitlement(
-            work, case, benefit, at, year, by_payment_year=bool(later_years)
-        )
+        entitlement = await _create_or_reuse_entitlement(work, case, benefit, at, year, by_payment_year=by_payment_year)
         await replace_earlier_entitlement(work, case, entitlement, *earlier, at)
         return entitlement
-    entitlement = await _create_or_reuse_entitlement(work, case, benefit, at, year, by_payment_year=bool(later_years))
-    if later_years:
-        await adjust_money_reserved_in_budgets(work, case.application, {}, entitlement.reservations)
+    entitlement = await _create_or_reuse_entitlement(work, case, benefit, at, year, by_payment_year=by_payment_year)
+    if by_payment_year:
+        await adjust_money_reserved_in_budgets(work, entitlement, {}, entitlement.reservations)
     else:
         await reserve_money_in_budget(work, case, gives, benefit, year)
         if stopped_amount := Decimal(benefit.total) - entitlement.cost_to_budget:
             await release_money_reserved_in_budget(work, case, gives, stopped_amount, year)
     work.save_aggregate(entitlement)
     return entitlement
+
+
+async def _select_budget_year(
+    work: UnitOfWork, case: Case, gives: BenefitRules, benefit: Giving, year: int
+) -> tuple[int, bool]:
+    """Return the year of the benefit's budget, and whether later years pay for their own months. Raises NoBudgetForYear.
+
+    A calculated payment always belongs to its own year, and needs no budget yet if that is after the decision's `year`.
+    """
+    if benefit.schedule and gives.budget:
+        for needed in sorted({month.year for month in list_payment_months(benefit) if month.year <= year}):
+            await _find_yearly_budget(work, case, gives, needed)
+        return benefit.first.year, True
+    later_years = await list_later_budget_years(work, case, gives, benefit, year)
+    for needed in (year, *later_years):
+        await _find_yearly_budget(work, case, gives, needed)
+    return year, bool(later_years)
 
 
 async def list_later_budget_years(

@@ -34,6 +34,23 @@ class BenefitAmountFixedByLaw(Refused, code="amount-printed"):
     param_names = ("count",)
 
 
+class AnswersMissing(Refused):
+    """The benefit cannot be granted, because its calculation needs the answers to `fields`."""
+
+    param_names = ("fields",)
+    is_temporary = True
+
+
+class NothingToPay(Refused):
+    """The benefit cannot be granted, because the act's formula gives no payment above zero."""
+
+
+class ValueAlreadyPaidFor(Refused):
+    """The application `number` was already granted this benefit for the animal, child or other subject in `answer`."""
+
+    param_names = ("number", "answer")
+
+
 class NoBenefitProposed(Refused, code="nothing-proposed"):
     """The commission cannot vote on the application until a benefit and its amount have been proposed."""
 

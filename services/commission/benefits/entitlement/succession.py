@@ -59,7 +59,7 @@ async def replace_earlier_entitlement(
     (await load_chain(work, case, entitlement)).bring_up_to_date(case, entitlement, work)
     if earlier.has_returned_payment:
         hold_payments_if_failed_account_is_reused(work, case, entitlement, earlier_case, earlier)
-    await adjust_money_reserved_in_budgets(work, case.application, reserved, entitlement.reservations)
+    await adjust_money_reserved_in_budgets(work, entitlement, reserved, entitlement.reservations)
     work.save_aggregate(earlier)
     work.save_aggregate(entitlement)
 
@@ -87,6 +87,6 @@ async def annul_entitlement_and_restore_earlier_one(
     (await load_chain(work, case, entitlement)).bring_up_to_date(earlier_case, earlier, work)
     entitlement.annul_grant()
     earlier.reinstate(work.now)
-    await adjust_money_reserved_in_budgets(work, entitlement.application, reserved, earlier.transferable_reservations)
+    await adjust_money_reserved_in_budgets(work, entitlement, reserved, earlier.transferable_reservations)
     work.save_aggregate(entitlement)
     work.save_aggregate(earlier)

@@ -31,7 +31,7 @@ async def save_entitlement_and_budget_on_exit(work: UnitOfWork, entitlement: Ent
     """
     reserved = entitlement.reservations
     yield
-    await adjust_money_reserved_in_budgets(work, entitlement.application, reserved, entitlement.reservations)
+    await adjust_money_reserved_in_budgets(work, entitlement, reserved, entitlement.reservations)
     if entitlement.share:
         await work.load_stream_version_before_append(part_of(entitlement.application, entitlement.share.part))
     work.save_aggregate(entitlement)
@@ -46,16 +46,22 @@ async def save_entitlement_and_budget_on_exit(work: UnitOfWork, entitlement: Ent
 
 
 async def adjust_money_reserved_in_budgets(
-    work: UnitOfWork, application: UUID, before: Mapping[str, Decimal], after: Mapping[str, Decimal]
+    work: UnitOfWork, entitlement: Entitlement, before: Mapping[str, Decimal], after: Mapping[str, Decimal]
 ) -> None:
     """Change the sums reserved for an application in yearly budgets from `before` to `after`. Raises InsufficientBudget.
 
-    Both arguments map the stream id of a yearly budget to the sum reserved in it.
+    Both arguments map the stream id of a yearly budget to the sum reserved in it. A calculated payment of a coming year
+    overdraws that year's budget until the head enters its amount.
     """
     for stream in sorted({*before, *after}):
         if difference := after.get(stream, Decimal(0)) - before.get(stream, 0):
-            budget = await work.load_aggregate(YearlyBudget, stream)
-            (budget.reserve_money if difference > 0 else budget.release_reserved_money)(application, abs(difference))
+            budget = await load_or_open_budget(work, stream, work.actor.account or UUID(int=0))
+            if difference < 0:
+                budget.release_reserved_money(entitlement.application, -difference)
+            elif entitlement.gives.schedule and budget.year > work.now.year and not budget.amount:
+                budget.reserve_spent_money(entitlement.application, difference)
+            else:
+                budget.reserve_money(entitlement.application, difference)
             await save_budget(work, budget)
 
 

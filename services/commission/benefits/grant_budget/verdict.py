@@ -5,6 +5,7 @@ from decimal import Decimal
 
 from services.commission.benefits.entitlement.calculation import calculate_benefit_as_voted
 from services.commission.benefits.entitlement.earlier_grants import calculate_benefit_of_case, find_earlier_grants
+from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTACLES
 from services.commission.benefits.grant_budget.schemas import VerdictResponse
 from shared.case.award import find_day_of_vote, is_sitting_protocol_final
 from shared.case.case import Case
@@ -12,7 +13,6 @@ from shared.case.money.benefit_texts import describe_benefit, describe_benefit_p
 from shared.contracts.commission import ApplicationDetermined, Giving, Proposed
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import BenefitRules
-from shared.procedure.figures import ReferenceAmountNotSet
 from shared.refusal import NotFound
 from shared.texts.languages import Language
 
@@ -73,7 +73,7 @@ async def _find_benefit_with_calculated_sums(
     earlier = await find_earlier_grants(work, case, gives.get_benefit(proposed.what))
     day = find_day_of_vote(case)
     assert day
-    with suppress(ReferenceAmountNotSet):
+    with suppress(*CALCULATION_OBSTACLES):
         benefit = await calculate_benefit_of_case(work, case, proposed, earlier, day)
         return await calculate_benefit_as_voted(work, case, benefit)
     return None

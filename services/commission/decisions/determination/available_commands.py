@@ -18,6 +18,7 @@ from services.commission.benefits.entitlement.calculation import (
 from services.commission.benefits.entitlement.earlier_grants import calculate_benefit_of_case, find_earlier_grants
 from services.commission.benefits.entitlement.handlers import get_yearly_budget_stream_id, set_budget
 from services.commission.benefits.entitlement.renewal import RenewableNonCashBenefit, find_renewable_non_cash_benefits
+from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTACLES
 from services.commission.benefits.entitlement.updates import load_benefit_recipients
 from services.commission.benefits.recipient_list.granting import get_benefit_occasion_date
 from services.commission.decisions.determination import api, hearing
@@ -44,7 +45,6 @@ from shared.contracts.commission import ApplicationDetermined, Proposed
 from shared.contracts.intake import ApplicationAdmitted
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import BenefitRules
-from shared.procedure.figures import ReferenceAmountNotSet
 from shared.procedure.format import Procedure
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
@@ -250,7 +250,7 @@ async def _describe_benefit_about_to_be_granted(
         "recipients": people,
         "apply_by": find_missed_application_deadline(case, gives, proposed_benefit),
     }
-    with suppress(ReferenceAmountNotSet):
+    with suppress(*CALCULATION_OBSTACLES):
         earlier_grants = await find_earlier_grants(work, case, definition)
         benefit = await calculate_benefit_of_case(work, case, proposed_benefit, earlier_grants, day, people)
         if benefit.payments:

@@ -10,6 +10,7 @@ from uuid import UUID
 
 from eventsourcing.domain import event
 
+from shared.contracts.calculation import Calculation
 from shared.contracts.commission import Giving
 from shared.contracts.hearing import ObjectionAnswer
 from shared.contracts.personal import Personal
@@ -40,6 +41,7 @@ class OfficialDecision(Aggregate):
         correction: Personal | None = None
         explains_complaint: bool = False
         answers: tuple[ObjectionAnswer, ...] = ()
+        calculation: Annotated[Calculation | None, Sensitive(None)] = None
 
     @staticmethod
     def create_id(application: UUID, drawing: int) -> str:
@@ -62,6 +64,7 @@ class OfficialDecision(Aggregate):
         correction: Personal | None = None,
         explains_complaint: bool = False,
         answers: tuple[ObjectionAnswer, ...] = (),
+        calculation: Calculation | None = None,
     ) -> None:
         self.application, self.outcome, self.by = application, outcome, by
 

@@ -3,6 +3,7 @@
 The procedure names the role that does this step.
 """
 
+from contextlib import suppress
 from datetime import datetime
 from decimal import Decimal
 from typing import Any
@@ -10,6 +11,7 @@ from uuid import UUID
 
 from services.commission.benefits.entitlement.calculation import calculate_benefit_as_voted, validate_benefit_proposal
 from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.earlier_grants import calculate_advice
 from services.commission.benefits.entitlement.handlers import grant_benefit, revoke_benefit
 from services.commission.benefits.entitlement.refusals import (
     BenefitAmountFixedByLaw,
@@ -18,6 +20,7 @@ from services.commission.benefits.entitlement.refusals import (
     UnknownBenefit,
 )
 from services.commission.benefits.entitlement.renewal import RenewableNonCashBenefit, find_renewable_non_cash_benefits
+from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTACLES
 from services.commission.benefits.entitlement.updates import notify_recipient_if_payment_is_on_hold
 from services.commission.benefits.grant_budget.budget import (
     record_grants_in_budgets,
@@ -89,11 +92,13 @@ async def grant_application(
         raise BenefitAmountChanged(total=total)
     if gives and command.difference_confirmed is False:
         await _require_sum_as_voted(work, case, gives)
+    calculation = await calculate_advice(work, case, gives.what if gives else None, case.calendar.to_local_date(at))
     document = build_grant_decision_document(
         case, command.reasons, gives, command.in_kind, official, at, issuer.specimens
     )
     common_fields = await _store_signed_decision_document(work, case, command, document, issuer)
     common_fields["late_payment_escalates"] = late_payment_escalates
+    common_fields["calculation"] = calculation
     work.save_aggregate(
         OfficialDecision(
             application, "granted", None, by=acting.account, at=at, gives=gives, in_kind=in_kind, **common_fields
@@ -131,6 +136,9 @@ async def refuse_application(
     step = case.get_current_step(OFFICIAL_DECISION_STEP_KIND)
     is_required = await load_policies_and_check_if_hearing_required(work, case, at)
     answers = require_applicant_heard(case, step.code, command.ground, at, command.answers, is_required=is_required)
+    calculation = None
+    with suppress(*CALCULATION_OBSTACLES):  # A refusal on another ground must not wait for a figure.
+        calculation = await calculate_advice(work, case, None, case.calendar.to_local_date(at))
     document = build_refusal_document(
         case, OFFICIAL_DECISION_STEP_KIND, command.ground, command.reasons, official, at, issuer.specimens
     )
@@ -138,7 +146,14 @@ async def refuse_application(
     common_fields = await _store_signed_decision_document(work, case, command, document, issuer)
     work.save_aggregate(
         OfficialDecision(
-            application, "refused", command.ground, by=acting.account, at=at, answers=answers, **common_fields
+            application,
+            "refused",
+            command.ground,
+            by=acting.account,
+            at=at,
+            answers=answers,
+            calculation=calculation,
+            **common_fields,
         )
     )
     await release_money_if_no_longer_granted(work, case)

@@ -37,5 +37,6 @@ def decision_event_to_integration_events(
                     in_kind=event.in_kind,
                     correction=event.correction,
                     explains_complaint=event.explains_complaint,
+                    calculation=event.calculation,
                 ),
             )

@@ -1,7 +1,6 @@
 """Finds what an official has to settle in a chain. Most of it only earlier releases could cause."""
 
 from collections.abc import Iterable, Iterator
-from decimal import Decimal
 from typing import Literal
 
 from services.commission.benefits.entitlement.chain import BenefitChain
@@ -28,4 +27,4 @@ def _has_sent_too_much(chain: BenefitChain) -> bool:
     if not (entitlements := chain.entitlements):
         return False
     kept = sum(sum(one.paid_sum_by_month.values()) - one.repaid_amount for one in entitlements)
-    return kept > Decimal(entitlements[-1].gives.sum) * len(entitlements[-1].months)
+    return kept > sum(entitlements[-1].granted_sums.values())

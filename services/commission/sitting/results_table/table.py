@@ -39,7 +39,9 @@ class BenefitOption(BaseModel):
     what: str = Field(examples=["hardship"])
     title: str
     count: str = Field(examples=["300"])
-    unit: str = Field(description="`mci`, `tenge`, or `right` for a benefit that is not money")
+    unit: str = Field(
+        description="`mci`, `tenge`, `calculated` for a formula, or `right` for a benefit that is not money"
+    )
     up_to: bool
     every: str | None = Field(examples=["month"])
     payment: str | None = Field(description="`count` in tenge", examples=["594600.00"])

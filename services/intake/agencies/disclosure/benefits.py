@@ -14,7 +14,7 @@ from services.intake.agencies.disclosure.schemas import BenefitStopResponse, Giv
 from shared.case.case import Case
 from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.granted_sum import get_granted_sum
-from shared.case.money.payment_status import list_payment_months
+from shared.case.money.payment_status import get_granted_sum_by_month
 from shared.contracts.commission import ApplicationDetermined
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.display_names import get_display_names
@@ -55,13 +55,15 @@ async def _load_granted_benefits_by_person(
 def _describe_granted_benefit(case: Case, person: CasePerson, grant: Grant, language: Language) -> GivenBenefitResponse:
     gives, status, determination = grant.gives, grant.status, case.get_latest_event(ApplicationDetermined)
     title = get_benefit_definition(case.procedure, gives).title if gives else get_display_names(case.edition).short
+    sums = get_granted_sum_by_month(gives) if gives else {}
     return GivenBenefitResponse(
         person=person.named,
         kind=gives.what if gives else None,
         title=getattr(title, language),
         sum=(None if gives.last else gives.sum) if gives else get_granted_sum(case),
         goods=determination.in_kind.text if determination and determination.in_kind else None,
-        months=list_payment_months(gives) if gives else [],
+        months=list(sums),
+        sums=[f"{each:.2f}" for each in sums.values()],
         since=grant.since,
         until=grant.until,
         stop=BenefitStopResponse(since=status.since, ground=status.ground) if status and status.since else None,

@@ -6,12 +6,12 @@ from datetime import date, timedelta
 from uuid import UUID
 
 from services.intake.offices.register.rows import get_case_status_for_register
-from shared.calendar.deadline import add_months
 from shared.case.annulment import is_annulment_pending_or_done
 from shared.case.case import Case
 from shared.case.disputes.revocation import is_grant_revoked
 from shared.case.money.payment_status import (
     calculate_payment_status,
+    find_last_covered_day,
     get_granted_benefit,
     get_latest_payment_change_per_recipient,
 )
@@ -20,7 +20,6 @@ from shared.contracts.commission import Giving
 from shared.contracts.money import Standing
 from shared.contracts.people import PeopleGranted, part_of
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
 
 ONE_DAY = timedelta(days=1)
 
@@ -43,8 +42,7 @@ class Grant:
 
         Each payment covers the months until the next one would be due, and a single payment covers its own month.
         """
-        months = gives.payments * (PAYMENT_INTERVAL_MONTHS[gives.every] if gives.every else 1)
-        return cls(gives.first, gives.last or add_months(gives.first, months) - ONE_DAY, gives, status)
+        return cls(gives.first, find_last_covered_day(gives), gives, status)
 
     @property
     def last_day_in_force(self) -> date:

@@ -42,9 +42,13 @@ class GivenBenefitResponse(BaseModel):
     person: NamedPersonResponse
     kind: str | None = Field(description="The benefit's code; null for a business grant", examples=["sanatorium"])
     title: str = Field(description="The benefit's title, or else the procedure's, in the caller's language")
-    sum: str | None = Field(description="Tenge in each payment; null if no money is granted", examples=["51532.00"])
+    sum: str | None = Field(
+        description="Tenge in each payment, or in the first if `sums` differ; null without money",
+        examples=["51532.00"],
+    )
     goods: str | None = Field(description="The goods that are given instead of the sum")
     months: list[date] = Field(description="The first day of the month of each granted payment, even if it was stopped")
+    sums: list[str] = Field(description="Tenge for each of `months`. A calculated benefit's payments may differ")
     since: date = Field(description="The first day of the benefit as granted")
     until: date = Field(description="The last day of the benefit as granted")
     stop: BenefitStopResponse | None

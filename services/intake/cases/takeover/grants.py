@@ -37,6 +37,8 @@ def calculate_most_by_act(
 ) -> Giving:
     """Return the largest benefit that the act gave on the row's day. Raises ReferenceAmountNotSet or a row's problem."""
     definition = find_benefit_in_money(gives, row.benefit)
+    if definition.has_schedule or definition.once_for:
+        raise refusals.CalculatedBenefitCannotBeTakenOver
     if definition.every and isinstance(row, GivenHelpRow):
         raise refusals.RecurringBenefitNeedsMonths
     if isinstance(row, BenefitRow) and row.first_month:

@@ -56,6 +56,13 @@ class StepCannotBeTakenOver(Refused):
     param_names = ("steps",)
 
 
+class CalculatedBenefitCannotBeTakenOver(Refused):
+    """The benefit is calculated from an application's answers, which a row does not have."""
+
+    status = 422
+    field = "/benefit"
+
+
 class BenefitCannotBeTakenOver(Refused):
     """The procedure has no benefit in money with this code."""
 

@@ -191,7 +191,7 @@ def _calculate_sum_proposed_by_commission(case: Case, context: RegisterProjectio
     if not case.procedure.gives:
         return (granted := get_granted_sum(case)) and calculate_increase_over_earlier_grants(case, granted)
     assert isinstance(vote.body, ApplicationDecided)
-    if vote.body.gives is None:
+    if vote.body.gives is None or case.procedure.gives.get_benefit(vote.body.gives.what).has_schedule:
         return None
     received_on, voted_on = case.calendar.to_local_date(case.applied_at), find_day_of_vote(case)
     assert voted_on

@@ -1,0 +1,100 @@
+"""Calculates a benefit whose payments may differ, month by month, from the answers of its case."""
+
+from collections.abc import Iterable, Set
+from datetime import date
+from decimal import Decimal
+
+from services.commission.benefits.entitlement.refusals import AnswersMissing, BenefitAmountAboveMaximum
+from shared.calendar.deadline import add_months
+from shared.case.award import find_day_of_vote
+from shared.case.case import Case
+from shared.case.money.benefit_texts import get_benefit_definition
+from shared.case.successors import get_year_that_grant_counts_for
+from shared.contracts.calculation import CalculatedPayment
+from shared.contracts.commission import Giving, Proposed
+from shared.procedure.basics import TrilingualName
+from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS, BenefitDefinition
+from shared.procedure.calculator import Calculator
+from shared.procedure.explanation import describe_answer_path
+from shared.procedure.figures import ReferenceAmountNotSet
+from shared.procedure.format import Procedure
+from shared.rules.evaluation import CalculationFailed, Unknown
+from shared.texts.languages import LANGUAGES
+
+MAX_NAMED_MISSING_ANSWERS = 10
+CALCULATION_OBSTACLES = (ReferenceAmountNotSet, CalculationFailed, AnswersMissing, BenefitAmountAboveMaximum)
+"""A page that only shows a benefit's sum leaves it out after one of these."""
+
+
+def calculate_scheduled_benefit(case: Case, proposal: Proposed, calculator: Calculator, covered: Set[date]) -> Giving:
+    """Leave out the months that other grants have `covered`. Raises one of `CALCULATION_OBSTACLES`."""
+    definition = get_benefit_definition(case.procedure, proposal)
+    first = find_first_free_month(case, covered)
+    payments = select_payable_months(case, definition, calculate_payments(proposal, calculator, first), covered)
+    if definition.up_to and definition.amount is not None:
+        most = max((Decimal(payment.sum) for payment in payments), default=Decimal(0))
+        if 0 < most < Decimal(proposal.count):
+            raise BenefitAmountAboveMaximum(most=most, paragraph=definition.paragraph)
+    unpaid = Giving(
+        what=proposal.what, count=proposal.count, sum="0.00", total="0.00", first=first, every=definition.every
+    )
+    return replace_schedule(unpaid, payments)
+
+
+def find_first_free_month(case: Case, covered: Set[date]) -> date:
+    first = case.calendar.to_local_date(case.applied_at).replace(day=1)
+    while first in covered:
+        first = add_months(first, 1)
+    return first
+
+
+def calculate_payments(proposal: Proposed, calculator: Calculator, first: date) -> list[CalculatedPayment]:
+    """Return the payments, including those of zero. With `up_to`, none exceeds the proposal or its month's ceiling."""
+    definition, count = get_benefit_definition(calculator.procedure, proposal), Decimal(proposal.count)
+    if definition.amount is None:
+        definition = definition.model_copy(update={"mci" if definition.mci else "tenge": count})
+    if isinstance(payments := calculator.calculate_payments(definition, first), Unknown):
+        raise build_answers_missing_error(calculator.procedure, payments.missing)
+    if definition.up_to and definition.amount is not None:
+        return [p.model_copy(update={"sum": f"{min(Decimal(p.sum), count):.2f}"}) for p in payments]
+    return payments
+
+
+def select_payable_months(
+    case: Case, definition: BenefitDefinition, payments: Iterable[CalculatedPayment], covered: Set[date]
+) -> list[CalculatedPayment]:
+    if definition.every is None:
+        return list(payments)
+    span, last_year = range(PAYMENT_INTERVAL_MONTHS[definition.every]), _find_last_year(case, definition)
+    return [
+        payment
+        for payment in payments
+        if payment.month.year <= last_year and covered.isdisjoint(add_months(payment.month, n) for n in span)
+    ]
+
+
+def _find_last_year(case: Case, definition: BenefitDefinition) -> int:
+    """A benefit without an end of its own does not gain a year because its decision came after New Year."""
+    if not definition.ends_with_year:
+        return date.max.year
+    if case.registered.anew_of:
+        return get_year_that_grant_counts_for(case, case.registered.happened_at)
+    return (find_day_of_vote(case) or date.max).year
+
+
+def replace_schedule(benefit: Giving, payments: Iterable[CalculatedPayment]) -> Giving:
+    """Return the benefit with these payments, without those of zero."""
+    schedule = tuple(sorted((payment for payment in payments if Decimal(payment.sum)), key=lambda p: p.month))
+    total = sum((Decimal(payment.sum) for payment in schedule), Decimal(0))
+    first = {"sum": schedule[0].sum, "first": schedule[0].month} if schedule else {"sum": "0.00"}
+    return benefit.model_copy(
+        update={"schedule": schedule, "payments": len(schedule), "total": f"{total:.2f}", **first}
+    )
+
+
+def build_answers_missing_error(procedure: Procedure, paths: Iterable[str]) -> AnswersMissing:
+    titles = [
+        TrilingualName(**{language: describe_answer_path(procedure, path, language) for language in LANGUAGES})
+        for path in list(paths)[:MAX_NAMED_MISSING_ANSWERS]
+    ]
+    return AnswersMissing(fields=titles)

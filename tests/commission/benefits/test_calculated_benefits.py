@@ -1,0 +1,123 @@
+"""A benefit whose formula gives each month its own sum. Applications arrive on 11 April 2016, when the MCI is 2,121."""
+
+from datetime import UTC, datetime
+from uuid import UUID
+
+import pytest
+
+from shared.contracts.commission import ApplicationDetermined
+from tests.commission.district import District
+from tests.commission.office import HEAD, CommissionDriver
+from tests.commission.successors import TITLE, get_entitlement, grant, load_current_case, replace_grant
+
+NAMED = {"title": TITLE["title"]}
+COLUMNS = [{"code": "tag", "type": "text", **NAMED}]
+FIELDS = [
+    {"code": "rate", "type": "tenge", "title": {"kk": "Мөлшерлеме", "ru": "Ставка", "en": "Rate"}},
+    {"code": "animals", "type": "rows", "fields": COLUMNS, **NAMED},
+]
+MONTHLY = {"every": "month", **TITLE}
+UNEVEN = "rate if month < date(2016, 5, 1) else 0 if month < date(2016, 6, 1) else rate / 3"
+BENEFITS = [
+    {"code": "uneven", "amount": UNEVEN, "until": "add_months(received, 3)", **MONTHLY},
+    {"code": "capped", "amount": UNEVEN, "up_to": True, "times": 3, **MONTHLY},
+    {"code": "long", "amount": "rate", "times": 11, **MONTHLY},
+    {"code": "purchase", "amount": "rate", "once_for": "animals.tag", **TITLE},
+    {"code": "upkeep", "amount": "rate", "once_for": "animals.tag", "times": 2, **MONTHLY},
+]
+
+
+@pytest.fixture
+async def district(shared_office: CommissionDriver) -> District:
+    shared_office.grants.clear()
+    district = await District(shared_office, applicant_kind="citizen").set_up()
+    await district.publish_edition(False, what=BENEFITS, fields=FIELDS, once_a_year=None)
+    return district
+
+
+async def apply(district: District, person: int = 0, *tags: str, rate: str = "1000") -> UUID:
+    rows = {f"animals.{row}.tag": tag for row, tag in enumerate(tags, 1)}
+    return await district.create_application(person, answers={"rate": rate, "animals": str(len(tags)), **rows})
+
+
+async def get_decision(district: District, application: UUID) -> ApplicationDetermined:
+    decision = (await load_current_case(district, application)).get_latest_event(ApplicationDetermined)
+    assert decision
+    return decision
+
+
+async def list_payments(district: District, application: UUID) -> list[tuple[int, str]]:
+    gives = (await get_decision(district, application)).gives
+    assert gives
+    return [(payment.month.month, payment.sum) for payment in gives.schedule or ()]
+
+
+async def test_each_month_is_paid_and_claimed_back_at_its_own_sum(district: District) -> None:
+    application = await apply(district)
+    assert await grant(district, application, "uneven") is None
+    assert await list_payments(district, application) == [(4, "1000.00"), (6, "333.33"), (7, "333.33")]
+    calculation = (await get_decision(district, application)).calculation
+    assert calculation
+    assert (calculation.total, calculation.answers["rate"]) == ("1666.66", "1000")
+    assert await district.get_reserved_and_owed() == ("1666.66", "0.00")
+    assert "333,33" in (await get_entitlement(district, application))["gives"]["sum"]
+    assert await district.issue_pay_list() == [(0, "1000.00")]
+    district.set_date(5, 20)
+    assert await district.issue_pay_list() == []
+    district.set_date(6, 20)
+    assert await district.issue_pay_list() == [(0, "333.33")]
+    await district.record_circumstance(0, "2016-06-02")
+    assert await district.get_reserved_and_owed() == ("1333.33", "333.33")
+
+
+async def test_grant_without_a_known_payment_is_refused(district: District) -> None:
+    unanswered = await district.create_application(0)
+    problem = (await district.office.post(HEAD, f"/determinations/{unanswered}/grant", what="uneven")).json()
+    assert problem["code"] == "answers-missing"
+    assert any(title in problem["detail"] for title in FIELDS[0]["title"].values())
+    assert await grant(district, await apply(district, rate="0"), "uneven") == "nothing-to-pay"
+    assert await district.get_reserved_and_owed() == ("0.00", "0.00")
+
+
+async def test_refusal_stores_its_calculation(district: District) -> None:
+    application = await district.create_application(0)
+    ground = (await load_current_case(district, application)).procedure.refusal_grounds[0].code
+    await district.office.post_ok(HEAD, f"/determinations/{application}/refusal", ground=ground, reasons="-")
+    calculation = (await get_decision(district, application)).calculation
+    assert calculation
+    assert calculation.missing == ("rate",)
+
+
+async def test_formula_is_the_ceiling_of_each_payment(district: District) -> None:
+    application = await apply(district)
+    assert await grant(district, application, "capped") == "amount-missing"
+    assert await grant(district, application, "capped", count="1000.01") == "more-than-allowed"
+    assert await grant(district, application, "capped", count="500") is None
+    assert await list_payments(district, application) == [(4, "500.00"), (6, "333.33")]
+
+
+async def test_months_of_an_earlier_grant_are_not_paid_again(district: District) -> None:
+    assert await grant(district, await apply(district), "uneven") is None
+    assert await grant(district, await apply(district), "uneven") == "given-already"
+    district.set_date(6, 20)
+    later = await district.create_application(0, received_at=datetime(2016, 6, 14, tzinfo=UTC), answers={"rate": "900"})
+    assert await grant(district, later, "uneven") is None
+    assert await list_payments(district, later) == [(8, "300.00"), (9, "300.00")]
+
+
+async def test_successor_counts_what_each_month_has_got(district: District) -> None:
+    old = await apply(district)
+    assert await grant(district, old, "capped", count="200") is None
+    district.set_date(6, 20)
+    assert await district.issue_pay_list() == [(0, "400.00")]
+    await replace_grant(district, old, "capped", count="1000")
+    assert await district.issue_pay_list() == [(0, "933.33")]
+    assert await district.get_reserved_and_owed() == ("1333.33", "0.00")
+
+
+async def test_payment_of_a_coming_year_counts_once_its_budget_is_entered(district: District) -> None:
+    assert await grant(district, await apply(district), "long") is None
+    assert await district.get_reserved_and_owed() == ("9000.00", "0.00")
+    await district.set_budget("3000.00", 2017)
+    assert (await district.office.get_json(HEAD, f"/budgets/{district.code}/2017"))["reserved"] == "2000.00"
+    assert await grant(district, await apply(district, 1), "long") == "budget-spent"
