@@ -2,6 +2,10 @@
 
 from services.commission.benefits.entitlement.corrections import when_payment_details_are_corrected_then_change_them
 from services.commission.benefits.entitlement.handlers import revoke_benefit
+from services.commission.benefits.entitlement.indexation import (
+    when_benefit_is_indexed_then_index_next,
+    when_figure_is_entered_then_index_benefits,
+)
 from services.commission.benefits.entitlement.spending import when_spending_is_taken_over_then_count_it
 from services.commission.benefits.grant_budget.budget import release_money_if_no_longer_granted
 from services.commission.benefits.recipient_list.granting import (
@@ -30,11 +34,12 @@ from shared.case.takeover import has_taken_over_grant
 from shared.case.withdrawal import answer_withdrawal_requests, get_events_that_trigger_withdrawal_check
 from shared.contracts.commission import ApplicationDetermined, ContractSigned, GrantStopped
 from shared.contracts.complaints import ComplaintDecided
-from shared.contracts.intake import ApplicantErased
+from shared.contracts.intake import ApplicantErased, FigureSet
 from shared.contracts.money import GrantResumed, StandingChanged
 from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetailsChanged
 from shared.contracts.payment_orders import ContractBalanceChanged
 from shared.contracts.people import ListPaid, PeopleGranted, PeopleHeld
+from shared.contracts.recalculations import BenefitRecalculated
 from shared.contracts.revocations import GrantRevoked
 from shared.contracts.takeover import SpendingTakenOver
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -99,6 +104,8 @@ REACTIONS_BY_EVENT_NAME: dict[str, Reaction] = {
     PaymentDetailsChanged.name(): _combine(when_account_changes_then_update_contract_money),
     GrantRevoked.name(): _combine(when_grant_is_revoked_then_stop_paying),
     ComplaintDecided.name(): _combine(when_complaint_is_decided_then_carry_it_out),
+    FigureSet.name(): when_figure_is_entered_then_index_benefits,
+    BenefitRecalculated.name(): when_benefit_is_indexed_then_index_next,
     SpendingTakenOver.name(): when_spending_is_taken_over_then_count_it,
     PeopleGranted.name(): when_recipient_batch_is_granted_then_grant_next,
     **dict.fromkeys((ListPaid.name(), PeopleHeld.name()), when_list_is_paid_then_hold_next_batch),

@@ -47,6 +47,7 @@ class ExplanationLine(Contract):
 class Calculation(Contract):
     """The advice of a procedure's rules, with everything that it rests on.
 
+    - `starts_on`: the day from which payments were counted, if the caller stated one.
     - `what`: the benefit. It is null if none applies, or if that is unknown.
     - `outcome`: `refuse` if a ground holds or no benefit applies, and otherwise `incomplete` while answers are `missing`.
     - `grounds`, `excluded_grounds`: the grounds of refusal whose conditions are true, and those whose conditions are false.
@@ -56,6 +57,7 @@ class Calculation(Contract):
 
     received: date
     decided: date
+    starts_on: date | None = None
     what: str | None = None
     outcome: Literal["grant", "refuse", "incomplete"]
     grounds: tuple[str, ...] = ()

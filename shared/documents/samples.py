@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 from datetime import date
+from decimal import Decimal
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -28,9 +29,11 @@ from shared.procedure.editions import (
     read_legal_act_code,
 )
 from shared.procedure.figures import get_reference_amount
+from shared.procedure.shorthands import calculate_payment_of_count
 from shared.texts.bundled_yaml import load_bundled_yaml
 from shared.texts.sentences import translate_message
 
+SAMPLE_CALCULATED_TENGE = Decimal(17668)
 SAMPLE_DATE = date(2019, 12, 19)
 SAMPLE_NUMBER_PREFIX = "KRG"
 """The prefix of the registration numbers in sample documents. It is replaced with the service provider's own prefix."""
@@ -92,10 +95,11 @@ def _build_sample_values_from_procedure(edition: RegulationEdition, kind: str) -
 def _build_sample_benefit_grant(benefit: BenefitDefinition) -> Giving:
     """Build a sample grant of the benefit's maximum amount. A non-monetary benefit gets arbitrary validity dates."""
     mci_value = get_reference_amount(MONTHLY_CALCULATION_INDEX_CODE, SAMPLE_DATE).tenge if benefit.mci else None
-    payment, payments = benefit.max_amount * (mci_value or 1), benefit.times or 1
+    count = benefit.max_amount if benefit.amount is None else SAMPLE_CALCULATED_TENGE
+    payment, payments = calculate_payment_of_count(count, mci_value), benefit.times or 1
     return Giving(
         what=benefit.code,
-        count=str(benefit.max_amount),
+        count=str(count),
         figure=str(mci_value) if mci_value else None,
         sum=f"{payment:.2f}",
         total=f"{payment * payments:.2f}",

@@ -46,6 +46,7 @@ def calculate_grant(calculator: Calculator, what: str | None = None, starts_on: 
     return Calculation(
         received=calculator.received,
         decided=calculator.decided,
+        starts_on=starts_on,
         what=benefit.code if benefit and is_benefit_known else None,
         outcome=outcome,
         grounds=tuple(ground.formula.code for ground in grounds if ground.value is True),

@@ -1,6 +1,6 @@
 """Evaluates a procedure's expressions for one application's answers. It knows nothing of budgets or earlier grants."""
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from contextlib import suppress
 from datetime import date
 from decimal import Decimal
@@ -32,7 +32,7 @@ MAX_PAYMENTS = 300
 
 class Calculator:
     """`answers` are everybody's stored answers by path. `decided` is the day whose figures apply unless a benefit is
-    indexed.
+    indexed. A recalculation sets `is_month_wanted`, to leave out the months of a periodic benefit that it keeps.
 
     Its methods raise CalculationFailed and ReferenceAmountNotSet unless they say otherwise.
     """
@@ -50,6 +50,7 @@ class Calculator:
         self.period = Period(received.replace(day=1), self.decided)
         self.figures: dict[tuple[str, date], FigureUsed] = {}
         self.amounts: list[Outcome] = []
+        self.is_month_wanted: Callable[[date], bool] = lambda _: True
         self._provisional_after = date.max
         values = _read_stored_answers(self.procedure.form, answers)
         self.evaluator = Evaluator(
@@ -99,11 +100,9 @@ class Calculator:
         if isinstance(end, Unknown):
             return end
         assert isinstance(end, date)
-        months_to_end = (end.year - first.year) * 12 + end.month - first.month
-        offsets = range(0, months_to_end + 1, PAYMENT_INTERVAL_MONTHS[benefit.every])
-        if len(offsets) > MAX_PAYMENTS:
+        if len(months := list_months_through(first, end, benefit.every)) > MAX_PAYMENTS:
             raise CalculationFailed(rule=benefit.code, cause="too-many-payments")
-        return [add_months(first, offset) for offset in offsets]
+        return [month for month in months if self.is_month_wanted(month)]
 
     def calculate_payments(
         self, benefit: BenefitDefinition, starts_on: date | None = None
@@ -140,6 +139,12 @@ class Calculator:
                 code=code, day=day, tenge=f"{value.tenge:.2f}", source=value.source.en, provisional=is_provisional
             )
         return Fraction(self.figures[code, day].tenge)
+
+
+def list_months_through(first: date, end: date, every: str) -> list[date]:
+    """Return the months of payment from `first` through the month of `end`, but at most one more than the limit."""
+    offsets = range(0, (end.year - first.year) * 12 + end.month - first.month + 1, PAYMENT_INTERVAL_MONTHS[every])
+    return [add_months(first, offset) for offset in offsets[: MAX_PAYMENTS + 1]]
 
 
 def _read_stored_answers(form: ApplicationFormDefinition, answers: Mapping[str, str]) -> dict[str, Value]:

@@ -5,7 +5,7 @@ from services.commission.benefits.entitlement import api as entitlement_api
 from services.commission.benefits.entitlement import domain as entitlement_domain
 from services.commission.benefits.entitlement import event_names as entitlement_event_names
 from services.commission.benefits.entitlement import handlers as entitlement_handlers
-from services.commission.benefits.entitlement import spending
+from services.commission.benefits.entitlement import indexation_queue, spending
 from services.commission.benefits.entitlement.publish import entitlement_event_to_integration_events
 from services.commission.benefits.grant_budget import api as grant_budget_api
 from services.commission.benefits.grant_budget import call_budget
@@ -32,6 +32,7 @@ AREA = Area(
     event_classes=(
         call_budget.EVENT_CLASSES_BY_STORED_NAME,
         entitlement_event_names.EVENT_CLASSES_BY_STORED_NAME,
+        indexation_queue.EVENT_CLASSES_BY_STORED_NAME,
         spending.EVENT_CLASSES_BY_STORED_NAME,
         recipient_list_domain.EVENT_CLASSES_BY_STORED_NAME,
         confirmation_domain.EVENT_CLASSES_BY_STORED_NAME,

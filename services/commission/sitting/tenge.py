@@ -12,7 +12,8 @@ from shared.case.case import Case
 from shared.case.money.figures import load_entered_reference_amounts
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE
-from shared.procedure.figures import find_reference_amount, round_to_tiyn
+from shared.procedure.figures import find_reference_amount
+from shared.procedure.shorthands import calculate_payment_of_count
 
 
 async def load_monthly_calculation_index_by_act(work: UnitOfWork, acts: Iterable[str], day: date) -> dict[str, Decimal]:
@@ -27,10 +28,11 @@ async def load_monthly_calculation_index_by_act(work: UnitOfWork, acts: Iterable
 def convert_to_tenge(count: str | Decimal, unit: str, index: Decimal | None) -> str | None:
     """Convert a benefit's quantity to tenge. `index` is the value of one monthly calculation index (MCI) in tenge.
 
-    Return None if the benefit is not money, or if it is stated in MCI and `index` is unknown.
+    Return None if the benefit is not money or has a formula, or if it is stated in MCI and `index` is unknown.
     """
-    factor = {"tenge": Decimal(1), "mci": index}.get(unit)
-    return f"{round_to_tiyn(Decimal(count) * factor):.2f}" if factor else None
+    if not (unit == "tenge" or (unit == "mci" and index)):
+        return None
+    return f"{calculate_payment_of_count(Decimal(count), index if unit == 'mci' else None):.2f}"
 
 
 async def calculate_total_granted_for_item(work: UnitOfWork, case: Case, item: AgendaItem, day: date) -> str | None:

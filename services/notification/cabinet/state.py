@@ -50,6 +50,7 @@ from shared.case.money.payment_status import (
     calculate_payment_status,
     describe_debt,
 )
+from shared.case.money.recalculations import get_current_benefit
 from shared.case.people.assignees import get_involved_offices_except_provider
 from shared.case.people.representation import get_representative, get_representative_name
 from shared.case.progress import OpenStep
@@ -250,12 +251,12 @@ def _build_examination_report_json(case: Case, code: str, report: ReportHistory)
 
 def build_granted_benefit_json(case: Case) -> JsonObject | None:
     """Return the granted benefit with its payments and debt. Return None until the case has ended with a grant."""
-    determined = case.get_latest_event(ApplicationDetermined)
-    if determined is None or determined.gives is None or case.progress.ended is None or is_annulled(case):
+    determined, gives = case.get_latest_event(ApplicationDetermined), get_current_benefit(case)
+    if determined is None or gives is None or case.progress.ended is None or is_annulled(case):
         return None
-    status = calculate_payment_status(case, determined.gives)
+    status = calculate_payment_status(case, gives)
     return {
-        "gives": build_benefit_placeholder(determined.gives),
+        "gives": build_benefit_placeholder(gives),
         "goods": determined.in_kind and determined.in_kind.text,
         "payments": list_benefit_payments(case),
         "pay_by": build_payment_deadline_response_fields(case, build_deadline_reason_placeholders),

@@ -11,11 +11,10 @@ from shared.calendar.term import Term
 from shared.contracts.commission import Giving, Proposed
 from shared.procedure.benefits import (
     MONTHLY_CALCULATION_INDEX_CODE,
-    PAYMENT_INTERVAL_MONTHS,
-    BenefitDefinition,
     BenefitRules,
 )
-from shared.procedure.figures import OperatorEnteredReferenceAmounts, get_reference_amount, round_to_tiyn
+from shared.procedure.figures import OperatorEnteredReferenceAmounts, get_reference_amount
+from shared.procedure.shorthands import calculate_payment_of_count, count_payments
 
 
 def calculate_benefit(
@@ -27,7 +26,7 @@ def calculate_benefit(
     entered: OperatorEnteredReferenceAmounts | None = None,
     voted_on: date | None = None,
 ) -> Giving:
-    """Calculate the payments of a proposed benefit in tenge. `people` is the size of a list of recipients, if any.
+    """Calculate the equal payments of a benefit without a schedule. `people` is the size of a list of recipients, if any.
 
     Acts state many amounts as multiples of the monthly calculation index (MCI), which changes every year. No act says
     which year's index applies, so we use the index on `decided_on`. That is normally the day of the decision. For a
@@ -40,8 +39,8 @@ def calculate_benefit(
     if definition.valid:
         return _build_non_cash_benefit(proposal, decided_on, definition.valid, definition.renew)
     index = get_reference_amount(MONTHLY_CALCULATION_INDEX_CODE, decided_on, entered) if definition.mci else None
-    payment_sum = round_to_tiyn(count * index.tenge if index else count)
-    payments = _count_benefit_payments(definition, applied_on, voted_on or decided_on)
+    payment_sum = calculate_payment_of_count(count, index.tenge if index else None)
+    payments = count_payments(definition, applied_on, voted_on or decided_on)
     return Giving(
         what=definition.code,
         count=proposal.count,
@@ -75,15 +74,3 @@ def _calculate_non_cash_benefit_expiry(first: date, valid: Term) -> date:
         return first + valid.days * ONE_DAY
     same = add_months(first, valid.count)
     return same if same.day == first.day else same + ONE_DAY
-
-
-def _count_benefit_payments(definition: BenefitDefinition, applied: date, decided: date) -> int:
-    """Return how many payments a benefit consists of.
-
-    A one-time benefit has one. A recurring benefit has as many as the act says. If the act gives no number, payments
-    run from the month of application to the end of the year in which the benefit was `decided`.
-    """
-    if not definition.every or definition.times:
-        return definition.times or 1
-    months = (decided.year - applied.year) * 12 + 12 - applied.month
-    return max(months // PAYMENT_INTERVAL_MONTHS[definition.every] + 1, 0)

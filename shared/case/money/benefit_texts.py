@@ -15,8 +15,8 @@ from shared.calendar.reason import BABEL_LOCALES, format_day
 from shared.case.money.payment_status import find_last_covered_day
 from shared.contracts.commission import Giving, Proposed
 from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS, BenefitDefinition
-from shared.procedure.figures import round_to_tiyn
 from shared.procedure.format import Procedure
+from shared.procedure.shorthands import calculate_payment_of_count
 from shared.texts.amounts import format_money
 from shared.texts.languages import LANGUAGES, Language
 from shared.texts.paragraphs import format_paragraph_reference
@@ -119,7 +119,9 @@ def _describe_renewed_benefit(name: TextByLanguage, benefit: Giving) -> TextByLa
 
 def calculate_max_benefit_payment(definition: BenefitDefinition, benefit: Giving) -> str:
     """Return the largest single payment that the act allows, in tenge."""
-    return f"{round_to_tiyn(definition.max_amount * Decimal(benefit.figure or 1)):.2f}"
+    return (
+        f"{calculate_payment_of_count(definition.max_amount, Decimal(benefit.figure) if benefit.figure else None):.2f}"
+    )
 
 
 def describe_benefit_proposal(title: Mapping[str, str], unit: str, count: str) -> dict[Language, str]:

@@ -3,6 +3,7 @@
 from decimal import Decimal
 
 from shared.case.case import Case
+from shared.case.money.recalculations import get_current_benefit
 from shared.contracts.commission import ApplicationDetermined
 
 
@@ -16,8 +17,7 @@ def get_granted_sum(case: Case) -> str | None:
     """Return the total sum in tenge that the case granted, or None if it grants no money."""
     if not case.procedure.gives:
         return case.awarded or None if case.registered.project.amount else None
-    determination = case.get_latest_event(ApplicationDetermined)
-    gives = determination.gives if determination else None
+    gives = get_current_benefit(case)
     return gives.total if gives and not gives.last else None
 
 

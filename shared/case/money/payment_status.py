@@ -8,6 +8,7 @@ from uuid import UUID
 from shared.calendar.deadline import ONE_DAY, add_months
 from shared.case.case import Case
 from shared.case.money.earlier_standing import complete_standing_of_share, replay_events_without_standing
+from shared.case.money.recalculations import get_current_benefit
 from shared.contracts.commission import (
     ApplicationDetermined,
     Giving,
@@ -57,9 +58,8 @@ def get_granted_benefit(case: Case) -> Giving | None:
 
     Return None if the case is still running, was annulled, or grants to a list of recipients.
     """
-    determination = case.get_latest_event(ApplicationDetermined)
     is_final = case.progress.ended is not None and not case.progress.ended.is_annulment
-    return determination.gives if determination and is_final and not case.procedure.people else None
+    return get_current_benefit(case) if is_final and not case.procedure.people else None
 
 
 def is_granted_in_kind(case: Case) -> bool:

@@ -185,6 +185,12 @@ problems:
       kk: Жауаптарды тексеріңіз. Олар дұрыс болса, тиісті негізбен бас тартыңыз.
       ru: Проверьте ответы. Если они верны, откажите на подходящем основании.
       en: Check the answers. If they are right, refuse on the ground that applies.
+  no-payment-left:
+    title: {kk: Қайта есептеуден кейін бірде-бір төлем қалмайды, ru: После перерасчёта не остаётся ни одной выплаты, en: The recalculation would leave no payment at all}
+    fix:
+      kk: Кейінгі айды таңдаңыз не төлемді тиісті негізбен тоқтатыңыз.
+      ru: Выберите более поздний месяц или прекратите выплату на подходящем основании.
+      en: Choose a later month, or stop the benefit on the ground that applies.
   value-already-paid-for:
     title: {kk: Бұл үшін көмек бұрын тағайындалған, ru: За это помощь уже назначена, en: The benefit was already granted for this}
     detail: {kk: "{answer}. Өтініш нөмірі: {number}.", ru: "{answer}. Номер заявления: {number}.", en: "{answer}. In application {number}."}

@@ -80,6 +80,8 @@ PaymentOrderRead: {kk: Сыртқы ұйым төлем тапсырмасын �
 PaymentReturnCancelled: {kk: Банк қайтарды деген жазбаның күші жойылды, ru: Запись о возврате банком отменена, en: The record of a returned payment was cancelled}
 PaymentHoldLifted: {kk: Шотты қайта пайдалануға болады, ru: Счёт снова можно использовать, en: The account can be used again}
 RepaymentCancelled: {kk: Қайтару туралы жазбаның күші жойылды, ru: Запись о возврате денег отменена, en: The record of a repayment was cancelled}
+BenefitRecalculated: {kk: Көмек мөлшері қайта есептелді, ru: Размер помощи пересчитан, en: The benefit was recalculated}
+ReductionIntended: {kk: Көмекті азайту ниеті хабарланды, ru: Объявлено о намерении уменьшить помощь, en: A reduction of the benefit was announced}
 StandingChanged: {kk: Төлемдер қайта есептелді, ru: Выплаты пересчитаны, en: The payments were recalculated}
 GrantStopped: {kk: Төлем тоқтатылды, ru: Выплаты прекращены, en: The payments were stopped}
 GrantResumed: {kk: Қате тоқтатудың күші жойылды, ru: Ошибочное прекращение отменено, en: A mistaken stop was undone}

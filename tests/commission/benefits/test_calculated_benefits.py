@@ -1,13 +1,18 @@
 """A benefit whose formula gives each month its own sum. Applications arrive on 11 April 2016, when the MCI is 2,121."""
 
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime
 from uuid import UUID
 
 import pytest
 
+from services.commission.benefits.entitlement import indexation
+from shared.case.money.recalculations import list_recalculations
 from shared.contracts.commission import ApplicationDetermined
+from shared.contracts.intake import FigureSet
 from tests.commission.district import District
+from tests.commission.lists import load_memorial_days_edition
 from tests.commission.office import HEAD, CommissionDriver
+from tests.commission.payments.test_journal import verify
 from tests.commission.successors import TITLE, get_entitlement, grant, load_current_case, replace_grant
 
 NAMED = {"title": TITLE["title"]}
@@ -22,6 +27,7 @@ BENEFITS = [
     {"code": "uneven", "amount": UNEVEN, "until": "add_months(received, 3)", **MONTHLY},
     {"code": "capped", "amount": UNEVEN, "up_to": True, "times": 3, **MONTHLY},
     {"code": "long", "amount": "rate", "times": 11, **MONTHLY},
+    {"code": "indexed", "amount": "poverty_line - rate", "indexed": True, "times": 4, **MONTHLY},
     {"code": "purchase", "amount": "rate", "once_for": "animals.tag", **TITLE},
     {"code": "upkeep", "amount": "rate", "once_for": "animals.tag", "times": 2, **MONTHLY},
 ]
@@ -121,3 +127,73 @@ async def test_payment_of_a_coming_year_counts_once_its_budget_is_entered(distri
     await district.set_budget("3000.00", 2017)
     assert (await district.office.get_json(HEAD, f"/budgets/{district.code}/2017"))["reserved"] == "2000.00"
     assert await grant(district, await apply(district, 1), "long") == "budget-spent"
+
+
+async def test_value_is_paid_for_once_whoever_applies(district: District) -> None:
+    assert await grant(district, await apply(district, 0, "KZ 01-a", "KZ02"), "purchase") is None
+    second = await apply(district, 1, "KZ03", "kz01A")
+    problem = (await district.office.post(HEAD, f"/determinations/{second}/grant", what="purchase")).json()
+    assert problem["code"] == "value-already-paid-for"
+    assert await grant(district, await apply(district, 0, "KZ03"), "purchase") is None
+    stored = await district.office.store.pool.fetch(
+        "select stream, data::text from events where stream like 'recipient:%'"
+    )
+    assert not any("kz03" in "".join(row).lower() for row in stored)
+
+
+async def test_value_is_paid_for_once_in_a_month(district: District) -> None:
+    assert await grant(district, await apply(district, 0, "A"), "upkeep") is None
+    assert await grant(district, await apply(district, 1, "A", "B"), "upkeep") == "value-already-paid-for"
+    renewal = await apply(district, 1, "A")
+    assert await grant(district, renewal, "upkeep") is None
+    assert await list_payments(district, renewal) == [(6, "1000.00"), (7, "1000.00")]
+
+
+async def test_corrected_decision_frees_its_values(district: District) -> None:
+    await district.publish_edition(False, notifies=True, what=BENEFITS, fields=FIELDS, once_a_year=None)
+    mistaken, other = await apply(district, 0, "A"), await apply(district, 1, "A")
+    assert await grant(district, mistaken, "purchase") is None
+    await district.office.post_ok(HEAD, f"/determinations/{mistaken}/corrections/grant", what="uneven", correction="-")
+    assert await grant(district, other, "purchase") is None
+
+
+async def test_stopped_benefit_cannot_resume_once_its_value_is_granted_again(district: District) -> None:
+    stopped = await apply(district, 0, "A")
+    assert await grant(district, stopped, "purchase") is None
+    await district.record_circumstance(0, "2016-04-19")
+    assert await grant(district, await apply(district, 1, "A"), "purchase") is None
+    assert await district.lift_circumstance(0, "mistaken") == "value-already-paid-for"
+
+
+async def enter_figure(district: District, since: date, tenge: str) -> None:
+    figure = FigureSet(
+        happened_at=district.office.clock.at, figure="poverty-line", since=since, tenge=tenge, source="-"
+    )
+    await district.office.deliver_event("intake", f"figures:{load_memorial_days_edition().edition.act.code}", figure)
+    await district.office.wait_until_processed()
+
+
+async def test_provisional_months_are_indexed_once(district: District, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(indexation, "MAX_BENEFITS_INDEXED_PER_COMMIT", 1)
+    await enter_figure(district, date(2016, 4, 1), "1000.00")
+    first, second = await apply(district, 0, rate="0"), await apply(district, 1, rate="900")
+    assert [await grant(district, one, "indexed") for one in (first, second)] == [None, None]
+    gives = (await get_decision(district, first)).gives
+    assert gives
+    assert [payment.provisional for payment in gives.schedule or ()] == [False, False, False, True]
+    await district.set_budget("4400.00")
+    district.set_date(7, 5)
+    assert await district.issue_pay_list() == [(0, "4000.00"), (1, "400.00")]
+    for _ in range(2):
+        await enter_figure(district, date(2016, 7, 1), "1250.00")
+    assert await district.get_reserved_and_owed() == ("4900.00", "0.00")
+    assert await district.issue_pay_list() == [(0, "250.00"), (1, "250.00")]
+    [change] = list_recalculations(await load_current_case(district, second))
+    assert change.gives
+    assert (change.since, change.gives.total) == (date(2016, 7, 1), "650.00")
+    await require_journal_to_agree(district)
+
+
+async def require_journal_to_agree(district: District) -> None:
+    await district.office.wait_until_processed()
+    assert await verify(district.office) == []

@@ -3,6 +3,7 @@
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
 from collections.abc import Mapping
+from copy import copy
 from datetime import date, datetime, tzinfo
 from decimal import Decimal
 from typing import Annotated
@@ -13,6 +14,7 @@ from eventsourcing.domain import event
 from services.commission.benefits.entitlement.balance import EntitlementBalance, spread_received_sums_over_months
 from services.commission.benefits.entitlement.refusals import (
     NoPaymentDue,
+    NoPaymentLeft,
     NoPaymentMadeForMonth,
     NoRepaymentToCancel,
     NoReturnToCancel,
@@ -36,6 +38,7 @@ from services.commission.benefits.entitlement.values import (
     SentPayment,
     make_entitlement_key,
 )
+from shared.case.money.held_grant import LessThanBefore
 from shared.case.money.payment_status import get_granted_sum_by_month
 from shared.contracts.commission import Giving
 from shared.contracts.payment_details import PaymentDetails
@@ -79,6 +82,13 @@ class Entitlement(EntitlementBalance, Aggregate):
         gives: Annotated[Giving, Sensitive(BLANK_BENEFIT)]
         budget: str | None
         by_payment_year: bool = False
+
+    class BenefitRecalculated(Aggregate.Event, SensitiveModel):
+        """A calculated benefit got new payments. `by` is None after an indexation."""
+
+        gives: Annotated[Giving, Sensitive(BLANK_BENEFIT)]
+        by: UUID | None
+        at: datetime
 
     class EarlierBenefitTakenOver(Aggregate.Event, SensitiveModel):
         """This benefit replaced the benefit of a cancelled decision. `reserved` holds the old reservations, by budget
@@ -346,6 +356,21 @@ class Entitlement(EntitlementBalance, Aggregate):
         if sums != self.earlier_sums:
             self._record_earlier_payments_counted(sums, at)
 
+    def recalculate(self, gives: Giving, by: UUID | None, at: datetime) -> None:
+        """Replace the payments. What a month lacks becomes due, and what it has got beyond its new sum is owed.
+
+        Raises NoPaymentLeft, OverpaymentAlreadyRepaid, or LessThanBefore if cancelled decisions have paid more.
+        """
+        if not gives.payments:
+            raise NoPaymentLeft
+        if Decimal(gives.total) < (received := sum(self.earlier_sums.values())):
+            raise LessThanBefore(least=f"{received:.2f}")
+        after = copy(self)
+        after.apply_new_payments(gives)
+        if after.overpaid_amount < 0:
+            raise OverpaymentAlreadyRepaid
+        self._record_benefit_recalculated(gives, by, at)
+
     def record_payment_returned_by_bank(
         self,
         month: date,
@@ -468,6 +493,14 @@ class Entitlement(EntitlementBalance, Aggregate):
             get_granted_sum_by_month(gives),
             False,
         )
+
+    @event(BenefitRecalculated)
+    def _record_benefit_recalculated(self, gives: Giving, by: UUID | None, at: datetime) -> None:
+        self.apply_new_payments(gives)
+
+    def apply_new_payments(self, gives: Giving) -> None:
+        self.gives, self.granted_sums = gives, get_granted_sum_by_month(gives)
+        self.earlier_sums = spread_received_sums_over_months(self.earlier_sums, self.granted_sums)
 
     @event(BankAccountSet)
     def _replay_bank_account_set(self, account: Personal, by: UUID, at: datetime) -> None:

@@ -3,7 +3,7 @@
 It includes grants under earlier acts of the same provider.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from datetime import date
 from decimal import Decimal
 from itertools import takewhile
@@ -12,23 +12,28 @@ from uuid import UUID
 
 from services.commission.benefits.entitlement.claim import YearlyBenefitClaim
 from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.once_for import (
+    claim_values,
+    find_claims_of_other_cases,
+    select_months_paid_for_all,
+)
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.recipient import BenefitRecipient
 from services.commission.benefits.entitlement.refusals import MonthsAlreadyCoveredByLaterGrant
 from services.commission.benefits.entitlement.schedule import calculate_scheduled_benefit, find_first_free_month
 from services.commission.benefits.entitlement.updates import load_benefit_recipients
 from shared.calendar.deadline import add_months
-from shared.case.answers import create_case_calculator
+from shared.case.answers import collect_case_answers, create_case_calculator
 from shared.case.award import find_day_of_vote
 from shared.case.case import Case
 from shared.case.money.benefit_calculation import calculate_benefit
-from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.figures import load_entered_reference_amounts
 from shared.case.money.payment_status import list_payment_months
 from shared.case.successors import get_ids_of_case_and_predecessors, get_year_that_grant_counts_for
 from shared.contracts.calculation import Calculation
 from shared.contracts.commission import ApplicationDetermined, Giving, Proposed
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.answers import list_column_answers
 from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS, BenefitDefinition
 from shared.procedure.calculation import calculate_grant
 
@@ -86,8 +91,18 @@ async def link_application_to_beneficiaries(
     return recipients_by_mark[applicant_mark] if applicant_mark else None
 
 
-async def find_earlier_grants(work: UnitOfWork, case: Case, definition: BenefitDefinition) -> list[EarlierGrant]:
-    """Return earlier grants of this benefit to the person or household, excluding this case and the cases that it replaces."""
+async def find_earlier_grants(
+    work: UnitOfWork, case: Case, definition: BenefitDefinition, answers: Mapping[str, str] | None = None
+) -> list[EarlierGrant]:
+    """Return earlier grants of this benefit to the person or household, excluding this case and the cases that it replaces.
+
+    With `once_for`, return instead the grants for the values in `answers`, which default to the application's.
+    """
+    if definition.once_for:
+        answers = answers or await load_case_answers(work, case)
+        return await _find_grants_for_values(
+            work, case, definition, {*list_column_answers(definition.once_for, answers).values()}
+        )
     recipients_by_mark = (
         await load_benefit_recipients(work, case.registered.provider, list_beneficiary_pseudonyms(case, definition))
     ).values()
@@ -113,6 +128,24 @@ async def find_earlier_grants(work: UnitOfWork, case: Case, definition: BenefitD
         if (earlier_case.procedure.code, entitlement.gives.what) == (case.procedure.code, definition.code)
         and not (entitlement.annulled or entitlement.replaced_by)
         and (decided := earlier_case.get_latest_event(ApplicationDetermined))
+    ]
+
+
+async def load_case_answers(work: UnitOfWork, case: Case) -> dict[str, str]:
+    return collect_case_answers(case, await load_entered_reference_amounts(work, case.edition.act.code))
+
+
+async def _find_grants_for_values(
+    work: UnitOfWork, case: Case, definition: BenefitDefinition, values: set[str]
+) -> list[EarlierGrant]:
+    claims = await find_claims_of_other_cases(work, case, definition, values)
+    covered = select_months_paid_for_all(values, claims)
+    return [
+        EarlierGrant(
+            other.registered.number, get_year_that_grant_counts_for(other, decided.happened_at), months & covered
+        )
+        for other, _, _, months in claims
+        if (decided := other.get_latest_event(ApplicationDetermined))
     ]
 
 
@@ -192,10 +225,16 @@ def _get_benefit_start_date(case: Case, earlier_grants: list[EarlierGrant]) -> d
 
 
 async def require_no_overlapping_grant(work: UnitOfWork, case: Case, resumed: Entitlement) -> None:
-    """Raise MonthsAlreadyCoveredByLaterGrant if resuming this benefit would pay for months that a later grant covers."""
-    if resumed.replaced_by or not resumed.months_covered_by_benefit:
+    """Raise MonthsAlreadyCoveredByLaterGrant if resuming this benefit would pay for months that a later grant covers.
+
+    With `once_for`, raise ValueAlreadyPaidFor instead.
+    """
+    definition = case.procedure.gives.find_benefit(resumed.gives.what) if case.procedure.gives else None
+    if definition and definition.once_for:
+        await claim_values(work, case, resumed)
         return
-    definition = get_benefit_definition(case.procedure, resumed.gives)
+    if definition is None or resumed.replaced_by or not resumed.months_covered_by_benefit:
+        return
     for other in await find_earlier_grants(work, case, definition):
         if other.covered_months & resumed.months_covered_by_benefit:
             raise MonthsAlreadyCoveredByLaterGrant(number=other.number)

@@ -25,6 +25,7 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "entitlement.given": Entitlement.BenefitGranted,
     "entitlement.annulled": Entitlement.GrantAnnulled,
     "entitlement.given-anew": Entitlement.BenefitGrantedAgain,
+    "entitlement.recalculated": Entitlement.BenefitRecalculated,
     "entitlement.taken-over": Entitlement.EarlierBenefitTakenOver,
     "entitlement.earlier-payments-counted": Entitlement.EarlierPaymentsCounted,
     "entitlement.handed-over": Entitlement.BenefitHandedOver,

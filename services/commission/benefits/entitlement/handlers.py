@@ -19,8 +19,10 @@ from services.commission.benefits.entitlement.earlier_grants import (
     calculate_benefit_of_case,
     find_earlier_grants,
     link_application_to_beneficiaries,
+    load_case_answers,
     load_once_a_year_benefit_grant_records,
 )
+from services.commission.benefits.entitlement.once_for import claim_values
 from services.commission.benefits.entitlement.refusals import (
     BenefitAlreadyGrantedThisYear,
     NoBudgetForYear,
@@ -83,8 +85,8 @@ async def grant_benefit(
     succeed.
 
     `at` is the time of the decision, which may have been made on paper last year. Raises BenefitAlreadyGrantedThisYear,
-    LessThanBefore, ShorterThanBefore, NoBudgetForYear, InsufficientBudget, NothingToPay or one of
-    `CALCULATION_OBSTACLES`.
+    LessThanBefore, ShorterThanBefore, NoBudgetForYear, InsufficientBudget, NothingToPay,
+    ValueAlreadyPaidFor or one of `CALCULATION_OBSTACLES`.
     """
     day, definition = case.calendar.to_local_date(at), gives.get_benefit(proposal.what)
     earlier_grants = await find_earlier_grants(work, case, definition)
@@ -96,10 +98,12 @@ async def grant_benefit(
     if benefit.schedule == () and not any(applied_in in grant.covered_months for grant in earlier_grants):
         raise NothingToPay
     _require_benefit_not_granted_yet(gives, benefit, earlier_grants, claim_year)
-    if gives.once_a_year:
+    if gives.once_a_year and not definition.once_for:
         await _require_benefit_unclaimed_in_year(work, case, gives, benefit, claim_year)
     require_benefit_not_below_cancelled_grant(case, benefit)
     entitlement = await _reserve_and_save_entitlement(work, case, gives, benefit, at)
+    if definition.once_for:
+        await claim_values(work, case, entitlement, {date.min: await load_case_answers(work, case)})
     if applicant := await link_application_to_beneficiaries(work, case, definition):
         await apply_reasons_to_stop_benefit(work, case, entitlement, applicant.circumstances)
     return entitlement.gives

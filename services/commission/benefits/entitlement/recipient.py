@@ -43,6 +43,8 @@ class BenefitRecipient(Aggregate):
     Grants and reasons to stop benefits are written to this same stream. A concurrent grant and stop therefore cause a
     version conflict instead of missing each other.
 
+    A value of a benefit's `once_for`, such as an ear tag, has such a stream too.
+
     `key_id` names the key that encrypts new reasons. It is the provider's, because the person may have none.
     """
 

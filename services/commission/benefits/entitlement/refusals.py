@@ -45,6 +45,10 @@ class NothingToPay(Refused):
     """The benefit cannot be granted, because the act's formula gives no payment above zero."""
 
 
+class NoPaymentLeft(Refused):
+    """The recalculation would leave no payment in any month. Such a benefit is stopped instead."""
+
+
 class ValueAlreadyPaidFor(Refused):
     """The application `number` was already granted this benefit for the animal, child or other subject in `answer`."""
 

@@ -1,6 +1,6 @@
 """Calculates a benefit whose payments may differ, month by month, from the answers of its case."""
 
-from collections.abc import Iterable, Set
+from collections.abc import Callable, Iterable, Mapping, Set
 from datetime import date
 from decimal import Decimal
 
@@ -10,13 +10,13 @@ from shared.case.award import find_day_of_vote
 from shared.case.case import Case
 from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.successors import get_year_that_grant_counts_for
-from shared.contracts.calculation import CalculatedPayment
+from shared.contracts.calculation import CalculatedPayment, Calculation
 from shared.contracts.commission import Giving, Proposed
 from shared.procedure.basics import TrilingualName
 from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS, BenefitDefinition
 from shared.procedure.calculator import Calculator
 from shared.procedure.explanation import describe_answer_path
-from shared.procedure.figures import ReferenceAmountNotSet
+from shared.procedure.figures import OperatorEnteredReferenceAmounts, ReferenceAmountNotSet
 from shared.procedure.format import Procedure
 from shared.rules.evaluation import CalculationFailed, Unknown
 from shared.texts.languages import LANGUAGES
@@ -48,7 +48,7 @@ def find_first_free_month(case: Case, covered: Set[date]) -> date:
     return first
 
 
-def calculate_payments(proposal: Proposed, calculator: Calculator, first: date) -> list[CalculatedPayment]:
+def calculate_payments(proposal: Proposed, calculator: Calculator, first: date | None) -> list[CalculatedPayment]:
     """Return the payments, including those of zero. With `up_to`, none exceeds the proposal or its month's ceiling."""
     definition, count = get_benefit_definition(calculator.procedure, proposal), Decimal(proposal.count)
     if definition.amount is None:
@@ -92,9 +92,23 @@ def replace_schedule(benefit: Giving, payments: Iterable[CalculatedPayment]) -> 
     )
 
 
+def create_recalculator(
+    case: Case,
+    used: Calculation,
+    answers: Mapping[str, str],
+    entered: OperatorEnteredReferenceAmounts,
+    is_month_wanted: Callable[[date], bool],
+) -> Calculator:
+    """Return a calculator for some months only. It keeps the days of the calculation that the grant has `used`."""
+    calculator = Calculator(case.edition, answers, used.received, used.decided, entered)
+    calculator.is_month_wanted = is_month_wanted
+    return calculator
+
+
 def build_answers_missing_error(procedure: Procedure, paths: Iterable[str]) -> AnswersMissing:
-    titles = [
-        TrilingualName(**{language: describe_answer_path(procedure, path, language) for language in LANGUAGES})
-        for path in list(paths)[:MAX_NAMED_MISSING_ANSWERS]
-    ]
-    return AnswersMissing(fields=titles)
+    named = list(paths)[:MAX_NAMED_MISSING_ANSWERS]
+    return AnswersMissing(fields=[describe_answer_in_all_languages(procedure, path) for path in named])
+
+
+def describe_answer_in_all_languages(procedure: Procedure, path: str) -> TrilingualName:
+    return TrilingualName(**{language: describe_answer_path(procedure, path, language) for language in LANGUAGES})

@@ -22,7 +22,9 @@ from shared.procedure.benefits import Stop
 
 
 @asynccontextmanager
-async def save_entitlement_and_budget_on_exit(work: UnitOfWork, entitlement: Entitlement) -> AsyncIterator[None]:
+async def save_entitlement_and_budget_on_exit(
+    work: UnitOfWork, entitlement: Entitlement, *, may_overdraw: bool = False
+) -> AsyncIterator[None]:
     """Save the entitlement on exit, and adjust its budget reservation to its new cost.
 
     If a newer entitlement has replaced this one, the newer one's sums are recalculated. Recorded reasons to stop
@@ -31,7 +33,9 @@ async def save_entitlement_and_budget_on_exit(work: UnitOfWork, entitlement: Ent
     """
     reserved = entitlement.reservations
     yield
-    await adjust_money_reserved_in_budgets(work, entitlement, reserved, entitlement.reservations)
+    await adjust_money_reserved_in_budgets(
+        work, entitlement, reserved, entitlement.reservations, may_overdraw=may_overdraw
+    )
     if entitlement.share:
         await work.load_stream_version_before_append(part_of(entitlement.application, entitlement.share.part))
     work.save_aggregate(entitlement)
@@ -46,7 +50,12 @@ async def save_entitlement_and_budget_on_exit(work: UnitOfWork, entitlement: Ent
 
 
 async def adjust_money_reserved_in_budgets(
-    work: UnitOfWork, entitlement: Entitlement, before: Mapping[str, Decimal], after: Mapping[str, Decimal]
+    work: UnitOfWork,
+    entitlement: Entitlement,
+    before: Mapping[str, Decimal],
+    after: Mapping[str, Decimal],
+    *,
+    may_overdraw: bool = False,
 ) -> None:
     """Change the sums reserved for an application in yearly budgets from `before` to `after`. Raises InsufficientBudget.
 
@@ -58,7 +67,7 @@ async def adjust_money_reserved_in_budgets(
             budget = await load_or_open_budget(work, stream, work.actor.account or UUID(int=0))
             if difference < 0:
                 budget.release_reserved_money(entitlement.application, -difference)
-            elif entitlement.gives.schedule and budget.year > work.now.year and not budget.amount:
+            elif may_overdraw or (entitlement.gives.schedule and budget.year > work.now.year and not budget.amount):
                 budget.reserve_spent_money(entitlement.application, difference)
             else:
                 budget.reserve_money(entitlement.application, difference)

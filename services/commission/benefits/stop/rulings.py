@@ -15,12 +15,19 @@ from services.commission.benefits.entitlement.refusals import (
     InsufficientBudget,
     MonthsAlreadyCoveredByLaterGrant,
     OverpaymentAlreadyRepaid,
+    ValueAlreadyPaidFor,
 )
 from services.commission.benefits.grant_budget.refusals import CallMoneyExceeded
 from shared.case.case import Case
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
-OBSTACLES = (InsufficientBudget, CallMoneyExceeded, MonthsAlreadyCoveredByLaterGrant, OverpaymentAlreadyRepaid)
+OBSTACLES = (
+    InsufficientBudget,
+    CallMoneyExceeded,
+    MonthsAlreadyCoveredByLaterGrant,
+    OverpaymentAlreadyRepaid,
+    ValueAlreadyPaidFor,
+)
 """An official must remove these first, and sees the error on confirming the request."""
 
 

@@ -13,6 +13,7 @@ from services.commission.benefits.entitlement.calculation import calculate_benef
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.earlier_grants import calculate_advice
 from services.commission.benefits.entitlement.handlers import grant_benefit, revoke_benefit
+from services.commission.benefits.entitlement.indexation_queue import load_indexation_queue, queue_for_indexation
 from services.commission.benefits.entitlement.refusals import (
     BenefitAmountFixedByLaw,
     CommissionFoundNoNeedForAssistance,
@@ -85,6 +86,7 @@ async def grant_application(
     differ.
     """
     at, case, official = await _begin_official_decision(work, acting, application, command)
+    indexation = await load_indexation_queue(work, case.edition.act.code) if case.procedure.is_calculated else None
     late_payment_escalates = await should_escalate_late_payment(work, case, at)
     gives, in_kind = await _grant_benefit(work, case, command, at), _as_personal_data(case, command.in_kind)
     total = gives.total if gives else case.standing_vote and case.standing_vote.sum
@@ -107,6 +109,8 @@ async def grant_application(
     if gives and not case.procedure.people:
         entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(application))
         await notify_recipient_if_payment_is_on_hold(work, case, entitlement)
+    if indexation and calculation:
+        queue_for_indexation(work, indexation, case, calculation)
     await record_grants_in_budgets(work, [case])
     await _draft_contract(work, issuer, case, at)
     return case.subject

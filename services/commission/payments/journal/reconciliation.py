@@ -114,8 +114,18 @@ def differs_from_register(sources: Sources, subject: str, entries: Sequence[Entr
         return True
     if not (has_ended_with_grant(case) and (granted := get_granted_sum(case))):
         return False
+    if any(row.type == "entitlement.recalculated" for row in sources.list_rows(subject)):
+        return _differs_after_recalculation(sources, subject, entries, Decimal(granted))
     states = _iter_states_with_whole_grant(sources, subject, cases, entries)
     return any(_add_up(state, FIGURES["committed"]) != Decimal(granted) for state in states)
+
+
+def _differs_after_recalculation(sources: Sources, subject: str, entries: Sequence[Entry], granted: Decimal) -> bool:
+    """Unless it is stopped, the chain commits the register's new sum and what it has paid beyond that."""
+    types = Counter(row.type for row in sources.list_rows(subject))
+    is_stopped = types["entitlement.stopped"] > types["entitlement.resumed"]
+    claimed = sum((entry.sum for entry in entries if entry.kind == "claimed"), ZERO)
+    return not is_stopped and _add_up(entries, FIGURES["committed"]) - claimed != granted
 
 
 def _iter_states_with_whole_grant(

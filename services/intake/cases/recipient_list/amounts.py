@@ -6,7 +6,8 @@ from shared.case.case import Case
 from shared.case.money.figures import load_entered_reference_amounts
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE
-from shared.procedure.figures import ReferenceAmountNotSet, get_reference_amount, round_to_tiyn
+from shared.procedure.figures import ReferenceAmountNotSet, get_reference_amount
+from shared.procedure.shorthands import calculate_payment_of_count
 
 
 def get_benefit_per_person_in_mci(case: Case) -> Decimal | None:
@@ -27,6 +28,8 @@ async def calculate_benefit_per_person_in_tenge(work: UnitOfWork, case: Case) ->
     day = case.calendar.to_local_date(case.registered.moments["day"])
     entered = await load_entered_reference_amounts(work, case.edition.act.code)
     try:
-        return round_to_tiyn(benefit.mci * get_reference_amount(MONTHLY_CALCULATION_INDEX_CODE, day, entered).tenge)
+        return calculate_payment_of_count(
+            benefit.mci, get_reference_amount(MONTHLY_CALCULATION_INDEX_CODE, day, entered).tenge
+        )
     except ReferenceAmountNotSet:
         return None

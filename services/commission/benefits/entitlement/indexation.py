@@ -1,0 +1,122 @@
+"""Recalculates provisional months when the operator enters the figure that they have waited for."""
+
+from contextlib import suppress
+from datetime import date
+from uuid import UUID
+
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.earlier_grants import collect_covered_months, find_earlier_grants
+from services.commission.benefits.entitlement.indexation_queue import load_indexation_queue
+from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
+from services.commission.benefits.entitlement.refusals import NoPaymentLeft, OverpaymentAlreadyRepaid
+from services.commission.benefits.entitlement.schedule import (
+    CALCULATION_OBSTACLES,
+    calculate_payments,
+    create_recalculator,
+    replace_schedule,
+    select_payable_months,
+)
+from services.commission.benefits.entitlement.updates import save_entitlement_and_budget_on_exit
+from shared.case.case import Case
+from shared.case.loading import load_case
+from shared.case.money.benefit_texts import get_benefit_definition
+from shared.case.money.figures import build_subject_id_for_reference_amounts, collect_reference_amounts
+from shared.case.money.held_grant import LessThanBefore
+from shared.case.money.recalculations import list_calculations_in_force
+from shared.contracts.calculation import CalculatedPayment, Calculation
+from shared.contracts.recalculations import BenefitRecalculated
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.event_store import EventRow
+from shared.procedure.calculation import calculate_grant
+from shared.procedure.figures import OperatorEnteredReferenceAmounts
+
+MAX_BENEFITS_INDEXED_PER_COMMIT = 20
+
+
+async def when_figure_is_entered_then_index_benefits(work: UnitOfWork, row: EventRow) -> None:
+    await _index_next_benefits(work, (row.subject or "").removeprefix(build_subject_id_for_reference_amounts("")))
+
+
+async def when_benefit_is_indexed_then_index_next(work: UnitOfWork, row: EventRow) -> None:
+    await _index_next_benefits(work, (await load_case(work, row.subject or "")).edition.act.code)
+
+
+async def _index_next_benefits(work: UnitOfWork, act: str) -> None:
+    """Work from the queue and all stored figures, so that the order and repetition of events do not matter."""
+    queue = await load_indexation_queue(work, act)
+    rows = await work.load_events(build_subject_id_for_reference_amounts(act))
+    if len(rows) > queue.entries:
+        queue.count_figures(len(rows))
+    entered, changed = collect_reference_amounts(rows), 0
+    for application in queue.list_outdated_applications():
+        has_changed, is_waiting = await _index_benefit(work, application, entered)
+        if is_waiting:
+            queue.add_benefit(application, queue.entries)
+        else:
+            queue.remove_benefit(application)
+        if (changed := changed + has_changed) == MAX_BENEFITS_INDEXED_PER_COMMIT:
+            break
+    work.save_aggregate(queue)
+
+
+async def _index_benefit(
+    work: UnitOfWork, application: UUID, entered: OperatorEnteredReferenceAmounts
+) -> tuple[bool, bool]:
+    """Return whether the benefit has changed, and whether it still waits for a figure.
+
+    A month that cannot be recalculated stays provisional, so that one benefit does not hold up the others.
+    """
+    case, entitlement = await load_entitlement_with_case(work, application)
+    if entitlement.annulled or not entitlement.gives.schedule:
+        return False, False
+    if entitlement.replaced_by:  # The successor's decision can still be taken back.
+        return False, True
+    before, is_waiting, calculations = entitlement.gives, False, list_calculations_in_force(case)
+    for (since, used), until in zip(calculations.items(), [*list(calculations)[1:], date.max], strict=False):
+        final = {payment.month for payment in entitlement.gives.schedule or () if not payment.provisional}
+        months = {f.day for f in used.figures if f.provisional and since <= f.day < until} - final
+        is_settled = not months
+        with suppress(*CALCULATION_OBSTACLES, OverpaymentAlreadyRepaid, NoPaymentLeft, LessThanBefore):
+            is_settled = is_settled or await _index_months(work, case, entitlement, used, months, entered)
+        is_waiting |= not is_settled
+    return entitlement.gives != before, is_waiting
+
+
+async def _index_months(
+    work: UnitOfWork,
+    case: Case,
+    entitlement: Entitlement,
+    used: Calculation,
+    months: set[date],
+    entered: OperatorEnteredReferenceAmounts,
+) -> bool:
+    """Replace the months whose figures are now known, with the answers that were `used`. Return whether that is all."""
+    gives, definition = entitlement.gives, get_benefit_definition(case.procedure, entitlement.gives)
+    calculated = calculate_payments(
+        gives, create_recalculator(case, used, used.answers, entered, months.__contains__), used.starts_on
+    )
+    covered = collect_covered_months(await find_earlier_grants(work, case, definition, used.answers))
+    payable = select_payable_months(case, definition, calculated, covered - entitlement.months_covered_by_benefit)
+    known = {payment.month: payment for payment in payable if not payment.provisional}
+    kept: list[CalculatedPayment] = [payment for payment in gives.schedule or () if payment.month not in known]
+    if (indexed := replace_schedule(gives, [*kept, *known.values()])) != gives:
+        calculator = create_recalculator(case, used, used.answers, entered, known.__contains__)
+        change = BenefitRecalculated(
+            happened_at=work.now,
+            since=min(known),
+            gives=indexed,
+            calculation=calculate_grant(calculator, gives.what, used.starts_on),
+            is_indexation=True,
+        )
+        await apply_recalculation(work, case, entitlement, change)
+    return len(known) == len(payable)
+
+
+async def apply_recalculation(
+    work: UnitOfWork, case: Case, entitlement: Entitlement, change: BenefitRecalculated
+) -> None:
+    """Give the entitlement its new payments, and publish `change`. An indexation is due by law, so it may overdraw."""
+    assert change.gives
+    async with save_entitlement_and_budget_on_exit(work, entitlement, may_overdraw=change.is_indexation):
+        entitlement.recalculate(change.gives, work.actor.account, work.now)
+    work.record_integration_event(case.subject, change.model_copy(update={"standing": entitlement.payment_status}))

@@ -1,0 +1,77 @@
+"""The `IndexationQueue` aggregate: an act's benefits whose provisional months wait for a figure."""
+
+# ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
+
+from uuid import UUID
+
+from eventsourcing.domain import event
+
+from shared.case.case import Case
+from shared.contracts.calculation import Calculation
+from shared.kernel.commands.aggregate import Aggregate, DomainEvent
+from shared.kernel.commands.unit_of_work import UnitOfWork
+
+
+class IndexationQueue(Aggregate):
+    """`waiting` holds, for each application, how many of the act's figures had been counted before its last calculation.
+
+    Grants and new figures both write to this stream, so a grant cannot miss a figure that arrives at the same moment.
+    """
+
+    is_cached = True
+
+    class QueueOpened(Aggregate.Created):
+        act: str
+
+    class FiguresCounted(Aggregate.Event):
+        entries: int
+
+    class BenefitQueued(Aggregate.Event):
+        application: UUID
+        entries: int
+
+    class BenefitDequeued(Aggregate.Event):
+        application: UUID
+
+    @staticmethod
+    def create_id(act: str) -> str:
+        return f"indexation:{act}"
+
+    @event(QueueOpened)
+    def __init__(self, act: str) -> None:
+        self.entries = 0
+        self.waiting: dict[UUID, int] = {}
+
+    def list_outdated_applications(self) -> list[UUID]:
+        return [application for application, seen in self.waiting.items() if seen < self.entries]
+
+    @event(FiguresCounted)
+    def count_figures(self, entries: int) -> None:
+        self.entries = entries
+
+    @event(BenefitQueued)
+    def add_benefit(self, application: UUID, entries: int) -> None:
+        self.waiting[application] = entries
+
+    @event(BenefitDequeued)
+    def remove_benefit(self, application: UUID) -> None:
+        del self.waiting[application]
+
+
+async def load_indexation_queue(work: UnitOfWork, act: str) -> IndexationQueue:
+    return await work.find_aggregate(IndexationQueue, IndexationQueue.create_id(act)) or IndexationQueue(act)
+
+
+def queue_for_indexation(work: UnitOfWork, queue: IndexationQueue, case: Case, calculation: Calculation) -> None:
+    """Queue the case if its calculation has used a provisional figure. Load `queue` before calculating."""
+    if any(figure.provisional for figure in calculation.figures):
+        queue.add_benefit(case.application, queue.entries)
+        work.save_aggregate(queue)
+
+
+EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
+    "indexation.opened": IndexationQueue.QueueOpened,
+    "indexation.figures-counted": IndexationQueue.FiguresCounted,
+    "indexation.added": IndexationQueue.BenefitQueued,
+    "indexation.removed": IndexationQueue.BenefitDequeued,
+}

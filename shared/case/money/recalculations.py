@@ -1,0 +1,37 @@
+"""Reads a benefit as it stands after its recalculations, and the calculations that its months rest on."""
+
+from datetime import date
+
+from shared.case.case import Case
+from shared.contracts.calculation import Calculation
+from shared.contracts.commission import ApplicationDetermined, Giving
+from shared.contracts.recalculations import BenefitRecalculated
+
+
+def list_recalculations(case: Case) -> list[BenefitRecalculated]:
+    """Return the recalculations of the latest decision, oldest first."""
+    events = (e for e in case.events.values() if isinstance(e.body, BenefitRecalculated | ApplicationDetermined))
+    found: list[BenefitRecalculated] = []
+    for event in sorted(events, key=lambda event: event.version):
+        found = [*found, event.body] if isinstance(event.body, BenefitRecalculated) else []
+    return found
+
+
+def get_current_benefit(case: Case) -> Giving | None:
+    """Return the benefit that the latest decision granted, with the payments of its latest recalculation."""
+    decision = case.get_latest_event(ApplicationDetermined)
+    if decision is None or decision.gives is None:
+        return None
+    recalculations = list_recalculations(case) if decision.gives.schedule else []
+    return recalculations[-1].gives or decision.gives if recalculations else decision.gives
+
+
+def list_calculations_in_force(case: Case) -> dict[date, Calculation]:
+    """Return the calculations of the decision and of later changes of the answers, by the month from which each applies."""
+    decision = case.get_latest_event(ApplicationDetermined)
+    in_force = {date.min: decision.calculation} if decision and decision.calculation else {}
+    for change in list_recalculations(case):
+        if change.calculation and change.since and not change.is_indexation:
+            in_force = {since: one for since, one in in_force.items() if since < change.since}
+            in_force[change.since] = change.calculation
+    return in_force

@@ -1,0 +1,53 @@
+"""Integration events about new sums for a calculated benefit that is already granted."""
+
+from datetime import date
+from typing import Annotated
+from uuid import UUID
+
+from pydantic import Field
+
+from shared.contracts.calculation import Calculation
+from shared.contracts.commission import Giving
+from shared.contracts.common import CaseFact, Instant
+from shared.contracts.hearing import ObjectionAnswer
+from shared.contracts.money import BenefitEvent
+from shared.contracts.personal import PaperCodes, Personal
+from shared.contracts.sensitive import Sensitive, SensitiveModel
+
+
+class BenefitRecalculated(BenefitEvent):
+    """The payments of a calculated benefit changed from the month `since`. `gives` replaces the whole benefit.
+
+    - `is_indexation`: a figure that provisional months had waited for was entered. Otherwise an official decided.
+    - `announcement`: the id of the ReductionIntended event whose hearing this decision ends.
+    - `answers`: the official's answers to the objections in that hearing.
+    """
+
+    since: Annotated[date | None, Sensitive(None)] = None
+    gives: Annotated[Giving | None, Sensitive(None)] = None
+    calculation: Annotated[Calculation | None, Sensitive(None)] = None
+    is_indexation: bool = False
+    reasons: Personal | None = None
+    announcement: UUID | None = None
+    answers: tuple[ObjectionAnswer, ...] = ()
+    codes: PaperCodes = Field(default_factory=dict)
+
+
+class ReductionIntended(CaseFact, SensitiveModel):
+    """An official announced that the benefit is going to become `gives` from the month `since`, which lowers a payment.
+
+    The applicant replies with `ApplicantObjected` or `HearingWaived`. `RevocationNoticeDelivered` and `RevocationDropped`
+    serve this hearing too. A later announcement replaces this one.
+
+    - `told_at`: when the announcement reached the applicant. The periods are counted from this day.
+    - `object_until`: the end of the applicant's time to object.
+    - `reduce_from`: the first instant at which the reduction is possible without a waiver.
+    """
+
+    since: Annotated[date | None, Sensitive(None)] = None
+    gives: Annotated[Giving | None, Sensitive(None)] = None
+    calculation: Annotated[Calculation | None, Sensitive(None)] = None
+    reasons: Personal
+    told_at: Instant
+    object_until: Instant
+    reduce_from: Instant
