@@ -14,6 +14,11 @@ from services.commission.contract.api import build_printable_contract
 from services.commission.contract.domain import GrantContract, contract_stream_id
 from services.commission.decisions.determination.api import build_printable_decision, is_decision_visible_to_applicant
 from services.commission.decisions.determination.corrections import list_official_decisions
+from services.commission.decisions.recalculation.documents import (
+    RECALCULATION_DOCUMENT_KIND,
+    find_recalculation_by_code,
+    iter_recalculation_urls,
+)
 from services.commission.decisions.result.access import load_result_documents, require_result_document_access
 from services.commission.decisions.result.api import build_printable_result_document
 from services.commission.sitting.access import load_sitting_for_reader
@@ -144,6 +149,7 @@ def _iter_official_decision_documents(case: Case, caller: Caller, is_applicant: 
             require_may_read_case_part(caller, CasePart.DECISION, CaseAccessScope.from_case(case))
         kind = "refusal" if determination.step and determination.step.outcome == "refused" else "decision"
         yield kind, f"{COMMISSION_API_PREFIX}/determinations/{case.application}/paper"
+        yield from ((RECALCULATION_DOCUMENT_KIND, url) for url in iter_recalculation_urls(case))
         if case.get_latest_event(ListPaid) and not is_applicant:
             require_may_read_case_part(caller, CasePart.BANK_ACCOUNTS, CaseAccessScope.from_case(case))
             yield "pay-list", f"{COMMISSION_API_PREFIX}/lists/{case.application}/pay-list.xlsx"
@@ -218,6 +224,7 @@ async def _find_decision_by_verification_code(
 
 DOCUMENT_FINDERS_BY_KIND: dict[str, DocumentFinder] = {
     "determination": _find_decision_by_verification_code,
+    RECALCULATION_DOCUMENT_KIND: find_recalculation_by_code,
     "preliminary-decision": find_preliminary_decision_by_code,
     "contract": _find_contract_by_verification_code,
     "protocol": _find_protocol_by_verification_code,

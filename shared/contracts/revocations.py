@@ -33,7 +33,8 @@ class RevocationIntended(CaseFact, SensitiveModel):
 class RevocationNoticeDelivered(CaseFact):
     """An official recorded when the paper notice of an intended revocation reached the applicant.
 
-    `announcement` is the id of the RevocationIntended event. The instants replace that event's, and are never earlier.
+    `announcement` is the id of the RevocationIntended or ReductionIntended event. The instants replace that event's, and
+    are never earlier.
     """
 
     announcement: UUID
@@ -43,7 +44,10 @@ class RevocationNoticeDelivered(CaseFact):
 
 
 class RevocationDropped(CaseFact):
-    """The head ended the hearing and left the grant in force. `announcement` is the id of the RevocationIntended event."""
+    """The head ended the hearing and left the grant in force.
+
+    `announcement` is the id of the RevocationIntended or ReductionIntended event.
+    """
 
     announcement: UUID
 

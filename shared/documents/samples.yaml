@@ -112,6 +112,24 @@ preliminary-decision:
   signers: [*head]
   signed:
     - {name: Гүлнар Омарова, role: {kk: көрсетілетін қызметті берушінің басшысы, ru: руководитель услугодателя}, at: *hour, way: account}
+recalculation:
+  number: KRG/2019/000003
+  application: KRG/2019/000003
+  day: *day
+  applicant: *applicant
+  received: *dated
+  service: *service
+  since: {kk: 2019 ж. желтоқсан, ru: декабрь 2019}
+  gives:
+    what: {kk: Атаулы әлеуметтік көмек, ru: Адресная социальная помощь}
+    sum: {kk: 17 668 теңге, ru: 17 668 тенге}
+  reasons: В семье родился ребёнок.
+  explanation:
+    - kk: {title: Отбасы мүшелері, value: "4", working: "", source: 120-бап}
+      ru: {title: Члены семьи, value: "4", working: "", source: статья 120}
+  signers: [*head]
+  signed:
+    - {name: Гүлнар Омарова, role: {kk: көрсетілетін қызметті берушінің басшысы, ru: руководитель услугодателя}, at: *hour, way: account}
 revocation:
   number: KRG/2019/000003
   application: KRG/2019/000003

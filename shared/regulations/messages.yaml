@@ -165,6 +165,19 @@ revocation-intended:
     kk: "Біз № {number} өтініш бойынша құжаттарды көрінеу жалған деп санаймыз және берілгеннің күшін жоюды жоспарлап отырмыз. Онда төленгенді қайтару қажет болады. Бұл түпкілікті шешім емес. Қарсылықты жеке кабинеттен немесе құжат тапсырған жерде білдірудің соңғы мерзімі: {until:instant}. Себептері: {reasons}"
     ru: "Мы считаем документы по заявлению № {number} заведомо ложными и намерены отменить назначенное. Тогда выплаченное придётся вернуть. Это не окончательное решение. Последний срок для возражения в личном кабинете или при личном обращении: {until:instant}. Причины: {reasons}"
     en: "We believe that the documents of application {number} were knowingly false, and intend to cancel the grant. You would then have to repay what was paid. This is not the final decision. You may object until {until:instant}, in your cabinet or at the counter. Reasons: {reasons}"
+reduction-intended:
+  values: [number, sum, "until:instant", reasons]
+  title: {kk: "Көмегіңіз азаюы мүмкін. Қарсылық білдіре аласыз", ru: "Помощь могут уменьшить. Вы можете возразить", en: "We intend to reduce your benefit. You may object"}
+  text:
+    kk: "Біз № {number} өтініш бойынша көмекті қайта есептеуді жоспарлап отырмыз. Төлемдер мынадай болады: {sum}. Бұл түпкілікті шешім емес. Кабинетте не мекемеде қарсылық білдіру мерзімі: {until:instant}. Себептері: {reasons}"
+    ru: "Мы намерены пересчитать помощь по заявлению № {number}. Выплаты станут такими: {sum}. Это не окончательное решение. Возразить в кабинете или в учреждении можно до этого срока: {until:instant}. Причины: {reasons}"
+    en: "We intend to recalculate the benefit under application {number}. The payments would be: {sum}. This is not the final decision. You may object until {until:instant}, in your cabinet or at the counter. Reasons: {reasons}"
+reduction-dropped:
+  title: {kk: "Көмегіңіз азаймайды", ru: "Помощь не уменьшится", en: "Your benefit is not reduced"}
+  text:
+    kk: "Біз төлемдерді өзгертпеу туралы шешім қабылдадық."
+    ru: "Мы решили не менять выплаты."
+    en: "We have decided to leave the payments as they are."
 revocation-dropped:
   title: {kk: "Сізге берілгені күшінде қалады", ru: "Назначенное вам остаётся в силе", en: "Your grant stays in force"}
   text:
@@ -339,6 +352,20 @@ payment-sent-back:
     kk: "{sum} теңге сізге жетпеді. Мекемеге хабарласып, шотыңызды растаңыз немесе жаңасын беріңіз; сізге тиесілі ақша содан кейін қайта жіберіледі."
     ru: "До вас не дошло {sum} тенге. Обратитесь в учреждение, чтобы подтвердить счёт или указать новый; после этого причитающиеся деньги отправят снова."
     en: "{sum} tenge didn't reach you. Contact the department to confirm your account or give a new one; whatever is due is then sent again."
+benefit-recalculated:
+  values: [sum, owed, reasons]
+  title: {kk: Көмек қайта есептелді, ru: Помощь пересчитана, en: Your benefit has been recalculated}
+  text:
+    kk: "Енді төлемдер мынадай: {sum}. Артық төленген, қайтарылуға тиіс сома: {owed} теңге. Себептері: {reasons}"
+    ru: "Теперь выплаты такие: {sum}. Излишне выплачено и подлежит возврату: {owed} тенге. Причины: {reasons}"
+    en: "The payments are now: {sum}. Overpaid, to be repaid: {owed} tenge. Reasons: {reasons}"
+benefit-indexed:
+  values: [sum, owed]
+  title: {kk: Көмек жаңа көрсеткіш бойынша қайта есептелді, ru: Помощь пересчитана по новому показателю, en: Your benefit follows the new figure}
+  text:
+    kk: "Алдын ала есептелген айлар нақтыланды. Енді төлемдер мынадай: {sum}. Артық төленген, қайтарылуға тиіс сома: {owed} теңге."
+    ru: "Предварительно рассчитанные месяцы уточнены. Теперь выплаты такие: {sum}. Излишне выплачено и подлежит возврату: {owed} тенге."
+    en: "The provisional months have been recalculated. The payments are now: {sum}. Overpaid, to be repaid: {owed} tenge."
 grant-stopped:
   values: [ground, owed]
   title: {kk: Төлем тоқтатылды, ru: Выплаты прекращены, en: The payments have stopped}

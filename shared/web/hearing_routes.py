@@ -22,7 +22,7 @@ from shared.case.disputes.hearing_guard import (
 )
 from shared.case.disputes.hearing_refusals import HearingNotRequired
 from shared.case.disputes.refusal_grounds import require_applicable_refusal_ground
-from shared.case.disputes.revocation import RevocationHearing
+from shared.case.disputes.revocation import GrantHearing
 from shared.case.events import CaseEvent
 from shared.case.loading import load_case
 from shared.case.money.held_grant import forbid_refusal_if_granted_before_complaint
@@ -96,7 +96,7 @@ class AnnounceRefusal(Command):
 
 
 class RecordAnnouncementDelivery(Command):
-    """Record when the applicant received the paper notice of an intended refusal or revocation.
+    """Record when the applicant received the paper notice of an intended refusal, revocation or reduction.
 
     This can extend the hearing's deadlines, but never shortens them.
     """
@@ -144,7 +144,7 @@ async def _record_delivery(
     )
     work.actor = build_event_actor(acting.caller, *ROLES_THAT_RECORD_NOTICE_DELIVERY, provider=office)
     hearing = require_any_open_hearing(case)
-    custodian = hearing.announcement.source if isinstance(hearing, RevocationHearing) else case.progress.custodian
+    custodian = "intake" if isinstance(hearing, GrantHearing) else case.progress.custodian
     if custodian != case.service:
         raise CaseHandledByAnotherService(custodian=custodian)
     if command.told_at > work.now:

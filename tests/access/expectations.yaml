@@ -387,6 +387,8 @@ commission:
   POST /determinations/{application}/refusal: officials
   POST /determinations/{application}/announcements: officials
   POST /determinations/{application}/referral: officials
+  POST /determinations/{application}/recalculations: officials
+  GET /determinations/{application}/recalculations/{ordinal}/paper: applicant officials auditor no-example
   POST /determinations/{application}/corrections/grant: officials
   POST /determinations/{application}/corrections/refusal: officials
 

@@ -4,6 +4,8 @@ from services.commission.decisions.determination import api as determination_api
 from services.commission.decisions.determination import domain as determination_domain
 from services.commission.decisions.determination import hearing, referral
 from services.commission.decisions.determination.publish import decision_event_to_integration_events
+from services.commission.decisions.recalculation import documents as recalculation_documents
+from services.commission.decisions.recalculation import handlers as recalculation_handlers
 from services.commission.decisions.result import api as result_api
 from services.commission.decisions.result import domain as result_domain
 from services.commission.decisions.result import handlers as result_handlers
@@ -11,7 +13,15 @@ from services.commission.decisions.result.publish import result_event_to_integra
 from shared.web.area import Area
 
 AREA = Area(
-    routers=(determination_api.router, hearing.router, referral.router, result_api.router, result_handlers.router),
+    routers=(
+        determination_api.router,
+        hearing.router,
+        referral.router,
+        recalculation_handlers.router,
+        recalculation_documents.router,
+        result_api.router,
+        result_handlers.router,
+    ),
     event_classes=(determination_domain.EVENT_CLASSES_BY_STORED_NAME, result_domain.EVENT_CLASSES_BY_STORED_NAME),
     publishers={
         determination_domain.OfficialDecision: decision_event_to_integration_events,

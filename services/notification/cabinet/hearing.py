@@ -6,15 +6,18 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from services.notification.cabinet.placeholders import build_display_name_placeholder
+from services.notification.cabinet.placeholders import build_benefit_placeholder, build_display_name_placeholder
 from services.notification.cabinet.titles import get_refusal_ground_title
 from shared.case.case import Case
 from shared.case.corrections import list_digests_of_removed_files
 from shared.case.disputes.hearing import HearingState, Objection, find_latest_hearing
+from shared.case.disputes.reduction import find_hearing_on_grant
 from shared.case.disputes.remedies import describe_how_to_complain_in_document
-from shared.case.disputes.revocation import RevocationHearing, find_revocation_hearing, find_standing_revocation
+from shared.case.disputes.revocation import RevocationHearing, find_standing_revocation
+from shared.case.money.benefit_texts import describe_benefit
 from shared.contracts.common import CaseFact
 from shared.contracts.hearing import AnnouncementDelivered, ApplicantObjected, HearingWaived, RefusalIntended
+from shared.contracts.recalculations import ReductionIntended
 from shared.contracts.revocations import GrantRevoked, RevocationDropped, RevocationIntended, RevocationNoticeDelivered
 from shared.procedure.general_law import find_revocation_rule
 from shared.texts.languages import LANGUAGES
@@ -39,10 +42,12 @@ class HearingResponse(BaseModel):
     """A hearing: the latest announcement that the office intends to refuse, with the applicant's objections or waiver.
 
     If `about` is `revocation`, the head intends to cancel a grant, and the state `refused` means that it was cancelled.
+    If it is `reduction`, a payment is going to fall, and `refused` means that the benefit was recalculated.
     """
 
-    about: Literal["refusal", "revocation"] = "refusal"
+    about: Literal["refusal", "revocation", "reduction"] = "refusal"
     is_quashed: bool = Field(False, description="A satisfied complaint has undone the revocation")
+    reduced_to: dict[str, str] | None = Field(None, description="The texts that describe the benefit after a reduction")
     announcement: UUID
     state: HearingState = Field(description="`lapsed` means that the case went on or ended without this decision")
     announced_at: AwareDatetime
@@ -58,14 +63,15 @@ class HearingResponse(BaseModel):
 
 def describe_hearing(case: Case) -> dict[str, Any] | None:
     """Return the case's hearing as JSON data for the read model, or None if no refusal was announced."""
-    if (hearing := find_revocation_hearing(case) or find_latest_hearing(case)) is None:
+    if (hearing := find_hearing_on_grant(case) or find_latest_hearing(case)) is None:
         return None
     intent, waiver, removed = hearing.intent, hearing.waiver, list_digests_of_removed_files(case)
+    ground = None if isinstance(intent, ReductionIntended) else intent.ground
     return {
         "announcement": str(hearing.announcement.id),
         "state": hearing.state,
         "announced_at": case.format_local_time(intent.happened_at),
-        "ground": build_display_name_placeholder("ground", intent.ground) if intent.ground else None,
+        "ground": build_display_name_placeholder("ground", ground) if ground else None,
         "reasons": intent.reasons.text,
         "delivered_at": case.format_local_time(hearing.told_at) if hearing.is_delivery_stated else None,
         "object_until": case.format_local_time(hearing.object_until),
@@ -74,7 +80,12 @@ def describe_hearing(case: Case) -> dict[str, Any] | None:
         "waiver_scans": [digest for digest in (waiver.scans if waiver else ()) if digest not in removed],
         "objections": [_describe_objection(case, o, hearing.state, removed) for o in hearing.objections],
         **(_describe_revocation(case, hearing) if isinstance(hearing, RevocationHearing) else {}),
+        **(_describe_reduction(intent) if isinstance(intent, ReductionIntended) else {}),
     }
+
+
+def _describe_reduction(intent: ReductionIntended) -> dict[str, Any]:
+    return {"about": "reduction", "reduced_to": intent.gives and build_benefit_placeholder(intent.gives)}
 
 
 def _describe_revocation(case: Case, hearing: RevocationHearing) -> dict[str, Any]:
@@ -125,6 +136,17 @@ def select_hearing_message(case: Case, body: CaseFact) -> tuple[str, Mapping[str
                 "until": until,
                 "reasons": body.reasons.text,
             }
+        case ReductionIntended():
+            return "reduction-intended", {
+                "number": case.registered.number,
+                "sum": describe_benefit(case.procedure, body.gives)["sum"] if body.gives else None,
+                "until": case.format_local_time(body.object_until),
+                "reasons": body.reasons.text,
+            }
+        case RevocationDropped() if (
+            body.announcement in case.events and case.events[body.announcement].source != "intake"
+        ):
+            return "reduction-dropped", {}
         case RevocationDropped():
             return "revocation-dropped", {}
         case GrantRevoked():

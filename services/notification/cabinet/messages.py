@@ -29,6 +29,7 @@ from shared.case.case import Case
 from shared.case.deadlines.applicant_turns import StartedApplicantStep, iter_started_applicant_document_steps
 from shared.case.disputes.complaints import is_overpayment_debt_disputed
 from shared.case.events import CaseEvent, get_event_time_sort_key
+from shared.case.money.benefit_texts import describe_benefit
 from shared.case.money.fee import is_unpaid_fee_reported_after_admission
 from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER
 from shared.contracts.case import ApplicationWithdrawn, CaseResumed, CaseSuspended, TermExtended, WithdrawalDeclined
@@ -63,6 +64,7 @@ from shared.contracts.intake import (
 from shared.contracts.money import GrantResumed, PaymentReturnCancelled, RepaymentCancelled
 from shared.contracts.notification import ActionEscalated, ApplicantNotified, EscalationWithdrawn
 from shared.contracts.payment_details import PaymentHeld
+from shared.contracts.recalculations import BenefitRecalculated
 from shared.contracts.result import ResultIssued
 from shared.contracts.takeover import ContractTakenOver, Takeover
 from shared.procedure.display_names import get_display_names, get_participant_title
@@ -129,6 +131,8 @@ def _find_message_trigger_event(case: Case, event: CaseEvent) -> CaseEvent | Non
     """
     if isinstance(event.body, PaymentHeld):
         return find_event_prompting_bank_account_request(case, event)
+    if isinstance(event.body, BenefitRecalculated):
+        return _find_trigger_of_recalculation_message(case, event)
     if not isinstance(event.body, ContractDrawn):
         return event
     candidates, step = [event], case.get_current_step(SIGN_CONTRACT_STEP_KIND)
@@ -138,6 +142,17 @@ def _find_message_trigger_event(case: Case, event: CaseEvent) -> CaseEvent | Non
             return None
         candidates += done.events
     return max(candidates, key=get_event_time_sort_key)
+
+
+def _find_trigger_of_recalculation_message(case: Case, event: CaseEvent) -> CaseEvent | None:
+    """An indexation must not reveal the decision before its notice. None is sent if the decision was corrected since."""
+    ended, decisions = (
+        case.progress.ended,
+        (e for e in case.events.values() if isinstance(e.body, ApplicationDetermined)),
+    )
+    if ended is None or any(decision.version > event.version for decision in decisions):
+        return None
+    return max((event, ended.ending_event), key=lambda one: (one.at, one is not event))
 
 
 def _build_applicant_message(case: Case, event: CaseEvent, sent_at: datetime) -> dict[str, Any] | None:
@@ -355,6 +370,12 @@ def _build_message_about_commission_event(
             return "case-closed", {"reason": body.reason.text}
         case GrantStopped():
             return _build_benefit_stopped_message(case, body)
+        case BenefitRecalculated():
+            return "benefit-indexed" if body.is_indexation else "benefit-recalculated", {
+                "sum": describe_benefit(case.procedure, body.gives)["sum"] if body.gives else None,
+                "reasons": body.reasons and body.reasons.text,
+                **build_amount_owed_params(case, body.standing.owed if body.standing else ""),
+            }
         case GrantResumed():
             return "grant-resumed", {}
         case MoneyReturned() | RepaymentCancelled() | PaymentReturnCancelled():

@@ -43,7 +43,7 @@ from shared.case.deadlines.limits import (
 )
 from shared.case.deadlines.outcome_deadlines import serialize_deadline_reasons, serialize_outcome_deadlines
 from shared.case.deadlines.overdue import get_earliest_deadline, get_time_when_step_becomes_overdue
-from shared.case.disputes.revocation import find_open_revocation_hearing
+from shared.case.disputes.reduction import ReductionHearing, find_open_hearing_on_grant
 from shared.case.events import CaseEvent
 from shared.case.people.address import get_applicant_address, is_home_visit
 from shared.case.people.holders import find_task_holder, list_task_participants
@@ -291,12 +291,16 @@ def _build_complaint_or_payment_task_json(
 
 
 def _iter_revocation_task_rows(case: Case, recorded: Mapping[UUID, datetime]) -> Iterator[dict[str, object]]:
-    """Yield the head's task while the hearing before a revocation is open. No rule gives it a deadline."""
-    if case.is_erased or (hearing := find_open_revocation_hearing(case)) is None:
+    """Yield the head's task while the hearing before a revocation or a reduction is open. No rule gives it a deadline."""
+    if case.is_erased or (hearing := find_open_hearing_on_grant(case)) is None:
         return
     announcement, texts = hearing.announcement, load_display_names("hearing")
     replies = (event for event in case.events.values() if getattr(event.body, "announcement", None) == announcement.id)
-    performer = {"role": Role.HEAD, "office": case.registered.provider}
+    role, office, title = Role.HEAD, case.registered.provider, texts["decide-revocation"]
+    if isinstance(hearing, ReductionHearing):
+        step = case.get_current_step("determine")
+        role, office, title = step.role, case.get_step_office(step), texts["decide-reduction"]
+    performer = {"role": role, "office": office}
     yield {
         **_build_task_columns_from_case(case),
         **performer,
@@ -311,9 +315,9 @@ def _iter_revocation_task_rows(case: Case, recorded: Mapping[UUID, datetime]) ->
             **_build_case_summary_json(case),
             **performer,
             **dict.fromkeys(("action", "step", "kind"), DECIDE_REVOCATION_TASK_CODE),
-            **dict.fromkeys(("title", "step_title"), texts["decide-revocation"].model_dump()),
+            **dict.fromkeys(("title", "step_title"), title.model_dump()),
             **dict.fromkeys(("part", "paragraph", "since", "due", "case_deadline")),
-            "role_name": get_participant_title(case.edition, Role.HEAD).text_by_language,
+            "role_name": get_participant_title(case.edition, role).text_by_language,
             "why": [texts["payments-go-on"].model_dump()],
             "by_outcome": [],
             "revocation_schedule": describe_open_hearing(case, hearing),

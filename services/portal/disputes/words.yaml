@@ -44,6 +44,12 @@ hearing-state-granted:
   ru: Заслушивание закончилось в пользу заявителя.
   en: The hearing ended in the applicant's favour.
 hearing-state-lapsed: {kk: "Алдын ала шешім күшін жойды.", ru: "Предварительное решение больше не действует.", en: "The announcement no longer holds."}
+reduction-hearing: {kk: "Көмекті азайту алдындағы тыңдау", ru: "Заслушивание перед уменьшением помощи", en: "The hearing before a reduction"}
+reduction-we-intend: {kk: "Көмекті азайтуды жоспарлап отырмыз", ru: "Мы намерены уменьшить помощь", en: "We intend to reduce your benefit"}
+reduction-state-open: {kk: "Көмекті азайту туралы хабарланды.", ru: "Объявлено об уменьшении помощи.", en: "A reduction of the benefit is announced."}
+reduction-state-refused: {kk: "Тыңдаудан кейін көмек қайта есептелді.", ru: "После заслушивания помощь пересчитана.", en: "The benefit was recalculated after the hearing."}
+reduction-from: {kk: "Азайтуға болатын уақыт", ru: "Уменьшение возможно с", en: "Reduction possible from"}
+reduction-payments: {kk: "Төлемдер мынадай болады", ru: "Выплаты станут такими", en: "The payments would be"}
 revocation-hearing: {kk: "Күшін жою алдындағы тыңдау", ru: "Заслушивание перед отменой", en: "The hearing before a cancellation"}
 revocation-we-intend: {kk: "Берілгеннің күшін жоюды жоспарлап отырмыз", ru: "Мы намерены отменить назначенное", en: "We intend to cancel your grant"}
 revocation-state-open: {kk: "Берілгеннің күшін жою туралы хабарланды.", ru: "Объявлено об отмене назначенного.", en: "A cancellation of the grant is announced."}
@@ -59,9 +65,9 @@ revocation-warning:
   ru: Если назначенное отменят, выплаты прекратятся, а всё уже выплаченное придётся вернуть.
   en: If the grant is cancelled, the payments stop, and you must repay all that was paid.
 revocation-schedule:
-  kk: "Қарсылық мерзімі: {0}. Күшін жоюға болатын ең ерте уақыт: {1}."
-  ru: "Срок возражений: {0}. Отмена возможна не раньше: {1}."
-  en: "Objections until {0}; cancellation possible from {1}."
+  kk: "Қарсылық мерзімі: {0}. Шешім қабылдауға болатын ең ерте уақыт: {1}."
+  ru: "Срок возражений: {0}. Решение возможно не раньше: {1}."
+  en: "Objections until {0}; decision possible from {1}."
 revocation-schedule-over:
   kk: "Қарсылық мерзімі өтті: шешімді қазір қабылдауға болады."
   ru: "Срок возражений прошёл: решение можно принять сейчас."

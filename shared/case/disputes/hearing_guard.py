@@ -8,7 +8,8 @@ from shared.case.case import Case
 from shared.case.disputes import hearing_refusals as refusals
 from shared.case.disputes.hearing import AnyHearing, Hearing, Objection, find_latest_hearing
 from shared.case.disputes.hearing_periods import calculate_hearing_periods, find_applicable_hearing_rule
-from shared.case.disputes.revocation import RevocationHearing, find_revocation_hearing
+from shared.case.disputes.reduction import find_hearing_on_grant
+from shared.case.disputes.revocation import GrantHearing
 from shared.case.policies import Policy, PolicySettings, load_policies
 from shared.contracts.hearing import AnnouncementDelivered, ObjectionAnswer, RefusalIntended
 from shared.contracts.personal import Personal
@@ -90,7 +91,7 @@ def build_notice_delivered_event(
         raise refusals.DeliveryTooEarly(earliest=case.format_local_time(hearing.told_at))
     periods = calculate_hearing_periods(_get_hearing_rule_at_announcement(case, announced_at), case.calendar, told_at)
     until, decide_from = max(periods.object_until, hearing.object_until), max(periods.refuse_from, hearing.refuse_from)
-    if isinstance(hearing, RevocationHearing):
+    if isinstance(hearing, GrantHearing):
         return RevocationNoticeDelivered(
             happened_at=now,
             announcement=hearing.announcement.id,
@@ -140,10 +141,10 @@ def require_open_hearing(case: Case) -> Hearing:
 
 
 def require_any_open_hearing(case: Case) -> AnyHearing:
-    """Return the open hearing before a revocation or a refusal. Raises CaseEnded, NoRefusalAnnounced or HearingOver."""
-    if (revocation := find_revocation_hearing(case)) is None:
+    """Return the open hearing on a grant or before a refusal. Raises CaseEnded, NoRefusalAnnounced or HearingOver."""
+    if (on_grant := find_hearing_on_grant(case)) is None:
         return require_open_hearing(case)
-    for hearing in (revocation, find_latest_hearing(case)):
+    for hearing in (on_grant, find_latest_hearing(case)):
         if hearing and hearing.is_open:
             return hearing
     raise refusals.HearingOver

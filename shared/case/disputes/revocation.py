@@ -3,7 +3,11 @@
 A revocation is made in the application's newest case, and covers the earlier cases too.
 """
 
+from collections.abc import Container, Iterable
 from dataclasses import dataclass
+from datetime import datetime
+from typing import TypedDict
+from uuid import UUID
 
 from shared.case.case import Case
 from shared.case.disputes.complaint_period import find_contestable_decision, find_decision_event
@@ -14,15 +18,34 @@ from shared.case.loading import load_case
 from shared.case.money.payment_status import get_granted_benefit
 from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.commission import ContractSigned
-from shared.contracts.hearing import ApplicantObjected, HearingWaived
+from shared.contracts.hearing import ApplicantObjected, HearingWaived, ObjectionAnswer
+from shared.contracts.recalculations import ReductionIntended
 from shared.contracts.revocations import GrantRevoked, RevocationDropped, RevocationIntended, RevocationNoticeDelivered
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 REVOCATION_DOCUMENT_KIND = "revocation"
 
 
+class HearingFields(TypedDict):
+    announcement: CaseEvent
+    told_at: datetime
+    is_delivery_stated: bool
+    object_until: datetime
+    refuse_from: datetime
+    objections: tuple[Objection, ...]
+    waiver: HearingWaived | None
+    state: HearingState
+
+
 @dataclass(frozen=True, slots=True)
-class RevocationHearing(AnyHearing):
+class GrantHearing(AnyHearing):
+    """A hearing about a grant that is already made. Intake records its delivery and can drop it."""
+
+    intent: RevocationIntended | ReductionIntended
+
+
+@dataclass(frozen=True, slots=True)
+class RevocationHearing(GrantHearing):
     """The hearing before a revocation. Its state is `refused` once the grant is revoked, and `granted` if it was kept."""
 
     intent: RevocationIntended
@@ -79,26 +102,47 @@ def find_revocation_hearing(case: Case) -> RevocationHearing | None:
     if not intents:
         return None
     announcement, intent = max(intents, key=lambda pair: pair[0].version)
-    events = sorted(case.events.values(), key=lambda event: event.version)
-    replies = [event for event in events if getattr(event.body, "announcement", None) == announcement.id]
-    revoked = next((event.body for event in replies if isinstance(event.body, GrantRevoked)), None)
-    periods = next((e.body for e in reversed(replies) if isinstance(e.body, RevocationNoticeDelivered)), intent)
-    answers = {answer.objection: answer for answer in revoked.answers} if revoked else {}
+    revoked = next(
+        (e.body for e in list_revocations(case) if getattr(e.body, "announcement", 0) == announcement.id), None
+    )
     state: HearingState = "open" if has_revocable_grant(case) and not find_decision_cancelled_event(case) else "lapsed"
-    if any(isinstance(event.body, RevocationDropped) for event in replies):
-        state = "granted"
+    answers = revoked.answers if isinstance(revoked, GrantRevoked) else None
     return RevocationHearing(
+        intent=intent, **collect_replies_to_announcement(case, announcement, intent, state, answers)
+    )
+
+
+def collect_replies_to_announcement(
+    case: Case,
+    announcement: CaseEvent,
+    intent: RevocationIntended | ReductionIntended,
+    state: HearingState,
+    answers: Iterable[ObjectionAnswer] | None,
+    replaced: Container[UUID] = (),
+) -> HearingFields:
+    """Return the fields of a hearing on a grant, whose `state` holds unless it was dropped or decided.
+
+    `answers` is None until the decision. The objections to the `replaced` announcements are included.
+    """
+    events = sorted(case.events.values(), key=lambda event: event.version)
+    replies = [event.body for event in events if getattr(event.body, "announcement", None) == announcement.id]
+    delivered = next((body for body in reversed(replies) if isinstance(body, RevocationNoticeDelivered)), None)
+    periods, by_objection = delivered or intent, {answer.objection: answer for answer in answers or ()}
+    is_dropped = any(isinstance(body, RevocationDropped) for body in replies)
+    return HearingFields(
         announcement=announcement,
-        intent=intent,
         told_at=periods.told_at,
-        is_delivery_stated=periods is not intent or intent.told_at > intent.happened_at,
+        is_delivery_stated=delivered is not None or intent.told_at > intent.happened_at,
         object_until=periods.object_until,
-        refuse_from=periods.revoke_from,
+        refuse_from=periods.reduce_from if isinstance(periods, ReductionIntended) else periods.revoke_from,
         objections=tuple(
-            Objection(e.id, e.body, answers.get(e.id)) for e in replies if isinstance(e.body, ApplicantObjected)
+            Objection(e.id, e.body, by_objection.get(e.id))
+            for e in events
+            if isinstance(e.body, ApplicantObjected)
+            and (e.body.announcement == announcement.id or e.body.announcement in replaced)
         ),
-        waiver=next((event.body for event in replies if isinstance(event.body, HearingWaived)), None),
-        state="refused" if revoked else state,
+        waiver=next((body for body in replies if isinstance(body, HearingWaived)), None),
+        state="refused" if answers is not None else "granted" if is_dropped else state,
     )
 
 

@@ -35,3 +35,8 @@ def list_calculations_in_force(case: Case) -> dict[date, Calculation]:
             in_force = {since: one for since, one in in_force.items() if since < change.since}
             in_force[change.since] = change.calculation
     return in_force
+
+
+def find_calculation_of_month(case: Case, month: date) -> Calculation:
+    """Return the calculation whose answers apply in this month. The case's decision must have stored one."""
+    return [one for since, one in list_calculations_in_force(case).items() if since <= month][-1]

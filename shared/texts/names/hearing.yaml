@@ -5,6 +5,7 @@ files: {kk: "Фотосуреттер немесе скандар", ru: "Фот�
 signed-paper: {kk: "Өтініш беруші қол қойған қағаз", ru: "Бумага с подписью заявителя", en: "The paper that the applicant signed"}
 file: {kk: "Тыңдау материалы, {number}-файл", ru: "Материал заслушивания, файл {number}", en: "File {number} of the hearing"}
 replaced: {kk: "{day}, ауыстырылған", ru: "{day}, заменено", en: "{day}, replaced"}
+decide-reduction: {kk: "Көмекті азайту туралы шешім", ru: "Решение об уменьшении помощи", en: "Deciding whether to reduce the benefit"}
 decide-revocation: {kk: "Берілгеннің күшін жою туралы шешім", ru: "Решение об отмене назначенного", en: "Deciding whether to cancel the grant"}
 payments-go-on: {kk: "Шешімге дейін төлемдер жалғасады.", ru: "До решения выплаты продолжаются.", en: "Payments go on until the decision."}
 our-answer:

@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 from shared.case.case import Case
 from shared.case.disputes.hearing import AnyHearing, Objection, find_latest_hearing
 from shared.case.disputes.hearing_guard import find_hearing_of_refusal, load_policies_and_check_if_hearing_required
-from shared.case.disputes.revocation import find_open_revocation_hearing
+from shared.case.disputes.reduction import find_open_hearing_on_grant
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
@@ -52,9 +52,9 @@ async def adapt_commands_to_hearing(
             result += await _adapt_refusal_command_to_hearing(work, case, caller, offer, announcing, language)
         else:
             result.append(offer)
-    revocation, hearing = find_open_revocation_hearing(case), find_latest_hearing(case)
+    on_grant, hearing = find_open_hearing_on_grant(case), find_latest_hearing(case)
     is_refusal_heard = hearing and hearing.is_open and case.is_this_service_responsible
-    is_heard_here = revocation.announcement.source == case.service if revocation else is_refusal_heard
+    is_heard_here = case.service == "intake" if on_grant else is_refusal_heard
     if is_heard_here and case.registered.channel != "portal":
         example = {"told_at": work.now.isoformat()}
         path_params = {"application": case.application}

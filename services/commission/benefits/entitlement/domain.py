@@ -357,10 +357,12 @@ class Entitlement(EntitlementBalance, Aggregate):
             self._record_earlier_payments_counted(sums, at)
 
     def recalculate(self, gives: Giving, by: UUID | None, at: datetime) -> None:
-        """Replace the payments. What a month lacks becomes due, and what it has got beyond its new sum is owed.
+        """Replace the payments. What a month lacks becomes due, and what it has got beyond its new sum is owed."""
+        self.require_may_recalculate(gives)
+        self._record_benefit_recalculated(gives, by, at)
 
-        Raises NoPaymentLeft, OverpaymentAlreadyRepaid, or LessThanBefore if cancelled decisions have paid more.
-        """
+    def require_may_recalculate(self, gives: Giving) -> None:
+        """Raises NoPaymentLeft, OverpaymentAlreadyRepaid, or LessThanBefore if cancelled decisions have paid more."""
         if not gives.payments:
             raise NoPaymentLeft
         if Decimal(gives.total) < (received := sum(self.earlier_sums.values())):
@@ -369,7 +371,6 @@ class Entitlement(EntitlementBalance, Aggregate):
         after.apply_new_payments(gives)
         if after.overpaid_amount < 0:
             raise OverpaymentAlreadyRepaid
-        self._record_benefit_recalculated(gives, by, at)
 
     def record_payment_returned_by_bank(
         self,

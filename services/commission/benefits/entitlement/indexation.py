@@ -6,7 +6,7 @@ from uuid import UUID
 
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.earlier_grants import collect_covered_months, find_earlier_grants
-from services.commission.benefits.entitlement.indexation_queue import load_indexation_queue
+from services.commission.benefits.entitlement.indexation_queue import list_provisional_months, load_indexation_queue
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.refusals import NoPaymentLeft, OverpaymentAlreadyRepaid
 from services.commission.benefits.entitlement.schedule import (
@@ -73,8 +73,7 @@ async def _index_benefit(
         return False, True
     before, is_waiting, calculations = entitlement.gives, False, list_calculations_in_force(case)
     for (since, used), until in zip(calculations.items(), [*list(calculations)[1:], date.max], strict=False):
-        final = {payment.month for payment in entitlement.gives.schedule or () if not payment.provisional}
-        months = {f.day for f in used.figures if f.provisional and since <= f.day < until} - final
+        months = {month for month in list_provisional_months(entitlement.gives, used) if since <= month < until}
         is_settled = not months
         with suppress(*CALCULATION_OBSTACLES, OverpaymentAlreadyRepaid, NoPaymentLeft, LessThanBefore):
             is_settled = is_settled or await _index_months(work, case, entitlement, used, months, entered)

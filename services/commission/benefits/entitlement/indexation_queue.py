@@ -2,12 +2,14 @@
 
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
+from datetime import date
 from uuid import UUID
 
 from eventsourcing.domain import event
 
 from shared.case.case import Case
 from shared.contracts.calculation import Calculation
+from shared.contracts.commission import Giving
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
@@ -62,9 +64,18 @@ async def load_indexation_queue(work: UnitOfWork, act: str) -> IndexationQueue:
     return await work.find_aggregate(IndexationQueue, IndexationQueue.create_id(act)) or IndexationQueue(act)
 
 
-def queue_for_indexation(work: UnitOfWork, queue: IndexationQueue, case: Case, calculation: Calculation) -> None:
-    """Queue the case if its calculation has used a provisional figure. Load `queue` before calculating."""
-    if any(figure.provisional for figure in calculation.figures):
+def list_provisional_months(gives: Giving, calculation: Calculation) -> set[date]:
+    """Include the months that the schedule leaves out because their provisional sum was zero."""
+    is_provisional = {figure.day: True for figure in calculation.figures if figure.provisional}
+    is_provisional |= {payment.month: payment.provisional for payment in gives.schedule or ()}
+    return {month for month in is_provisional if is_provisional[month]}
+
+
+def queue_for_indexation(
+    work: UnitOfWork, queue: IndexationQueue, case: Case, gives: Giving, calculation: Calculation
+) -> None:
+    """Queue the case if a month is provisional. Load `queue` before calculating."""
+    if gives.schedule and list_provisional_months(gives, calculation):
         queue.add_benefit(case.application, queue.entries)
         work.save_aggregate(queue)
 

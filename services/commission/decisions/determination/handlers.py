@@ -109,8 +109,8 @@ async def grant_application(
     if gives and not case.procedure.people:
         entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(application))
         await notify_recipient_if_payment_is_on_hold(work, case, entitlement)
-    if indexation and calculation:
-        queue_for_indexation(work, indexation, case, calculation)
+    if indexation and gives and calculation:
+        queue_for_indexation(work, indexation, case, gives, calculation)
     await record_grants_in_budgets(work, [case])
     await _draft_contract(work, issuer, case, at)
     return case.subject

@@ -11,7 +11,7 @@ from services.intake.access import INTAKE_API_PREFIX
 from services.intake.disputes.hearing import handlers
 from shared.case.case import Case
 from shared.case.disputes.hearing import find_latest_hearing
-from shared.case.disputes.revocation import find_open_revocation_hearing
+from shared.case.disputes.reduction import find_open_hearing_on_grant
 from shared.case.people.representation import can_act_for_applicant
 from shared.documents.scans import SCAN_LIMITS_SCHEMA
 from shared.identity.tokens import Caller
@@ -24,7 +24,7 @@ from shared.web.available_commands.offer import CandidateCommand
 def list_hearing_reply_commands(
     case: Case, caller: Caller, now: datetime, language: Language
 ) -> Iterator[CandidateCommand]:
-    hearing = find_open_revocation_hearing(case) or find_latest_hearing(case)
+    hearing = find_open_hearing_on_grant(case) or find_latest_hearing(case)
     if hearing is None or not hearing.is_open:
         return
     path_params, announcement = {"application": case.application}, {"announcement": str(hearing.announcement.id)}

@@ -2,6 +2,7 @@
 
 from services.intake.disputes.revocation import handlers
 from shared.case.case import Case
+from shared.case.disputes.reduction import find_open_hearing_on_grant
 from shared.case.disputes.revocation import find_open_revocation_hearing, has_revocable_grant
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
@@ -14,9 +15,11 @@ def list_revocation_commands(case: Case, caller: Caller, language: Language) -> 
     if not (caller.has_role(Role.HEAD) and has_revocable_grant(case)):
         return []
     path = {"application": case.application}
+    drop = CandidateCommand("drop-revocation", handlers.drop_revocation, path)
     if (hearing := find_open_revocation_hearing(case)) is None:
         presets = {"told_at": None} if case.registered.channel == "portal" else {}
-        return [CandidateCommand("intend-revocation", handlers.announce_revocation, path, presets)]
+        announce = CandidateCommand("intend-revocation", handlers.announce_revocation, path, presets)
+        return [announce, drop] if find_open_hearing_on_grant(case) else [announce]
     revoke = CandidateCommand(
         "revoke-grant",
         handlers.revoke_grant,
@@ -25,4 +28,4 @@ def list_revocation_commands(case: Case, caller: Caller, language: Language) -> 
         omitted_fields=() if hearing.objections else ("answers",),
         present_values={"reasons": hearing.intent.reasons.text},
     )
-    return [revoke, CandidateCommand("drop-revocation", handlers.drop_revocation, path)]
+    return [revoke, drop]

@@ -12,6 +12,7 @@ from shared.case.case import Case
 from shared.case.disputes.complaints import is_benefit_resumption_awaited, list_complaints
 from shared.case.disputes.hearing_guard import collect_answers, resolve_announcement_delivery_time
 from shared.case.disputes.hearing_periods import calculate_hearing_periods
+from shared.case.disputes.reduction import find_open_hearing_on_grant
 from shared.case.disputes.revocation import (
     RevocationHearing,
     find_open_revocation_hearing,
@@ -64,7 +65,8 @@ async def announce_revocation(
 @router.command("/dropping", "End the hearing and leave the grant in force", roles=[Role.HEAD])
 async def drop_revocation(work: UnitOfWork, acting: ActorContext, application: UUID, _: commands.DropRevocation) -> str:
     case = await _load_case_as_head(work, acting, application)
-    dropped = RevocationDropped(happened_at=work.now, announcement=_require_open_hearing(case).announcement.id)
+    hearing = find_open_hearing_on_grant(case) or _require_open_hearing(case)
+    dropped = RevocationDropped(happened_at=work.now, announcement=hearing.announcement.id)
     work.record_integration_event(case.subject, dropped)
     return case.subject
 

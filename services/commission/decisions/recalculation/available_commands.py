@@ -1,0 +1,96 @@
+"""Offers the recalculation of a running benefit, with the answers that are in force or were announced."""
+
+from datetime import date
+from typing import Any
+
+from shared.procedure.field_conditions import FieldConditions
+from shared.web.available_commands.typed_fields import TypedForm, build_typed_answers_rules
+
+from services.commission.benefits.entitlement import refusals as benefit_refusals
+from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTACLES
+from services.commission.decisions.recalculation import refusals
+from services.commission.decisions.recalculation.calculation import list_all_answering_steps
+from services.commission.decisions.recalculation.handlers import has_recalculable_benefit, recalculate_benefit
+from shared.case.case import Case
+from shared.case.disputes.hearing_refusals import ObjectionNotAnswered
+from shared.case.disputes.reduction import ReductionHearing, find_open_reduction_hearing
+from shared.case.money.benefit_texts import describe_benefit
+from shared.case.money.held_grant import LessThanBefore
+from shared.case.money.payment_status import get_granted_benefit, list_payment_months
+from shared.case.money.recalculations import find_calculation_of_month
+from shared.contracts.calculation import Calculation
+from shared.contracts.commission import Giving
+from shared.procedure.calculator import list_months_through
+from shared.texts.languages import Language
+from shared.texts.texts import format_month
+from shared.web.available_commands.hearing import build_schema_for_answering_objections
+from shared.web.available_commands.offer import CandidateCommand
+
+RECALCULATION_COMMAND = "recalculate-benefit"
+REFUSALS_OF_EXAMPLE = (
+    *CALCULATION_OBSTACLES,
+    *(refusals.RecalculationChangesNothing, refusals.ReductionNotAnnounced, refusals.ReductionNotHeardYet),
+    *(benefit_refusals.InsufficientBudget, benefit_refusals.NoPaymentLeft, benefit_refusals.OverpaymentAlreadyRepaid),
+    *(benefit_refusals.ValueAlreadyPaidFor, benefit_refusals.MonthsAlreadyCoveredByLaterGrant),
+    *(LessThanBefore, ObjectionNotAnswered, refusals.MonthOutsideBenefit),
+)
+"""Each depends on the answers or the month, so other input may pass."""
+
+
+def offer_recalculation(case: Case, today: date, language: Language) -> list[CandidateCommand]:
+    if not (has_recalculable_benefit(case) and (gives := get_granted_benefit(case))):
+        return []
+    hearing, latest = find_open_reduction_hearing(case), find_calculation_of_month(case, date.max)
+    months = _list_months(gives, find_calculation_of_month(case, date.min))
+    since = max((month for month in months if month <= today), default=months[0])
+    present: dict[str, Any] = {"since": since.isoformat(), "answers": latest.answers}
+    summary = {"each": describe_benefit(case.procedure, gives)["sum"][language]}
+    if hearing and (intent := hearing.intent).gives and intent.calculation:
+        present = {"since": str(intent.since), "answers": intent.calculation.answers, "reasons": intent.reasons.text}
+        summary["announced"] = describe_benefit(case.procedure, intent.gives)["sum"][language]
+    schema = _build_fields(case, hearing, latest, language)
+    return [
+        CandidateCommand(
+            RECALCULATION_COMMAND,
+            recalculate_benefit,
+            {"application": case.application},
+            choices={"since": {month.isoformat(): format_month(month, language) for month in months}},
+            schema=schema,
+            omitted_fields=tuple(name for name in ("answers", "replies") if name not in schema),
+            body_rules={"properties": {"answers": build_typed_answers_rules(schema["answers"])}}
+            if "answers" in schema
+            else {},
+            example={"answers": None, "replies": {}},
+            example_refusals=REFUSALS_OF_EXAMPLE,
+            present_values=present,
+            summary_values=summary,
+        )
+    ]
+
+
+def _list_months(gives: Giving, calculation: Calculation) -> list[date]:
+    """Include the months of the decision that have no payment now, because new answers may give them one."""
+    months = list_payment_months(gives)
+    if gives.every is None:
+        return months
+    return list_months_through(
+        (calculation.starts_on or gives.first).replace(day=1),
+        max(months[-1], calculation.payments[-1].month if calculation.payments else date.min),
+        gives.every,
+    )
+
+
+def _build_fields(
+    case: Case, hearing: ReductionHearing | None, latest: Calculation, language: Language
+) -> dict[str, Any]:
+    """Each checkbox appears only with the error that tells the official the new total."""
+    conditions = FieldConditions(case.edition, list_all_answering_steps(case.procedure), {}, latest.received)
+    answers = TypedForm(conditions, language).build_group("heading-of-recalculation")
+    replies = build_schema_for_answering_objections(case, hearing, language, is_required=True) if hearing else {}
+    checkbox = {"type": "boolean", "required": []}
+    return {
+        **({"answers": answers} if answers["properties"] else {}),
+        **({"replies": replies["answers"]} if replies else {}),
+        "announce": checkbox | {"shown_after": refusals.ReductionNotAnnounced.code()},
+        "total_confirmed": checkbox | {"shown_after": refusals.NewTotalNotConfirmed.code()},
+    }

@@ -1,0 +1,69 @@
+"""Calculates a running benefit again, from one month on, with changed answers."""
+
+from collections.abc import Mapping
+from datetime import date
+from functools import partial
+
+from shared.case.entered_answers import AnswersNotValid, require_answers_fit_event
+
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.earlier_grants import collect_covered_months, find_earlier_grants
+from services.commission.benefits.entitlement.schedule import (
+    build_answers_missing_error,
+    calculate_payments,
+    create_recalculator,
+    replace_schedule,
+    select_payable_months,
+)
+from services.commission.decisions.recalculation.refusals import MonthOutsideBenefit
+from shared.case.case import Case
+from shared.case.money.benefit_texts import get_benefit_definition
+from shared.case.money.figures import load_entered_reference_amounts
+from shared.case.money.payment_status import list_payment_months
+from shared.case.money.recalculations import find_calculation_of_month
+from shared.contracts.calculation import Calculation
+from shared.contracts.commission import Giving
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.answers import CalculatorFactory, check_answers
+from shared.procedure.calculation import calculate_grant
+from shared.procedure.format import Procedure
+
+
+async def recalculate_from_month(
+    work: UnitOfWork, case: Case, entitlement: Entitlement, since: date, written: Mapping[str, str] | None
+) -> tuple[Giving, Calculation]:
+    """Return the whole benefit with its new payments, and their calculation.
+
+    A ground of refusal that has come to hold ends the payments. One that the decision had departed from does not.
+    Raises AnswersNotValid, MonthOutsideBenefit or one of `CALCULATION_OBSTACLES`.
+    """
+    gives, definition = entitlement.gives, get_benefit_definition(case.procedure, entitlement.gives)
+    used, decided = find_calculation_of_month(case, since), find_calculation_of_month(case, date.min)
+    entered = await load_entered_reference_amounts(work, case.edition.act.code)
+    create_calculator = partial(create_recalculator, case, used, entered=entered, is_month_wanted=lambda m: m >= since)
+    answers = used.answers if written is None else _accept_answers(case.procedure, written, create_calculator)
+    calculation = calculate_grant(create_calculator(answers), gives.what, used.starts_on)
+    if calculation.outcome == "incomplete":
+        raise build_answers_missing_error(case.procedure, calculation.missing)
+    has_ended = set(calculation.grounds) - set(decided.grounds) or (decided.what and not calculation.what)
+    payments = [] if has_ended else calculate_payments(gives, create_calculator(answers), used.starts_on)
+    if since not in (*list_payment_months(gives), *(payment.month for payment in payments)):
+        raise MonthOutsideBenefit
+    covered = collect_covered_months(await find_earlier_grants(work, case, definition, answers))
+    payable = select_payable_months(case, definition, payments, covered - entitlement.months_covered_by_benefit)
+    kept = (payment for payment in gives.schedule or () if payment.month < since)
+    return replace_schedule(gives, [*kept, *payable]), calculation
+
+
+def list_all_answering_steps(procedure: Procedure) -> set[str | None]:
+    return {placed.step for placed in procedure.form.fields_by_code.values()}
+
+
+def _accept_answers(
+    procedure: Procedure, written: Mapping[str, str], create_calculator: CalculatorFactory
+) -> dict[str, str]:
+    checked = check_answers(procedure, written, create_calculator, steps=list_all_answering_steps(procedure))
+    if checked.faults:
+        raise AnswersNotValid.from_faults("/answers", checked.faults)
+    require_answers_fit_event(checked.answers)
+    return checked.answers

@@ -1,0 +1,28 @@
+"""The request body of the command that recalculates a benefit."""
+
+from pydantic import Field
+from shared.case.entered_answers import AnswersByPath
+
+from shared.web.commands import Command, PlausibleDate, Signature
+from shared.web.hearing_routes import ObjectionAnswers
+from shared.web.printed_text import PrintedText
+
+
+class RecalculateBenefit(Command):
+    """Recalculates a calculated benefit from the month of `since`. Earlier months keep their sums.
+
+    - `answers`: all answers that apply from that month, the applicant's and the officials', by path. Leave it out to keep
+      the answers, for example after a figure was corrected.
+    - `announce`: if a payment falls, announce that to the applicant and change nothing yet. Send the command again
+      without it after the hearing.
+    - `replies`: the answer to each objection of that hearing, by the objection's id.
+    - `total_confirmed`: send `false` to be told the new total instead of recalculating.
+    """
+
+    since: PlausibleDate = Field(examples=["2026-03-01"])
+    answers: AnswersByPath | None = None
+    reasons: PrintedText
+    replies: ObjectionAnswers = Field(default_factory=dict)
+    announce: bool = False
+    total_confirmed: bool | None = None
+    signature: Signature | None = None

@@ -1,0 +1,95 @@
+"""The signed decision that recalculates a benefit. It is stored as a PDF when the official makes it."""
+
+from collections.abc import Iterator
+from typing import Annotated
+from uuid import UUID
+
+from fastapi import APIRouter, Path, Request, Response
+
+from services.commission.access import COMMISSION_API_PREFIX
+from services.commission.decisions.determination.handlers import OFFICIAL_DECISION_STEP_KIND
+from shared.case.case import Case
+from shared.case.disputes.remedies import describe_how_to_complain_in_document
+from shared.case.money.benefit_texts import describe_benefit
+from shared.case.people.officials import load_official_name
+from shared.contracts.recalculations import BenefitRecalculated
+from shared.documents.decisions import build_decision_template_values
+from shared.documents.hearing import add_objection_answers_to_refusal
+from shared.documents.issuing import DocumentIssuer, build_document_location
+from shared.documents.rendering import PdfDocument
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.explanation import render_explanation
+from shared.refusal import NotFound
+from shared.texts.texts import format_month
+from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, serve_pdf_with_verification_code
+from shared.web.documents_by_code import load_case_and_log_anonymous_access
+from shared.web.hearing_routes import CallerAllowedToReadDecisions, open_case_to_read_decision
+
+RECALCULATION_DOCUMENT_KIND = "recalculation"
+
+router = APIRouter(prefix=COMMISSION_API_PREFIX + "/determinations/{application}", tags=["determinations"])
+
+
+@router.get("/recalculations/{ordinal}/paper", summary="A decision to recalculate as a PDF", **PDF_ROUTE_OPTIONS)
+async def download_recalculation(
+    application: UUID, ordinal: Annotated[int, Path(ge=1)], request: Request, caller: CallerAllowedToReadDecisions
+) -> Response:
+    work, case = await open_case_to_read_decision(request, caller, application)
+    document = await _load_document(request, work, case, ordinal)
+    return await serve_pdf_with_verification_code(request, document, _build_location(case, ordinal))
+
+
+async def find_recalculation_by_code(
+    request: Request, work: UnitOfWork, ordinal: int | None, application: str
+) -> PdfDocument:
+    case = await load_case_and_log_anonymous_access(request, work, application)
+    return await _load_document(request, work, case, ordinal or 1)
+
+
+def iter_recalculation_urls(case: Case) -> Iterator[str]:
+    for ordinal, _ in enumerate(_list_signed_recalculations(case), 1):
+        yield f"{COMMISSION_API_PREFIX}/determinations/{case.application}/recalculations/{ordinal}/paper"
+
+
+async def sign_recalculation(
+    work: UnitOfWork, issuer: DocumentIssuer, case: Case, change: BenefitRecalculated, signature: str | None
+) -> BenefitRecalculated:
+    """Sign and store the decision, and return the event with the document's verification code."""
+    document = _build_document(case, change, await load_official_name(work, work.actor.account), issuer.specimens)
+    location = _build_location(case, len(_list_signed_recalculations(case)) + 1)
+    stored = await issuer.store_and_sign_document(work, case, document, location, signature)
+    return change.model_copy(update={"codes": {RECALCULATION_DOCUMENT_KIND: stored.code}})
+
+
+def _list_signed_recalculations(case: Case) -> list[tuple[BenefitRecalculated, UUID | None]]:
+    events = sorted(case.events.values(), key=lambda event: event.version)
+    return [(e.body, e.author) for e in events if isinstance(e.body, BenefitRecalculated) and not e.body.is_indexation]
+
+
+def _build_location(case: Case, ordinal: int) -> str:
+    return build_document_location(RECALCULATION_DOCUMENT_KIND, case.application, version=ordinal)
+
+
+async def _load_document(request: Request, work: UnitOfWork, case: Case, ordinal: int) -> PdfDocument:
+    if not (found := _list_signed_recalculations(case)[ordinal - 1 :]):
+        raise NotFound
+    change, author = found[0]
+    return _build_document(case, change, await load_official_name(work, author), is_demo_installation(request))
+
+
+def _build_document(case: Case, change: BenefitRecalculated, official: str | None, specimen: bool) -> PdfDocument:
+    at, reasons = change.happened_at, change.reasons.text if change.reasons else None
+    if not (change.gives and change.calculation and change.since):  # after an erasure
+        raise NotFound
+    kazakh, russian = (render_explanation(case.procedure, change.calculation, language) for language in ("kk", "ru"))
+    values = {
+        **build_decision_template_values(case, OFFICIAL_DECISION_STEP_KIND, reasons, official, at),
+        "since": {"kk": format_month(change.since, "kk"), "ru": format_month(change.since, "ru")},
+        "gives": describe_benefit(case.procedure, change.gives.model_copy(update={"paid_before": None})),
+        "explanation": [{"kk": kk._asdict(), "ru": ru._asdict()} for kk, ru in zip(kazakh, russian, strict=True)],
+        "remedies": describe_how_to_complain_in_document(case, at, at) or None,
+    }
+    office = case.get_step_office(case.get_current_step(OFFICIAL_DECISION_STEP_KIND))
+    day = case.calendar.to_local_date(at)
+    document = PdfDocument(RECALCULATION_DOCUMENT_KIND, case.edition, day, values, specimen, office=office)
+    return add_objection_answers_to_refusal(document, case, change.answers)

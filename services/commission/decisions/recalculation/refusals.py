@@ -1,0 +1,38 @@
+"""Errors of the command that recalculates a benefit."""
+
+from shared.refusal import Refused
+
+
+class NothingToRecalculate(Refused):
+    """The case has no calculated benefit that is in force and that the applicant has been told of."""
+
+
+class MonthOutsideBenefit(Refused):
+    """The benefit has no payment in the month from which it was to be recalculated."""
+
+    status = 422
+    field = "/since"
+
+
+class RecalculationChangesNothing(Refused):
+    """The answers and the payments would stay as they are."""
+
+
+class NewTotalNotConfirmed(Refused):
+    """The benefit's total would change from `before` to `total` tenge, and the official has not confirmed that."""
+
+    field = "/total_confirmed"
+    param_names = ("before", "total")
+
+
+class ReductionNotAnnounced(Refused):
+    """A payment would fall below what the applicant has been told, so it must be announced first."""
+
+    field = "/announce"
+    param_names = ("before", "total")
+
+
+class ReductionNotHeardYet(Refused):
+    """The applicant can still object to the announced reduction, which is possible from `reduce_from`."""
+
+    param_names = ("reduce_from",)

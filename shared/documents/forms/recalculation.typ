@@ -1,0 +1,26 @@
+// assumed: no act prints this form.
+#import "house.typ": *
+#show: paper.with("Қайта есептеу туралы шешім · Решение о перерасчёте № " + said.application, size: 10pt)
+
+#letterhead()
+#addressed()
+#titled([Көмекті қайта есептеу туралы шешім], [Решение о перерасчёте помощи])
+
+Сіздің #said.received.kk № #said.application #claim.your-kk бойынша тағайындалған көмек қайта есептелді. Жетпеген сома қосымша төленеді, артық төленгені қайтарылуға тиіс.
+
+#ru[#claim.your-ru № #said.application #said.received.ru: назначенная помощь пересчитана. Недостающая сумма будет доплачена, а излишне выплаченная подлежит возврату.]
+
+#values(
+  (both([Көмек түрі], [Вид помощи]), pair(said.gives.what)),
+  (both([Қай айдан бастап], [С какого месяца]), pair(said.since)),
+  (both([Мөлшері], [Размер]), pair(said.gives.sum)))
+
+#caption([Себептері], [Причины])
+#quoted(said.reasons)
+#objections()
+
+#caption([Есебі], [Расчёт])
+#let explained(line) = [#line.title: *#line.value*#if line.working != "" [ (#line.working)]#if line.source != "" [; #line.source]]
+#for line in said.explanation { block(spacing: 6pt, breakable: false, text(size: 8.5pt)[#explained(line.kk) \ #ru(explained(line.ru))]) }
+
+#closing()

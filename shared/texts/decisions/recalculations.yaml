@@ -1,0 +1,45 @@
+commands:
+  recalculate-benefit:
+    title: {kk: "Көмекті қайта есептеу", ru: "Пересчитать помощь", en: "Recalculate the benefit"}
+    effect:
+      kk: "Таңдалған айдан бастап төлемдер жаңа жауаптар бойынша есептеледі. Алдымен жаңа соманы көресіз. Төлем азайса, өтініш беруші алдын ала қарсылық білдіре алады."
+      ru: "С выбранного месяца выплаты рассчитают по новым ответам. Сначала вы увидите новую сумму. Если выплата уменьшается, заявитель сможет заранее возразить."
+      en: "From the chosen month, the payments follow the new answers. You see the new total first. If a payment falls, the applicant may object beforehand."
+    done: {kk: "Жазылды. Өтініш берушіге хабарланады", ru: "Записано. Заявителю сообщат", en: "Recorded. The applicant is told"}
+    fields:
+      since: {title: {kk: "Қай айдан бастап", ru: "С какого месяца", en: "From the month"}}
+      answers: {title: {kk: "Осы айдан бастап қолданылатын жауаптар", ru: "Ответы, действующие с этого месяца", en: "The answers from that month on"}}
+      reasons: {title: {kk: "Не өзгерді (өтініш беруші оқиды)", ru: "Что изменилось (это прочтёт заявитель)", en: "What has changed (the applicant reads it)"}}
+      replies: {title: {kk: "Қарсылықтарға жауаптар", ru: "Ответы на возражения", en: "Answers to the objections"}}
+      each: {title: {kk: "Қазір тағайындалғаны", ru: "Назначено сейчас", en: "Granted now"}}
+      announced: {title: {kk: "Өтініш берушіге хабарланғаны", ru: "Объявлено заявителю", en: "Announced to the applicant"}}
+      announce:
+        title: {kk: "Азайту туралы өтініш берушіге хабарлау", ru: "Объявить заявителю об уменьшении", en: "Announce the reduction to the applicant"}
+        hint: {kk: "Төлемдер әзірге өзгермейді. Тыңдаудан кейін осы нысанды қайта жіберіңіз.", ru: "Выплаты пока не изменятся. После заслушивания отправьте эту форму ещё раз.", en: "The payments do not change yet. Send this form again after the hearing."}
+      total_confirmed: {title: {kk: "Жаңа соманы растаймын", ru: "Подтверждаю новую сумму", en: "I confirm the new total"}}
+
+problems:
+  nothing-to-recalculate:
+    title: {kk: "Бұл істе қайта есептейтін ештеңе жоқ", ru: "В этом деле нечего пересчитывать", en: "This case has no benefit that can be recalculated"}
+    fix:
+      kk: "Тек жауаптар бойынша есептелген, күшіндегі көмек қайта есептеледі. Шешім әлі хабарланбаса, оны түзетіңіз."
+      ru: "Пересчитать можно только действующую помощь, рассчитанную по ответам. Если о решении ещё не сообщили, исправьте его."
+      en: "Only a benefit that is in force and calculated from answers can be. If the applicant has not been told yet, correct the decision."
+  month-outside-benefit:
+    title: {kk: "Бұл айда көмек төленбейді", ru: "В этом месяце помощь не выплачивается", en: "The benefit has no payment in this month"}
+    fix: {kk: "Төлем айларының бірін таңдаңыз.", ru: "Выберите один из месяцев выплаты.", en: "Choose one of its months."}
+  recalculation-changes-nothing:
+    title: {kk: "Жауаптар да, төлемдер де өзгермейді", ru: "Ни ответы, ни выплаты не меняются", en: "Neither the answers nor the payments change"}
+    fix: {kk: "Өзгерген жауаптарды енгізіңіз.", ru: "Внесите изменившиеся ответы.", en: "Enter the answers that have changed."}
+  new-total-not-confirmed:
+    title: {kk: "Жаңа соманы растаңыз", ru: "Подтвердите новую сумму", en: "Confirm the new total"}
+    detail: &totals {kk: "Барлық айлар үшін қазір: {before:money} теңге. Қайта есептеуден кейін: {total:money} теңге.", ru: "За все месяцы сейчас: {before:money} тенге. После перерасчёта: {total:money} тенге.", en: "For all months now: {before:money} tenge. After the recalculation: {total:money} tenge."}
+    fix: {kk: "Сома дұрыс болса, белгі қойып, қайта жіберіңіз.", ru: "Если сумма верна, поставьте отметку и отправьте ещё раз.", en: "If it is right, tick the box and send the form again."}
+  reduction-not-announced:
+    title: {kk: "Төлем азаяды, сондықтан алдымен өтініш берушіні тыңдау керек", ru: "Выплата уменьшается, поэтому сначала нужно заслушать заявителя", en: "A payment falls, so the applicant must be heard first"}
+    detail: *totals
+    fix: {kk: "Азайту туралы хабарлау үшін белгі қойып, қайта жіберіңіз.", ru: "Чтобы объявить об уменьшении, поставьте отметку и отправьте ещё раз.", en: "To announce the reduction, tick the box and send the form again."}
+  reduction-not-heard-yet:
+    title: {kk: "Өтініш беруші әлі қарсылық білдіре алады", ru: "Заявитель ещё может возразить", en: "The applicant can still object"}
+    detail: {kk: "Азайтуға болатын уақыт: {reduce_from}.", ru: "Уменьшение возможно с этого времени: {reduce_from}.", en: "The reduction is possible from {reduce_from}."}
+    fix: {kk: "Мерзімді не өтініш берушінің тыңдаудан бас тартуын күтіңіз.", ru: "Дождитесь срока или отказа заявителя от заслушивания.", en: "Wait until then, or until the applicant waives the hearing."}
