@@ -23,7 +23,13 @@ SERVER_SETTINGS = {
     "listen_addresses": "",
     "unix_socket_permissions": "0700",
     "max_connections": "400",
-    "shared_buffers": "64MB",
+    # The operating system also caches the files, so a page that is missing here costs only a copy.
+    "shared_buffers": "32MB",
+    "io_method": "sync",
+    "max_logical_replication_workers": "0",
+    # Analysing a table holds 300 rows in memory for each unit of the target, and an event can take 2 KB.
+    "default_statistics_target": "25",
+    "autovacuum_max_workers": "1",
     "max_wal_size": "512MB",
     "jit": "off",
     "timezone": "UTC",
@@ -36,6 +42,8 @@ SERVER_SETTINGS = {
     "log_timezone": "UTC",
     "log_checkpoints": "off",
 }
+MALLOC_SETTINGS = {"MALLOC_MMAP_THRESHOLD_": str(128 << 10), "MALLOC_TRIM_THRESHOLD_": str(1 << 20)}
+"""By default, glibc raises both after a large statement, and each connection then keeps that statement's memory."""
 START_TIMEOUT_SECONDS = 60
 """How long a start may take. After a crash, the server first replays its write-ahead log."""
 BYTES_PER_MEGABYTE = 2**20
@@ -179,7 +187,7 @@ class EmbeddedPostgres:
                 stdin=subprocess.DEVNULL,
                 stdout=log,
                 stderr=log,
-                env=CLEAN_ENVIRONMENT,
+                env={**CLEAN_ENVIRONMENT, **MALLOC_SETTINGS},
                 pass_fds=[lock.fileno()],
                 preexec_fn=preexec,
                 start_new_session=True,  # Ctrl-C must reach only us; we stop the server after our last write
