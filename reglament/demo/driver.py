@@ -21,6 +21,7 @@ from reglament.demo.legal_clock import are_overdue_steps_escalated
 from reglament.demo.policies import enable_policies_temporarily
 from reglament.demo.result_actions import ResultActions
 from reglament.demo.scripted_case import ScriptedCase
+from reglament.demo.seed_data import enter_figures_of_example_case
 from reglament.demo.sitting_actions import SittingActions
 from reglament.examples.format import ScriptedCaseAction
 
@@ -66,6 +67,7 @@ class ExampleCaseDriver(ScriptedCase):
         The policies that the example names are switched on while the script runs.
         """
         state: dict[str, Any] = {}
+        await enter_figures_of_example_case(self.stage.operator, self.stage.published.edition, self.example_case)
         reserved_before = await self._fetch_reserved_budget()
         async with enable_policies_temporarily(
             self.stage.operator, self.stage.provider_code, self.example_case.policies

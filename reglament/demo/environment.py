@@ -23,7 +23,6 @@ from reglament.demo.seed_data import (
     ensure_commission_or_council_exists,
     ensure_demo_budgets_exist,
     ensure_subsistence_minimum_is_set,
-    enter_figures_of_example_case,
     list_provider_codes,
 )
 from reglament.demo.typed_answers import build_answers_of_step
@@ -84,7 +83,6 @@ class DemoEnvironment:
         first = example_case.acts[0]
         day = parse_local_time(first.receipt or first.at, self.time_zone)
         await self.prepare_demo_data(day)
-        await enter_figures_of_example_case(self.operator, self.published.edition, example_case)
         if self.published.edition.procedure.scores:
             clerk = await self.get_client("clerk")
             await ensure_call_for_applications_is_empty(

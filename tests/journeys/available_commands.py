@@ -17,6 +17,7 @@ from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.kernel.store.event_store import EventAppendBatch
 from tests.journeys.installation import Installation, Json
 from tests.support.body_schemas import find_body_violations
+from tests.support.typed_forms import fill_typed_fields
 
 SERVICES = ("intake", "expertise", "commission", "notification")
 API_ONLY_COMMANDS = {
@@ -118,6 +119,9 @@ class FormFiller:
             return schema.get("const", schema.get("default"))
         if schema.get("format") == "documents":
             return await self._make_documents(schema)
+        if schema.get("ordered"):
+            plain = ((n, field) for n, field in self._iter_required_fields(schema) if not field.get("typed"))
+            return {n: await self._make_value(field) for n, field in plain} | fill_typed_fields(schema)
         if "oneOf" in schema:
             return schema["oneOf"][self.choice_index]["const"]
         if "options" in schema:

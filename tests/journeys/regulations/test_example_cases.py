@@ -49,6 +49,7 @@ ENDINGS_SAMPLE = [
     ("example-2026/competition", "granted"),
     ("example-2026/hardship", "complaint"),
     ("shymkent-2019/innovation-projects", "granted"),
+    ("social-code-2026/targeted-assistance", "granted"),
     ("sozak-2015/memorial-days", "withdrawn"),
 ]
 """`make test` also plays these cases, whose steps or endings no other journey has."""
@@ -85,6 +86,7 @@ RESULT_DOCUMENTS = {
     "shymkent-2019/infrastructure": {"extract"},
     "shymkent-2019/innovation-projects": {"contract", "notice"},
     "shymkent-2019/new-business-ideas": {"contract", "notice"},
+    "social-code-2026/targeted-assistance": {"decision", "notice"},
     "sozak-2015/hardship": {"decision", "notice"},
     "sozak-2015/memorial-days": {"decision"},
 }
