@@ -111,6 +111,7 @@ class CaseProgress:
     - `missing_dependencies`: ids of events that have not arrived, by the event that waits for them.
     - `pauses`: periods in which no time limit ran.
     - `extensions`: the latest time limit extension of each action.
+    - `ruled_out`: steps whose `when` was false at the registration. They are `skipped` once the case reaches them.
     """
 
     done: tuple[StepCompletion, ...]
@@ -125,6 +126,7 @@ class CaseProgress:
     missing_dependencies: dict[UUID, tuple[UUID, ...]]
     pauses: tuple[TimeLimitPause, ...]
     extensions: dict[str, ExtendsTerm]
+    ruled_out: tuple[str, ...] = ()
 
     @cached_property
     def _completions_by_step(self) -> dict[str, StepCompletion]:
@@ -174,11 +176,14 @@ def calculate_progress(procedure: Procedure, events: Iterable[CaseEvent]) -> Cas
         missing_dependencies=event_set.missing_dependencies,
         pauses=_find_time_limit_pauses(timely_events),
         extensions=_find_time_limit_extensions(timely_events),
+        ruled_out=event_set.skipped_steps,
     )
 
 
 def is_step_unreachable(procedure: Procedure, step: ProcedureStep, progress: CaseProgress) -> bool:
-    """Return whether the outcomes of earlier steps mean that this step can never open."""
+    """Return whether the applicant's answers or the outcomes of earlier steps mean that this step can never open."""
+    if step.code in progress.ruled_out:
+        return True
     return any(_is_prerequisite_impossible(procedure, after, progress) for after in (*step.after, *step.only))
 
 

@@ -53,6 +53,7 @@ SAMPLE_PAGES = (
     SamplePage("services", "", "/services"),
     SamplePage("services-archive", "", "/services/archive"),
     SamplePage("service-with-benefits", "", "/services/sozak-2015/hardship"),
+    SamplePage("estimate", "", "/services/social-code-2026/targeted-assistance/estimate"),
     SamplePage("service", "", f"/services/{PROCEDURE}"),
     SamplePage("service-diagrams", "", f"/services/{PROCEDURE}/diagrams"),
     SamplePage("help", "", "/help"),

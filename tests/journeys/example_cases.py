@@ -7,8 +7,10 @@ from reglament.examples.loading import find_example_case_files
 from shared.procedure.editions import PublishedEdition, load_all_editions
 
 BUNDLED_CASES = [(code, name) for code in sorted(load_all_editions()) for name in sorted(find_example_case_files(code))]
-CASES_OF_TODAY = [(code, name) for code, name in BUNDLED_CASES if code.startswith("example-2026/")]
-"""The cases with hearings, complaints and rankings."""
+CASES_OF_TODAY = [
+    (code, name) for code, name in BUNDLED_CASES if code.startswith(("example-2026/", "social-code-2026/"))
+]
+"""The cases under today's general law, with its hearings and complaints."""
 ALL_EXAMPLE_CASES = [case for case in BUNDLED_CASES if case not in CASES_OF_TODAY]
 PORTAL_CASES = [(code, name) for code, name in ALL_EXAMPLE_CASES if name.startswith("portal-")]
 """The cases filed through the portal. In embedded mode, test_by_certificate.py plays them."""

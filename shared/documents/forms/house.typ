@@ -180,7 +180,7 @@
     // A wide table is divided, and each part repeats the rows' titles.
     for places in range(kk.columns.len()).chunks(6) {
       set text(size: if places.len() > 3 { 7.5pt } else { 9pt }, hyphenate: true)
-      table(columns: (if kk.code == "household" { 1.4fr } else { auto }, ..places.map(_ => 1fr)),
+      table(columns: (if kk.code == "household" { 40mm } else { auto }, ..places.map(_ => 1fr)),
         align: (left, ..places.map(i => if kk.columns.at(i).is_number { right } else { left })),
         table.header([], ..places.map(i => strong(both(kk.columns.at(i).title, russian.columns.at(i).title)))),
         ..kk.rows.zip(russian.rows).map(((k, r)) => (k.title, ..places.map(i => cell(k.cells.at(i), r.cells.at(i))))).flatten())

@@ -16,3 +16,7 @@ document-in-some-cases:
   kk: "Жауаптарға қарай қажет болады."
   ru: "Нужен в зависимости от ответов."
   en: "Whether it is needed depends on the answers."
+members-are-listed-elsewhere:
+  kk: "Отбасы мүшелерін өз деректеріңіз бар бөлімде қосыңыз."
+  ru: "Членов семьи добавляют в разделе с вашими данными."
+  en: "Add family members in the section with your own details."

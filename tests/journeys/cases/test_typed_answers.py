@@ -9,6 +9,7 @@ from reglament.demo.environment import DemoEnvironment
 from reglament.demo.online_filing import fill_draft_application
 from shared.case.answers import collect_case_answers
 from tests.documents.pdf_text import extract_pdf_text as words_on
+from tests.journeys.available_commands import FormFiller, fetch_available_commands
 from tests.journeys.downloads import download
 from tests.journeys.installation import Installation, Json
 from tests.journeys.other_procedures import StepwiseDriver
@@ -163,6 +164,13 @@ async def test_report_keeps_or_replaces_its_answers_when_corrected(installation:
     assert "03.03.2022" in words_on(await download(clerk, f"{APPLICATIONS}/{case.application}/receipt/paper"))
     papers = await executor.get(f"/api/expertise/v1/applications/{case.application}/papers")
     assert "77 001" in " ".join([" ".join(words_on(await download(executor, p["href"])).split()) for p in papers])
+
+
+async def test_form_of_a_report_is_enough_to_answer_it(installation: Installation) -> None:
+    case = await prepare_family(installation)
+    executor = await case.stage.get_client("executor")
+    [report] = [c for c in await fetch_available_commands(executor, case.application) if c["name"] == "file-report"]
+    assert (await FormFiller(executor, f"{DAY}T15:00:00+05:00").submit(report)).is_success
 
 
 async def test_draft_asks_again_after_its_household_changes(installation: Installation) -> None:

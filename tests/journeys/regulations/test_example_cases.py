@@ -86,7 +86,6 @@ RESULT_DOCUMENTS = {
     "shymkent-2019/infrastructure": {"extract"},
     "shymkent-2019/innovation-projects": {"contract", "notice"},
     "shymkent-2019/new-business-ideas": {"contract", "notice"},
-    "social-code-2026/targeted-assistance": {"decision", "notice"},
     "sozak-2015/hardship": {"decision", "notice"},
     "sozak-2015/memorial-days": {"decision"},
 }

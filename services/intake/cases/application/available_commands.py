@@ -357,8 +357,9 @@ def build_application_form_schema(
         return plain
     known = {HOUSEHOLD_ROWS_CODE: str(len(household_names))} if household_names else {}
     typed = TypedForm(FieldConditions(edition, {None}, known), language, household_names).build_group("heading")
-    if HOUSEHOLD_ROWS_CODE in typed["properties"] and not household_names:
-        typed["properties"][HOUSEHOLD_ROWS_CODE]["people"] = "household"
+    if household := typed["properties"].get(HOUSEHOLD_ROWS_CODE):
+        hint = get_display_name_for_code("typed-fields", "members-are-listed-elsewhere", language)
+        household |= {"description": hint} if household_names else {"people": "household"}
     return plain | {
         "title": typed["title"],
         "ordered": True,

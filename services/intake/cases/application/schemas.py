@@ -121,6 +121,9 @@ class ApplicationResponse(BaseModel):
     address: PersonalText = Field(None, description="Where the applicant lives; null if it was not given")
     representative: RepresentativeResponse | None
     project: dict[str, str]
+    has_own_title: bool = Field(
+        True, description="If false, the form asks for no title, and `project` has the procedure's"
+    )
     answers: LaidOutAnswers | None = Field(None, description="Everybody's answers to typed fields, if there are any")
     documents: list[ApplicationDocumentResponse]
     received_at: AwareDatetime
@@ -184,6 +187,7 @@ def build_application_response(
         address=get_applicant_address(case),
         representative=_build_representative_response(case),
         project=get_corrected_form_answers(case),
+        has_own_title=case.procedure.form.has_field("title"),
         answers=_lay_out_case_answers(case, figures, language),
         documents=[ApplicationDocumentResponse.model_validate(localize_entry_texts(d, language)) for d in documents],
         received_at=registered.moments["receipt"],
