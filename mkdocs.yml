@@ -108,6 +108,7 @@ nav:
   - Integration:
       - integration/api.md
       - integration/frontend.md
+      - integration/typed-answers.md
       - integration/agencies.md
       - integration/feed.md
       - integration/webhooks.md

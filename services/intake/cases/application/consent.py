@@ -19,12 +19,15 @@ def build_data_consent_checkbox_schema(
     asks about the household, the applicant also confirms that its members have agreed.
     """
     texts, has_household = load_display_names("consent"), needs_household_data(edition.procedure)
+    rows = edition.procedure.form.household_rows
     params = {
         "provider": edition.procedure.provider.title,
         "service": get_display_names(edition).service,
         "years": get_case_retention_years(),
+        "columns": "; ".join(getattr(column.title, language) for column in rows.fields) if rows else "",
     }
-    parts = ("operator", "purpose", "data", *(["household"] if has_household else []), "recipients", "period")
+    household = ["household-answers"] if rows else ["household"] if has_household else []
+    parts = ("operator", "purpose", "data", *household, "recipients", "period")
     schema = {"type": "boolean", "description": "\n\n".join(texts[part].render(language, params) for part in parts)}
     if has_household:
         schema["title"] = texts["applicant-and-household" if at_counter else "own-and-household"].render(language, {})
