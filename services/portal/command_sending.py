@@ -29,7 +29,6 @@ from services.portal.form_types import FormValue, FormValues, SubmittedForm
 from services.portal.forms import (
     FormField,
     attach_errors_to_fields,
-    build_request_body,
     has_identification_number_field,
     list_all_fields,
     list_emptied_fields,
@@ -37,7 +36,7 @@ from services.portal.forms import (
 )
 from services.portal.stale_commands import describe_changed_fields, find_changed_fields, merge_changed_fields
 from services.portal.stale_forms import HTTP_STATUS_OF_STALE_FORM, ChangedInput
-from services.portal.typed_fields import ROW_BUTTON_NAMES, apply_row_button, put_typed_answers_into_body
+from services.portal.typed_fields import ROW_BUTTON_NAMES, apply_row_button, build_body_with_typed_answers
 from services.portal.visit import PortalRequestContext
 from shared.texts.commands import load_command_texts
 
@@ -134,9 +133,7 @@ async def _send_form(
         return unfinished
     if not dry_run:
         await copy_files_from_other_case(visit, fields, submitted)
-    body = put_typed_answers_into_body(
-        build_request_body(offer["form"], fields, submitted, offer["zone"]), fields, submitted
-    )
+    body = build_body_with_typed_answers(offer["form"], fields, submitted, offer["zone"])
     present = await _fetch_present_form(visit, offer, fields, submitted)
     is_draft = "keep-draft" in submitted and offer["name"] in DRAFT_KIND_BY_COMMAND
     if present.changed and (dry_run or is_draft):

@@ -10,6 +10,7 @@ from services.portal.form_types import FormValues, SubmittedForm
 from services.portal.forms import (
     FormField,
     build_form_fields,
+    build_request_body,
     fetch_no_options,
     list_all_fields,
     restore_submitted_values,
@@ -114,9 +115,11 @@ def _close_gap(submitted: FormValues, rows: str, removed: int) -> FormValues:
     return moved
 
 
-def put_typed_answers_into_body(body: FormValues, fields: list[FormField], submitted: SubmittedForm) -> FormValues:
+def build_body_with_typed_answers(
+    schema: JsonSchema, fields: list[FormField], submitted: SubmittedForm, zone: str | None
+) -> FormValues:
     """Return the body with the typed answers by path. One that is not asked is sent as empty, which removes a stored one."""
-    body = dict(body)
+    body = build_request_body(schema, fields, submitted, zone)
     for group in (field for field in fields if field.schema.get("ordered")):
         typed = [field for field in group.inner if field.schema.get("typed")]
         codes = set(map(_get_code, typed))

@@ -122,6 +122,7 @@ def test_routes_without_a_login_take_a_few_kilobytes(descriptions: Json) -> None
     limits = {name: o.get("x-max-body-bytes", 0) for name, o in iter_operations(descriptions) if o["security"] == []}
     assert {name: limit for name, limit in limits.items() if limit > 10_000} == {
         "POST /api/intake/v1/sessions/certificate": 215_000,  # A signature may have 100,000 characters.
+        "POST /api/intake/v1/procedures/{act}/{procedure}/estimates": 200_000,  # A form may have 500 rows.
         "POST /api/intake/v1/papers/checks": 1_000_000,
         "POST /api/agencies/v1/token": 32_000,  # An ID token may carry a chain of certificates.
     }

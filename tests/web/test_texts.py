@@ -72,7 +72,8 @@ INVALID_VALUES = {
 }
 REFUSALS_WITHOUT_FIELD = {
     *("BodyTooSmall", "NobodyMayPreside", "SecretaryIsParty", "OwnBenefit", "SelfGrantForbidden"),  # several commands
-    *("InvalidInput", "InvalidApplicationFormAnswers"),  # each of its errors names its own field
+    *("InvalidInput", "InvalidApplicationFormAnswers", "AnswersNotValid"),  # each of its errors names its own field
+    *("AnswersTooLarge", "RowsAlreadyExamined", "CorrectionChangesSteps"),  # about all answers together
     *("DateTooFarFromToday", "SumAboveCeiling"),  # the field is set where it is raised
     *("InvalidAccountActivationCode", "PasswordCodeNotAccepted"),  # does not reveal which of three fields is wrong
     *("IdempotencyKeyReused", "SubmissionChannelNotAllowed", "RegistrationFieldNotFound"),  # about the whole request

@@ -54,10 +54,7 @@ def build_report_document(
         "project": case.registered.project.title,
         "outcome": outcome,
         "findings": findings,
-        "attachments": [
-            {"title": get_attachment_title(code), "digest": file.digest}
-            for file, code in pair_attachments_with_title_codes(attachments)
-        ],
+        "attachments": _describe_attachments(attachments),
         "members": _describe_report_participants(case, step, members) if members else None,
         "income": income and _format_income_details(income),
         **(build_typed_answers_values(case.procedure, answers, list_household_row_names(case)) if answers else {}),
@@ -67,6 +64,11 @@ def build_report_document(
     }
     kind, day = "income" if income else "report", case.calendar.to_local_date(at)
     return PdfDocument(kind, case.edition, day, values, specimen, office=case.get_step_office(step))
+
+
+def _describe_attachments(attachments: Sequence[ReportAttachment]) -> list[dict[str, Any]]:
+    titled = pair_attachments_with_title_codes(attachments)
+    return [{"title": get_attachment_title(code), "digest": file.digest} for file, code in titled]
 
 
 def _describe_report_participants(case: Case, step: ProcedureStep, members: Sequence[Personal]) -> dict[str, Any]:

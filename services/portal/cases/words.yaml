@@ -21,7 +21,7 @@ case-file-decision-cancelled:
   en: "The decision in this case was cancelled on {0}. The application went on as case {1}, which has its own archive."
 
 # Typed answers and their rows.
-answers-heading: {kk: "Істегі мәліметтер", ru: "Сведения по делу", en: "Details of the case"}
+case-answers: {kk: "Істегі мәліметтер", ru: "Сведения по делу", en: "Details of the case"}
 row-n: {kk: "{0}-жол", ru: "Строка {0}", en: "Row {0}"}
 household-member-n: {kk: "Отбасының {0}-мүшесі", ru: "Член семьи {0}", en: "Family member {0}"}
 add-row: {kk: "Жол қосу", ru: "Добавить строку", en: "Add a row"}

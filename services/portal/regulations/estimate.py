@@ -7,8 +7,8 @@ from starlette.responses import Response
 from services.portal.api_client import ApiError
 from services.portal.command import build_filled_fields
 from services.portal.form_types import JsonSchema, SubmittedForm
-from services.portal.forms import attach_errors_to_fields, build_request_body
-from services.portal.typed_fields import ROW_BUTTON_NAMES, apply_row_button, put_typed_answers_into_body
+from services.portal.forms import attach_errors_to_fields
+from services.portal.typed_fields import ROW_BUTTON_NAMES, apply_row_button, build_body_with_typed_answers
 from services.portal.visit import PortalRequestContext
 
 
@@ -23,7 +23,7 @@ async def estimate_page(visit: PortalRequestContext) -> Response:
     submitted = await _read_input(visit, form)
     fields, estimate, problem, status = await build_filled_fields(visit, form, submitted), None, None, 200
     if submitted and ROW_BUTTON_NAMES.isdisjoint(submitted):
-        body = put_typed_answers_into_body(build_request_body(form, fields, submitted, None), fields, submitted)
+        body = build_body_with_typed_answers(form, fields, submitted, None)
         try:
             estimate = await visit.api.post(
                 "/api/intake/v1/procedures/{act}/{procedure}/estimates", act=act, procedure=procedure, json=body

@@ -56,6 +56,7 @@ fields:
     format: email
   language: {title: {kk: "Хабарламалар тілі", ru: "Язык сообщений", en: "Language of messages"}}
   project: {title: {kk: "Жоба", ru: "Проект", en: "Project"}}
+  field_answers: {title: {kk: "Анықталған мәліметтер", ru: "Установленные сведения", en: "What was established"}}
   about: {title: {kk: "Не туралы", ru: "О чём заявление", en: "Subject"}}
   title:
     title: {kk: "Жобаның атауы", ru: "Название проекта", en: "Project title"}

@@ -74,7 +74,7 @@ async def _adapt_refusal_command_to_hearing(
 
     The later dry run hides a refusal that was not announced. It shows one that has to wait as blocked, with the date.
     """
-    plain = replace(refusal, omitted_fields=("answers",))
+    plain = replace(refusal, omitted_fields=(*refusal.omitted_fields, "answers"))
     if not case.get_steps_of_kind(announcing.step_kind):
         return [plain]
     step = case.get_current_step(announcing.step_kind)

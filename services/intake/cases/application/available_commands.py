@@ -14,7 +14,11 @@ from services.intake.cases.application import (
     representatives,
 )
 from services.intake.cases.application.answer_corrections import select_answers_fixed_at_handover
-from services.intake.cases.application.body_rules import build_documents_rules, build_registration_rules
+from services.intake.cases.application.body_rules import (
+    build_documents_rules,
+    build_registration_rules,
+    list_documents_always_required,
+)
 from services.intake.cases.application.checklist import add_checklist_to_form
 from services.intake.cases.application.consent import build_data_consent_checkbox_schema
 from services.intake.cases.application.counter import (
@@ -241,10 +245,7 @@ def build_register_application_command(
     edition: RegulationEdition, caller: Caller, now: str, language: Language
 ) -> CandidateCommand:
     procedure, compared = edition.procedure, bool(edition.procedure.originals)
-    codes, required = (
-        [d.code for d in procedure.documents],
-        [d.code for d in procedure.documents if d.required and not d.when],
-    )
+    codes, required = [d.code for d in procedure.documents], list_documents_always_required(procedure)
     unit, counter = _list_settlement_and_counter_choices(edition, caller, language)
     household, pays = needs_household_data(procedure), pays_money_to_applicant(procedure)
     project = build_application_form_schema(edition, language)

@@ -19,6 +19,10 @@ def build_document_code_rules(procedure: Procedure) -> dict[str, Any]:
     return {"enum": [document.code for document in procedure.documents]}
 
 
+def list_documents_always_required(procedure: Procedure) -> list[str]:
+    return [document.code for document in procedure.documents if document.required and not document.when]
+
+
 def build_documents_rules(procedure: Procedure, required_codes: Iterable[str] = ()) -> dict[str, Any]:
     """Return the rules for a list of documents, which has only the procedure's documents and all the required ones."""
     present = [{"contains": {"type": "object", "properties": {"code": {"const": code}}}} for code in required_codes]
@@ -64,11 +68,10 @@ def _build_answer_rules(name: str, field: Mapping[str, Any], is_required: bool) 
 
 def build_registration_rules(procedure: Procedure, form: Mapping[str, Any]) -> dict[str, Any]:
     """Return the rules for registering at the counter. A backdated registration may fall under another edition's."""
-    required_codes = [document.code for document in procedure.documents if document.required and not document.when]
     of_this_edition = {
         "applicant": {"type": "object", "properties": {"kind": {"enum": list(procedure.applicants)}}},
         "project": build_form_answers_rules(form),
-        "documents": build_documents_rules(procedure, required_codes),
+        "documents": build_documents_rules(procedure, list_documents_always_required(procedure)),
     }
     return {
         "properties": {"consent": {"const": True}},

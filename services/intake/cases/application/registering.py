@@ -171,13 +171,11 @@ async def prepare_registration(
     package_stream = DocumentPackage.create_id(_hash_documents_to_detect_repeat_filing(secret, command))
     await work.prefetch_events((), [accounts.account_stream_id(secret, number), package_stream])
     person = await accounts.find_or_generate_person_id(work, secret, number)
-    scans = [digest for d in command.documents for digest in d.digests]
-    stored_scans = await documents.find_document_metadata_by_digest(work.store.pool, person, scans)
+    digests = [digest for d in command.documents for digest in d.digests]
+    scans = await documents.find_document_metadata_by_digest(work.store.pool, person, digests)
     representative = command.representative
     represented_by = await resolve_representative_account(work, secret, representative) if representative else None
-    draft = submission.build_registration(
-        command, published, person, at, answers, stored_scans, represented_by, channel
-    )
+    draft = submission.build_registration(command, published, person, at, answers, scans, represented_by, channel)
     draft = draft.model_copy(update={"received_by": None if office == procedure.provider.code else office})
     draft = add_household_to_registration(draft, secret, command, procedure)
     case = build_provisional_case(work, application or uuid4(), registration_to_integration_event(draft), published)

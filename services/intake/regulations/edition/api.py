@@ -14,6 +14,7 @@ from services.intake.regulations.edition.editions import (
     load_regulation_editions,
     select_current_edition,
 )
+from services.intake.regulations.edition.estimate_form import build_estimate_form
 from services.intake.regulations.edition.guide import ServiceGuideResponse, build_service_guide
 from services.intake.regulations.edition.schemas import (
     ProcedureDetailsResponse,
@@ -21,7 +22,6 @@ from services.intake.regulations.edition.schemas import (
     build_procedure_response,
     build_procedure_summary,
 )
-from services.intake.regulations.estimate.questions import build_estimate_form
 from shared.case.money.figures import load_entered_reference_amounts
 from shared.refusal import NotFound
 from shared.web.access import allow_anyone

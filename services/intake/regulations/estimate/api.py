@@ -10,9 +10,10 @@ from services.intake.access import INTAKE_API_PREFIX
 from services.intake.identity.account.attempt_limiter import limit_requests_from_address
 from services.intake.identity.account.login import get_installation_secret
 from services.intake.regulations.edition.editions import load_edition_in_force
-from services.intake.regulations.estimate.questions import list_fields_of_estimate
+from services.intake.regulations.edition.estimate_form import list_fields_of_estimate
+from services.intake.regulations.estimate.commands import EstimateRequest
 from services.intake.regulations.estimate.refusals import EstimateLacksFigure
-from services.intake.regulations.estimate.schemas import EstimateRequest, EstimateResponse, build_estimate_response
+from services.intake.regulations.estimate.schemas import EstimateResponse, build_estimate_response
 from shared.case.entered_answers import AnswersNotValid
 from shared.case.money.figures import load_entered_reference_amounts
 from shared.contracts.calculation import Calculation

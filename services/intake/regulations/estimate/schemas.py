@@ -1,4 +1,4 @@
-"""The request and the response of an estimate."""
+"""The response of an estimate."""
 
 from datetime import date
 from typing import Literal
@@ -10,16 +10,6 @@ from shared.procedure.explanation import describe_answer_path, render_explanatio
 from shared.procedure.format import Procedure
 from shared.texts.languages import Language
 from shared.texts.paragraphs import format_paragraph_reference
-from shared.web.commands import Command
-
-
-class EstimateRequest(Command):
-    """Answers to the questions in the guide's `estimate_form`."""
-
-    answers: dict[str, str] = Field(
-        description="By path, as in a registration", examples=[{"household": "1", "household.1.income": "90000"}]
-    )
-    what: str | None = Field(None, max_length=64, description="The benefit; by default the first that applies")
 
 
 class EstimateGround(BaseModel):
