@@ -6,7 +6,7 @@ An input is named after its answer's path, as in `project.household.2.born`. A h
 import re
 from collections.abc import Iterator
 
-from services.portal.form_types import FormValues, SubmittedForm
+from services.portal.form_types import FormValues, JsonSchema, SubmittedForm
 from services.portal.forms import (
     FormField,
     build_form_fields,

@@ -11,6 +11,7 @@ from shared.case.answers import collect_case_answers
 from tests.documents.pdf_text import extract_pdf_text as words_on
 from tests.journeys.available_commands import FormFiller, fetch_available_commands
 from tests.journeys.downloads import download
+from tests.journeys.erasure import erase_applicant
 from tests.journeys.installation import Installation, Json
 from tests.journeys.other_procedures import StepwiseDriver
 from tests.support.law_today import prepare_case, prepare_stage
@@ -171,6 +172,31 @@ async def test_form_of_a_report_is_enough_to_answer_it(installation: Installatio
     executor = await case.stage.get_client("executor")
     [report] = [c for c in await fetch_available_commands(executor, case.application) if c["name"] == "file-report"]
     assert (await FormFiller(executor, f"{DAY}T15:00:00+05:00").submit(report)).is_success
+
+
+async def test_successor_keeps_only_the_applicants_answers(installation: Installation, hives: DemoEnvironment) -> None:
+    refused = await register(installation, hives, IMPORTED_HIVE, "certificate")
+    body = {"ground": "unhealthy", "reasons": "The hives are ill.", "field_answers": {"hives.1.healthy": "false"}}
+    await (await hives.get_client("executor")).command(f"{APPLICATIONS}/{refused}/refusal", body)
+    before = await read_answers(installation, refused)
+    cancelled = await installation.send_ok(
+        await hives.get_client("head"), f"{APPLICATIONS}/{refused}/cancellation", {"reason": "Wrong"}
+    )
+    assert before == await read_answers(installation, cancelled["id"]) | {"hives.1.healthy": "false"}
+    assert "hives.1.healthy" not in await read_answers(installation, cancelled["id"])
+
+
+async def test_erasure_leaves_no_answers(installation: Installation) -> None:
+    case = await prepare_family(installation)
+    clerk, path = await case.stage.get_client("clerk"), f"{APPLICATIONS}/{case.application}"
+    household = case.applicant.list_household(case.procedure)[1:]
+    await clerk.command(f"{path}/corrections", {"reason": "Lives elsewhere", "household": household})
+    await clerk.command(f"{path}/withdrawal", {})
+    await installation.wait_until_consistent(case.application)
+    await erase_applicant(installation, case)
+    shown = await (await case.stage.get_client("clerk")).get(path)
+    assert (shown["answers"], shown["project"]) == (None, {"title": ""})
+    assert household[0]["name"] not in str(shown)
 
 
 async def test_draft_asks_again_after_its_household_changes(installation: Installation) -> None:
