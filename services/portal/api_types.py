@@ -2340,7 +2340,7 @@ class ApplicationResponse(TypedDict):
     representative: RepresentativeResponse | None
     project: dict[str, str]
     has_own_title: bool
-    answers: LaidOutAnswers | None
+    typed_answers: LaidOutAnswers | None
     documents: list[ApplicationDocumentResponse]
     received_at: str
     registered_at: str

@@ -11,7 +11,6 @@ from shared.case.answers import collect_case_answers
 from tests.documents.pdf_text import extract_pdf_text as words_on
 from tests.journeys.available_commands import FormFiller, fetch_available_commands
 from tests.journeys.downloads import download
-from tests.journeys.erasure import erase_applicant
 from tests.journeys.installation import Installation, Json
 from tests.journeys.other_procedures import StepwiseDriver
 from tests.support.law_today import prepare_case, prepare_stage
@@ -193,9 +192,12 @@ async def test_erasure_leaves_no_answers(installation: Installation) -> None:
     await clerk.command(f"{path}/corrections", {"reason": "Lives elsewhere", "household": household})
     await clerk.command(f"{path}/withdrawal", {})
     await installation.wait_until_consistent(case.application)
-    await erase_applicant(installation, case)
+    person = str((await installation.load_case("intake", case.application)).person)
+    await installation.set_clock("2031-03-03 10:00")
+    await installation.send_ok(installation.operator, f"/api/intake/v1/persons/{person}/erasure")
+    await installation.wait_until_consistent(person)
     shown = await (await case.stage.get_client("clerk")).get(path)
-    assert (shown["answers"], shown["project"]) == (None, {"title": ""})
+    assert (shown["typed_answers"], shown["project"]) == (None, {"title": ""})
     assert household[0]["name"] not in str(shown)
 
 

@@ -124,7 +124,9 @@ class ApplicationResponse(BaseModel):
     has_own_title: bool = Field(
         True, description="If false, the form asks for no title, and `project` has the procedure's"
     )
-    answers: LaidOutAnswers | None = Field(None, description="Everybody's answers to typed fields, if there are any")
+    typed_answers: LaidOutAnswers | None = Field(
+        None, description="Everybody's answers to typed fields, if there are any"
+    )
     documents: list[ApplicationDocumentResponse]
     received_at: AwareDatetime
     registered_at: AwareDatetime
@@ -188,7 +190,7 @@ def build_application_response(
         representative=_build_representative_response(case),
         project=get_corrected_form_answers(case),
         has_own_title=case.procedure.form.has_field("title"),
-        answers=_lay_out_case_answers(case, figures, language),
+        typed_answers=_lay_out_case_answers(case, figures, language),
         documents=[ApplicationDocumentResponse.model_validate(localize_entry_texts(d, language)) for d in documents],
         received_at=registered.moments["receipt"],
         registered_at=registered.happened_at,

@@ -5,8 +5,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from services.portal.api_client import ApiError
-from services.portal.form_types import JsonSchema, SubmittedForm
-from services.portal.forms import FormField, build_form_fields, build_request_body
+from services.portal.form_types import SubmittedForm
+from services.portal.forms import FormField, build_form_fields, build_request_body, fetch_no_options
 from services.portal.offices.selection.actions import ActionCase, BulkAction
 from services.portal.offices.selection.fetching import fetch_selected_cases
 from services.portal.offices.selection.signing_table import has_row_changed
@@ -15,11 +15,7 @@ from services.portal.visit import PortalRequestContext
 
 async def build_row_fields(case: ActionCase) -> list[FormField]:
     """Build a case's own fields. The browser must not require them, because their row may be unticked."""
-    return await build_form_fields(case.get("form", {}), _fetch_no_options, f"{case['id']}.", parent_required=False)
-
-
-async def _fetch_no_options(_: str) -> list[JsonSchema]:
-    return []
+    return await build_form_fields(case.get("form", {}), fetch_no_options, f"{case['id']}.", parent_required=False)
 
 
 @dataclass(frozen=True)
@@ -90,7 +86,7 @@ class BulkRun:
 
     async def _send(self, case: ActionCase, dry_run: str | None = None, **signature: object) -> None:
         form, zone = self.action["form"], self.action["zone"]
-        fields = [field for field in await build_form_fields(form, _fetch_no_options) if field.kind != "signature"]
+        fields = [field for field in await build_form_fields(form, fetch_no_options) if field.kind != "signature"]
         common = build_request_body(form, fields, self.submitted, zone)
         own = build_request_body({}, await build_row_fields(case), self.submitted, zone)
         key = f"{self.submitted.get('key', [''])[0]}:{case['id']}"
