@@ -38,7 +38,7 @@ STEP_KINDS_WITH_BULK_ACTION = (
         "notify",
     ),
 )
-FIELDS_PREVENTING_BULK_ACTION = ("signature", "scans", "requisites")
+FIELDS_PREVENTING_BULK_ACTION = ("answers", "signature", "scans", "requisites")
 """A command with one of these form fields is not offered as a bulk action, only on the case's own page."""
 
 
