@@ -249,8 +249,9 @@ class ObjectionResponse(TypedDict):
 
 @final
 class HearingResponse(TypedDict):
-    about: Literal["refusal", "revocation"]
+    about: Literal["refusal", "revocation", "reduction"]
     is_quashed: bool
+    reduced_to: dict[str, str] | None
     announcement: str
     state: Literal["open", "refused", "granted", "lapsed"]
     announced_at: str
@@ -2202,6 +2203,40 @@ class RepresentativeResponse(TypedDict):
 
 
 @final
+class AnswerLine(TypedDict):
+    code: str
+    title: str
+    value: str
+
+
+@final
+class AnswerColumn(TypedDict):
+    code: str
+    title: str
+    is_number: bool
+
+
+@final
+class AnswerRow(TypedDict):
+    title: str
+    cells: list[str]
+
+
+@final
+class AnswerTable(TypedDict):
+    code: str
+    title: str
+    columns: list[AnswerColumn]
+    rows: list[AnswerRow]
+
+
+@final
+class LaidOutAnswers(TypedDict):
+    lines: list[AnswerLine]
+    tables: list[AnswerTable]
+
+
+@final
 class ApplicationDocumentResponse(TypedDict):
     code: str
     digest: str | None
@@ -2304,6 +2339,8 @@ class ApplicationResponse(TypedDict):
     address: str | None
     representative: RepresentativeResponse | None
     project: dict[str, str]
+    has_own_title: bool
+    typed_answers: LaidOutAnswers | None
     documents: list[ApplicationDocumentResponse]
     received_at: str
     registered_at: str
@@ -3421,6 +3458,7 @@ class ServiceGuideResponse(TypedDict):
     time_limit: GuideTimeLimitResponse | None
     stages: list[GuideStageResponse]
     offices: list[str]
+    estimate_form: dict[str, OpenJson] | None
 
 
 @final
@@ -4670,6 +4708,48 @@ class DocumentVerificationResponse(TypedDict):
 
 
 @final
+class CalculatedPayment(TypedDict):
+    month: str
+    sum: str
+    provisional: bool
+
+
+@final
+class EstimateGround(TypedDict):
+    code: str
+    title: str
+    source: str | None
+
+
+@final
+class MissingAnswer(TypedDict):
+    path: str
+    title: str
+
+
+@final
+class EstimateLine(TypedDict):
+    title: str
+    value: str
+    working: str
+    source: str
+
+
+@final
+class EstimateResponse(TypedDict):
+    day: str
+    outcome: Literal["grant", "refuse", "incomplete"]
+    benefit: str | None
+    is_ceiling: bool
+    payments: list[CalculatedPayment]
+    total: str
+    grounds: list[EstimateGround]
+    unjudged_grounds: list[EstimateGround]
+    missing: list[MissingAnswer]
+    explanation: list[EstimateLine]
+
+
+@final
 class ImportTotal(TypedDict):
     kind: Literal["case", "benefit", "contract", "help", "spending"]
     rows: int
@@ -5162,6 +5242,8 @@ class TypedRoutes:
         async def post(self, route: Literal["/api/intake/v1/papers/checks"], /, **request: Unpack[RequestParts]) -> DocumentVerificationResponse: ...
         @overload
         async def post(self, route: Literal["/api/intake/v1/procedures/{act}/{procedure}/amendments"], /, *, act: PathValue, procedure: PathValue, **request: Unpack[RequestParts]) -> CommandAcceptedResponse: ...
+        @overload
+        async def post(self, route: Literal["/api/intake/v1/procedures/{act}/{procedure}/estimates"], /, *, act: PathValue, procedure: PathValue, **request: Unpack[RequestParts]) -> EstimateResponse: ...
         @overload
         async def post(self, route: Literal["/api/intake/v1/procedures/{act}/{procedure}/takeover"], /, *, act: PathValue, procedure: PathValue, **request: Unpack[RequestParts]) -> CommandAcceptedResponse: ...
         @overload

@@ -111,6 +111,7 @@ class CaseProgress:
     - `missing_dependencies`: ids of events that have not arrived, by the event that waits for them.
     - `pauses`: periods in which no time limit ran.
     - `extensions`: the latest time limit extension of each action.
+    - `ruled_out`: steps whose `when` was false at the registration. They are `skipped` once the case reaches them.
     """
 
     done: tuple[StepCompletion, ...]
@@ -125,6 +126,7 @@ class CaseProgress:
     missing_dependencies: dict[UUID, tuple[UUID, ...]]
     pauses: tuple[TimeLimitPause, ...]
     extensions: dict[str, ExtendsTerm]
+    ruled_out: tuple[str, ...] = ()
 
     @cached_property
     def _completions_by_step(self) -> dict[str, StepCompletion]:
@@ -174,11 +176,14 @@ def calculate_progress(procedure: Procedure, events: Iterable[CaseEvent]) -> Cas
         missing_dependencies=event_set.missing_dependencies,
         pauses=_find_time_limit_pauses(timely_events),
         extensions=_find_time_limit_extensions(timely_events),
+        ruled_out=event_set.skipped_steps,
     )
 
 
 def is_step_unreachable(procedure: Procedure, step: ProcedureStep, progress: CaseProgress) -> bool:
-    """Return whether the outcomes of earlier steps mean that this step can never open."""
+    """Return whether the applicant's answers or the outcomes of earlier steps mean that this step can never open."""
+    if step.code in progress.ruled_out:
+        return True
     return any(_is_prerequisite_impossible(procedure, after, progress) for after in (*step.after, *step.only))
 
 
@@ -186,7 +191,7 @@ def _is_prerequisite_impossible(procedure: Procedure, after: StepPrecondition, p
     step = procedure.steps[after.step][1]
     if done := progress.get_step_completion_or_skip(after.step):
         return after.outcome not in (None, done.outcome)
-    if step.only and after.outcome is None:  # if that step is skipped, the case still continues
+    if step.may_be_skipped and after.outcome is None:  # if that step is skipped, the case still continues
         return any(_is_prerequisite_impossible(procedure, before, progress) for before in step.after)
     return is_step_unreachable(procedure, step, progress)
 
@@ -292,7 +297,9 @@ class StepEvaluator:
         return StepCompletion(step, action, tuple(events), SKIPPED_STEP_OUTCOME, skipped=True, passed_at=passed_at)
 
     def is_step_applicable(self, step: ProcedureStep) -> bool:
-        """Return whether the step applies to this case, that is, whether the conditions in its `only` field are met."""
+        """Return whether the step applies to this case, that is, whether its `only` and its `when` are met."""
+        if step.when and step.code in self.events.skipped_steps:
+            return False
         return all(map(self.is_prerequisite_met, step.only))
 
     def is_prerequisite_met(self, after: StepPrecondition) -> bool:

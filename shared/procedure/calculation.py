@@ -38,6 +38,7 @@ def calculate_grant(calculator: Calculator, what: str | None = None, starts_on: 
     return Calculation(
         received=calculator.received,
         decided=calculator.decided,
+        starts_on=starts_on,
         what=payable.code if payable else None,
         outcome="refuse" if is_refused else "incomplete" if missing else "grant",
         grounds=tuple(ground.formula.code for ground in grounds if ground.value is True),

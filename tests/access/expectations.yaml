@@ -157,6 +157,7 @@ intake:
   GET /procedures: public
   GET /procedures/{act}/{procedure}: public
   GET /procedures/{act}/{procedure}/guide: public
+  POST /procedures/{act}/{procedure}/estimates: public no-example
   GET /procedures/{act}/{procedure}/diagrams: public
   GET /procedures/{act}/{procedure}/diagrams/{diagram}: public
   GET /procedures/{act}/{procedure}/commands: logged-in
@@ -389,6 +390,8 @@ commission:
   POST /determinations/{application}/refusal: officials
   POST /determinations/{application}/announcements: officials
   POST /determinations/{application}/referral: officials
+  POST /determinations/{application}/recalculations: officials
+  GET /determinations/{application}/recalculations/{ordinal}/paper: applicant officials auditor no-example
   POST /determinations/{application}/corrections/grant: officials
   POST /determinations/{application}/corrections/refusal: officials
 

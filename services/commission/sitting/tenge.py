@@ -6,12 +6,14 @@ from datetime import date
 from decimal import Decimal
 
 from services.commission.benefits.entitlement.earlier_grants import calculate_benefit_of_case, find_earlier_grants
+from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTACLES
 from services.commission.sitting.model.state import AgendaItem
 from shared.case.case import Case
 from shared.case.money.figures import load_entered_reference_amounts
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE
-from shared.procedure.figures import ReferenceAmountNotSet, find_reference_amount, round_to_tiyn
+from shared.procedure.figures import find_reference_amount
+from shared.procedure.shorthands import calculate_payment_of_count
 
 
 async def load_monthly_calculation_index_by_act(work: UnitOfWork, acts: Iterable[str], day: date) -> dict[str, Decimal]:
@@ -26,10 +28,11 @@ async def load_monthly_calculation_index_by_act(work: UnitOfWork, acts: Iterable
 def convert_to_tenge(count: str | Decimal, unit: str, index: Decimal | None) -> str | None:
     """Convert a benefit's quantity to tenge. `index` is the value of one monthly calculation index (MCI) in tenge.
 
-    Return None if the benefit is not money, or if it is stated in MCI and `index` is unknown.
+    Return None if the benefit is not money or has a formula, or if it is stated in MCI and `index` is unknown.
     """
-    factor = {"tenge": Decimal(1), "mci": index}.get(unit)
-    return f"{round_to_tiyn(Decimal(count) * factor):.2f}" if factor else None
+    if not (unit == "tenge" or (unit == "mci" and index)):
+        return None
+    return f"{calculate_payment_of_count(Decimal(count), index if unit == 'mci' else None):.2f}"
 
 
 async def calculate_total_granted_for_item(work: UnitOfWork, case: Case, item: AgendaItem, day: date) -> str | None:
@@ -40,7 +43,7 @@ async def calculate_total_granted_for_item(work: UnitOfWork, case: Case, item: A
         return item.sum or case.requested_amount if case.procedure.awards_sum else None
     benefit = gives.get_benefit(item.proposed.what)
     earlier = await find_earlier_grants(work, case, benefit) if benefit.every else []
-    with suppress(ReferenceAmountNotSet):
+    with suppress(*CALCULATION_OBSTACLES):
         return (
             None if benefit.valid else (await calculate_benefit_of_case(work, case, item.proposed, earlier, day)).total
         )

@@ -50,6 +50,7 @@ from shared.case.money.payment_status import (
     calculate_payment_status,
     describe_debt,
 )
+from shared.case.money.recalculations import get_current_benefit
 from shared.case.people.assignees import get_involved_offices_except_provider
 from shared.case.people.representation import get_representative, get_representative_name
 from shared.case.progress import OpenStep
@@ -141,7 +142,7 @@ def _build_registration_fields(case: Case) -> JsonObject:
         "answers": [
             {"field": n, "title": build_display_name_placeholder("field", n), "value": v}
             for n, v in project.items()
-            if n != "title"
+            if n != "title" and not case.procedure.form.is_typed_path(n)
         ],
     }
 
@@ -152,7 +153,7 @@ def _build_applicant_fields(case: Case) -> JsonObject:
     return {
         "applicant": {"kind": applicant.kind, "name": case.corrected_fields.get("applicant.name", applicant.name.text)},
         "unit": registered.unit and build_display_name_placeholder("unit", registered.unit),
-        "household": [relative.name.text for relative in registered.household],
+        "household": [relative.name.text for relative in case.household],
     }
 
 
@@ -250,12 +251,12 @@ def _build_examination_report_json(case: Case, code: str, report: ReportHistory)
 
 def build_granted_benefit_json(case: Case) -> JsonObject | None:
     """Return the granted benefit with its payments and debt. Return None until the case has ended with a grant."""
-    determined = case.get_latest_event(ApplicationDetermined)
-    if determined is None or determined.gives is None or case.progress.ended is None or is_annulled(case):
+    determined, gives = case.get_latest_event(ApplicationDetermined), get_current_benefit(case)
+    if determined is None or gives is None or case.progress.ended is None or is_annulled(case):
         return None
-    status = calculate_payment_status(case, determined.gives)
+    status = calculate_payment_status(case, gives)
     return {
-        "gives": build_benefit_placeholder(determined.gives),
+        "gives": build_benefit_placeholder(gives),
         "goods": determined.in_kind and determined.in_kind.text,
         "payments": list_benefit_payments(case),
         "pay_by": build_payment_deadline_response_fields(case, build_deadline_reason_placeholders),
@@ -403,7 +404,8 @@ def build_case_result_json(case: Case) -> JsonObject | None:
 def _get_application_form_answers(case: Case) -> dict[str, str]:
     """Return the answers to the application form, by field name."""
     project = case.registered.project
-    return {**project.model_dump(exclude={"other"}, exclude_none=True), **project.other}
+    plain = case.procedure.form.select_plain_answers(project.other)
+    return {**project.model_dump(exclude={"other"}, exclude_none=True), **plain}
 
 
 def _build_step_identity_fields(step: str, action: str, case: Case) -> JsonObject:

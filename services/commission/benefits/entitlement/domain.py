@@ -3,6 +3,7 @@
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
 from collections.abc import Mapping
+from copy import copy
 from datetime import date, datetime, tzinfo
 from decimal import Decimal
 from typing import Annotated
@@ -13,6 +14,7 @@ from eventsourcing.domain import event
 from services.commission.benefits.entitlement.balance import EntitlementBalance, spread_received_sums_over_months
 from services.commission.benefits.entitlement.refusals import (
     NoPaymentDue,
+    NoPaymentLeft,
     NoPaymentMadeForMonth,
     NoRepaymentToCancel,
     NoReturnToCancel,
@@ -36,7 +38,8 @@ from services.commission.benefits.entitlement.values import (
     SentPayment,
     make_entitlement_key,
 )
-from shared.case.money.payment_status import list_payment_months
+from shared.case.money.held_grant import LessThanBefore
+from shared.case.money.payment_status import get_granted_sum_by_month
 from shared.contracts.commission import Giving
 from shared.contracts.payment_details import PaymentDetails
 from shared.contracts.personal import Personal
@@ -79,6 +82,13 @@ class Entitlement(EntitlementBalance, Aggregate):
         gives: Annotated[Giving, Sensitive(BLANK_BENEFIT)]
         budget: str | None
         by_payment_year: bool = False
+
+    class BenefitRecalculated(Aggregate.Event, SensitiveModel):
+        """A calculated benefit got new payments. `by` is None after an indexation."""
+
+        gives: Annotated[Giving, Sensitive(BLANK_BENEFIT)]
+        by: UUID | None
+        at: datetime
 
     class EarlierBenefitTakenOver(Aggregate.Event, SensitiveModel):
         """This benefit replaced the benefit of a cancelled decision. `reserved` holds the old reservations, by budget
@@ -253,7 +263,7 @@ class Entitlement(EntitlementBalance, Aggregate):
     ) -> None:
         self.by_payment_year = by_payment_year
         self.application, self.gives, self.budget, self.share = application, gives, budget, share
-        self.key, self.months = make_entitlement_key(application, share), list_payment_months(gives)
+        self.key, self.granted_sums = make_entitlement_key(application, share), get_granted_sum_by_month(gives)
         self.payment_details = share.payment_details if share else None
         self.details_changes: list[PaymentDetailsChange] = []
         self.has_returned_payment = self.is_recipient_told_of_hold = False
@@ -261,8 +271,8 @@ class Entitlement(EntitlementBalance, Aggregate):
         self.months_paid_before_change: tuple[date, ...] = ()
         self.paid_at = share.paid_at if share else None
         self.sent_payments = [
-            SentPayment(month, self.paid_at, self.payment_details, Decimal(gives.sum))
-            for month in self.months
+            SentPayment(month, self.paid_at, self.payment_details, each)
+            for month, each in self.granted_sums.items()
             if self.paid_at
         ]
         self.unreturned_payments = list(self.sent_payments)
@@ -302,7 +312,7 @@ class Entitlement(EntitlementBalance, Aggregate):
 
         Earlier releases stored these values unencrypted, so deleting the recipient's key does not remove them.
         """
-        self.gives, self.months, self.stops, self.recorded_repayments = BLANK_BENEFIT, [], [], []
+        self.gives, self.granted_sums, self.stops, self.recorded_repayments = BLANK_BENEFIT, {}, [], []
         self.sent_payments, self.unreturned_payments, self.earlier_sums = [], [], {}
         self.contradicted_returns, self.revocation_stop = {}, None
 
@@ -333,20 +343,34 @@ class Entitlement(EntitlementBalance, Aggregate):
     def take_over(self, reserved: dict[str, Decimal], received: Mapping[date, Decimal], at: datetime) -> None:
         """Let this benefit replace that of a cancelled decision: move its reserved money here, and count its payments as made."""
         self._record_earlier_benefit_taken_over(reserved)
-        self._record_earlier_payments_counted(
-            spread_received_sums_over_months(received, self.months, Decimal(self.gives.sum)), at
-        )
+        self._record_earlier_payments_counted(spread_received_sums_over_months(received, self.granted_sums), at)
 
     def recount_earlier_payments(self, received: Mapping[date, Decimal], at: datetime) -> None:
         """Update the sums already received under a cancelled decision, after one of those payments was returned or repaid.
 
         Raises PaymentAlreadyRepaid if the recipient has repaid money here that would then not have been overpaid.
         """
-        sums = spread_received_sums_over_months(received, self.months, Decimal(self.gives.sum))
+        sums = spread_received_sums_over_months(received, self.granted_sums)
         if self.repaid_amount > self._calculate_overpayment(self.unreturned_payments, self.stops, sums):
             raise PaymentAlreadyRepaid(owed=f"{self.overpaid_amount:.2f}")
         if sums != self.earlier_sums:
             self._record_earlier_payments_counted(sums, at)
+
+    def recalculate(self, gives: Giving, by: UUID | None, at: datetime) -> None:
+        """Replace the payments. What a month lacks becomes due, and what it has got beyond its new sum is owed."""
+        self.require_may_recalculate(gives)
+        self._record_benefit_recalculated(gives, by, at)
+
+    def require_may_recalculate(self, gives: Giving) -> None:
+        """Raises NoPaymentLeft, OverpaymentAlreadyRepaid, or LessThanBefore if cancelled decisions have paid more."""
+        if not gives.payments:
+            raise NoPaymentLeft
+        if Decimal(gives.total) < (received := sum(self.earlier_sums.values())):
+            raise LessThanBefore(least=f"{received:.2f}")
+        after = copy(self)
+        after.apply_new_payments(gives)
+        if after.overpaid_amount < 0:
+            raise OverpaymentAlreadyRepaid
 
     def record_payment_returned_by_bank(
         self,
@@ -433,7 +457,7 @@ class Entitlement(EntitlementBalance, Aggregate):
 
     @event(GrantAnnulled)
     def annul_grant(self) -> None:
-        self.months, self.annulled = [], True
+        self.granted_sums, self.annulled = {}, True
         self.earlier_sums, self.earlier_reservations = {}, {}
 
     @event(PaymentsBeforeTakeoverCounted)
@@ -443,7 +467,7 @@ class Entitlement(EntitlementBalance, Aggregate):
 
     @event(TakeoverReversed)
     def reverse_takeover(self, at: datetime) -> None:
-        self.months, self.annulled, self.sent_payments, self.unreturned_payments = [], True, [], []
+        self.granted_sums, self.annulled, self.sent_payments, self.unreturned_payments = {}, True, [], []
 
     @event(EarlierBenefitTakenOver)
     def _record_earlier_benefit_taken_over(self, reserved: dict[str, Decimal]) -> None:
@@ -464,7 +488,20 @@ class Entitlement(EntitlementBalance, Aggregate):
     @event(BenefitGrantedAgain)
     def grant_benefit_again(self, gives: Giving, budget: str | None, by_payment_year: bool = False) -> None:
         self.by_payment_year = by_payment_year
-        self.gives, self.budget, self.months, self.annulled = gives, budget, list_payment_months(gives), False
+        self.gives, self.budget, self.granted_sums, self.annulled = (
+            gives,
+            budget,
+            get_granted_sum_by_month(gives),
+            False,
+        )
+
+    @event(BenefitRecalculated)
+    def _record_benefit_recalculated(self, gives: Giving, by: UUID | None, at: datetime) -> None:
+        self.apply_new_payments(gives)
+
+    def apply_new_payments(self, gives: Giving) -> None:
+        self.gives, self.granted_sums = gives, get_granted_sum_by_month(gives)
+        self.earlier_sums = spread_received_sums_over_months(self.earlier_sums, self.granted_sums)
 
     @event(BankAccountSet)
     def _replay_bank_account_set(self, account: Personal, by: UUID, at: datetime) -> None:

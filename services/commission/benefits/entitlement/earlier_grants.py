@@ -3,7 +3,7 @@
 It includes grants under earlier acts of the same provider.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from datetime import date
 from decimal import Decimal
 from itertools import takewhile
@@ -12,21 +12,30 @@ from uuid import UUID
 
 from services.commission.benefits.entitlement.claim import YearlyBenefitClaim
 from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.once_for import (
+    claim_values,
+    find_claims_of_other_cases,
+    select_months_paid_for_all,
+)
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.recipient import BenefitRecipient
 from services.commission.benefits.entitlement.refusals import MonthsAlreadyCoveredByLaterGrant
+from services.commission.benefits.entitlement.schedule import calculate_scheduled_benefit, find_first_free_month
 from services.commission.benefits.entitlement.updates import load_benefit_recipients
 from shared.calendar.deadline import add_months
+from shared.case.answers import collect_case_answers, create_case_calculator
 from shared.case.award import find_day_of_vote
 from shared.case.case import Case
 from shared.case.money.benefit_calculation import calculate_benefit
-from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.figures import load_entered_reference_amounts
 from shared.case.money.payment_status import list_payment_months
 from shared.case.successors import get_ids_of_case_and_predecessors, get_year_that_grant_counts_for
+from shared.contracts.calculation import Calculation
 from shared.contracts.commission import ApplicationDetermined, Giving, Proposed
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.answers import list_column_answers
 from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS, BenefitDefinition
+from shared.procedure.calculation import calculate_grant
 
 
 class EarlierGrant(NamedTuple):
@@ -41,7 +50,7 @@ class EarlierGrant(NamedTuple):
 
 def list_beneficiary_pseudonyms(case: Case, definition: BenefitDefinition) -> list[str]:
     """Return the marks (pseudonymous ids) of the applicant and, for a family benefit, of all household members."""
-    relatives = case.registered.household if definition.family else ()
+    relatives = case.household if definition.family else ()
     return [mark for mark in (case.registered.applicant.mark, *(relative.mark for relative in relatives)) if mark]
 
 
@@ -82,8 +91,18 @@ async def link_application_to_beneficiaries(
     return recipients_by_mark[applicant_mark] if applicant_mark else None
 
 
-async def find_earlier_grants(work: UnitOfWork, case: Case, definition: BenefitDefinition) -> list[EarlierGrant]:
-    """Return earlier grants of this benefit to the person or household, excluding this case and the cases that it replaces."""
+async def find_earlier_grants(
+    work: UnitOfWork, case: Case, definition: BenefitDefinition, answers: Mapping[str, str] | None = None
+) -> list[EarlierGrant]:
+    """Return earlier grants of this benefit to the person or household, excluding this case and the cases that it replaces.
+
+    With `once_for`, return instead the grants for the values in `answers`, which default to the application's.
+    """
+    if definition.once_for:
+        answers = answers or await load_case_answers(work, case)
+        return await _find_grants_for_values(
+            work, case, definition, {*list_column_answers(definition.once_for, answers).values()}
+        )
     recipients_by_mark = (
         await load_benefit_recipients(work, case.registered.provider, list_beneficiary_pseudonyms(case, definition))
     ).values()
@@ -109,6 +128,24 @@ async def find_earlier_grants(work: UnitOfWork, case: Case, definition: BenefitD
         if (earlier_case.procedure.code, entitlement.gives.what) == (case.procedure.code, definition.code)
         and not (entitlement.annulled or entitlement.replaced_by)
         and (decided := earlier_case.get_latest_event(ApplicationDetermined))
+    ]
+
+
+async def load_case_answers(work: UnitOfWork, case: Case) -> dict[str, str]:
+    return collect_case_answers(case, await load_entered_reference_amounts(work, case.edition.act.code))
+
+
+async def _find_grants_for_values(
+    work: UnitOfWork, case: Case, definition: BenefitDefinition, values: set[str]
+) -> list[EarlierGrant]:
+    claims = await find_claims_of_other_cases(work, case, definition, values)
+    covered = select_months_paid_for_all(values, claims)
+    return [
+        EarlierGrant(
+            other.registered.number, get_year_that_grant_counts_for(other, decided.happened_at), months & covered
+        )
+        for other, _, _, months in claims
+        if (decided := other.get_latest_event(ApplicationDetermined))
     ]
 
 
@@ -139,25 +176,42 @@ async def calculate_benefit_of_case(
 
     A successor case, which makes a cancelled decision again, pays what the first decision should have paid. Its
     payments start in the month of the application. They end with the first decision's year, or where a grant made in
-    the meantime begins. Raises ReferenceAmountNotSet.
+    the meantime begins. Raises one of `CALCULATION_OBSTACLES`.
     """
     gives, entered = case.procedure.gives, await load_entered_reference_amounts(work, case.edition.act.code)
     assert gives
+    covered = collect_covered_months(earlier_grants)
+    if gives.get_benefit(proposal.what).has_schedule:
+        return calculate_scheduled_benefit(case, proposal, create_case_calculator(case, day, entered), covered)
     starts_on = _get_benefit_start_date(case, earlier_grants)
     ordinary = calculate_benefit(gives, proposal, starts_on, day, people, entered, find_day_of_vote(case))
     if not (case.registered.anew_of and ordinary.every):
         return ordinary
-    covered = {month for grant in earlier_grants for month in grant.covered_months}
-    first = case.calendar.to_local_date(case.applied_at).replace(day=1)
-    while first in covered:
-        first = add_months(first, 1)
-    benefit = calculate_benefit(gives, proposal, first, day, people, entered)
+    benefit = calculate_benefit(gives, proposal, find_first_free_month(case, covered), day, people, entered)
     span = range(PAYMENT_INTERVAL_MONTHS[ordinary.every])
     free = list(takewhile(lambda m: covered.isdisjoint(add_months(m, n) for n in span), list_payment_months(benefit)))
     if gives.get_benefit(proposal.what).times:
         return benefit if len(free) == benefit.payments else ordinary
     payments = sum(month.year <= get_year_that_grant_counts_for(case, work.now) for month in free)
     return benefit.model_copy(update={"payments": payments, "total": f"{Decimal(benefit.sum) * payments:.2f}"})
+
+
+def collect_covered_months(grants: Iterable[EarlierGrant]) -> set[date]:
+    return {month for grant in grants for month in grant.covered_months}
+
+
+async def calculate_advice(work: UnitOfWork, case: Case, what: str | None, day: date) -> Calculation | None:
+    """Return what the procedure's rules advise on `day`, or None if it has none. `what` defaults to the first benefit
+    that applies.
+
+    Raises CalculationFailed or ReferenceAmountNotSet.
+    """
+    if not case.procedure.is_calculated:
+        return None
+    gives, entered = case.procedure.gives, await load_entered_reference_amounts(work, case.edition.act.code)
+    earlier_grants = await find_earlier_grants(work, case, gives.get_benefit(what)) if gives and what else []
+    first = find_first_free_month(case, collect_covered_months(earlier_grants))
+    return calculate_grant(create_case_calculator(case, day, entered), what, first)
 
 
 def _get_benefit_start_date(case: Case, earlier_grants: list[EarlierGrant]) -> date:
@@ -171,10 +225,16 @@ def _get_benefit_start_date(case: Case, earlier_grants: list[EarlierGrant]) -> d
 
 
 async def require_no_overlapping_grant(work: UnitOfWork, case: Case, resumed: Entitlement) -> None:
-    """Raise MonthsAlreadyCoveredByLaterGrant if resuming this benefit would pay for months that a later grant covers."""
-    if resumed.replaced_by or not resumed.months_covered_by_benefit:
+    """Raise MonthsAlreadyCoveredByLaterGrant if resuming this benefit would pay for months that a later grant covers.
+
+    With `once_for`, raise ValueAlreadyPaidFor instead.
+    """
+    definition = case.procedure.gives.find_benefit(resumed.gives.what) if case.procedure.gives else None
+    if definition and definition.once_for:
+        await claim_values(work, case, resumed)
         return
-    definition = get_benefit_definition(case.procedure, resumed.gives)
+    if definition is None or resumed.replaced_by or not resumed.months_covered_by_benefit:
+        return
     for other in await find_earlier_grants(work, case, definition):
         if other.covered_months & resumed.months_covered_by_benefit:
             raise MonthsAlreadyCoveredByLaterGrant(number=other.number)

@@ -3,6 +3,7 @@
 The procedure names the role that does this step.
 """
 
+from contextlib import suppress
 from datetime import datetime
 from decimal import Decimal
 from typing import Any
@@ -10,7 +11,9 @@ from uuid import UUID
 
 from services.commission.benefits.entitlement.calculation import calculate_benefit_as_voted, validate_benefit_proposal
 from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.earlier_grants import calculate_advice
 from services.commission.benefits.entitlement.handlers import grant_benefit, revoke_benefit
+from services.commission.benefits.entitlement.indexation_queue import load_indexation_queue, queue_for_indexation
 from services.commission.benefits.entitlement.refusals import (
     BenefitAmountFixedByLaw,
     CommissionFoundNoNeedForAssistance,
@@ -18,6 +21,7 @@ from services.commission.benefits.entitlement.refusals import (
     UnknownBenefit,
 )
 from services.commission.benefits.entitlement.renewal import RenewableNonCashBenefit, find_renewable_non_cash_benefits
+from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTACLES
 from services.commission.benefits.entitlement.updates import notify_recipient_if_payment_is_on_hold
 from services.commission.benefits.grant_budget.budget import (
     record_grants_in_budgets,
@@ -82,6 +86,7 @@ async def grant_application(
     differ.
     """
     at, case, official = await _begin_official_decision(work, acting, application, command)
+    indexation = await load_indexation_queue(work, case.edition.act.code) if case.procedure.is_calculated else None
     late_payment_escalates = await should_escalate_late_payment(work, case, at)
     gives, in_kind = await _grant_benefit(work, case, command, at), _as_personal_data(case, command.in_kind)
     total = gives.total if gives else case.standing_vote and case.standing_vote.sum
@@ -89,11 +94,13 @@ async def grant_application(
         raise BenefitAmountChanged(total=total)
     if gives and command.difference_confirmed is False:
         await _require_sum_as_voted(work, case, gives)
+    calculation = await calculate_advice(work, case, gives.what if gives else None, case.calendar.to_local_date(at))
     document = build_grant_decision_document(
         case, command.reasons, gives, command.in_kind, official, at, issuer.specimens
     )
     common_fields = await _store_signed_decision_document(work, case, command, document, issuer)
     common_fields["late_payment_escalates"] = late_payment_escalates
+    common_fields["calculation"] = calculation
     work.save_aggregate(
         OfficialDecision(
             application, "granted", None, by=acting.account, at=at, gives=gives, in_kind=in_kind, **common_fields
@@ -102,6 +109,8 @@ async def grant_application(
     if gives and not case.procedure.people:
         entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(application))
         await notify_recipient_if_payment_is_on_hold(work, case, entitlement)
+    if indexation and gives and calculation:
+        queue_for_indexation(work, indexation, case, gives, calculation)
     await record_grants_in_budgets(work, [case])
     await _draft_contract(work, issuer, case, at)
     return case.subject
@@ -131,6 +140,9 @@ async def refuse_application(
     step = case.get_current_step(OFFICIAL_DECISION_STEP_KIND)
     is_required = await load_policies_and_check_if_hearing_required(work, case, at)
     answers = require_applicant_heard(case, step.code, command.ground, at, command.answers, is_required=is_required)
+    calculation = None
+    with suppress(*CALCULATION_OBSTACLES):  # A refusal on another ground must not wait for a figure.
+        calculation = await calculate_advice(work, case, None, case.calendar.to_local_date(at))
     document = build_refusal_document(
         case, OFFICIAL_DECISION_STEP_KIND, command.ground, command.reasons, official, at, issuer.specimens
     )
@@ -138,7 +150,14 @@ async def refuse_application(
     common_fields = await _store_signed_decision_document(work, case, command, document, issuer)
     work.save_aggregate(
         OfficialDecision(
-            application, "refused", command.ground, by=acting.account, at=at, answers=answers, **common_fields
+            application,
+            "refused",
+            command.ground,
+            by=acting.account,
+            at=at,
+            answers=answers,
+            calculation=calculation,
+            **common_fields,
         )
     )
     await release_money_if_no_longer_granted(work, case)

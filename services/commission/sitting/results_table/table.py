@@ -39,7 +39,9 @@ class BenefitOption(BaseModel):
     what: str = Field(examples=["hardship"])
     title: str
     count: str = Field(examples=["300"])
-    unit: str = Field(description="`mci`, `tenge`, or `right` for a benefit that is not money")
+    unit: str = Field(
+        description="`mci`, `tenge`, `calculated` for a formula, or `right` for a benefit that is not money"
+    )
     up_to: bool
     every: str | None = Field(examples=["month"])
     payment: str | None = Field(description="`count` in tenge", examples=["594600.00"])
@@ -113,7 +115,7 @@ async def load_table_for_entering_sitting_results(
 
 def _list_household_pseudonyms(case: Case) -> list[str]:
     """Return the pseudonymous ids of the applicant and the household, if the procedure grants benefits."""
-    marks = (case.registered.applicant.mark, *(relative.mark for relative in case.registered.household))
+    marks = (case.registered.applicant.mark, *(relative.mark for relative in case.household))
     return list(filter(None, marks)) if case.procedure.gives else []
 
 

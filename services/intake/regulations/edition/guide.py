@@ -7,7 +7,7 @@ calculation index. A portal can show it without knowing the regulation format.
 from collections.abc import Iterator
 from datetime import date
 from decimal import Decimal
-from typing import Literal, get_args
+from typing import Any, Literal, get_args
 
 from pydantic import BaseModel, Field
 
@@ -94,6 +94,9 @@ class ServiceGuideResponse(BaseModel):
     offices: list[str] = Field(
         description="The offices that accept applications. `akim` stands for `akim/shu` and every other settlement's",
         examples=[["sozak-social", "akim"]],
+    )
+    estimate_form: dict[str, Any] | None = Field(
+        None, description="The questions for `POST …/estimates`, like a command's `form`; null if there is no estimate"
     )
 
 
@@ -205,6 +208,6 @@ def _iter_steps_visible_to_applicant(edition: RegulationEdition) -> Iterator[Gui
     """Yield the main steps of a successful application, without conditional steps and those that follow a refusal."""
     for action, step in edition.procedure.steps.values():
         is_after_refusal = any(earlier.outcome == "refused" for earlier in step.after)
-        if step.kind in STEP_KINDS_SHOWN_IN_GUIDE and not step.only and not is_after_refusal:
+        if step.kind in STEP_KINDS_SHOWN_IN_GUIDE and not step.may_be_skipped and not is_after_refusal:
             who = "commission" if step.kind == "decide" else action.responsible_actor
             yield GuideStageResponse(kind=step.kind, who=get_participant_title(edition, who))
