@@ -249,8 +249,9 @@ class ObjectionResponse(TypedDict):
 
 @final
 class HearingResponse(TypedDict):
-    about: Literal["refusal", "revocation"]
+    about: Literal["refusal", "revocation", "reduction"]
     is_quashed: bool
+    reduced_to: dict[str, str] | None
     announcement: str
     state: Literal["open", "refused", "granted", "lapsed"]
     announced_at: str

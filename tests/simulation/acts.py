@@ -12,13 +12,15 @@ PROVIDER = "simulated"
 SOURCE_BY_KIND = {
     "benefit": "example-2026/hardship",
     "direct": "example-2026/hardship",
+    "calculated": "social-code-2026/targeted-assistance",
     "list": "sozak-2015/memorial-days",
     "competition": "example-2026/competition",
     "grant": "karaganda-2019/innovation-projects",
 }
 """A `direct` benefit is decided by the head without a sitting, so a history reaches its payments in three commands.
 
-Its `four-months` runs on into the next year.
+Its `four-months` runs on into the next year. A `calculated` benefit runs for four months too, so that it has
+provisional ones.
 """
 CALLS = (
     {"code": "autumn", "opens": "2026-11-02T09:00:00", "closes": "2026-11-06T18:00:00", "tenge": "1800000"},
@@ -38,6 +40,9 @@ def build_edition(kind: str) -> PublishedEdition:
         act["sections"] = []
         monthly = next(benefit for benefit in procedure["gives"]["what"] if benefit.get("every"))
         procedure["gives"]["what"].append(monthly | {"code": "four-months", "mci": "2", "times": 4})
+    if kind == "calculated":
+        act |= {"template": False, "in_force": {"since": "2026-01-01", "assumed": True}}
+        _shorten_targeted_assistance(procedure)
     if kind == "competition":
         procedure["calls"]["announced"] = [procedure["calls"]["announced"][0] | call for call in CALLS]
     if kind != "benefit":
@@ -48,10 +53,22 @@ def build_edition(kind: str) -> PublishedEdition:
     return parse_edition(canonical(edition))
 
 
+def _shorten_targeted_assistance(procedure: dict[str, Any]) -> None:
+    register, *_, income, decision, notice = procedure["actions"]
+    del income["other_terms"], decision["other_terms"], procedure["contradictions"]
+    income |= {"from": {"first": "register"}, "steps": [income["steps"][-1] | {"after": ["register"]}]}
+    procedure["actions"] = [register, income, decision, notice]
+    procedure["refusal_grounds"] = [ground for ground in procedure["refusal_grounds"] if "shown_by" not in ground]
+    procedure["gives"]["what"][0]["until"] = "add_months(received, 3)"
+
+
 def build_amended_edition(kind: str, number: int) -> PublishedEdition:
     """Return an edition whose benefits are `number` MCI larger, or whose title changed if it has no benefits."""
     edition: dict[str, Any] = json.loads(build_edition(kind).text)
     edition["procedure"]["title"]["en"] += f" ({number})"
     for benefit in (edition["procedure"].get("gives") or {}).get("what", ()):
-        benefit["mci"] = str(int(float(benefit["mci"])) + number)
+        if "amount" in benefit:
+            benefit["amount"] += f" + {number} * mci"
+        else:
+            benefit["mci"] = str(int(float(benefit["mci"])) + number)
     return parse_edition(canonical(edition))

@@ -7,6 +7,7 @@ from random import Random
 from typing import Any
 
 from tests.simulation.office import Json
+from tests.simulation.typed_fields import choose_typed_answers, fill_typed_fields, has_typed_fields
 
 PEOPLE = ("person-1", "person-2", "person-3")
 SUMS = ("1000", "20000", "200000", "600000", "1000000")
@@ -39,6 +40,8 @@ def fill_plainly(schema: Json, enter: Json, path: str = "") -> Any:
         return _fill_documents(schema)
     if choices := list_choices(schema):
         return choices[0]
+    if has_typed_fields(schema):
+        return fill_typed_fields(schema, enter, path)
     if "properties" in schema:
         return {
             name: fill_plainly(inner, enter, inner_path)
@@ -119,6 +122,8 @@ class Variations:
         """Return the `enter` of a move."""
         if "const" in schema or schema.get("format") in ("documents", "people", "file"):
             return {}
+        if has_typed_fields(schema):
+            return choose_typed_answers(self.random, path)
         if "properties" not in schema:
             value = self._choose_value(schema, path.rpartition(".")[2])
             return {} if value is None else {path: value}

@@ -1,7 +1,7 @@
 """The office from which every history starts: its acts, officials, commissions, budgets, treasury and evaluation."""
 
 from dataclasses import dataclass, field
-from datetime import timedelta
+from datetime import date, timedelta
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -41,6 +41,7 @@ BUDGET_TENGE = "20000000"
 BUDGET_YEARS = (2026, 2027)
 FIGURES_OF_2027 = {"mci": "4600", "subsistence-minimum": "54000"}
 """These are invented."""
+POVERTY_LINES = ("37060", "36000", "39000.50")
 TOKEN_LIFETIME = timedelta(days=30)
 
 
@@ -86,6 +87,12 @@ class Office:
         response = await self.send(self.tokens[actor], "GET", path, params=params or None)
         return None if response.status_code == 404 else response.raise_for_status().json()
 
+    async def enter_poverty_line(self, day: date, tenge: str = POVERTY_LINES[0]) -> None:
+        """Enter or correct the line of this day's quarter."""
+        since = day.replace(month=day.month - (day.month - 1) % 3, day=1)
+        entry = {"figure": "poverty-line", "tenge": tenge, "since": since.isoformat(), "source": "Simulation"}
+        await self.command("operator", f"{INTAKE}/acts/{build_edition('calculated').edition.act.code}/figures", entry)
+
     async def command(self, actor: str, path: str, body: Json, method: str = "POST") -> Json:
         """Send a command that must be accepted."""
         response = await self.send(self.tokens[actor], method, path, json=body)
@@ -107,6 +114,7 @@ async def open_office(system: SimulatedSystem) -> Office:
     for year in BUDGET_YEARS:
         await office.command("official", f"{COMMISSION}/budgets/{PROVIDER}/{year}", {"amount": BUDGET_TENGE}, "PUT")
     await _enter_figures_of_2027(office)
+    await office.enter_poverty_line(system.clock.at.date())
     await _open_evaluation(office)
     operator, codes = Client(system.http, office.tokens["operator"]), [e.edition.code for e in editions]
     office.treasury = await add_agency(operator, "cases", "money", "pay", procedures=codes)

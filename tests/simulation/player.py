@@ -3,7 +3,7 @@
 import json
 from collections import Counter
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import datetime, timedelta
 from decimal import Decimal
 from itertools import chain
 from random import Random
@@ -31,8 +31,9 @@ COMMANDS_THAT_MAY_REPEAT_AN_ENTRY = {
 """These belong to a step, but entering the same values again rightly changes nothing."""
 COMMANDS_FOR_WHICH_NO_INPUT_MAY_FIT = {
     "lift-circumstance", "send-registry", "tell-circumstance", "record-share-sent-back", "register", "register-again",
+    "recalculate-benefit",
 }  # fmt: skip
-"""These are offered for any person, whose number the user types."""
+"""These are offered for any person, whose number the user types, or for any answers."""
 COMMANDS_THAT_CHOOSE_A_BENEFIT = {"grant-service", "grant-instead", "propose-help"}
 """These stay on offer if every choice is over the budget or was already given. The refusal says which."""
 
@@ -221,6 +222,10 @@ class Player:
                 self.editions += 1
                 await publish_editions(
                     office.system.nodes["intake"], [build_amended_edition(move.enter["of"], self.editions)]
+                )
+            case "figure":
+                await office.enter_poverty_line(
+                    self.world.today + timedelta(days=move.enter["days"]), move.enter["tenge"]
                 )
             case "calendar":
                 await self._move_day(self.world.resolve(move.enter["day"]))

@@ -8,11 +8,12 @@ from random import Random
 from string import ascii_uppercase
 
 from shared.case.disputes.complaints import list_complaints
+from shared.case.disputes.reduction import find_open_reduction_hearing
 from shared.case.disputes.revocation import find_open_revocation_hearing
 from tests.simulation.evaluation import choose_evaluation_moves
 from tests.simulation.forms import MAX_NAMED_EXPERTS, PEOPLE, SUMS
 from tests.simulation.moves import Move
-from tests.simulation.office import EXPERTS, Json
+from tests.simulation.office import EXPERTS, POVERTY_LINES, Json
 from tests.simulation.player import COMMANDS_THAT_CHOOSE_A_BENEFIT, Player, needs_confirmation
 from tests.simulation.progress import ACTORS_BY_STEP_KIND, FORWARD_COMMANDS, OFFICIALS, Progress
 from tests.simulation.system import FAILPOINTS
@@ -43,12 +44,15 @@ MOVES_PER_ROUND = 30
 MIN_COMMANDS_PER_ROUND = 4
 SWITCHED_OFF_SHARE = 0.3
 TAKEOVER_CHANCE = 0.3
+CALCULATED_CHANCE = 0.2
+FIGURE_CHANCE = 0.05
 UNDO_CHANCE = 0.15
 EVALUATION_CHANCE = 0.25
 DETOUR_CHANCE = 0.6
 SERVICE_BY_EXPERTS_DETOUR = {"ask-applicant": "intake", "answer-expert": "intake", "keep-draft": "expertise"}
 WEIGHT_BY_COMMAND = {
     **dict.fromkeys(("write-to-office", "write-to-applicant", "add-note", "request-document", "give-code"), 0.01),
+    "recalculate-benefit": 6,
     **dict.fromkeys(("ask-applicant", "answer-expert", "keep-draft"), 0.3),
     **dict.fromkeys(("replace-documents", "name-executor", "register-again", "remove-scan", "correct-note"), 0.03),
     **dict.fromkeys(("withdraw", "annul-registration", "cancel-sitting", "take-off-item", "set-budget"), 0.15),
@@ -56,7 +60,7 @@ WEIGHT_BY_COMMAND = {
         ("correct-registration", "reverse-takeover", "take-stop-back", "record-court-decision", "drop-revocation"), 0.3
     ),
 }
-"""These are nearly always on offer. The first ones touch no step and no money, and the last ones end what was built."""
+"""Most of these are nearly always on offer. The first ones touch no step and no money, and the last ones end what was built."""
 Choice = tuple[Move, Json | None]
 
 
@@ -75,6 +79,9 @@ class Scheduler:
         self.kinds = self.random.choices(
             list(KIND_WEIGHTS), list(KIND_WEIGHTS.values()), k=self.random.choice((1, 1, 2))
         )
+        self.formulas = Random(f"{self.seed} formulas")
+        if self.formulas.random() < CALCULATED_CHANCE:
+            self.kinds[0] = "calculated"
         self.move_weights = [weight * self.random.choice(EMPHASES) for weight in MOVE_WEIGHTS.values()]
         self.emphasis_by_place = {place: self.random.choice(EMPHASES) for place in PLACES}
         self.max_applications = self.random.choice((1, 1, 2, 4))
@@ -133,12 +140,15 @@ class Scheduler:
 
     def _add_faults(self, move: Move) -> Move:
         lag = self.random.randrange(1, 1000) if self.random.random() < self.lag_chance else 0
-        may_crash = move.do not in ("wait", "edition", "calendar")  # No client retries these.
+        may_crash = move.do not in ("wait", "edition", "calendar", "figure")  # No client retries these.
         crash = self.random.choice(FAILPOINTS) if may_crash and self.random.random() < self.crash_chance else ""
         undo = move.do in UNDOING_COMMANDS and self.random.random() < UNDO_CHANCE
         return replace(move, lag=lag, crash=crash, undo=undo)
 
     async def _choose_move(self) -> Choice | None:
+        if "calculated" in self.kinds and self.formulas.random() < FIGURE_CHANCE:
+            figure = {"days": self.formulas.choice((0, 60, 90)), "tenge": self.formulas.choice(POVERTY_LINES)}
+            return Move("figure", enter=figure), None
         [what] = self.random.choices(list(MOVE_WEIGHTS), self.move_weights)
         choose = self.random.choice
         if what == "register" or not self.world.cases:
@@ -181,10 +191,12 @@ class Scheduler:
         enter: Json = {"applicant.number": f"firm-{count + 1}"}
         if kind in ("direct", "benefit"):
             enter = {"applicant.number": choose(PEOPLE[: count + 1]), "project.happened_on": "printed-today"}
+        elif kind == "calculated":
+            enter = {"applicant.number": choose(PEOPLE[: count + 1])}
         elif kind != "list":
             enter |= {"applicant.kind": "legal-entity", "project.amount": choose(SUMS[2:])}
         name = ascii_uppercase[count]
-        if kind != "list" and self.takeovers.random() < TAKEOVER_CHANCE:
+        if kind not in ("list", "calculated") and self.takeovers.random() < TAKEOVER_CHANCE:
             row = choose_row(kind, enter["applicant.number"], self.takeovers)
             rejection = {"is_rejected": True} if self.takeovers.random() < 0.1 else {}
             return Move("take-over", enter=row | rejection, name=name, lag=self.takeovers.choice((0, self.seed + 1)))
@@ -199,6 +211,9 @@ class Scheduler:
         if find_open_revocation_hearing(loaded):
             step = await self.progress.find_command("official", f"intake {case.name}", ("revoke-grant",))
             return step or (Move("wait", enter={"days": 7}), None)
+        if find_open_reduction_hearing(loaded):
+            step = await self.progress.find_command("official", f"commission {case.name}", ("recalculate-benefit",))
+            return step if step and self.formulas.random() < 0.5 else (Move("wait", enter={"days": 7}), None)
         if step := await self.progress.find_next_step(case):
             if step[0].do not in COMMANDS_THAT_CHOOSE_A_BENEFIT:
                 return step
@@ -239,7 +254,9 @@ class Scheduler:
             ("applicant", f"intake {case.name}"): 0.7,
             (official, "budgets"): 0.2,
         }
-        weights[official, f"commission {case.name}"] = 1 if case.is_granted and progress.ended else 6
+        weights[official, f"commission {case.name}"] = (
+            1 if case.is_granted and progress.ended and case.kind != "calculated" else 6
+        )
         if not progress.ended:
             weights["official", f"{progress.custodian} {case.name}"] = 2
             weights[official, f"notification {case.name}"] = 0.3

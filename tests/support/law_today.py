@@ -130,7 +130,7 @@ def take_over_procedure(procedure_code: str, code: str) -> dict[str, Any]:
     edition["words"] = words.model_dump(mode="json", by_alias=True, exclude_unset=True, exclude={"providers"})
     act.pop("repealed_by", None)
     act |= {"code": code, "in_force": {"since": "2021-01-01", "assumed": True}}
-    act["sections"] = [section for section in act["sections"] if section["procedure"] == procedure["code"]]
+    act["sections"] = [section for section in act.get("sections", ()) if section["procedure"] == procedure["code"]]
     prefix = "".join(ascii_uppercase[byte % 26] for byte in sha256(code.encode()).digest()[:5])
     procedure["provider"] |= {"code": code, "number_prefix": prefix}
     procedure["demonstration"] = {"starts_on": "2026-03-02"}

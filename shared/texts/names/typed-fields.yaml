@@ -1,6 +1,7 @@
 # The words beside a procedure's typed fields in a form.
 heading: {kk: "Өтініштегі мәліметтер", ru: "Сведения для заявления", en: "Details of the application"}
 heading-of-step: {kk: "Анықталған мәліметтер", ru: "Установленные сведения", en: "What was established"}
+heading-of-recalculation: {kk: "Осы айдан бастап қолданылатын мәліметтер", ru: "Сведения, действующие с этого месяца", en: "The details from that month on"}
 only-if: {kk: "Тек мына жағдайда: {field} – {values}.", ru: "Только если: {field} – {values}.", en: "Only if: {field} – {values}."}
 depends-on:
   kk: "Бұл сұрақ бәріне қойылмайды. Ол мыналарға байланысты: {fields}."

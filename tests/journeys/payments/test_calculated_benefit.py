@@ -1,0 +1,147 @@
+"""Targeted social assistance, from filing to the pay list and through its recalculations."""
+
+from decimal import Decimal
+from io import BytesIO
+from typing import Any
+
+from openpyxl import load_workbook
+
+from shared.contracts.canonical import canonical
+from shared.procedure.editions import parse_edition
+from tests.journeys.disputes.test_revocation import get_state, read_document, send_as_applicant
+from tests.journeys.erasure import open_path
+from tests.journeys.installation import Installation, Json
+from tests.journeys.successors import COMMISSION, INTAKE, Chain
+from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
+from tests.support.law_today import local_time, prepare_case, take_over_procedure
+
+FAMILY = [
+    {"born": "1984-03-12"},
+    {"born": "1986-11-02"},
+    {"born": "2019-02-20"},
+    {"born": "2006-09-09", "away": "conscript"},
+]
+INCOMES = {"conditional": True, "household": [{"income": "300000"}, {"income": "0"}, {"income": "0"}, {}]}
+ACTS: tuple[dict[str, Any], ...] = (
+    {"do": "register", "receipt": "2026-02-10 10:00", "at": "2026-02-10 10:10", "answers": {"household": FAMILY}},
+    {"do": "pass-on", "step": "send", "at": "2026-02-10 11:00"},
+    {"do": "report", "step": "inspection", "at": "2026-02-11 10:00", "outcome": "positive"},
+    {"do": "inquire", "at": "2026-02-11 11:00", "outcome": "complete"},
+    {"do": "report", "step": "income", "at": "2026-02-11 12:00", "outcome": "positive", "answers": INCOMES},
+)
+
+
+async def grant_assistance(installation: Installation, name: str, until: str | None = None) -> Chain:
+    """Grant the case in which a child turns seven in February, at a poverty line of 37,060 tenge."""
+    edition = take_over_procedure("social-code-2026/targeted-assistance", name)
+    edition["act"] |= {"template": False, "in_force": {"since": "2026-01-01", "assumed": True}}
+    edition["procedure"]["gives"]["what"][0] |= {"until": until} if until else {}
+    chain = Chain(installation, await prepare_case(installation, parse_edition(canonical(edition)), ACTS))
+    await enter_poverty_line(chain, "2026-01-01", "37060")
+    await chain.play(*ACTS)
+    await chain.decide("2026-02-12")
+    return chain
+
+
+async def enter_poverty_line(chain: Chain, since: str, tenge: str) -> None:
+    act, installation = chain.driver.stage.published.edition.act.code, chain.installation
+    entry = {"figure": "poverty-line", "since": since, "tenge": tenge, "source": "Invented"}
+    await installation.send_ok(installation.operator, f"{INTAKE}/acts/{act}/figures", entry)
+    await installation.wait_until_consistent(f"figures:{act}")
+
+
+async def draw_pay_list(chain: Chain, day: str) -> list[str]:
+    await chain.driver.stage.move_demo_clock(local_time(f"{day} 15:00"))
+    path = f"{COMMISSION}/payments/{chain.driver.stage.provider_code}/pay-lists"
+    await chain.installation.wait_until_consistent(chain.application)
+    drawn = await chain.send("executor", path)
+    _, table = await (await chain.driver.stage.get_client("executor")).file(f"{path}/{drawn['id']}")
+    return [f"{row[4]:.2f}" for row in list(load_workbook(BytesIO(table)).worksheets[0].values)[1:]]
+
+
+async def get_recalculation_form(chain: Chain) -> Json:
+    await chain.installation.wait_until_consistent(chain.application)
+    commands = await chain.get("head", f"{COMMISSION}/applications/{chain.application}/commands")
+    [offer] = [command for command in commands if command["name"] == "recalculate-benefit"]
+    return offer["form"]["properties"]
+
+
+def build_answers(income: str, *born: str) -> dict[str, str]:
+    answers = {"conditional": "true"}
+    for row, person in enumerate([*FAMILY, *({"born": day} for day in born)], 1):
+        earned = {} if "away" in person else {"income": income if row == 1 else "0"}
+        answers |= {f"household.{row}.{column}": text for column, text in (person | earned).items()}
+    return answers
+
+
+@ALSO_OVER_KAFKA_IF_EXHAUSTIVE
+async def test_child_turns_seven_and_the_next_quarter_is_indexed(installation: Installation) -> None:
+    chain = await grant_assistance(installation, "child-turns-seven")
+    assert await chain.get_reserved() == "28848.00"
+    assert [await draw_pay_list(chain, day) for day in ("2026-02-13", "2026-03-02")] == [["17668.00"], ["11180.00"]]
+    text, _ = await read_document(chain, COMMISSION, "decision")
+    assert all(amount in text for amount in ("17 668", "11 180", "28 848")), text
+
+    longer = await grant_assistance(installation, "into-april", until="add_months(received, 2)")
+    assert "provisional" in (await get_state(longer))["given"]["gives"]["sum"]
+    await enter_poverty_line(longer, "2026-04-01", "38060")
+    state = await get_state(longer)
+    assert "provisional" not in state["given"]["gives"]["sum"]
+    assert [message["template"] for message in state["messages"]].count("benefit-indexed") == 1
+    assert await longer.get_reserved() == "43028.00"  # April is 11,180 + 3 × 1,000.
+
+
+async def test_reduction_waits_for_the_hearing_and_an_increase_does_not(installation: Installation) -> None:
+    chain = await grant_assistance(installation, "recalculated")
+    path, head = (
+        f"{COMMISSION}/determinations/{chain.application}/recalculations",
+        await chain.driver.stage.get_client("head"),
+    )
+    assert await draw_pay_list(chain, "2026-03-02") == ["28848.00"]
+    born = {"since": "2026-03-01", "answers": build_answers("300000", "2026-02-25"), "reasons": "Бала туды."}
+    assert await chain.send_refused("executor", path, **born) == "not-your-provider"
+    assert await chain.send_refused("head", path, **born | {"since": "2026-04-01"}) == "month-outside-benefit"
+    assert await chain.send_refused("head", path, **born | {"answers": {"conditional": "?"}}) == "answers-not-valid"
+    assert await chain.send_refused("head", path, **born, total_confirmed=False) == "new-total-not-confirmed"
+    await chain.leave_in_budget(Decimal(37059))
+    assert await chain.send_refused("head", path, **born) == "budget-spent"
+    await chain.leave_in_budget(Decimal(37060))
+    await chain.send("head", path, **born)
+    assert await chain.send_refused("head", path, **born) == "recalculation-changes-nothing"
+    assert await draw_pay_list(chain, "2026-03-03") == ["37060.00"]
+    text, shown = await read_document(chain, COMMISSION, "recalculation")
+    assert all(part in text for part in ("Бала туды.", "48 240")), text
+    assert len(shown["signed"]) == 1
+
+    richer = born | {"answers": build_answers("330000", "2026-02-25"), "reasons": "Табыс өсті."}
+    assert await chain.send_refused("head", path, **richer) == "reduction-not-announced"
+    await chain.send("head", path, **richer, announce=True)
+    assert "38" in (await get_state(chain))["hearing"]["reduced_to"]["sum"]
+    assert (
+        "We intend to reduce"
+        in (
+            await open_path(installation, await chain.driver.get_applicant_client(), f"/cases/{chain.application}")
+        ).text
+    )
+    await send_as_applicant(chain, "hearing/objections", text="Келіспеймін.")
+    replies = dict.fromkeys((await get_recalculation_form(chain))["replies"]["required"], "Анықтама бар.")
+    assert await chain.send_refused("head", path, **richer) == "reduction-not-heard-yet"
+    await chain.driver.stage.move_demo_clock(local_time("2026-03-11 10:00"))
+    richest = richer | {"answers": build_answers("360000", "2026-02-25")}
+    assert await chain.send_refused("head", path, **richest, replies=replies) == "reduction-not-announced"
+    assert await chain.send_refused("head", path, **richer) == "objection-not-answered"
+    await chain.send("head", path, **richer, replies=replies)
+    state = await get_state(chain)
+    assert (state["given"]["owed"], state["hearing"]["state"]) == ("10000.00", "refused")
+    assert (
+        "The benefit was recalculated after the hearing"
+        in (await open_path(installation, head, f"/cases/{chain.application}")).text
+    )
+    await chain.send("executor", f"{COMMISSION}/entitlements/{chain.application}/returns", sum="10000")
+    assert await chain.get_reserved() == "55908.00"
+
+    await chain.send("head", path, **richest, announce=True)
+    await get_state(chain)
+    await chain.send("head", f"{INTAKE}/applications/{chain.application}/revocation/dropping")
+    assert (await get_state(chain))["messages"][-1]["template"] == "reduction-dropped"
+    assert await chain.send_refused("head", path, **richest) == "reduction-not-announced"
