@@ -46,6 +46,7 @@ nav:
       - handbook/competitions.md
       - handbook/decisions.md
       - handbook/benefits.md
+      - handbook/calculated-benefits.md
       - handbook/payments.md
       - handbook/statement.md
       - handbook/takeover.md

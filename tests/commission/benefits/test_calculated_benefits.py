@@ -6,12 +6,13 @@ from uuid import UUID
 import pytest
 
 from services.commission.benefits.entitlement import indexation
+from services.commission.benefits.entitlement.refusals import OverpaymentAlreadyRepaid
 from shared.case.money.recalculations import list_recalculations
 from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.intake import FigureSet
 from tests.commission.district import District
 from tests.commission.lists import load_memorial_days_edition
-from tests.commission.office import HEAD, CommissionDriver
+from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
 from tests.commission.payments.test_journal import verify
 from tests.commission.successors import TITLE, get_entitlement, grant, load_current_case, replace_grant
 
@@ -197,3 +198,41 @@ async def test_provisional_months_are_indexed_once(district: District, monkeypat
 async def require_journal_to_agree(district: District) -> None:
     await district.office.wait_until_processed()
     assert await verify(district.office) == []
+
+
+async def recalculate(district: District, application: UUID, since: str, *tags: str, rate: str) -> str | None:
+    """Return the error code if it is refused. In 2016 the law asked for no hearing."""
+    answers = {"rate": rate, **{f"animals.{row}.tag": tag for row, tag in enumerate(tags, 1)}}
+    path = f"/determinations/{application}/recalculations"
+    response = await district.office.post(HEAD, path, since=since, answers=answers, reasons="-")
+    return None if response.is_success else str(response.json()["code"])
+
+
+async def test_reduction_of_a_paid_month_is_owed(district: District) -> None:
+    application = await apply(district, rate="900")
+    assert await grant(district, application, "uneven") is None
+    district.set_date(6, 20)
+    assert await district.issue_pay_list() == [(0, "1200.00")]
+    assert await recalculate(district, application, "2016-04-01", rate="0") == "no-payment-left"
+    assert await recalculate(district, application, "2016-06-01", rate="0") is None
+    assert await district.get_reserved_and_owed() == ("1200.00", "300.00")
+    await district.office.post_ok(EXECUTOR, f"/entitlements/{application}/returns", sum="300")
+    assert await recalculate(district, application, "2016-06-01", rate="900") == OverpaymentAlreadyRepaid.code()
+    await require_journal_to_agree(district)
+
+
+async def test_recalculation_moves_a_value_from_its_month_on(district: District) -> None:
+    first, second = await apply(district, 0, "A", "B"), await apply(district, 1, "C")
+    assert [await grant(district, one, "upkeep") for one in (first, second)] == [None, None]
+    assert await recalculate(district, second, "2016-05-01", "C", "B", rate="2000") == "value-already-paid-for"
+    assert await recalculate(district, first, "2016-05-01", "A", rate="500") is None
+    assert await recalculate(district, second, "2016-04-01", "C", "B", rate="2000") == "value-already-paid-for"
+    assert await recalculate(district, second, "2016-05-01", "C", "B", rate="2000") is None
+
+
+async def test_successor_keeps_what_a_recalculation_had_added(district: District) -> None:
+    old = await apply(district, rate="900")
+    assert await grant(district, old, "uneven") is None
+    assert await recalculate(district, old, "2016-07-01", rate="1500") is None
+    successor = await replace_grant(district, old, "uneven")
+    assert await list_payments(district, successor) == [(4, "900.00"), (6, "300.00"), (7, "500.00")]

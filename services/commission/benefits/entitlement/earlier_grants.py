@@ -20,13 +20,19 @@ from services.commission.benefits.entitlement.once_for import (
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.recipient import BenefitRecipient
 from services.commission.benefits.entitlement.refusals import MonthsAlreadyCoveredByLaterGrant
-from services.commission.benefits.entitlement.schedule import calculate_scheduled_benefit, find_first_free_month
+from services.commission.benefits.entitlement.schedule import (
+    calculate_scheduled_benefit,
+    find_first_free_month,
+    raise_to_cancelled_grant,
+)
+from services.commission.benefits.entitlement.succession import find_earlier_entitlement
 from services.commission.benefits.entitlement.updates import load_benefit_recipients
 from shared.calendar.deadline import add_months
 from shared.case.answers import collect_case_answers, create_case_calculator
 from shared.case.award import find_day_of_vote
 from shared.case.case import Case
 from shared.case.money.benefit_calculation import calculate_benefit
+from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.figures import load_entered_reference_amounts
 from shared.case.money.payment_status import list_payment_months
 from shared.case.successors import get_ids_of_case_and_predecessors, get_year_that_grant_counts_for
@@ -182,7 +188,8 @@ async def calculate_benefit_of_case(
     assert gives
     covered = collect_covered_months(earlier_grants)
     if gives.get_benefit(proposal.what).has_schedule:
-        return calculate_scheduled_benefit(case, proposal, create_case_calculator(case, day, entered), covered)
+        scheduled = calculate_scheduled_benefit(case, proposal, create_case_calculator(case, day, entered), covered)
+        return await _keep_held_sum(work, case, scheduled)
     starts_on = _get_benefit_start_date(case, earlier_grants)
     ordinary = calculate_benefit(gives, proposal, starts_on, day, people, entered, find_day_of_vote(case))
     if not (case.registered.anew_of and ordinary.every):
@@ -194,6 +201,14 @@ async def calculate_benefit_of_case(
         return benefit if len(free) == benefit.payments else ordinary
     payments = sum(month.year <= get_year_that_grant_counts_for(case, work.now) for month in free)
     return benefit.model_copy(update={"payments": payments, "total": f"{Decimal(benefit.sum) * payments:.2f}"})
+
+
+async def _keep_held_sum(work: UnitOfWork, case: Case, benefit: Giving) -> Giving:
+    """With `up_to`, the official must enter a sum that is high enough instead."""
+    held, definition = case.registered.held, get_benefit_definition(case.procedure, benefit)
+    if not (held and held.sum) or definition.up_to or not (earlier := await find_earlier_entitlement(work, case)):
+        return benefit
+    return raise_to_cancelled_grant(benefit, earlier[1].gives, Decimal(held.sum))
 
 
 def collect_covered_months(grants: Iterable[EarlierGrant]) -> set[date]:

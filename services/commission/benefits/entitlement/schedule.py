@@ -92,6 +92,23 @@ def replace_schedule(benefit: Giving, payments: Iterable[CalculatedPayment]) -> 
     )
 
 
+def raise_to_cancelled_grant(benefit: Giving, cancelled: Giving, least: Decimal) -> Giving:
+    """Keep the higher payments of the `cancelled` decision if the benefit falls short of the total that it promised.
+
+    A complaint must not make the result worse, and no official can choose a formula's sum. The kept payments are final.
+    """
+    if Decimal(benefit.total) >= least or benefit.what != cancelled.what or not cancelled.schedule:
+        return benefit
+    earlier = (payment.model_copy(update={"provisional": False}) for payment in cancelled.schedule)
+    if benefit.every is None:
+        return replace_schedule(benefit, [CalculatedPayment(month=benefit.first, sum=f"{least:.2f}")])
+    highest = {p.month: p for p in sorted((*earlier, *(benefit.schedule or ())), key=lambda p: Decimal(p.sum))}
+    if (rest := least - sum(Decimal(payment.sum) for payment in highest.values())) > 0:  # It was indexed down since.
+        last = max(highest)
+        highest[last] = CalculatedPayment(month=last, sum=f"{Decimal(highest[last].sum) + rest:.2f}")
+    return replace_schedule(benefit, highest.values())
+
+
 def create_recalculator(
     case: Case,
     used: Calculation,

@@ -1,0 +1,9 @@
+- {do: register, at: counter calculated, enter: {applicant.number: person-1}, name: A}
+- {do: file-report, at: expertise A}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: draw-pay-list, at: payments}
+- {do: figure, enter: {days: 90, tenge: '39000.50'}, lag: 1}
+- {do: recalculate-benefit, at: commission A, enter: {answers.income: '50000.50', announce: true}}
+- {do: wait, enter: {days: 7}}
+- {do: recalculate-benefit, at: commission A}
