@@ -1267,6 +1267,7 @@ class ImportResponse(TypedDict):
     officials: int
     unusual: int
     reversals: int
+    waiting_reversals: int
     paid: str
     due: str
 
@@ -3456,6 +3457,7 @@ class ServiceGuideResponse(TypedDict):
     time_limit: GuideTimeLimitResponse | None
     stages: list[GuideStageResponse]
     offices: list[str]
+    estimate_form: dict[str, OpenJson] | None
 
 
 @final
@@ -3490,6 +3492,18 @@ class ImportedRow(TypedDict):
     record: str | None
     number: str | None
     stated: dict[str, str] | None
+    titles: list[str]
+    is_reversible: bool
+
+
+@final
+class WaitingReversal(TypedDict):
+    record: str
+    number: str | None
+    spent_on: str | None
+    sum: str | None
+    reason: str | None
+    by: str | None
 
 
 @final
@@ -3506,10 +3520,12 @@ class ImportDetails(TypedDict):
     officials: int
     unusual: int
     reversals: int
+    waiting_reversals: int
     paid: str
     due: str
     pages: int
     items: list[ImportedRow]
+    reversals_to_approve: list[WaitingReversal]
 
 
 @final
@@ -3915,6 +3931,8 @@ class ExpiringBenefit(TypedDict):
     application: str
     number: str
     applicant: str
+    phone: str | None
+    has_no_cabinet: bool
     title: str
     last_day: str
     apply_from: str
@@ -4689,12 +4707,60 @@ class DocumentVerificationResponse(TypedDict):
 
 
 @final
+class CalculatedPayment(TypedDict):
+    month: str
+    sum: str
+    provisional: bool
+
+
+@final
+class EstimateGround(TypedDict):
+    code: str
+    title: str
+    source: str | None
+
+
+@final
+class MissingAnswer(TypedDict):
+    path: str
+    title: str
+
+
+@final
+class EstimateLine(TypedDict):
+    title: str
+    value: str
+    working: str
+    source: str
+
+
+@final
+class EstimateResponse(TypedDict):
+    day: str
+    outcome: Literal["grant", "refuse", "incomplete"]
+    benefit: str | None
+    is_ceiling: bool
+    payments: list[CalculatedPayment]
+    total: str
+    grounds: list[EstimateGround]
+    unjudged_grounds: list[EstimateGround]
+    missing: list[MissingAnswer]
+    explanation: list[EstimateLine]
+
+
+@final
 class ImportTotal(TypedDict):
     kind: Literal["case", "benefit", "contract", "help", "spending"]
     rows: int
     repeated: int
     paid: str
     due: str
+
+
+@final
+class ImportBudgetCharge(TypedDict):
+    year: int
+    sum: str
 
 
 @final
@@ -4741,6 +4807,7 @@ class TablePreview(TypedDict):
     digest: str | None
     new: int
     totals: list[ImportTotal]
+    budgets: list[ImportBudgetCharge]
     problems: list[TableProblem]
     warnings: list[TableProblem]
     remarks: list[str]
@@ -4833,6 +4900,8 @@ class TypedRoutes:
         async def read(self, route: Literal["/api/commission/v1/budgets"], /) -> list[ProviderBudgetsResponse]: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/budgets/{provider}/commands"], /, *, provider: PathValue) -> list[AvailableCommandResponse]: ...
+        @overload
+        async def read(self, route: Literal["/api/commission/v1/budgets/{provider}/{year}"], /, *, provider: PathValue, year: PathValue) -> YearlyBudgetResponse: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/calls"], /) -> list[CallMoneyResponse]: ...
         @overload
@@ -5010,7 +5079,7 @@ class TypedRoutes:
         @overload
         async def read(self, route: Literal["/api/intake/v1/procedures/{act}/{procedure}/values"], /, *, act: PathValue, procedure: PathValue) -> ProcedureValuesResponse: ...
         @overload
-        async def read(self, route: Literal["/api/intake/v1/providers/{provider}/imports"], /, *, provider: PathValue) -> list[ImportResponse]: ...
+        async def read(self, route: Literal["/api/intake/v1/providers/{provider}/imports"], /, *, provider: PathValue, waiting: QueryValue = None) -> list[ImportResponse]: ...
         @overload
         async def read(self, route: Literal["/api/intake/v1/providers/{provider}/imports/{key}"], /, *, provider: PathValue, key: PathValue, page: QueryValue = None) -> ImportDetails: ...
         @overload
@@ -5172,6 +5241,8 @@ class TypedRoutes:
         async def post(self, route: Literal["/api/intake/v1/papers/checks"], /, **request: Unpack[RequestParts]) -> DocumentVerificationResponse: ...
         @overload
         async def post(self, route: Literal["/api/intake/v1/procedures/{act}/{procedure}/amendments"], /, *, act: PathValue, procedure: PathValue, **request: Unpack[RequestParts]) -> CommandAcceptedResponse: ...
+        @overload
+        async def post(self, route: Literal["/api/intake/v1/procedures/{act}/{procedure}/estimates"], /, *, act: PathValue, procedure: PathValue, **request: Unpack[RequestParts]) -> EstimateResponse: ...
         @overload
         async def post(self, route: Literal["/api/intake/v1/procedures/{act}/{procedure}/takeover"], /, *, act: PathValue, procedure: PathValue, **request: Unpack[RequestParts]) -> CommandAcceptedResponse: ...
         @overload
