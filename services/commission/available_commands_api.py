@@ -13,7 +13,6 @@ from services.commission.body.access import get_local_date_of_body, load_all_dec
 from services.commission.body.titles import collect_required_deciding_bodies
 from services.commission.body_available_commands import offer_create_deciding_body_commands, offer_membership_commands
 from services.commission.decisions.determination.available_commands import build_announce_refusal_commands
-from services.commission.decisions.recalculation.available_commands import RECALCULATION_COMMAND
 from services.commission.sitting.access import load_cases
 from services.commission.sitting.agenda_available_commands import list_applications_in_agenda_form_choices
 from services.commission.sitting.model.domain import Sitting
@@ -52,7 +51,7 @@ async def list_application_commands(
         work, case, caller, offers, build_announce_refusal_commands(case), language
     )
     commands = await filter_available_commands(request, selection.apply(offers, case), case)
-    if has_prefilled_refusal_reasons(commands) or any(command.name == RECALCULATION_COMMAND for command in commands):
+    if has_prefilled_refusal_reasons(commands) or any(command.name == "recalculate-benefit" for command in commands):
         await log_data_access(request, caller, [application])
     await _log_access_to_personal_data_in_forms(request, caller, commands)
     warned = [

@@ -58,6 +58,7 @@ Published rules, or an office's own settings: >
   ActPapersPublished.requisites ActPapersPublished.templates CalendarPublished.confirmed CalendarPublished.corrected
   CalendarAmended.calendar CalendarAmended.source
   CalendarPublished.release CalendarPublished.replaces CalendarPublished.rules CriterionPointRange.criterion
+  IndexationQueue.QueueOpened.act
   EditionPublished.edition EditionPublished.procedure FigureSet.figure FigureSet.source FigureSet.tenge
   LegalActAggregate.CallForApplicationsAnnounced.call LegalActAggregate.CallForApplicationsAnnounced.procedure
   LegalActAggregate.LegalActHistoryStarted.code LegalActFileProblem.file LegalActFileProblem.says PolicySet.policy
@@ -133,6 +134,7 @@ A code from the procedure that says what was done and when, or names a document 
   EscalationWithdrawn.outcome ExpertExamination.ExaminationOpened.step OfficialReport.ReportCreated.step
   RecipientListMembership.procedure RegistrationCorrected.field ReportCorrected.report Representative.power_of_attorney
   ResultDocumentData.papers ResultDocuments.DocumentsPrepared.codes ResultDocuments.DocumentsPreparedAgain.codes
+  BenefitRecalculated.codes
   GrantRevoked.codes ResultIssued.codes StepDone.action StepDone.outcome StepDone.paragraph StepDone.step
   StoredApplicationRegistration.moments StoredApplicationRegistration.procedure StoredFiledDocument.code
   StoredRepresentative.power_of_attorney Conversation.MessageAdded.document MessagePosted.document

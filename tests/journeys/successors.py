@@ -1,8 +1,12 @@
 """A test driver that follows one application from a cancelled decision into its successor."""
 
+import re
 from dataclasses import dataclass
 from decimal import Decimal
+from io import BytesIO
 from typing import Any
+
+from pypdf import PdfReader
 
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.examples.format import ScriptedCaseAction
@@ -119,3 +123,25 @@ async def begin_hardship(installation: Installation, name: str, what: str, count
     chain = Chain(installation, await prepare_case(installation, build_hardship(name), HARDSHIP_ACTS))
     await chain.play(HARDSHIP_ACTS[0], *build_hardship_acts("2026-03-03", what, count))
     return chain
+
+
+async def get_state(chain: Chain) -> Json:
+    await chain.installation.wait_until_consistent(chain.application)
+    return await chain.driver.fetch_case_state("")
+
+
+async def send_as_applicant(chain: Chain, path: str, **body: Any) -> Json:
+    applicant = await chain.driver.get_applicant_client()
+    return await applicant.command(f"{INTAKE}/applications/{chain.application}/{path}", body)
+
+
+async def read_document(chain: Chain, api: str, kind: str) -> tuple[str, Json]:
+    """Return the text of the applicant's document, and what its verification code shows to anybody."""
+    applicant = await chain.driver.get_applicant_client()
+    [link] = [
+        one for one in await applicant.get(f"{api}/applications/{chain.application}/papers") if one["kind"] == kind
+    ]
+    content = (await applicant.file(link["href"]))[1]
+    text = " ".join(" ".join(page.extract_text() for page in PdfReader(BytesIO(content)).pages).split())
+    code = re.findall(r"[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{5}", text)[0]
+    return text, (await chain.installation.http.post(f"{api}/papers/codes/searches", json={"code": code})).json()

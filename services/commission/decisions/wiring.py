@@ -4,7 +4,7 @@ from services.commission.decisions.determination import api as determination_api
 from services.commission.decisions.determination import domain as determination_domain
 from services.commission.decisions.determination import hearing, referral
 from services.commission.decisions.determination.publish import decision_event_to_integration_events
-from services.commission.decisions.recalculation import documents as recalculation_documents
+from services.commission.decisions.recalculation import api as recalculation_api
 from services.commission.decisions.recalculation import handlers as recalculation_handlers
 from services.commission.decisions.result import api as result_api
 from services.commission.decisions.result import domain as result_domain
@@ -18,7 +18,7 @@ AREA = Area(
         hearing.router,
         referral.router,
         recalculation_handlers.router,
-        recalculation_documents.router,
+        recalculation_api.router,
         result_api.router,
         result_handlers.router,
     ),

@@ -371,11 +371,7 @@ def _build_message_about_commission_event(
         case GrantStopped():
             return _build_benefit_stopped_message(case, body)
         case BenefitRecalculated():
-            return "benefit-indexed" if body.is_indexation else "benefit-recalculated", {
-                "sum": describe_benefit(case.procedure, body.gives)["sum"] if body.gives else None,
-                "reasons": body.reasons and body.reasons.text,
-                **build_amount_owed_params(case, body.standing.owed if body.standing else ""),
-            }
+            return _build_recalculation_message(case, body)
         case GrantResumed():
             return "grant-resumed", {}
         case MoneyReturned() | RepaymentCancelled() | PaymentReturnCancelled():
@@ -384,6 +380,16 @@ def _build_message_about_commission_event(
             registered = {"registered": ", ".join(body.numbers.values())} if body.numbers else {}
             return f"result-{_get_main_result_document_code(body)}", {**build_decision_params(case, body), **registered}
     return None
+
+
+def _build_recalculation_message(case: Case, body: BenefitRecalculated) -> tuple[str, MessageTemplateParams]:
+    params = {
+        "sum": describe_benefit(case.procedure, body.gives)["sum"] if body.gives else None,
+        **build_amount_owed_params(case, body.standing.owed if body.standing else ""),
+    }
+    if body.is_indexation:
+        return "benefit-indexed", params
+    return "benefit-recalculated", {**params, "reasons": body.reasons and body.reasons.text}
 
 
 def _build_debt_message(

@@ -7,13 +7,13 @@ import pytest
 
 from services.commission.benefits.entitlement import indexation
 from services.commission.benefits.entitlement.refusals import OverpaymentAlreadyRepaid
+from services.commission.payments.journal.subscription import get_journal
 from shared.case.money.recalculations import list_recalculations
 from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.intake import FigureSet
 from tests.commission.district import District
 from tests.commission.lists import load_memorial_days_edition
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
-from tests.commission.payments.test_journal import verify
 from tests.commission.successors import TITLE, get_entitlement, grant, load_current_case, replace_grant
 
 NAMED = {"title": TITLE["title"]}
@@ -197,7 +197,10 @@ async def test_provisional_months_are_indexed_once(district: District, monkeypat
 
 async def require_journal_to_agree(district: District) -> None:
     await district.office.wait_until_processed()
-    assert await verify(district.office) == []
+    after: str | None = ""
+    while after is not None:
+        problems, after = await get_journal(district.office.node).check(after, 100)
+        assert problems == []
 
 
 async def recalculate(district: District, application: UUID, since: str, *tags: str, rate: str) -> str | None:

@@ -1,34 +1,30 @@
 """The head cancels a grant that was obtained with false documents, and a satisfied complaint restores it."""
 
-import re
 from decimal import Decimal
 from io import BytesIO
 from typing import Any
 
 import pytest
 from openpyxl import load_workbook
-from pypdf import PdfReader
 
 from services.intake.agencies.disclosure.grants import get_benefit_granted_to_applicant
 from services.intake.offices.history.queries import _build_history_entry_for_application
 from tests.journeys.competitions import Call, replace_call_money
 from tests.journeys.erasure import open_path
 from tests.journeys.installation import Installation, Json
-from tests.journeys.successors import COMMISSION, INTAKE, Chain, begin_hardship
+from tests.journeys.successors import (
+    COMMISSION,
+    INTAKE,
+    Chain,
+    begin_hardship,
+    get_state,
+    read_document,
+    send_as_applicant,
+)
 from tests.support.law_today import build_competition, local_time
 
 pytestmark = pytest.mark.usefixtures("paper_sittings")
 REASONS = "Анықтама жалған."
-
-
-async def get_state(chain: Chain) -> Json:
-    await chain.installation.wait_until_consistent(chain.application)
-    return await chain.driver.fetch_case_state("")
-
-
-async def send_as_applicant(chain: Chain, path: str, **body: Any) -> Json:
-    applicant = await chain.driver.get_applicant_client()
-    return await applicant.command(f"{INTAKE}/applications/{chain.application}/{path}", body)
 
 
 async def revoke(chain: Chain) -> Json:
@@ -71,18 +67,6 @@ async def count_revoked(chain: Chain) -> tuple[int, str, list[tuple[Any, ...]]]:
     )
     _, *rows = load_workbook(BytesIO(export)).worksheets[0].values
     return totals["revoked"], totals["revoked_sum"], [(row[6], *row[10:]) for row in rows]
-
-
-async def read_document(chain: Chain, api: str, kind: str) -> tuple[str, Json]:
-    """Return the text of the applicant's document, and what its verification code shows to anybody."""
-    applicant = await chain.driver.get_applicant_client()
-    [link] = [
-        one for one in await applicant.get(f"{api}/applications/{chain.application}/papers") if one["kind"] == kind
-    ]
-    content = (await applicant.file(link["href"]))[1]
-    text = " ".join(" ".join(page.extract_text() for page in PdfReader(BytesIO(content)).pages).split())
-    code = re.findall(r"[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{5}", text)[0]
-    return text, (await chain.installation.http.post(f"{api}/papers/codes/searches", json={"code": code})).json()
 
 
 async def win_million(installation: Installation, name: str) -> Chain:

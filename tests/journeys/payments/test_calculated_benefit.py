@@ -2,52 +2,15 @@
 
 from decimal import Decimal
 from io import BytesIO
-from typing import Any
 
 from openpyxl import load_workbook
 
-from shared.contracts.canonical import canonical
-from shared.procedure.editions import parse_edition
-from tests.journeys.disputes.test_revocation import get_state, read_document, send_as_applicant
 from tests.journeys.erasure import open_path
 from tests.journeys.installation import Installation, Json
-from tests.journeys.successors import COMMISSION, INTAKE, Chain
+from tests.journeys.successors import COMMISSION, INTAKE, Chain, get_state, read_document, send_as_applicant
+from tests.journeys.targeted_assistance import FAMILY, enter_poverty_line, grant_assistance
 from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
-from tests.support.law_today import local_time, prepare_case, take_over_procedure
-
-FAMILY = [
-    {"born": "1984-03-12"},
-    {"born": "1986-11-02"},
-    {"born": "2019-02-20"},
-    {"born": "2006-09-09", "away": "conscript"},
-]
-INCOMES = {"conditional": True, "household": [{"income": "300000"}, {"income": "0"}, {"income": "0"}, {}]}
-ACTS: tuple[dict[str, Any], ...] = (
-    {"do": "register", "receipt": "2026-02-10 10:00", "at": "2026-02-10 10:10", "answers": {"household": FAMILY}},
-    {"do": "pass-on", "step": "send", "at": "2026-02-10 11:00"},
-    {"do": "report", "step": "inspection", "at": "2026-02-11 10:00", "outcome": "positive"},
-    {"do": "inquire", "at": "2026-02-11 11:00", "outcome": "complete"},
-    {"do": "report", "step": "income", "at": "2026-02-11 12:00", "outcome": "positive", "answers": INCOMES},
-)
-
-
-async def grant_assistance(installation: Installation, name: str, until: str | None = None) -> Chain:
-    """Grant the case in which a child turns seven in February, at a poverty line of 37,060 tenge."""
-    edition = take_over_procedure("social-code-2026/targeted-assistance", name)
-    edition["act"] |= {"template": False, "in_force": {"since": "2026-01-01", "assumed": True}}
-    edition["procedure"]["gives"]["what"][0] |= {"until": until} if until else {}
-    chain = Chain(installation, await prepare_case(installation, parse_edition(canonical(edition)), ACTS))
-    await enter_poverty_line(chain, "2026-01-01", "37060")
-    await chain.play(*ACTS)
-    await chain.decide("2026-02-12")
-    return chain
-
-
-async def enter_poverty_line(chain: Chain, since: str, tenge: str) -> None:
-    act, installation = chain.driver.stage.published.edition.act.code, chain.installation
-    entry = {"figure": "poverty-line", "since": since, "tenge": tenge, "source": "Invented"}
-    await installation.send_ok(installation.operator, f"{INTAKE}/acts/{act}/figures", entry)
-    await installation.wait_until_consistent(f"figures:{act}")
+from tests.support.law_today import local_time
 
 
 async def draw_pay_list(chain: Chain, day: str) -> list[str]:
@@ -75,20 +38,23 @@ def build_answers(income: str, *born: str) -> dict[str, str]:
 
 
 @ALSO_OVER_KAFKA_IF_EXHAUSTIVE
-async def test_child_turns_seven_and_the_next_quarter_is_indexed(installation: Installation) -> None:
+async def test_child_turns_seven_from_filing_to_the_pay_list(installation: Installation) -> None:
     chain = await grant_assistance(installation, "child-turns-seven")
     assert await chain.get_reserved() == "28848.00"
     assert [await draw_pay_list(chain, day) for day in ("2026-02-13", "2026-03-02")] == [["17668.00"], ["11180.00"]]
     text, _ = await read_document(chain, COMMISSION, "decision")
     assert all(amount in text for amount in ("17 668", "11 180", "28 848")), text
 
-    longer = await grant_assistance(installation, "into-april", until="add_months(received, 2)")
-    assert "provisional" in (await get_state(longer))["given"]["gives"]["sum"]
-    await enter_poverty_line(longer, "2026-04-01", "38060")
-    state = await get_state(longer)
+
+@ALSO_OVER_KAFKA_IF_EXHAUSTIVE
+async def test_next_quarter_is_indexed_when_its_line_is_entered(installation: Installation) -> None:
+    chain = await grant_assistance(installation, "into-april", until="add_months(received, 2)")
+    assert "provisional" in (await get_state(chain))["given"]["gives"]["sum"]
+    await enter_poverty_line(chain, "2026-04-01", "38060")
+    state = await get_state(chain)
     assert "provisional" not in state["given"]["gives"]["sum"]
     assert [message["template"] for message in state["messages"]].count("benefit-indexed") == 1
-    assert await longer.get_reserved() == "43028.00"  # April is 11,180 + 3 × 1,000.
+    assert await chain.get_reserved() == "43028.00"  # April is 11,180 + 3 × 1,000.
 
 
 async def test_reduction_waits_for_the_hearing_and_an_increase_does_not(installation: Installation) -> None:

@@ -3,9 +3,6 @@
 from datetime import date
 from typing import Any
 
-from shared.procedure.field_conditions import FieldConditions
-from shared.web.available_commands.typed_fields import TypedForm, build_typed_answers_rules
-
 from services.commission.benefits.entitlement import refusals as benefit_refusals
 from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTACLES
 from services.commission.decisions.recalculation import refusals
@@ -21,12 +18,13 @@ from shared.case.money.recalculations import find_calculation_of_month
 from shared.contracts.calculation import Calculation
 from shared.contracts.commission import Giving
 from shared.procedure.calculator import list_months_through
+from shared.procedure.field_conditions import FieldConditions
 from shared.texts.languages import Language
 from shared.texts.texts import format_month
 from shared.web.available_commands.hearing import build_schema_for_answering_objections
 from shared.web.available_commands.offer import CandidateCommand
+from shared.web.available_commands.typed_fields import TypedForm, build_typed_answers_rules
 
-RECALCULATION_COMMAND = "recalculate-benefit"
 REFUSALS_OF_EXAMPLE = (
     *CALCULATION_OBSTACLES,
     *(refusals.RecalculationChangesNothing, refusals.ReductionNotAnnounced, refusals.ReductionNotHeardYet),
@@ -51,7 +49,7 @@ def offer_recalculation(case: Case, today: date, language: Language) -> list[Can
     schema = _build_fields(case, hearing, latest, language)
     return [
         CandidateCommand(
-            RECALCULATION_COMMAND,
+            "recalculate-benefit",
             recalculate_benefit,
             {"application": case.application},
             choices={"since": {month.isoformat(): format_month(month, language) for month in months}},

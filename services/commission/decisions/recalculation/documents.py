@@ -1,10 +1,9 @@
 """The signed decision that recalculates a benefit. It is stored as a PDF when the official makes it."""
 
 from collections.abc import Iterator
-from typing import Annotated
 from uuid import UUID
 
-from fastapi import APIRouter, Path, Request, Response
+from fastapi import Request
 
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.decisions.determination.handlers import OFFICIAL_DECISION_STEP_KIND
@@ -21,29 +20,17 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.explanation import render_explanation
 from shared.refusal import NotFound
 from shared.texts.texts import format_month
-from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, serve_pdf_with_verification_code
+from shared.web.documents import is_demo_installation
 from shared.web.documents_by_code import load_case_and_log_anonymous_access
-from shared.web.hearing_routes import CallerAllowedToReadDecisions, open_case_to_read_decision
 
 RECALCULATION_DOCUMENT_KIND = "recalculation"
-
-router = APIRouter(prefix=COMMISSION_API_PREFIX + "/determinations/{application}", tags=["determinations"])
-
-
-@router.get("/recalculations/{ordinal}/paper", summary="A decision to recalculate as a PDF", **PDF_ROUTE_OPTIONS)
-async def download_recalculation(
-    application: UUID, ordinal: Annotated[int, Path(ge=1)], request: Request, caller: CallerAllowedToReadDecisions
-) -> Response:
-    work, case = await open_case_to_read_decision(request, caller, application)
-    document = await _load_document(request, work, case, ordinal)
-    return await serve_pdf_with_verification_code(request, document, _build_location(case, ordinal))
 
 
 async def find_recalculation_by_code(
     request: Request, work: UnitOfWork, ordinal: int | None, application: str
 ) -> PdfDocument:
     case = await load_case_and_log_anonymous_access(request, work, application)
-    return await _load_document(request, work, case, ordinal or 1)
+    return await load_recalculation_document(request, work, case, ordinal or 1)
 
 
 def iter_recalculation_urls(case: Case) -> Iterator[str]:
@@ -56,7 +43,7 @@ async def sign_recalculation(
 ) -> BenefitRecalculated:
     """Sign and store the decision, and return the event with the document's verification code."""
     document = _build_document(case, change, await load_official_name(work, work.actor.account), issuer.specimens)
-    location = _build_location(case, len(_list_signed_recalculations(case)) + 1)
+    location = build_recalculation_location(case, len(_list_signed_recalculations(case)) + 1)
     stored = await issuer.store_and_sign_document(work, case, document, location, signature)
     return change.model_copy(update={"codes": {RECALCULATION_DOCUMENT_KIND: stored.code}})
 
@@ -66,11 +53,11 @@ def _list_signed_recalculations(case: Case) -> list[tuple[BenefitRecalculated, U
     return [(e.body, e.author) for e in events if isinstance(e.body, BenefitRecalculated) and not e.body.is_indexation]
 
 
-def _build_location(case: Case, ordinal: int) -> str:
+def build_recalculation_location(case: Case, ordinal: int) -> str:
     return build_document_location(RECALCULATION_DOCUMENT_KIND, case.application, version=ordinal)
 
 
-async def _load_document(request: Request, work: UnitOfWork, case: Case, ordinal: int) -> PdfDocument:
+async def load_recalculation_document(request: Request, work: UnitOfWork, case: Case, ordinal: int) -> PdfDocument:
     if not (found := _list_signed_recalculations(case)[ordinal - 1 :]):
         raise NotFound
     change, author = found[0]
