@@ -11,7 +11,6 @@ commands:
       answers: {title: {kk: "Осы айдан бастап қолданылатын жауаптар", ru: "Ответы, действующие с этого месяца", en: "The answers from that month on"}}
       reasons: {title: {kk: "Не өзгерді (өтініш беруші оқиды)", ru: "Что изменилось (это прочтёт заявитель)", en: "What has changed (the applicant reads it)"}}
       replies: {title: {kk: "Қарсылықтарға жауаптар", ru: "Ответы на возражения", en: "Answers to the objections"}}
-      each: {title: {kk: "Қазір тағайындалғаны", ru: "Назначено сейчас", en: "Granted now"}}
       announced: {title: {kk: "Өтініш берушіге хабарланғаны", ru: "Объявлено заявителю", en: "Announced to the applicant"}}
       announce:
         title: {kk: "Азайту туралы өтініш берушіге хабарлау", ru: "Объявить заявителю об уменьшении", en: "Announce the reduction to the applicant"}

@@ -14,7 +14,7 @@ from shared.case.disputes.reduction import ReductionHearing, find_open_reduction
 from shared.case.money.benefit_texts import describe_benefit
 from shared.case.money.held_grant import LessThanBefore
 from shared.case.money.payment_status import get_granted_benefit, list_payment_months
-from shared.case.money.recalculations import find_calculation_of_month
+from shared.case.money.recalculations import find_calculation_of_month, list_calculations_in_force
 from shared.contracts.calculation import Calculation
 from shared.contracts.commission import Giving
 from shared.procedure.calculator import list_months_through
@@ -40,9 +40,9 @@ def offer_recalculation(case: Case, today: date, language: Language) -> list[Can
         return []
     hearing, latest = find_open_reduction_hearing(case), find_calculation_of_month(case, date.max)
     months = _list_months(gives, find_calculation_of_month(case, date.min))
-    since = max((month for month in months if month <= today), default=months[0])
+    since = max(months[0], *(month for month in months if month <= today), *list_calculations_in_force(case))
     present: dict[str, Any] = {"since": since.isoformat(), "answers": latest.answers}
-    summary = {"each": describe_benefit(case.procedure, gives)["sum"][language]}
+    summary = {}
     if hearing and (intent := hearing.intent).gives and intent.calculation:
         present = {"since": str(intent.since), "answers": intent.calculation.answers, "reasons": intent.reasons.text}
         summary["announced"] = describe_benefit(case.procedure, intent.gives)["sum"][language]

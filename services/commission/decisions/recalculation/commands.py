@@ -1,8 +1,8 @@
 """The request body of the command that recalculates a benefit."""
 
 from pydantic import Field
-from shared.case.entered_answers import AnswersByPath
 
+from shared.case.entered_answers import AnswersByPath
 from shared.web.commands import Command, PlausibleDate, Signature
 from shared.web.hearing_routes import ObjectionAnswers
 from shared.web.printed_text import PrintedText
@@ -11,8 +11,10 @@ from shared.web.printed_text import PrintedText
 class RecalculateBenefit(Command):
     """Recalculates a calculated benefit from the month of `since`. Earlier months keep their sums.
 
+    It replaces any earlier recalculation of that month or of later ones.
+
     - `answers`: all answers that apply from that month, the applicant's and the officials', by path. Leave it out to keep
-      the answers, for example after a figure was corrected.
+      those of that month, for example after a figure was corrected.
     - `announce`: if a payment falls, announce that to the applicant and change nothing yet. Send the command again
       without it after the hearing.
     - `replies`: the answer to each objection of that hearing, by the objection's id.
