@@ -20,7 +20,12 @@
 #objections()
 
 #caption([Есебі], [Расчёт])
-#let explained(line) = [#line.title: *#line.value*#if line.working != "" [ (#line.working)]#if line.source != "" [; #line.source]]
-#for line in said.explanation { block(spacing: 6pt, breakable: false, text(size: 8.5pt)[#explained(line.kk) \ #ru(explained(line.ru))]) }
+#let explained(line) = text(size: 8.5pt, {
+  set par(justify: false)
+  [#line.title: *#line.value*]
+  if line.working != "" [ \ #line.working]
+  if line.source != "" [ \ #line.source]
+})
+#table(columns: (1fr, 1fr), inset: 4pt, ..said.explanation.map(line => (explained(line.kk), ru(explained(line.ru)))).flatten())
 
 #closing()
