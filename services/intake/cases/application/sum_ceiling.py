@@ -56,7 +56,11 @@ async def add_maximum_sum_hint_to_forms(
     if most is None and not asks.mci:  # It depends on the answers.
         return list(offers)
     hint = _describe_maximum_requested_sum(asks, most, language)
-    return [_add_hint_to_amount_field(offer, hint) if "project" in offer.schema else offer for offer in offers]
+    return [_add_hint_to_amount_field(offer, hint) if _asks_for_amount(offer) else offer for offer in offers]
+
+
+def _asks_for_amount(offer: CandidateCommand) -> bool:
+    return "amount" in offer.schema.get("project", {}).get("properties", {})
 
 
 def _describe_maximum_requested_sum(asks: RequestedSumCeiling, most: Decimal | None, language: Language) -> str:
