@@ -3,6 +3,7 @@
 from decimal import Decimal
 from io import BytesIO
 
+import pytest
 from openpyxl import load_workbook
 
 from tests.journeys.erasure import open_path
@@ -46,6 +47,7 @@ async def test_child_turns_seven_from_filing_to_the_pay_list(installation: Insta
     assert all(amount in text for amount in ("17 668", "11 180", "28 848")), text
 
 
+@pytest.mark.exhaustive
 @ALSO_OVER_KAFKA_IF_EXHAUSTIVE
 async def test_next_quarter_is_indexed_when_its_line_is_entered(installation: Installation) -> None:
     chain = await grant_assistance(installation, "into-april", until="add_months(received, 2)")
