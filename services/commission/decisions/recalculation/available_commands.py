@@ -3,9 +3,6 @@
 from datetime import date
 from typing import Any
 
-from shared.procedure.field_conditions import FieldConditions
-from shared.web.available_commands.typed_fields import TypedForm, build_typed_answers_rules
-
 from services.commission.benefits.entitlement import refusals as benefit_refusals
 from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTACLES
 from services.commission.decisions.recalculation import refusals
@@ -17,16 +14,17 @@ from shared.case.disputes.reduction import ReductionHearing, find_open_reduction
 from shared.case.money.benefit_texts import describe_benefit
 from shared.case.money.held_grant import LessThanBefore
 from shared.case.money.payment_status import get_granted_benefit, list_payment_months
-from shared.case.money.recalculations import find_calculation_of_month
+from shared.case.money.recalculations import find_calculation_of_month, list_calculations_in_force
 from shared.contracts.calculation import Calculation
 from shared.contracts.commission import Giving
 from shared.procedure.calculator import list_months_through
+from shared.procedure.field_conditions import FieldConditions
 from shared.texts.languages import Language
 from shared.texts.texts import format_month
 from shared.web.available_commands.hearing import build_schema_for_answering_objections
 from shared.web.available_commands.offer import CandidateCommand
+from shared.web.available_commands.typed_fields import TypedForm, build_typed_answers_rules
 
-RECALCULATION_COMMAND = "recalculate-benefit"
 REFUSALS_OF_EXAMPLE = (
     *CALCULATION_OBSTACLES,
     *(refusals.RecalculationChangesNothing, refusals.ReductionNotAnnounced, refusals.ReductionNotHeardYet),
@@ -42,16 +40,16 @@ def offer_recalculation(case: Case, today: date, language: Language) -> list[Can
         return []
     hearing, latest = find_open_reduction_hearing(case), find_calculation_of_month(case, date.max)
     months = _list_months(gives, find_calculation_of_month(case, date.min))
-    since = max((month for month in months if month <= today), default=months[0])
+    since = max(months[0], *(month for month in months if month <= today), *list_calculations_in_force(case))
     present: dict[str, Any] = {"since": since.isoformat(), "answers": latest.answers}
-    summary = {"each": describe_benefit(case.procedure, gives)["sum"][language]}
+    summary = {}
     if hearing and (intent := hearing.intent).gives and intent.calculation:
         present = {"since": str(intent.since), "answers": intent.calculation.answers, "reasons": intent.reasons.text}
         summary["announced"] = describe_benefit(case.procedure, intent.gives)["sum"][language]
     schema = _build_fields(case, hearing, latest, language)
     return [
         CandidateCommand(
-            RECALCULATION_COMMAND,
+            "recalculate-benefit",
             recalculate_benefit,
             {"application": case.application},
             choices={"since": {month.isoformat(): format_month(month, language) for month in months}},
