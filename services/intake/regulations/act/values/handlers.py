@@ -39,10 +39,8 @@ from shared.documents.published import load_act_document_settings
 from shared.documents.requisites import PartyOfficialDetails, find_party_official_details
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.act import RegulationEdition
-from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE
 from shared.procedure.display_names import get_custom_display_names, get_display_names
 from shared.procedure.editions import PublishedEdition
-from shared.procedure.figures import find_reference_amount
 from shared.procedure.format import Procedure
 from shared.refusal import NotFound
 from shared.texts.languages import Language
@@ -62,7 +60,7 @@ async def preview_procedure_values(
     archive = aggregate and aggregate.archive_bytes
     marked = await asyncio.to_thread(_list_unreviewed_yaml_keys_in_archive, archive, data["code"]) if archive else None
     is_amendable = marked is not None
-    if check.takeover or "contradictions" in (marked or ()):
+    if (check.takeover and not act.template) or "contradictions" in (marked or ()):
         drop_keys_specific_to_original_act(data)
     if check.takeover:
         use_regional_reference_for_income_limit(data)
@@ -77,7 +75,6 @@ async def preview_procedure_values(
         language,
     )
     values = _add_public_texts(values, describer.edition)
-    index = find_reference_amount(MONTHLY_CALCULATION_INDEX_CODE, describer.day, describer.entered)
     return ProcedureValuesResponse(
         procedure=code,
         title=getattr(get_display_names(latest.edition).short, language),
@@ -85,7 +82,7 @@ async def preview_procedure_values(
         version=aggregate.version if aggregate else None,
         since=act.in_force.since,
         for_list=procedure.people is not None,
-        mci=f"{index.tenge:.2f}" if index else None,
+        mci=describer.find_calculation_index(),
         values=values,
         lines=describer.describe_each_setting(values, act.units),
         uncompared=describer.build_headings_of_settings_to_review(marked or ()),
@@ -179,6 +176,8 @@ def _list_yaml_keys_to_review_in_regional_copy(edition: RegulationEdition) -> li
 
     Their values are copied unchanged, so they may disagree with that region's legal text.
     """
+    if edition.act.template:
+        return []
     keys = [key for key, value in edition.procedure if value and key not in PROCEDURE_KEYS_EXEMPT_FROM_REVIEW]
     texts = {} if edition.act.repealed_by else get_custom_display_names(edition).eligibility
     has_eligibility = edition.procedure.code in texts
