@@ -16,6 +16,7 @@ from services.commission.contract.available_commands import (
 )
 from services.commission.contract.domain import GrantContract, contract_stream_id
 from services.commission.decisions.determination.available_commands import offer_grant_or_refuse_commands
+from services.commission.decisions.determination.eligibility import list_possible_benefits
 from services.commission.decisions.recalculation.available_commands import offer_recalculation
 from services.commission.decisions.result.available_commands import offer_result_document_commands
 from services.commission.payments.contract.available_commands import offer_contract_money_commands
@@ -23,6 +24,7 @@ from services.commission.payments.payment.confirmation_commands import add_confi
 from services.commission.payments.payment.entitlement_available_commands import offer_entitlement_commands
 from services.commission.payments.payment.list_available_commands import offer_recipient_list_commands
 from services.commission.projections import CommissionCaseEntry, get_scheduled_sitting_id, query_commission_case_entries
+from services.commission.sitting.access import load_cases
 from services.commission.sitting.agenda_available_commands import (
     format_case_label_for_agenda_choice,
     offer_agenda_commands,
@@ -151,10 +153,13 @@ async def _load_benefit_choices(
     """
     acts = [entry.summary["act"] for entry in docket.values() if entry.summary["gives"]]
     index_by_act = await load_monthly_calculation_index_by_act(work, acts, sitting.to_local_date(sitting.starts_at))
+    cases = await load_cases(work, [application for application, entry in docket.items() if entry.summary["gives"]])
+    possible = {(case.application, one.code) for case in cases for one in await list_possible_benefits(work, case)}
     return {
         application: {
             code: _format_benefit_choice_label(benefit, index_by_act.get(entry.summary["act"]), language)
             for code, benefit in sorted(entry.summary["gives"].items(), key=lambda pair: pair[1]["place"])
+            if (application, code) in possible
         }
         for application, entry in docket.items()
     }

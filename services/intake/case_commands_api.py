@@ -19,6 +19,7 @@ from services.intake.disputes.hearing.available_commands import (
 from services.intake.disputes.revocation.available_commands import list_revocation_commands
 from services.intake.disputes.successor.available_commands import list_commands_to_cancel_refusal
 from services.intake.identity.account.counter_api import list_commands_to_decide_clerk_requests
+from shared.case.eligibility import list_usable_ground_titles
 from shared.case.loading import load_case
 from shared.web.available_commands import filter_available_commands
 from shared.web.available_commands.hearing import adapt_commands_to_hearing, has_prefilled_refusal_reasons
@@ -49,9 +50,10 @@ async def list_application_commands(
 ) -> list[AvailableCommandResponse]:
     work = await get_service_node(request).begin_unit_of_work()
     case = await load_case(work, application)
+    grounds = await list_usable_ground_titles(work, case, language) if case.get_steps_of_kind("check") else {}
     offers = [
         *await list_commands_to_decide_clerk_requests(work, case, caller),
-        *list_available_commands(case, caller, language, work.now),
+        *list_available_commands(case, caller, language, grounds),
         *list_hearing_reply_commands(case, caller, work.now, language),
         *list_complaint_commands(case, caller, work.now, language),
         *list_conversation_commands(case, caller, work.now, language),

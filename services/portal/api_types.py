@@ -621,6 +621,7 @@ class ApplicationStateResponse(TypedDict):
     messages: list[ApplicantMessageResponse]
     result: CaseOutcomeResponse | None
     contradictions: list[LegalContradictionResponse]
+    is_calculated: bool
 
 
 @final
@@ -657,6 +658,36 @@ class ReceivedBenefitResponse(TypedDict):
     returned: str
     owed: str
     disputed: bool
+
+
+@final
+class CalculatedPayment(TypedDict):
+    month: str
+    sum: str
+    provisional: bool
+    stated: bool
+
+
+@final
+class CalculationLine(TypedDict):
+    title: str
+    value: str
+    working: str
+    source: str
+
+
+@final
+class CaseCalculation(TypedDict):
+    outcome: Literal["grant", "refuse", "incomplete"]
+    headline: str
+    causes: list[str]
+    benefit: str | None
+    payments: list[CalculatedPayment]
+    total: str
+    lines: list[CalculationLine]
+    row_lines: list[CalculationLine]
+    basis: Literal["current", "announcement", "recalculation", "decision"]
+    departure: str | None
 
 
 @final
@@ -890,7 +921,7 @@ class ConfirmationLineResponse(TypedDict):
 class ConfirmationResponse(TypedDict):
     id: str
     provider: str
-    kind: Literal["account", "cash", "sent-back", "sent-back-undone", "sent-back-confirmed", "payment", "repayment", "repayment-undone", "resumption", "lifting", "pay-list", "list-payment", "contract-account", "contract-cash", "contract-payment", "contract-return", "contract-repayment", "contract-reversal", "contract-restoration"]
+    kind: Literal["account", "cash", "sent-back", "sent-back-undone", "sent-back-confirmed", "payment", "repayment", "repayment-undone", "resumption", "lifting", "pay-list", "list-payment", "contract-account", "contract-cash", "contract-payment", "contract-return", "contract-repayment", "contract-reversal", "contract-restoration", "departure"]
     title: str
     state: Literal["waiting", "confirmed", "rejected", "replaced"]
     application: str | None
@@ -1172,7 +1203,7 @@ class PaymentsOverviewResponse(TypedDict):
 class ConfirmationListItem(TypedDict):
     id: str
     provider: str
-    kind: Literal["account", "cash", "sent-back", "sent-back-undone", "sent-back-confirmed", "payment", "repayment", "repayment-undone", "resumption", "lifting", "pay-list", "list-payment", "contract-account", "contract-cash", "contract-payment", "contract-return", "contract-repayment", "contract-reversal", "contract-restoration"]
+    kind: Literal["account", "cash", "sent-back", "sent-back-undone", "sent-back-confirmed", "payment", "repayment", "repayment-undone", "resumption", "lifting", "pay-list", "list-payment", "contract-account", "contract-cash", "contract-payment", "contract-return", "contract-repayment", "contract-reversal", "contract-restoration", "departure"]
     title: str
     state: Literal["waiting", "confirmed", "rejected", "replaced"]
     application: str | None
@@ -1254,6 +1285,21 @@ class SharedAccountFinding(TypedDict):
 
 
 @final
+class DepartureFinding(TypedDict):
+    application: str
+    entitlement: str | None
+    number: str
+    name: str
+    at: str
+    by: str | None
+    is_refusal: bool
+    calculated: str | None
+    total: str | None
+    departure: str | None
+    is_waiting: bool
+
+
+@final
 class ImportResponse(TypedDict):
     id: str
     state: Literal["awaiting-approval", "running", "finished", "rejected"]
@@ -1278,6 +1324,7 @@ class PaymentReviewResponse(TypedDict):
     repeated_payments: list[RepeatedPaymentFinding]
     shared_accounts: list[SharedAccountFinding]
     undone_returns: list[ReviewedRecipient]
+    departures: list[DepartureFinding]
     imports: list[ImportResponse]
     page: int
     more: bool
@@ -3894,6 +3941,7 @@ class ApplicationStateForOfficialResponse(TypedDict):
     messages: list[ApplicantMessageResponse]
     result: CaseOutcomeResponse | None
     contradictions: list[LegalContradictionResponse]
+    is_calculated: bool
     executor: Official | None
     withheld: bool
     refusal_schedule: RefusalScheduleResponse | None
@@ -4707,13 +4755,6 @@ class DocumentVerificationResponse(TypedDict):
 
 
 @final
-class CalculatedPayment(TypedDict):
-    month: str
-    sum: str
-    provisional: bool
-
-
-@final
 class EstimateGround(TypedDict):
     code: str
     title: str
@@ -4884,6 +4925,8 @@ class TypedRoutes:
         async def read(self, route: Literal["/api/cabinet/v1/applications/{application}/channels"], /, *, application: PathValue) -> NoticeChannelsResponse: ...
         @overload
         async def read(self, route: Literal["/api/cabinet/v1/received"], /, *, after: QueryValue = None) -> list[ReceivedBenefitResponse]: ...
+        @overload
+        async def read(self, route: Literal["/api/commission/v1/applications/{application}/calculations"], /, *, application: PathValue, current: QueryValue = None) -> list[CaseCalculation]: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/applications/{application}/verdict"], /, *, application: PathValue) -> VerdictResponse: ...
         @overload

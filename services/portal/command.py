@@ -11,6 +11,7 @@ from starlette.responses import Response
 from services.portal.agencies.questions import COMMANDS_SHOWING_AGENCY_ANSWERS, fetch_questions_to_agencies
 from services.portal.api_client import CASE_HANDLING_SERVICES, ApiError, none_if_forbidden_or_not_found
 from services.portal.api_types import AvailableCommandResponse, Problem
+from services.portal.cases.calculations import fetch_calculations
 from services.portal.cases.known_applicant import offer_known_applicant
 from services.portal.cases.receipt_time import REGISTERING_COMMANDS, ask_for_one_date
 from services.portal.cases.state import fetch_case_commands, fetch_case_state
@@ -210,7 +211,9 @@ async def _fetch_subject_of_command_form(
             fetch_institute_form_context(visit, offer["name"], application),
             fetch_questions_to_agencies(visit, application, is_wanted=offer["name"] in COMMANDS_SHOWING_AGENCY_ANSWERS),
         )
-        return {"state": state, "questions": questions, "case": f"/cases/{application}", **institute}
+        calculations = await fetch_calculations(visit, application, state, offer["name"])
+        shown = {"state": state, "questions": questions, "calculations": calculations}
+        return {**shown, "case": f"/cases/{application}", **institute}
     if "sitting" in params and offer["name"] in PROTOCOL_SIGNING_COMMANDS:
         sitting = await visit.api.read("/api/commission/v1/sittings/{sitting}", sitting=params["sitting"])
         return {"sitting": sitting, "table": {}}

@@ -6,6 +6,7 @@ from typing import Literal
 from pydantic import Field
 
 from shared.contracts.common import Contract
+from shared.contracts.personal import Personal
 
 LineKind = Literal["rule", "ground", "benefit", "payment"]
 
@@ -21,11 +22,15 @@ class FigureUsed(Contract):
 
 
 class CalculatedPayment(Contract):
-    """The sum in tenge for a month, which is given by its first day. It is `provisional` if one of its figures is."""
+    """The sum in tenge for a month, which is given by its first day. It is `provisional` if one of its figures is.
+
+    It is `stated` if the head set it in place of the calculated sum.
+    """
 
     month: date
     sum: str
     provisional: bool = False
+    stated: bool = Field(default=False, exclude_if=lambda stated: not stated)
 
 
 class ExplanationLine(Contract):
@@ -50,6 +55,7 @@ class Calculation(Contract):
     - `starts_on`: the day from which payments were counted, if the caller stated one.
     - `what`: the benefit. It is null if none applies, or if that is unknown.
     - `outcome`: `refuse` if a ground holds or no benefit applies, and otherwise `incomplete` while answers are `missing`.
+      It is also `incomplete`, with nothing missing, if the rules had no result.
     - `grounds`, `excluded_grounds`: the grounds of refusal whose conditions are true, and those whose conditions are false.
     - `payments`: those above zero. They are empty unless the outcome is `grant`.
     - `omitted_lines`: the number of `lines` that were left out, because an event's size is limited.
@@ -69,3 +75,10 @@ class Calculation(Contract):
     figures: tuple[FigureUsed, ...] = ()
     lines: tuple[ExplanationLine, ...] = ()
     omitted_lines: int = 0
+
+
+class Departure(Contract):
+    """The head decided otherwise than the calculation advised. With `sets_sum`, the head stated each payment."""
+
+    reasons: Personal
+    sets_sum: bool = False

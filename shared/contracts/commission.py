@@ -9,7 +9,7 @@ from uuid import UUID
 
 from pydantic import Field
 
-from shared.contracts.calculation import CalculatedPayment, Calculation
+from shared.contracts.calculation import CalculatedPayment, Calculation, Departure
 from shared.contracts.common import CaseFact, Contract, Decision, Digest, ExplainsComplaint, Instant, PublicFact
 from shared.contracts.hearing import AnswersObjections
 from shared.contracts.money import BenefitEvent
@@ -174,6 +174,7 @@ class ApplicationDetermined(AnswersObjections, SensitiveModel):
     - `in_kind`: the goods that are provided instead of money.
     - `correction`: the reason for the change, if this decision replaces an earlier one.
     - `calculation`: what the procedure's rules advised, if it has any.
+    - `departure`: why the head decided otherwise.
     """
 
     ground: Annotated[str | None, Sensitive(None)] = None
@@ -185,6 +186,7 @@ class ApplicationDetermined(AnswersObjections, SensitiveModel):
     codes: PaperCodes = Field(default_factory=dict)
     explains_complaint: ExplainsComplaint = False
     calculation: Annotated[Calculation | None, Sensitive(None)] = None
+    departure: Departure | None = None
 
 
 class PaymentMade(BenefitEvent):

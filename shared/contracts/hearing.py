@@ -3,14 +3,15 @@
 A hearing is not a step. Its events complete nothing, pass the case to no other service and move no deadline.
 """
 
-from typing import Literal
+from typing import Annotated, Literal
 from uuid import UUID
 
 from pydantic import Field
 
+from shared.contracts.calculation import Calculation, Departure
 from shared.contracts.common import CaseFact, Contract, Decision, Digest, Instant
 from shared.contracts.personal import PaperCodes, Personal
-from shared.contracts.sensitive import SensitiveModel, SensitiveText
+from shared.contracts.sensitive import Sensitive, SensitiveModel, SensitiveText
 
 HearingChannel = Literal["cabinet", "chancellery"]
 
@@ -26,6 +27,8 @@ class RefusalIntended(Decision, SensitiveModel):
     - `object_until`: the end of the applicant's time to object.
     - `refuse_from`: the first instant at which the refusal is possible without a waiver.
     - `sitting`: the sitting whose vote is the preliminary decision, if a body has the last word.
+    - `calculation`: what the procedure's rules advised, if it has any.
+    - `departure`: why the head intends to refuse on a ground that the calculation rules out.
     """
 
     refusing_step: str
@@ -36,6 +39,8 @@ class RefusalIntended(Decision, SensitiveModel):
     refuse_from: Instant
     sitting: UUID | None = None
     codes: PaperCodes = Field(default_factory=dict)
+    calculation: Annotated[Calculation | None, Sensitive(None)] = None
+    departure: Departure | None = None
 
 
 class AnnouncementDelivered(Decision):

@@ -11,6 +11,7 @@ from uuid import UUID
 from pydantic import Field
 
 from shared.contracts.answers import EncryptedAnswers, unpack_answers
+from shared.contracts.calculation import Calculation
 from shared.contracts.common import (
     Because,
     CaseFact,
@@ -394,6 +395,7 @@ class ApplicationRefused(AnswersObjections, SensitiveModel):
     codes: PaperCodes = Field(default_factory=dict)
     explains_complaint: ExplainsComplaint = False
     field_answers: EncryptedAnswers = None
+    calculation: Annotated[Calculation | None, Sensitive(None)] = None
 
 
 class MaterialsSent(CaseFact):

@@ -9,6 +9,7 @@ from shared.case.disputes.refusal_grounds import find_refusal_ground
 from shared.case.disputes.remedies import Refusal, describe_remedies_against_refusal
 from shared.case.people.officials import load_official_name
 from shared.contracts.hearing import ApplicantObjected, ObjectionAnswer, RefusalIntended
+from shared.documents.calculations import add_calculation
 from shared.documents.decisions import build_decision_template_values
 from shared.documents.issuing import DocumentIssuer, StoredDocument, build_document_location
 from shared.documents.rendering import PdfDocument
@@ -37,9 +38,10 @@ def build_preliminary_decision(
         "object_until": format_datetime_in_case_time_zone(case, intent.object_until),
         "law": {language: format_paragraph_reference(rule.paragraph, language) for language in ("kk", "ru")},
     }
-    return PdfDocument(
+    document = PdfDocument(
         PRELIMINARY_DECISION_KIND, case.edition, day, values, specimen, office=case.get_step_office(step)
     )
+    return add_calculation(document, case.procedure, intent.calculation, intent.departure)
 
 
 def list_refusal_announcements_of_step(case: Case, step: str) -> list[RefusalIntended]:

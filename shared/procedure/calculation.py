@@ -1,5 +1,6 @@
 """Works out what a procedure's rules advise for an application: the grounds that hold, and the payments."""
 
+from contextlib import suppress
 from datetime import date
 from decimal import Decimal
 
@@ -7,8 +8,11 @@ from shared.contracts.calculation import CalculatedPayment, Calculation, LineKin
 from shared.procedure.benefits import BenefitDefinition
 from shared.procedure.calculator import Calculator
 from shared.procedure.explanation_lines import build_explanation_lines
-from shared.rules.evaluation import Outcome, Period, Unknown, merge_unknowns
+from shared.procedure.figures import ReferenceAmountNotSet
+from shared.rules.evaluation import CalculationFailed, Outcome, Period, Unknown, merge_unknowns
 from shared.rules.parsing import parse_expression
+
+CALCULATION_FAILURES = (CalculationFailed, ReferenceAmountNotSet)
 
 
 def calculate_grant(calculator: Calculator, what: str | None = None, starts_on: date | None = None) -> Calculation:
@@ -46,11 +50,50 @@ def calculate_grant(calculator: Calculator, what: str | None = None, starts_on: 
         missing=missing,
         payments=tuple(due),
         total=f"{sum((Decimal(payment.sum) for payment in due), Decimal(0)):.2f}",
-        answers={path: answer for path, answer in calculator.answers.items() if procedure.form.find_field(path)},
+        answers=_select_typed_answers(calculator),
         figures=tuple(calculator.figures.values()),
         lines=lines,
         omitted_lines=omitted,
     )
+
+
+def describe_failed_calculation(calculator: Calculator, what: str | None, starts_on: date | None) -> Calculation:
+    """Keep the answers for which the rules had no result, so that the benefit can be recalculated later."""
+    return Calculation(
+        received=calculator.received,
+        decided=calculator.decided,
+        starts_on=starts_on,
+        what=what,
+        outcome="incomplete",
+        answers=_select_typed_answers(calculator),
+    )
+
+
+def find_excluded_grounds(calculator: Calculator) -> set[str]:
+    """Return the grounds of refusal whose conditions are false. A formula that fails excludes nothing."""
+    benefit, excluded = None, set()
+    with suppress(*CALCULATION_FAILURES):
+        benefit, _ = _select_benefit(calculator, None, None)
+    period = _find_period_of_conditions(calculator, benefit, None)
+    for ground in calculator.procedure.refusal_grounds:
+        with suppress(*CALCULATION_FAILURES):
+            if (
+                ground.when
+                and calculator.evaluate(ground.code, parse_expression(ground.when), None, period).value is False
+            ):
+                excluded.add(ground.code)
+    return excluded
+
+
+def check_benefit_condition(calculator: Calculator, benefit: BenefitDefinition) -> bool | Unknown:
+    """Raise one of `CALCULATION_FAILURES`."""
+    _, conditions = _select_benefit(calculator, benefit.code, None)
+    holds = conditions[0].value if conditions else True
+    return holds if isinstance(holds, Unknown) else bool(holds)
+
+
+def _select_typed_answers(calculator: Calculator) -> dict[str, str]:
+    return {path: answer for path, answer in calculator.answers.items() if calculator.procedure.form.find_field(path)}
 
 
 def _find_payments(

@@ -23,6 +23,7 @@ from shared.case.disputes.hearing_guard import (
 from shared.case.disputes.hearing_refusals import HearingNotRequired
 from shared.case.disputes.refusal_grounds import require_applicable_refusal_ground
 from shared.case.disputes.revocation import GrantHearing
+from shared.case.eligibility import accept_ground_or_departure, calculate_for_refusal
 from shared.case.events import CaseEvent
 from shared.case.loading import load_case
 from shared.case.money.held_grant import forbid_refusal_if_granted_before_complaint
@@ -105,17 +106,26 @@ class RecordAnnouncementDelivery(Command):
 
 
 async def announce_refusal_in_step(
-    work: UnitOfWork, case: Case, step: str, command: AnnounceRefusal, issuer: DocumentIssuer
+    work: UnitOfWork,
+    case: Case,
+    step: str,
+    command: AnnounceRefusal,
+    issuer: DocumentIssuer,
+    departing: str | None = None,
 ) -> str:
-    """Announce an intended refusal to the applicant. The caller must already be authorised to refuse in this step."""
+    """Announce an intended refusal to the applicant. The caller must already be authorised to refuse in this step.
+
+    `departing` holds the head's reasons for a ground that the calculation rules out.
+    """
     require_no_annulment_request(case)
     if not await load_policies_and_check_if_hearing_required(work, case, work.now):
         raise HearingNotRequired
     forbid_refusal_if_granted_before_complaint(case)
     require_applicable_refusal_ground(case, command.ground, work.now)
+    departure = await accept_ground_or_departure(work, case, command.ground, work.now, departing)
     intent = build_intended_refusal_event(
         case, step, command.ground, command.reasons, work.now, told_at=command.told_at
-    )
+    ).model_copy(update={"calculation": await calculate_for_refusal(work, case, work.now), "departure": departure})
     await issue_preliminary_decision(work, issuer, case, intent, command.signature)
     return case.subject
 

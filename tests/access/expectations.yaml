@@ -390,6 +390,7 @@ commission:
   POST /determinations/{application}/refusal: officials
   POST /determinations/{application}/announcements: officials
   POST /determinations/{application}/referral: officials
+  GET /applications/{application}/calculations: applicant officials auditor
   POST /determinations/{application}/recalculations: officials
   GET /determinations/{application}/recalculations/{ordinal}/paper: applicant officials auditor no-example
   POST /determinations/{application}/corrections/grant: officials

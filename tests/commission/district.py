@@ -42,6 +42,7 @@ def _build_edition(provider: str, for_lists: bool, notifies: bool, **gives: Any)
     definition = edition["procedure"]
     definition["provider"]["code"] = provider
     definition["form"] |= {"fields": gives.pop("fields")} if "fields" in gives else {}
+    definition |= {"refusal_grounds": gives.pop("grounds")} if "grounds" in gives else {}
     definition["gives"] |= gives
     if not for_lists:
         what = {"title": definition["title"], "assumed": True}

@@ -2,7 +2,7 @@
 
 from services.commission.decisions.determination import api as determination_api
 from services.commission.decisions.determination import domain as determination_domain
-from services.commission.decisions.determination import hearing, referral
+from services.commission.decisions.determination import explanation_api, hearing, referral
 from services.commission.decisions.determination.publish import decision_event_to_integration_events
 from services.commission.decisions.recalculation import documents as recalculation_documents
 from services.commission.decisions.recalculation import handlers as recalculation_handlers
@@ -15,6 +15,7 @@ from shared.web.area import Area
 AREA = Area(
     routers=(
         determination_api.router,
+        explanation_api.router,
         hearing.router,
         referral.router,
         recalculation_handlers.router,

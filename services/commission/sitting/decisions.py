@@ -7,13 +7,15 @@ from datetime import datetime
 from uuid import UUID
 
 from services.commission.benefits.grant_budget.budget import record_grants_in_budgets
+from services.commission.decisions.determination.eligibility import calculate_advice, require_grant_advised
 from services.commission.sitting.access import load_cases
-from services.commission.sitting.grounds import is_refusal_ground_missing
+from services.commission.sitting.grounds import does_commission_make_final_decision, is_refusal_ground_missing
 from services.commission.sitting.hearings.rules import issue_preliminary_refusal_decisions
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.model.refusals import RefusalGroundRequired
 from shared.case.case import Case
 from shared.case.disputes.refusal_grounds import require_applicable_refusal_ground
+from shared.case.eligibility import require_ground_not_excluded
 from shared.documents.issuing import DocumentIssuer
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
@@ -44,11 +46,18 @@ async def check_decisions_and_apply_their_effects(
 async def check_refusal_grounds_and_update_budgets(
     work: UnitOfWork, sitting: Sitting, cases: Sequence[Case], at: datetime, *, takes_grounds: bool = True
 ) -> None:
-    """Check the legal ground of each refused case, and record the granted sums in the budgets. No document is issued."""
+    """Check each vote against the grounds of refusal, and record the granted sums in the budgets. No document is issued.
+
+    Advice in favour is recorded even while a ground holds, because the head may depart from the calculation.
+    """
     for case in cases:
         item = sitting.items[case.application]
         if item.ground:
             require_applicable_refusal_ground(case, item.ground, at)
+            await require_ground_not_excluded(work, case, item.ground, at)
         elif takes_grounds and await is_refusal_ground_missing(work, item, case, at):
             raise RefusalGroundRequired
+        is_granted = item.vote_count and item.vote_count.outcome == "granted" and not item.removal_reason
+        if is_granted and case.procedure.is_calculated and does_commission_make_final_decision(case):
+            require_grant_advised(case, await calculate_advice(work, case, None, at), None)
     await record_grants_in_budgets(work, cases)

@@ -8,7 +8,7 @@ from uuid import UUID
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.model.state import AgendaItem
 from shared.case.case import Case
-from shared.case.disputes.refusal_grounds import get_applicable_refusal_ground_titles
+from shared.case.eligibility import list_usable_ground_titles
 from shared.case.loading import load_case
 from shared.case.policies import Policy, load_policies
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -25,7 +25,7 @@ def does_commission_make_final_decision(case: Case) -> bool:
     return not any(vote in case.procedure.preceding_steps[step.code] for step in case.get_steps_of_kind("determine"))
 
 
-def list_refusal_ground_choices(case: Case, language: Language, at: datetime) -> dict[str, str]:
+async def list_refusal_ground_choices(work: UnitOfWork, case: Case, language: Language) -> dict[str, str]:
     """Return the titles of the refusal grounds that the commission can choose for this case, by code.
 
     The result is empty if the commission only advises an official, or ranks the applications by points.
@@ -38,7 +38,7 @@ def list_refusal_ground_choices(case: Case, language: Language, at: datetime) ->
         for ground in case.procedure.refusal_grounds
         if ground.shown_by and ground.shown_by.step == vote and ground.shown_by.outcome != "granted"
     }
-    return shown_by_vote | get_applicable_refusal_ground_titles(case, language, at)
+    return shown_by_vote | await list_usable_ground_titles(work, case, language)
 
 
 def is_refusal_ground_required(case: Case, day: date) -> bool:
@@ -64,16 +64,17 @@ async def add_refusal_ground_fields(
     for offer in offers:
         if offer.name in COMMANDS_WITH_REFUSAL_GROUND and offer.item:
             case = await load_case(work, UUID(offer.item))
-            result.append(_add_refusal_ground_field(offer, sitting, case, work.now, language))
+            choices = await list_refusal_ground_choices(work, case, language)
+            result.append(_add_refusal_ground_field(offer, sitting, case, work.now, choices))
         else:
             result.append(offer)
     return result
 
 
 def _add_refusal_ground_field(
-    offer: CandidateCommand, sitting: Sitting, case: Case, now: datetime, language: Language
+    offer: CandidateCommand, sitting: Sitting, case: Case, now: datetime, choices: dict[str, str]
 ) -> CandidateCommand:
-    item, choices = sitting.items[case.application], list_refusal_ground_choices(case, language, now)
+    item = sitting.items[case.application]
     is_correction = offer.name == "correct-vote"  # its outcome depends on what the secretary enters
     if not choices or not (item.vote_count if is_correction else _is_item_refused_by_votes_so_far(sitting, item)):
         return replace(offer, omitted_fields=("ground",))

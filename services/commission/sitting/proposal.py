@@ -1,16 +1,21 @@
 """Checks what the secretary proposes for a vote: a benefit, or a part of the sum that the applicant requested."""
 
+from contextlib import suppress
 from decimal import Decimal
 
 from services.commission.benefits.entitlement.calculation import validate_benefit_proposal
 from services.commission.benefits.entitlement.handlers import require_benefit_not_below_earlier_grant
+from services.commission.benefits.entitlement.refusals import AnswersMissing
 from services.commission.benefits.grant_budget.refusals import SumAboveRequest, SumNotDecidedHere
+from services.commission.decisions.determination.eligibility import require_benefit_applies
 from services.commission.sitting.model.domain import Sitting
+from services.commission.sitting.tenge import calculate_proposed_benefit
 from shared.case.case import Case
 from shared.case.money.held_grant import require_sum_not_below_cancelled_grant
 from shared.case.money.sum_ceiling import require_sum_within_ceiling_of_case
 from shared.case.refusals import NoSuchStep
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.calculation import CALCULATION_FAILURES
 
 
 async def set_proposed_benefit_or_sum_on_item(
@@ -24,6 +29,11 @@ async def set_proposed_benefit_or_sum_on_item(
         if amount is not None:
             raise SumNotDecidedHere
         proposal = validate_benefit_proposal(gives, what, count)
+        benefit = gives.get_benefit(proposal.what)
+        await require_benefit_applies(work, case, benefit)
+        if benefit.up_to and benefit.amount is not None:
+            with suppress(AnswersMissing, *CALCULATION_FAILURES):  # The decision checks a ceiling that is unknown now.
+                await calculate_proposed_benefit(work, case, proposal, sitting.to_local_date(sitting.starts_at))
         await require_benefit_not_below_earlier_grant(work, case, gives, proposal)
         sitting.propose_benefit(case.application, proposal)
         return

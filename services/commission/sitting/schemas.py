@@ -16,9 +16,14 @@ from services.commission.sitting.model.protocol_text import build_protocol_conte
 from services.commission.sitting.model.state import AgendaItem
 from services.commission.sitting.model.voting import MemberVoteChoice, VoteCountResult
 from services.commission.sitting.projections import SittingSummary
-from services.commission.sitting.tenge import convert_to_tenge, load_monthly_calculation_index_by_act
+from services.commission.sitting.tenge import (
+    convert_to_tenge,
+    describe_calculated_proposal,
+    load_monthly_calculation_index_by_act,
+)
 from shared.case.case import Case
 from shared.case.checklist import ChecklistResponse, build_checklist_response
+from shared.case.loading import load_case
 from shared.case.money.benefit_texts import describe_benefit_proposal, describe_proposed_sum
 from shared.contracts.canonical import digest_of
 from shared.contracts.expertise import ExpertiseCorrected
@@ -79,7 +84,7 @@ class ProposedBenefitResponse(BaseModel):
     """
 
     what: str = Field(examples=["hardship"])
-    count: str = Field(examples=["100"])
+    count: str = Field(description="It is 1 if a formula fixes the amount", examples=["100"])
     payment: str | None = Field(description="One payment in tenge, if the benefit is money", examples=["198200.00"])
     every: str | None = Field(description="How often it is paid, unless it is paid once", examples=["month"])
 
@@ -230,8 +235,15 @@ async def load_sitting_response(
 ) -> SittingResponse:
     cases = await query_commission_case_entries(work.store, sitting.items)
     acts = [case.summary["act"] for case in cases.values() if case.summary["gives"]]
-    index_by_act = await load_monthly_calculation_index_by_act(work, acts, sitting.to_local_date(sitting.starts_at))
-    return build_sitting_response(sitting, body, cases, language, index_by_act)
+    day = sitting.to_local_date(sitting.starts_at)
+    index_by_act = await load_monthly_calculation_index_by_act(work, acts, day)
+    response = build_sitting_response(sitting, body, cases, language, index_by_act)
+    for item in response.items:
+        if item.benefit and cases[item.application].summary["gives"][item.benefit.what]["unit"] == "calculated":
+            case, proposed = await load_case(work, item.application), sitting.items[item.application].proposed
+            if texts := await describe_calculated_proposal(work, case, proposed, day):
+                item.proposed = texts[language]
+    return response
 
 
 def build_sitting_response(

@@ -9,7 +9,9 @@ from services.commission.benefits.entitlement.earlier_grants import calculate_be
 from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTACLES
 from services.commission.sitting.model.state import AgendaItem
 from shared.case.case import Case
+from shared.case.money.benefit_texts import describe_benefit, get_benefit_definition
 from shared.case.money.figures import load_entered_reference_amounts
+from shared.contracts.commission import Giving, Proposed
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE
 from shared.procedure.figures import find_reference_amount
@@ -41,10 +43,27 @@ async def calculate_total_granted_for_item(work: UnitOfWork, case: Case, item: A
         return None
     if (gives := case.procedure.gives) is None or item.proposed is None:
         return item.sum or case.requested_amount if case.procedure.awards_sum else None
-    benefit = gives.get_benefit(item.proposed.what)
+    if not gives.get_benefit(item.proposed.what).valid:
+        with suppress(*CALCULATION_OBSTACLES):
+            return (await calculate_proposed_benefit(work, case, item.proposed, day)).total
+    return None
+
+
+async def calculate_proposed_benefit(work: UnitOfWork, case: Case, proposed: Proposed, day: date) -> Giving:
+    """Raises one of `CALCULATION_OBSTACLES`."""
+    benefit = get_benefit_definition(case.procedure, proposed)
     earlier = await find_earlier_grants(work, case, benefit) if benefit.every else []
-    with suppress(*CALCULATION_OBSTACLES):
-        return (
-            None if benefit.valid else (await calculate_benefit_of_case(work, case, item.proposed, earlier, day)).total
-        )
+    return await calculate_benefit_of_case(work, case, proposed, earlier, day)
+
+
+async def describe_calculated_proposal(
+    work: UnitOfWork, case: Case, proposed: Proposed | None, day: date
+) -> dict[str, str] | None:
+    """Return the benefit's title with its payments, by language, if a formula fixes them and they are known."""
+    benefit = get_benefit_definition(case.procedure, proposed) if proposed else None
+    if proposed and benefit and benefit.amount is not None and not benefit.up_to:
+        with suppress(*CALCULATION_OBSTACLES):
+            if (calculated := await calculate_proposed_benefit(work, case, proposed, day)).payments:
+                words = describe_benefit(case.procedure, calculated)
+                return {language: f"{title}: {words['sum'][language]}" for language, title in words["what"].items()}
     return None

@@ -433,6 +433,7 @@ class ApplicationStateResponse(BaseModel):
     messages: list[ApplicantMessageResponse]
     result: CaseOutcomeResponse | None
     contradictions: list[LegalContradictionResponse]
+    is_calculated: bool = Field(False, description="The commission service explains its `calculations`")
 
 
 @published_as("Opened")

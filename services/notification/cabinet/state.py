@@ -113,6 +113,7 @@ def build_application_state(case: Case) -> JsonObject:
         "messages": build_display_name_placeholder("messages"),
         "result": build_case_result_json(case),
         "contradictions": build_display_name_placeholder("contradictions"),
+        **({"is_calculated": True} if case.procedure.is_calculated else {}),
     }
 
 

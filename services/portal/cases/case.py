@@ -12,6 +12,7 @@ from starlette.responses import Response
 
 from services.portal.api_client import none_if_forbidden_or_not_found, none_if_unavailable
 from services.portal.api_types import ApplicationResponse, AvailableCommandResponse, PrintableDocumentListItem
+from services.portal.cases.calculations import fetch_calculations
 from services.portal.cases.case_headline import select_message_for_case_page_headline
 from services.portal.cases.conversation import (
     COMMANDS_SHOWN_IN_OWN_PAGE_SECTIONS,
@@ -69,6 +70,7 @@ class _CaseView:
         reads = {
             "expertise": fetch_case_expertise(visit, application, may_be_concluded=may_be_concluded),
             "verdict": self._fetch_commission_verdict(state),
+            "calculations": fetch_calculations(visit, application, state),
             "contract": self._fetch_signed_contract(state),
             "granting": self._fetch_list_granting_progress(state),
         }

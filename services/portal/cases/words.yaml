@@ -247,3 +247,10 @@ visits-positive: {kk: "Оң", ru: "Положительное", en: "Positive"}
 visits-negative: {kk: "Теріс", ru: "Отрицательное", en: "Negative"}
 visits-members: {kk: "Комиссия мүшелері: аты-жөні, лауазымы, қолы", ru: "Члены комиссии: имя, должность, подпись", en: "Members of the commission: name, post, signature"}
 visits-acknowledged: {kk: "Актімен таныстым: өтініш берушінің қолы", ru: "С актом ознакомлен(а): подпись заявителя", en: "I have read the act: the applicant's signature"}
+
+calculation-current: {kk: "Қазіргі жауаптар бойынша есеп", ru: "Расчёт по текущим ответам", en: "The calculation from the current answers"}
+calculation-announcement: {kk: "Алдын ала шешімдегі есеп", ru: "Расчёт к предварительному решению", en: "The calculation of the preliminary decision"}
+calculation-recalculation: {kk: "Соңғы қайта есептеу", ru: "Последний перерасчёт", en: "The latest recalculation"}
+calculation-decision: {kk: "Шешім қабылданған кездегі есеп", ru: "Расчёт на момент решения", en: "The calculation at the time of the decision"}
+calculation-departure: {kk: "Басшы осы есептен ауытқиды. Себептері:", ru: "Руководитель отступает от этого расчёта. Причины:", en: "The head departs from this calculation, for these reasons:"}
+calculation-rows: {kk: "Әрқайсысы бойынша", ru: "По каждому в отдельности", en: "Row by row"}

@@ -130,6 +130,11 @@ review-import-awaiting-approval: {kk: "Екінші қызметкерді кү�
 review-import-running: {kk: "Көшірілуде", ru: "Переносится", en: "Running"}
 review-import-rejected: {kk: "Қабылданбады", ru: "Отклонён", en: "Rejected"}
 review-undone-returns: {kk: "Банк қайтарды деген жазбаның күші жойылған", ru: "Отменена запись о возврате банком", en: "A return by the bank was undone"}
+review-departures: {kk: "Есептен ауытқулар", ru: "Отступления от расчёта", en: "Departures from a calculation"}
+review-departure-waits: {kk: "растауды күтіп тұр", ru: "ждёт подтверждения", en: "awaits confirmation"}
+review-departure-refused: {kk: "Бас тартылды.", ru: "Отказано.", en: "Refused."}
+review-departure-granted: {kk: "Оң шешім қабылданды.", ru: "Решение положительное.", en: "Granted."}
+review-departure-sum: {kk: "{0} тағайындалды.", ru: "Назначено {0}.", en: "Granted {0}."}
 review-shared-accounts: {kk: "Бірнеше алушыға ортақ шоттар", ru: "Один счёт у нескольких получателей", en: "Accounts shared by several recipients"}
 review-changed-accounts: {kk: "Өзгертілген шоттар", ru: "Изменённые счета", en: "Changed accounts"}
 confirmed-by: {kk: "растаған: {0}", ru: "подтверждение: {0}", en: "confirmed by {0}"}

@@ -165,7 +165,8 @@ def _format_benefit_amount(count: str, unit: str) -> str:
 
 def _describe_benefit_amount_limit(definition: BenefitDefinition, benefit: Giving) -> TextByLanguage:
     if definition.has_schedule:
-        code = "stated" if definition.up_to else "by-formula"
+        is_stated = definition.up_to or any(payment.stated for payment in benefit.schedule or ())
+        code = "stated" if is_stated else "by-formula"
         return {language: _format_benefit_text(code, language) for language in LANGUAGES}
     max_payment = calculate_max_benefit_payment(definition, benefit)
     paid, most = Decimal(benefit.sum), Decimal(max_payment)

@@ -44,5 +44,7 @@
   caption([Негіздемесі], [Обоснование])
   quoted(said.reasons)
 }
+#departure()
 
 #closing()
+#calculation()

@@ -188,6 +188,38 @@
   }
 }
 
+// The head's reasons for deciding otherwise than the calculation advises.
+#let departure() = if said.at("departure", default: none) != none {
+  caption([Басшының есептен ауытқу себептері], [Почему руководитель отступает от расчёта])
+  quoted(said.departure)
+}
+
+// The calculation on which a decision rests, as an annex. Both languages have the same lines.
+#let calculation() = if "calculation" in said {
+  let (kk, russian) = (said.calculation.kk, said.calculation.ru)
+  let explained(line) = [#line.title: *#line.value*#if line.working != "" [ \ #line.working] #text(size: 7pt, fill: faint, line.source)]
+  let lines(part) = if kk.at(part).len() > 0 {
+    set text(size: 8pt)
+    set table.cell(breakable: false)
+    table(columns: (1fr, 1fr), align: left + top, inset: 3.5pt,
+      ..kk.at(part).zip(russian.at(part)).map(((k, r)) => (explained(k), ru(explained(r)))).flatten())
+  }
+  pagebreak(weak: true)
+  set par(justify: false)
+  set text(size: 10pt)
+  caption([Қосымша. Есеп], [Приложение. Расчёт, № #said.application])
+  both(kk.headline, russian.headline)
+  list(..kk.causes.zip(russian.causes).map(((k, r)) => both(k, r)))
+  if kk.payments.len() > 0 {
+    values(width: 90mm,
+      ..kk.payments.zip(russian.payments).map(((k, r)) => ([#k.month · #ru(r.month)], [#k.sum ₸#if k.provisional [ (алдын ала · #ru[предварительно])]])),
+      ..(if kk.payments.len() > 1 { (([Барлығы · #ru[Всего]], [#kk.total ₸]),) }))
+  }
+  lines("lines")
+  if kk.row_lines.len() > 0 { caption([Әрқайсысы бойынша], [По каждому в отдельности]) }
+  lines("row_lines")
+}
+
 // A block for a handwritten signature: the signer's capacity, a line and the name.
 #let signers(rows) = {
   v(0.8em)

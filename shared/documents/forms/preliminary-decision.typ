@@ -17,6 +17,7 @@
 
 #caption([Себептері], [Причины])
 #quoted(said.reasons)
+#departure()
 
 #block(breakable: false, stroke: 0.8pt, inset: 3mm, width: 100%, align(center, text(size: 11.5pt, both(
   [Қарсылық білдірудің соңғы мерзімі: *#said.object_until.kk*], [Последний срок для возражения: *#said.object_until.ru*]))))
@@ -34,3 +35,4 @@
 }
 
 #closing()
+#calculation()

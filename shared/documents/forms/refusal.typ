@@ -17,6 +17,8 @@
 
 #caption([Себептері], [Причины])
 #quoted(said.reasons)
+#departure()
 #objections()
 
 #closing()
+#calculation()

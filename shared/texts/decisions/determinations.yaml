@@ -34,6 +34,29 @@ commands:
       ru: Будет составлен мотивированный ответ с основанием и вашим объяснением. Останется сообщить о нём заявителю.
       en: The refusal is issued with its ground and your explanation. The applicant must then be notified.
     done: {kk: "Бас тарту туралы шешім қабылданды", ru: "Решение об отказе принято", en: "The service is refused"}
+  grant-departing:
+    rare: [in_kind]
+    title: {kk: "Есептен ауытқып тағайындау", ru: "Назначить, отступив от расчёта", en: "Grant, departing from the calculation"}
+    effect:
+      kk: Шешімде есеп те, одан ауытқу себептері де жазылады. Ауытқу төлемдерді тексеру тізіміне кіреді. Екінші қызметкердің растауы қосылған болса, төлем соны күтеді.
+      ru: В решении будут и расчёт, и причины отступления от него. Оно попадёт в проверку выплат. Если включено подтверждение вторым сотрудником, выплата будет ждать его.
+      en: The decision states both the calculation and your reasons, and appears in the review of payments. Where a second official must confirm, the payment waits for that.
+    done: {kk: "Есептен ауытқып, оң шешім қабылданды", ru: "Положительное решение принято с отступлением от расчёта", en: "The service is granted, departing from the calculation"}
+    fields: *difference
+  refuse-departing:
+    title: {kk: "Есептен ауытқып бас тарту", ru: "Отказать, отступив от расчёта", en: "Refuse, departing from the calculation"}
+    effect:
+      kk: Сіз есеп растамаған негіз бойынша бас тартасыз. Өтініш беруші есепті де, сіздің себептеріңізді де оқиды.
+      ru: Вы откажете по основанию, которое расчёт не подтверждает. Заявитель прочитает и расчёт, и ваши причины.
+      en: You refuse on a ground that the calculation rules out. The applicant reads both the calculation and your reasons.
+    done: {kk: "Есептен ауытқып, бас тартылды", ru: "Отказано с отступлением от расчёта", en: "The service is refused, departing from the calculation"}
+  intend-refusal-departing:
+    title: {kk: "Есептен ауытқып бас тарту туралы алдын ала хабарлау", ru: "Предупредить об отказе вопреки расчёту", en: "Announce a refusal that departs from the calculation"}
+    effect:
+      kk: Өтініш беруші алдын ала шешімді есеппен және сіздің себептеріңізбен бірге алады, қарсылық білдіре алады. Содан кейін ғана бас тартуға болады.
+      ru: Заявитель получит предварительное решение с расчётом и вашими причинами и сможет возразить. Только после этого можно отказать.
+      en: The applicant receives the preliminary decision with the calculation and your reasons, and may object. Only then can you refuse.
+    done: {kk: "Алдын ала шешім жасалды", ru: "Предварительное решение составлено", en: "The refusal is announced"}
   send-back:
     title: {kk: "Комиссияға қайтару", ru: "Вернуть в комиссию", en: "Send back to the commission"}
     effect:
@@ -46,7 +69,57 @@ commands:
         title: {kk: "Комиссия нені қайта қарауы керек", ru: "Что комиссии нужно пересмотреть", en: "What the commission should reconsider"}
         hint: {kk: "Мұны хатшы мен комиссия мүшелері оқиды", ru: "Это прочтут секретарь и члены комиссии", en: "The secretary and the members read this"}
 
+fields:
+  calculated: {title: {kk: "Есеп", ru: "Расчёт", en: "Calculation"}}
+  departure:
+    title: {kk: "Есептен ауытқу себептері", ru: "Причины отступления от расчёта", en: "Reasons for departing from the calculation"}
+    hint: {kk: "Оларды өтініш беруші мен аудитор оқиды", ru: "Их прочитают заявитель и аудитор", en: "The applicant and the auditor read them"}
+  departure_sum:
+    title: {kk: "Әр төлемнің сомасы, теңге", ru: "Сумма каждой выплаты, тенге", en: "Sum of each payment, tenge"}
+    hint: {kk: "Формула бойынша соманың орнына. Индекстелмейді", ru: "Вместо суммы по формуле. Она не индексируется", en: "It replaces the formula's sum, and is not indexed"}
+    format: money
+
 problems:
+  ground-applies:
+    title: {kk: Есеп бойынша бас тартуға негіз бар, ru: По расчёту есть основание для отказа, en: A ground of refusal applies}
+    detail: {kk: "{number}: {grounds}.", ru: "{number}: {grounds}.", en: "{number}: {grounds}."}
+    fix:
+      kk: Жауаптарды тексеріңіз немесе бас тартыңыз. Қағида қате болса, шешім қабылдайтын басшы есептен ауытқи алады.
+      ru: Проверьте ответы или откажите. Если ошибочно правило, руководитель, принимающий решение, может отступить от расчёта.
+      en: Check the answers, or refuse. If the rule is wrong, a head who decides the case may depart from the calculation.
+  ground-does-not-apply:
+    title: {kk: Есеп бұл негізді растамайды, ru: Расчёт не подтверждает это основание, en: The calculation rules this ground out}
+    detail: {kk: "Жауаптар бойынша орындалмайды: {ground}.", ru: "По ответам не выполняется: {ground}.", en: "By the answers, this is not so: {ground}."}
+    fix: {kk: Жауаптарды тексеріңіз немесе басқа негізді таңдаңыз., ru: Проверьте ответы или выберите другое основание., en: "Check the answers, or choose another ground."}
+  benefit-does-not-apply:
+    title: {kk: Көмектің шарты орындалмайды, ru: Условие этой помощи не выполнено, en: The condition of this benefit is not met}
+    detail: {kk: "Жауаптар бойынша берілмейді: {what}.", ru: "По ответам не положено: {what}.", en: "The answers rule out: {what}."}
+    fix: {kk: Жауаптарды тексеріңіз немесе көмектің басқа түрін таңдаңыз., ru: Проверьте ответы или выберите другой вид помощи., en: "Check the answers, or choose another benefit."}
+  nothing-to-depart-from:
+    title: {kk: Бұл шешім есептен ауытқымайды, ru: Это решение не отступает от расчёта, en: This decision does not depart from a calculation}
+    fix: {kk: Әдеттегі шешімді қабылдаңыз., ru: Примите обычное решение., en: Make an ordinary decision.}
+  departure-needs-reasons:
+    title: {kk: Басқа сомаға себеп керек, ru: Для другой суммы нужны причины, en: Another sum needs reasons}
+    fix: {kk: Есептен неге ауытқитыныңызды жазыңыз., ru: "Напишите, почему вы отступаете от расчёта.", en: Write why you depart from the calculation.}
+  sum-not-calculated:
+    title: {kk: Бұл сома формуламен есептелмейді, ru: Эту сумму не рассчитывают по формуле, en: No formula calculates this sum}
+    fix: {kk: Соманы бос қалдырыңыз., ru: Оставьте сумму пустой., en: Leave the sum empty.}
+  departure-cannot-be-confirmed:
+    title: {kk: Мұнда ауытқуды екінші қызметкер растай алмайды, ru: Здесь второй сотрудник не может подтвердить отступление, en: A second official cannot confirm a departure here}
+    fix:
+      kk: Тізім не шарт бойынша төлемді растауға дейін ұстап тұру мүмкін емес. Жауаптарды түзетіңіз немесе есеп бойынша шешіңіз.
+      ru: Выплату по списку или договору нельзя задержать до подтверждения. Исправьте ответы или решите по расчёту.
+      en: The payment of a list or a contract cannot wait for that. Correct the answers, or follow the calculation.
+  departure-not-confirmed:
+    title: {kk: Есептен ауытқу әлі расталмаған, ru: Отступление от расчёта ещё не подтверждено, en: The departure from the calculation is not confirmed yet}
+    detail: {kk: "{number} ісі бойынша төлем күтіп тұр.", ru: "Выплата по делу {number} ждёт.", en: "The payment in case {number} waits."}
+    fix: {kk: Оны екінші қызметкер істің бетінде растауы керек., ru: Его должен подтвердить второй сотрудник на странице дела., en: A second official must confirm it on the case's page.}
+  departure-still-grants:
+    title: {kk: Ауытқуы бар шешім әлі күшінде, ru: Решение с отступлением ещё действует, en: The decision that departs still stands}
+    fix:
+      kk: Келіспесеңіз, растамаңыз, сонда ештеңе төленбейді. Басшыдан шешімді түзетуді не оның күшін жоюды сұраңыз.
+      ru: Если вы не согласны, не подтверждайте, и выплаты не будет. Попросите руководителя исправить или отменить решение.
+      en: If you disagree, do not confirm it, and nothing is paid. Ask the head to correct or revoke the decision.
   nothing-determined:
     title: {kk: Шешім әлі қабылданбаған, ru: Решение ещё не принято, en: Nothing was decided yet}
     fix: {kk: Алдымен шешім қабылдаңыз., ru: Сначала примите решение., en: Decide first.}

@@ -3,6 +3,10 @@ outcome-grant: {kk: "Есеп бойынша тағайындауға болад
 outcome-refuse: {kk: "Есеп бойынша бас тартуға негіз бар:", ru: "По расчёту есть основание для отказа:", en: "By the calculation, a ground of refusal applies:"}
 outcome-no-benefit: {kk: "Есеп бойынша көмектің шарттары орындалмайды.", ru: "По расчёту условия помощи не выполнены.", en: "By the calculation, the conditions of the benefit are not met."}
 outcome-incomplete: {kk: "Есеп үшін мына жауаптар жетіспейді:", ru: "Для расчёта не хватает ответов:", en: "The calculation lacks these answers:"}
+outcome-failed: {kk: "Қағидалар бойынша есеп нәтиже бермейді.", ru: "Расчёт по правилам не даёт результата.", en: "The rules give no result."}
+outcome-no-ground: {kk: "Есеп бас тартуға негіз көрсетпейді.", ru: "Расчёт не показывает оснований для отказа.", en: "The calculation shows no ground of refusal."}
+outcome-payments: {kk: "Есеп бойынша төлемдер:", ru: "Выплаты по расчёту:", en: "The payments by the calculation:"}
+outcome-ceiling: {kk: "Есеп бойынша ең көп төлемдер:", ru: "Наибольшие выплаты по расчёту:", en: "The highest payments by the calculation:"}
 total: {kk: Барлығы, ru: Всего, en: Total}
 ground: {kk: "Бас тарту негізі: {title}", ru: "Основание отказа: {title}", en: "Ground of refusal: {title}"}
 applies: {kk: қолданылады, ru: применяется, en: applies}

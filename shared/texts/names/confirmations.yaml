@@ -18,3 +18,4 @@ contract-return: {kk: "Шарт бойынша төлемнің қайтарыл
 contract-repayment: {kk: "Алушының грантты қайтаруы", ru: "Возврат гранта получателем", en: "A repayment of a grant"}
 contract-reversal: {kk: "Шарт бойынша жазбаның күшін жою", ru: "Отмена записи по договору", en: "The reversal of an entry under a contract"}
 contract-restoration: {kk: "Күші жойылған грантты қалпына келтіру", ru: "Восстановление отменённого гранта", en: "The restoration of a cancelled grant"}
+departure: {kk: "Есептен ауытқып тағайындау", ru: "Назначение с отступлением от расчёта", en: "A grant that departs from its calculation"}

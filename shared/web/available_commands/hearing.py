@@ -11,6 +11,7 @@ from shared.case.case import Case
 from shared.case.disputes.hearing import AnyHearing, Objection, find_latest_hearing
 from shared.case.disputes.hearing_guard import find_hearing_of_refusal, load_policies_and_check_if_hearing_required
 from shared.case.disputes.reduction import find_open_hearing_on_grant
+from shared.contracts.hearing import RefusalIntended
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
@@ -19,7 +20,8 @@ from shared.web import hearing_routes
 from shared.web.available_commands.offer import CandidateCommand
 from shared.web.available_commands.schemas import AvailableCommandResponse
 
-COMMANDS_THAT_REFUSE_APPLICATION = ("refuse", "refuse-service", "refuse-instead")
+DEPARTING_REFUSAL_COMMAND = "refuse-departing"
+COMMANDS_THAT_REFUSE_APPLICATION = ("refuse", "refuse-service", "refuse-instead", DEPARTING_REFUSAL_COMMAND)
 MAX_OBJECTION_ANSWER_CHARACTERS = 8000
 
 
@@ -74,12 +76,15 @@ async def _adapt_refusal_command_to_hearing(
 
     The later dry run hides a refusal that was not announced. It shows one that has to wait as blocked, with the date.
     """
-    plain = replace(refusal, omitted_fields=("answers",))
+    plain = replace(refusal, omitted_fields=(*refusal.omitted_fields, "answers"))
     if not case.get_steps_of_kind(announcing.step_kind):
         return [plain]
     step = case.get_current_step(announcing.step_kind)
     may_refuse = caller.has_role(step.role, provider=case.get_step_office(step)) and case.is_this_service_responsible
     is_required = may_refuse and await load_policies_and_check_if_hearing_required(work, case, work.now)
+    if refusal.name == DEPARTING_REFUSAL_COMMAND:
+        departing = replace(announcing.first, name="intend-refusal-departing", schema=refusal.schema, omitted_fields=())
+        announcing = announcing._replace(first=departing, again=departing)
     presets = {"told_at": None} if case.registered.channel == "portal" else {}
     announcement = replace(
         announcing.first, preset_fields=presets, choices=refusal.choices, step_kind=refusal.step_kind
@@ -92,7 +97,7 @@ async def _adapt_refusal_command_to_hearing(
             **refusal.schema,
             **build_schema_for_answering_objections(case, hearing, language, is_required=is_required),
         },
-        present_values={"ground": hearing.intent.ground, "reasons": hearing.intent.reasons.text},
+        present_values=_get_announced_values(hearing.intent),
     )
     if not is_required:
         return [answering]
@@ -102,6 +107,11 @@ async def _adapt_refusal_command_to_hearing(
     }
     again = replace(announcing.again, preset_fields=presets, choices=refusal.choices)
     return [replace(answering, choices={"ground": announced}), again] if announced else [announcement]
+
+
+def _get_announced_values(intent: RefusalIntended) -> dict[str, str | None]:
+    departure = {"departure": intent.departure.reasons.text} if intent.departure else {}
+    return {"ground": intent.ground, "reasons": intent.reasons.text, **departure}
 
 
 def build_schema_for_answering_objections(

@@ -34,6 +34,7 @@ ConfirmationKind = Literal[
     "contract-repayment",
     "contract-reversal",
     "contract-restoration",
+    "departure",
 ]
 ConfirmationState = Literal["waiting", "confirmed", "rejected", "replaced"]
 COMMAND_KINDS_DEDUPLICATED_BY_PAYLOAD = ("repayment", "contract-repayment", "lifting")
@@ -71,7 +72,7 @@ class ConfirmationRequest(Aggregate):
 
     `command` is the command's request body as JSON, and `recipient` is the name of the person whom the command
     concerns. Both are None for a command that creates a pay list, whose payments are listed in
-    `proposal.pinned_versions`.
+    `proposal.pinned_versions`. A `departure` has no command: its decision is made, and only the payments wait.
     """
 
     class ConfirmationRequested(Aggregate.Created):

@@ -22,3 +22,16 @@ class BankReferenceMissing(Refused):
 
     status = 422
     field = "/reference"
+
+
+class DepartureNotConfirmed(Refused):
+    """Nothing is paid in case `number` until a second official confirms its departure from the calculation."""
+
+    is_temporary = True
+    param_names = ("number",)
+
+
+class DepartureStillGrants(Refused):
+    """A departure cannot leave the queue unconfirmed while its decision grants money, because nobody could pay that."""
+
+    is_temporary = True

@@ -30,12 +30,10 @@ from shared.case.money.benefit_calculation import calculate_benefit
 from shared.case.money.figures import load_entered_reference_amounts
 from shared.case.money.payment_status import list_payment_months
 from shared.case.successors import get_ids_of_case_and_predecessors, get_year_that_grant_counts_for
-from shared.contracts.calculation import Calculation
 from shared.contracts.commission import ApplicationDetermined, Giving, Proposed
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.answers import list_column_answers
 from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS, BenefitDefinition
-from shared.procedure.calculation import calculate_grant
 
 
 class EarlierGrant(NamedTuple):
@@ -169,6 +167,7 @@ async def calculate_benefit_of_case(
     earlier_grants: list[EarlierGrant],
     day: date,
     people: int | None = None,
+    stated: Decimal | None = None,
 ) -> Giving:
     """Calculate the sums and months of the case's benefit, for a decision made on `day`.
 
@@ -182,7 +181,7 @@ async def calculate_benefit_of_case(
     assert gives
     covered = collect_covered_months(earlier_grants)
     if gives.get_benefit(proposal.what).has_schedule:
-        return calculate_scheduled_benefit(case, proposal, create_case_calculator(case, day, entered), covered)
+        return calculate_scheduled_benefit(case, proposal, create_case_calculator(case, day, entered), covered, stated)
     starts_on = _get_benefit_start_date(case, earlier_grants)
     ordinary = calculate_benefit(gives, proposal, starts_on, day, people, entered, find_day_of_vote(case))
     if not (case.registered.anew_of and ordinary.every):
@@ -198,20 +197,6 @@ async def calculate_benefit_of_case(
 
 def collect_covered_months(grants: Iterable[EarlierGrant]) -> set[date]:
     return {month for grant in grants for month in grant.covered_months}
-
-
-async def calculate_advice(work: UnitOfWork, case: Case, what: str | None, day: date) -> Calculation | None:
-    """Return what the procedure's rules advise on `day`, or None if it has none. `what` defaults to the first benefit
-    that applies.
-
-    Raises CalculationFailed or ReferenceAmountNotSet.
-    """
-    if not case.procedure.is_calculated:
-        return None
-    gives, entered = case.procedure.gives, await load_entered_reference_amounts(work, case.edition.act.code)
-    earlier_grants = await find_earlier_grants(work, case, gives.get_benefit(what)) if gives and what else []
-    first = find_first_free_month(case, collect_covered_months(earlier_grants))
-    return calculate_grant(create_case_calculator(case, day, entered), what, first)
 
 
 def _get_benefit_start_date(case: Case, earlier_grants: list[EarlierGrant]) -> date:

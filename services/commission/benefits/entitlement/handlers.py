@@ -80,6 +80,7 @@ async def grant_benefit(
     proposal: Proposed,
     at: datetime,
     renewed: RenewableNonCashBenefit | None,
+    stated: Decimal | None = None,
 ) -> Giving:
     """Grant the benefit in the same commit as the official's decision, so that two concurrent grants cannot both
     succeed.
@@ -91,7 +92,7 @@ async def grant_benefit(
     day, definition = case.calendar.to_local_date(at), gives.get_benefit(proposal.what)
     earlier_grants = await find_earlier_grants(work, case, definition)
     starts_on = renewed.last_day + ONE_DAY if renewed else day
-    benefit = await calculate_benefit_of_case(work, case, proposal, earlier_grants, starts_on)
+    benefit = await calculate_benefit_of_case(work, case, proposal, earlier_grants, starts_on, stated=stated)
     benefit = benefit.model_copy(update={"renews": renewed and renewed.number})
     claim_year = get_year_that_grant_counts_for(case, at, benefit)
     applied_in = case.calendar.to_local_date(case.applied_at).replace(day=1)

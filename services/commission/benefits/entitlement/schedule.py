@@ -26,12 +26,22 @@ CALCULATION_OBSTACLES = (ReferenceAmountNotSet, CalculationFailed, AnswersMissin
 """A page that only shows a benefit's sum leaves it out after one of these."""
 
 
-def calculate_scheduled_benefit(case: Case, proposal: Proposed, calculator: Calculator, covered: Set[date]) -> Giving:
-    """Leave out the months that other grants have `covered`. Raises one of `CALCULATION_OBSTACLES`."""
+def calculate_scheduled_benefit(
+    case: Case, proposal: Proposed, calculator: Calculator, covered: Set[date], stated: Decimal | None = None
+) -> Giving:
+    """Leave out the months that other grants have `covered`. A `stated` sum replaces the formula in every payment.
+
+    Raises one of `CALCULATION_OBSTACLES`.
+    """
     definition = get_benefit_definition(case.procedure, proposal)
     first = find_first_free_month(case, covered)
-    payments = select_payable_months(case, definition, calculate_payments(proposal, calculator, first), covered)
-    if definition.up_to and definition.amount is not None:
+    payments = (
+        _state_payments(definition, calculator, first, stated)
+        if stated
+        else calculate_payments(proposal, calculator, first)
+    )
+    payments = select_payable_months(case, definition, payments, covered)
+    if definition.up_to and definition.amount is not None and not stated:
         most = max((Decimal(payment.sum) for payment in payments), default=Decimal(0))
         if 0 < most < Decimal(proposal.count):
             raise BenefitAmountAboveMaximum(most=most, paragraph=definition.paragraph)
@@ -39,6 +49,14 @@ def calculate_scheduled_benefit(case: Case, proposal: Proposed, calculator: Calc
         what=proposal.what, count=proposal.count, sum="0.00", total="0.00", first=first, every=definition.every
     )
     return replace_schedule(unpaid, payments)
+
+
+def _state_payments(
+    definition: BenefitDefinition, calculator: Calculator, first: date, stated: Decimal
+) -> list[CalculatedPayment]:
+    if isinstance(months := calculator.list_payment_months(definition, first), Unknown):
+        raise build_answers_missing_error(calculator.procedure, months.missing)
+    return [CalculatedPayment(month=month, sum=f"{stated:.2f}", stated=True) for month in months]
 
 
 def find_first_free_month(case: Case, covered: Set[date]) -> date:

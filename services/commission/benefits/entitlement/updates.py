@@ -5,6 +5,7 @@ from contextlib import asynccontextmanager
 from decimal import Decimal
 from uuid import UUID
 
+from services.commission.benefits.confirmation.departures import require_departure_confirmed
 from services.commission.benefits.entitlement.budget import YearlyBudget
 from services.commission.benefits.entitlement.chain import BenefitChain, load_chain
 from services.commission.benefits.entitlement.domain import Entitlement
@@ -133,8 +134,9 @@ async def change_payment_details(work: UnitOfWork, chain: BenefitChain, change: 
 async def prepare_for_payment(work: UnitOfWork, case: Case, entitlement: Entitlement) -> None:
     """Apply any stop or account that an earlier release recorded in only a part of the entitlement's chain.
 
-    Raises PaymentAwaitsCheckOfReturn if the money may have arrived already.
+    Raises PaymentAwaitsCheckOfReturn if the money may have arrived already, or DepartureNotConfirmed.
     """
+    await require_departure_confirmed(work, case)
     chain = await load_chain(work, case, entitlement)
     if doubted := chain.find_case_with_contradicted_return():
         raise PaymentAwaitsCheckOfReturn(number=doubted.registered.number)

@@ -68,12 +68,13 @@ async def _find_benefit_with_calculated_sums(
 ) -> Giving | None:
     """Return the benefit with the sums that were voted for, or None if the MCI of the sitting's day is unknown."""
     determined = case.get_latest_event(ApplicationDetermined)
-    if determined and determined.gives:
+    has_schedule = gives.get_benefit(proposed.what).has_schedule
+    if determined and determined.gives and not has_schedule:
         return await calculate_benefit_as_voted(work, case, determined.gives)
     earlier = await find_earlier_grants(work, case, gives.get_benefit(proposed.what))
     day = find_day_of_vote(case)
     assert day
     with suppress(*CALCULATION_OBSTACLES):
         benefit = await calculate_benefit_of_case(work, case, proposed, earlier, day)
-        return await calculate_benefit_as_voted(work, case, benefit)
+        return benefit if has_schedule else await calculate_benefit_as_voted(work, case, benefit)
     return None

@@ -22,6 +22,12 @@ from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTAC
 from services.commission.benefits.entitlement.updates import load_benefit_recipients
 from services.commission.benefits.recipient_list.granting import get_benefit_occasion_date
 from services.commission.decisions.determination import api, hearing
+from services.commission.decisions.determination.departure_commands import (
+    DEPARTURE_FIELDS,
+    offer_departing_grant,
+    offer_departing_refusal,
+)
+from services.commission.decisions.determination.eligibility import list_possible_benefits
 from services.commission.decisions.determination.handlers import (
     NOT_A_RENEWAL_CHOICE,
     OFFICIAL_DECISION_STEP_KIND,
@@ -31,7 +37,7 @@ from services.commission.decisions.determination.handlers import (
 from services.commission.decisions.determination.referral import find_advisory_commission_sitting, send_application_back
 from services.commission.decisions.determination.refusals import SumDiffersFromVote
 from shared.case.case import Case
-from shared.case.disputes.refusal_grounds import get_applicable_refusal_ground_titles
+from shared.case.eligibility import list_usable_ground_titles
 from shared.case.money.benefit_texts import (
     build_benefit_dropdown_label,
     describe_benefit,
@@ -71,43 +77,61 @@ async def offer_grant_or_refuse_commands(work: UnitOfWork, case: Case, language:
     path_params, gives = {"application": case.application}, case.procedure.gives
     day = get_benefit_occasion_date(case) if case.procedure.people else case.calendar.to_local_date(work.now)
     summary = await _build_summary_for_deciding_official(work, case, day, language)
-    form = _build_benefit_fields_of_grant_form(case, language)
-    _add_sum_confirmation_fields(form, case.procedure, summary)
-    rights = await find_renewable_non_cash_benefits(work, case)
-    grounds = {"ground": get_applicable_refusal_ground_titles(case, language, work.now)}
+    grant, refuse = await _build_grant_and_refusal(work, case, summary, language, is_correction=bool(correctable))
+    offers = [grant, refuse]
+    if case.procedure.is_calculated:
+        offers = await _adapt_commands_to_calculation(work, case, grant, refuse, language)
     if correctable:
-        grant = CandidateCommand(
-            "grant-instead", api.replace_decision_with_grant, path_params, summary_values=summary, **form
-        )
-        return [
-            _add_benefit_renewal_choice(grant, rights, language),
-            CandidateCommand("refuse-instead", api.replace_decision_with_refusal, path_params, choices=grounds),
-        ]
-    grant = CandidateCommand(
-        "grant-service",
-        api.grant_application,
-        path_params,
-        step_kind=OFFICIAL_DECISION_STEP_KIND,
-        summary_values=summary,
-        explain_any_refusal="example" not in form,
-        **form,
-    )
-    refuse = CandidateCommand(
-        "refuse-service", api.refuse_application, path_params, choices=grounds, step_kind=OFFICIAL_DECISION_STEP_KIND
-    )
-    offers = [_add_benefit_renewal_choice(grant, rights, language), refuse]
+        return offers
     if find_advisory_commission_sitting(case):
         offers.append(CandidateCommand("send-back", send_application_back, path_params, step_kind=grant.step_kind))
     return _add_set_budget_command(offers, case, day.year, summary) if gives and gives.budget else offers
 
 
-def build_announce_refusal_commands(case: Case) -> RefusalAnnouncementCommands:
-    path_params = {"application": case.application}
-    return RefusalAnnouncementCommands(
-        OFFICIAL_DECISION_STEP_KIND,
-        CandidateCommand("intend-refusal", hearing.announce_refusal, path_params),
-        CandidateCommand("intend-refusal-again", hearing.announce_refusal, path_params),
+async def _build_grant_and_refusal(
+    work: UnitOfWork, case: Case, summary: dict[str, object], language: Language, *, is_correction: bool
+) -> tuple[CandidateCommand, CandidateCommand]:
+    path_params, form = {"application": case.application}, _build_benefit_fields_of_grant_form(case, language)
+    _add_sum_confirmation_fields(form, case.procedure, summary)
+    form |= {"summary_values": summary, "omitted_fields": (*form.get("omitted_fields", ()), *DEPARTURE_FIELDS)}
+    if is_correction:
+        grant = CandidateCommand("grant-instead", api.replace_decision_with_grant, path_params, **form)
+        refuse = CandidateCommand("refuse-instead", api.replace_decision_with_refusal, path_params)
+    else:
+        kind, form["explain_any_refusal"] = OFFICIAL_DECISION_STEP_KIND, "example" not in form
+        grant = CandidateCommand("grant-service", api.grant_application, path_params, step_kind=kind, **form)
+        refuse = CandidateCommand("refuse-service", api.refuse_application, path_params, step_kind=kind)
+    grounds = await list_usable_ground_titles(work, case, language)
+    return (
+        _add_benefit_renewal_choice(grant, await find_renewable_non_cash_benefits(work, case), language),
+        replace(refuse, choices={"ground": grounds}, omitted_fields=DEPARTURE_FIELDS),
     )
+
+
+async def _adapt_commands_to_calculation(
+    work: UnitOfWork, case: Case, grant: CandidateCommand, refuse: CandidateCommand, language: Language
+) -> list[CandidateCommand]:
+    """Leave the benefits that are ruled out to the head's departure."""
+    departures = [
+        *await offer_departing_grant(work, case, grant, _find_only_benefit(case)),
+        *await offer_departing_refusal(work, case, refuse, language),
+    ]
+    if not isinstance(labels := grant.choices.get("what"), dict):
+        return [grant, refuse, *departures]
+    possible = {benefit.code: labels[benefit.code] for benefit in await list_possible_benefits(work, case)}
+    return [*([replace(grant, choices={**grant.choices, "what": possible})] if possible else []), refuse, *departures]
+
+
+def _find_only_benefit(case: Case) -> str | None:
+    gives, proposed = case.procedure.gives, get_benefit_proposed_by_commission(case)
+    return proposed.what if proposed else gives.what[0].code if gives and len(gives.what) == 1 else None
+
+
+def build_announce_refusal_commands(case: Case) -> RefusalAnnouncementCommands:
+    first = CandidateCommand(
+        "intend-refusal", hearing.announce_refusal, {"application": case.application}, omitted_fields=DEPARTURE_FIELDS
+    )
+    return RefusalAnnouncementCommands(OFFICIAL_DECISION_STEP_KIND, first, replace(first, name="intend-refusal-again"))
 
 
 def _is_official_decision_step_open(case: Case) -> bool:
@@ -218,11 +242,7 @@ async def _build_summary_for_deciding_official(
         return {name: value for name, value in voted.items() if value}
     stream = get_yearly_budget_stream_id(case, day.year)
     budget = await work.find_aggregate(YearlyBudget, stream) if stream else None
-    proposed_benefit = (
-        validate_benefit_proposal(gives, case.registered.what, None)
-        if case.procedure.people
-        else get_benefit_proposed_by_commission(case)
-    )
+    proposed_benefit = _find_benefit_to_confirm(case, gives)
     summary = {
         **(
             await _describe_benefit_about_to_be_granted(work, case, gives, proposed_benefit, day, language)
@@ -235,6 +255,15 @@ async def _build_summary_for_deciding_official(
         "left": budget and f"{budget.available_amount:.2f}",
     }
     return {name: value for name, value in summary.items() if value}
+
+
+def _find_benefit_to_confirm(case: Case, gives: BenefitRules) -> Proposed | None:
+    """Return the benefit that a list or a commission has fixed, or the procedure's only one if a formula fixes its sum."""
+    if case.procedure.people:
+        return validate_benefit_proposal(gives, case.registered.what, None)
+    if is_benefit_chosen_by_official(case) and [get_benefit_amount_unit(what) for what in gives.what] == ["calculated"]:
+        return validate_benefit_proposal(gives, gives.what[0].code, None)
+    return get_benefit_proposed_by_commission(case)
 
 
 async def _describe_benefit_about_to_be_granted(

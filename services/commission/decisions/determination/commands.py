@@ -2,10 +2,10 @@
 
 from pydantic import Field
 
-from services.commission.benefits.entitlement.commands import BenefitQuantity, TengeAmount
+from services.commission.benefits.entitlement.commands import BenefitQuantity, GrantSum, TengeAmount
 from shared.contracts.schema_names import published_as
 from shared.web.commands import BackdatableCommand, Command, NonEmptyInputText, Signature
-from shared.web.hearing_routes import ObjectionAnswers
+from shared.web.hearing_routes import AnnounceRefusal, ObjectionAnswers
 from shared.web.printed_text import PrintedText
 
 
@@ -21,6 +21,8 @@ class GrantApplication(BackdatableCommand):
     - `total`: the sum in tenge that the official was shown. The command fails if the sum has changed since.
     - `difference_confirmed`: whether the official accepts a sum that differs from the one that a commission voted for.
       Send `false` to have such a sum refused. If it is left out, the sums are not compared.
+    - `departure`: the head's reasons for granting although the calculation advises otherwise, or has no result.
+    - `departure_sum`: with `departure`, each payment in tenge, in place of the benefit's formula.
     """
 
     reasons: PrintedText | None = None
@@ -30,6 +32,8 @@ class GrantApplication(BackdatableCommand):
     renews: str | None = Field(None, max_length=64)
     total: TengeAmount | None = None
     difference_confirmed: bool | None = None
+    departure: PrintedText | None = None
+    departure_sum: GrantSum | None = None
     signature: Signature | None = None
 
 
@@ -37,13 +41,24 @@ class GrantApplication(BackdatableCommand):
 class RefuseApplication(BackdatableCommand):
     """Refuses an application.
 
-    `ground` is a refusal ground code of the procedure. `reasons` are shown to the applicant.
+    `ground` is a refusal ground code of the procedure. `reasons` are shown to the applicant. `departure` holds the
+    head's reasons for a ground that the calculation rules out.
     """
 
     ground: str = Field(max_length=64, examples=["unsafe"])
     reasons: PrintedText
+    departure: PrintedText | None = None
     answers: ObjectionAnswers = Field(default_factory=dict)
     signature: Signature | None = None
+
+
+class AnnounceRefusalOfService(AnnounceRefusal):
+    """Tell the applicant that the application is going to be refused. It cannot be dated in the past.
+
+    `departure` holds the head's reasons for a ground that the calculation rules out.
+    """
+
+    departure: PrintedText | None = None
 
 
 @published_as("GrantInstead")

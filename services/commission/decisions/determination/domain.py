@@ -10,7 +10,7 @@ from uuid import UUID
 
 from eventsourcing.domain import event
 
-from shared.contracts.calculation import Calculation
+from shared.contracts.calculation import Calculation, Departure
 from shared.contracts.commission import Giving
 from shared.contracts.hearing import ObjectionAnswer
 from shared.contracts.personal import Personal
@@ -42,6 +42,7 @@ class OfficialDecision(Aggregate):
         explains_complaint: bool = False
         answers: tuple[ObjectionAnswer, ...] = ()
         calculation: Annotated[Calculation | None, Sensitive(None)] = None
+        departure: Departure | None = None
 
     @staticmethod
     def create_id(application: UUID, drawing: int) -> str:
@@ -65,6 +66,7 @@ class OfficialDecision(Aggregate):
         explains_complaint: bool = False,
         answers: tuple[ObjectionAnswer, ...] = (),
         calculation: Calculation | None = None,
+        departure: Departure | None = None,
     ) -> None:
         self.application, self.outcome, self.by = application, outcome, by
 

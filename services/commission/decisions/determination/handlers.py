@@ -3,7 +3,6 @@
 The procedure names the role that does this step.
 """
 
-from contextlib import suppress
 from datetime import datetime
 from decimal import Decimal
 from typing import Any
@@ -11,7 +10,6 @@ from uuid import UUID
 
 from services.commission.benefits.entitlement.calculation import calculate_benefit_as_voted, validate_benefit_proposal
 from services.commission.benefits.entitlement.domain import Entitlement
-from services.commission.benefits.entitlement.earlier_grants import calculate_advice
 from services.commission.benefits.entitlement.handlers import grant_benefit, revoke_benefit
 from services.commission.benefits.entitlement.indexation_queue import load_indexation_queue, queue_for_indexation
 from services.commission.benefits.entitlement.refusals import (
@@ -21,7 +19,6 @@ from services.commission.benefits.entitlement.refusals import (
     UnknownBenefit,
 )
 from services.commission.benefits.entitlement.renewal import RenewableNonCashBenefit, find_renewable_non_cash_benefits
-from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTACLES
 from services.commission.benefits.entitlement.updates import notify_recipient_if_payment_is_on_hold
 from services.commission.benefits.grant_budget.budget import (
     record_grants_in_budgets,
@@ -41,6 +38,12 @@ from services.commission.decisions.determination.corrections import (
     get_correctable_official_decision,
     list_official_decisions,
 )
+from services.commission.decisions.determination.departure import (
+    accept_grant_or_departure,
+    queue_departure,
+    require_head_if_departing,
+    withdraw_departure,
+)
 from services.commission.decisions.determination.domain import OfficialDecision
 from services.commission.decisions.determination.refusals import (
     BenefitAmountChanged,
@@ -52,6 +55,7 @@ from services.commission.sitting.access import load_sitting
 from shared.case.case import Case
 from shared.case.disputes.hearing_guard import load_policies_and_check_if_hearing_required, require_applicant_heard
 from shared.case.disputes.refusal_grounds import require_applicable_refusal_ground
+from shared.case.eligibility import accept_ground_or_departure, calculate_for_refusal
 from shared.case.loading import load_case
 from shared.case.money.carry_out import should_escalate_late_payment
 from shared.case.money.held_grant import forbid_refusal_if_granted_before_complaint
@@ -59,13 +63,14 @@ from shared.case.people.officials import load_official_name
 from shared.case.takeover import was_step_passed_before_takeover
 from shared.contracts.commission import ApplicationDecided, Giving, Proposed
 from shared.contracts.personal import Personal
+from shared.documents.calculations import add_calculation
 from shared.documents.decisions import build_grant_decision_document, build_refusal_document
 from shared.documents.hearing import add_objection_answers_to_refusal
 from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.documents.rendering import PdfDocument
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import BenefitRules
-from shared.web.commands import ActorContext, BackdatableCommand
+from shared.web.commands import ActorContext
 
 OFFICIAL_DECISION_STEP_KIND = "determine"
 NOT_A_RENEWAL_CHOICE = "separate"
@@ -79,28 +84,27 @@ async def grant_application(
     """Grant an application and store the signed decision.
 
     Raises CommissionFoundNoNeedForAssistance, GoodsInsteadOfMoneyNotAllowed, BenefitToRenewNotSpecified,
-    SumDiffersFromVote, or an error from granting the benefit.
-
-    Raises BenefitAmountChanged if the total differs from the one shown to the official. This check is skipped if the
-    command states its own time (`at`). The official was shown today's total, and the total for another day can rightly
-    differ.
+    GroundApplies, AnswersMissing, or an error from granting the benefit.
     """
     at, case, official = await _begin_official_decision(work, acting, application, command)
     indexation = await load_indexation_queue(work, case.edition.act.code) if case.procedure.is_calculated else None
     late_payment_escalates = await should_escalate_late_payment(work, case, at)
-    gives, in_kind = await _grant_benefit(work, case, command, at), _as_personal_data(case, command.in_kind)
-    total = gives.total if gives else case.standing_vote and case.standing_vote.sum
-    if total and command.at is None and command.total not in (None, Decimal(total)):
-        raise BenefitAmountChanged(total=total)
-    if gives and command.difference_confirmed is False:
-        await _require_sum_as_voted(work, case, gives)
-    calculation = await calculate_advice(work, case, gives.what if gives else None, case.calendar.to_local_date(at))
+    proposal = _choose_benefit_to_grant(case, case.procedure.gives, command) if case.procedure.gives else None
+    calculation, departure = await accept_grant_or_departure(work, case, command, proposal, at)
+    gives, in_kind = await _grant_benefit(work, case, command, proposal, at), _as_personal_data(case, command.in_kind)
+    await _require_sum_as_expected(work, case, command, gives)
+    if departure:
+        await queue_departure(work, acting, case, gives)
     document = build_grant_decision_document(
         case, command.reasons, gives, command.in_kind, official, at, issuer.specimens
     )
+    document = add_calculation(document, case.procedure, calculation, departure)
     common_fields = await _store_signed_decision_document(work, case, command, document, issuer)
-    common_fields["late_payment_escalates"] = late_payment_escalates
-    common_fields["calculation"] = calculation
+    common_fields |= {
+        "late_payment_escalates": late_payment_escalates,
+        "calculation": calculation,
+        "departure": departure,
+    }
     work.save_aggregate(
         OfficialDecision(
             application, "granted", None, by=acting.account, at=at, gives=gives, in_kind=in_kind, **common_fields
@@ -109,17 +113,27 @@ async def grant_application(
     if gives and not case.procedure.people:
         entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(application))
         await notify_recipient_if_payment_is_on_hold(work, case, entitlement)
-    if indexation and gives and calculation:
+    if indexation and gives and calculation and not command.departure_sum:
         queue_for_indexation(work, indexation, case, gives, calculation)
     await record_grants_in_budgets(work, [case])
     await _draft_contract(work, issuer, case, at)
     return case.subject
 
 
-async def _require_sum_as_voted(work: UnitOfWork, case: Case, benefit: Giving) -> None:
-    voted = await calculate_benefit_as_voted(work, case, benefit)
-    if voted and voted.total != benefit.total:
-        raise SumDiffersFromVote(voted=voted.total, total=benefit.total)
+async def _require_sum_as_expected(
+    work: UnitOfWork, case: Case, command: GrantApplication, gives: Giving | None
+) -> None:
+    """Raise SumDiffersFromVote, or BenefitAmountChanged if the total differs from the one shown to the official.
+
+    The official was shown today's total, so a command that states its own time (`at`) can rightly have another.
+    """
+    total = gives.total if gives else case.standing_vote and case.standing_vote.sum
+    if total and command.at is None and command.total not in (None, Decimal(total)):
+        raise BenefitAmountChanged(total=total)
+    if gives and command.difference_confirmed is False:
+        voted = await calculate_benefit_as_voted(work, case, gives)
+        if voted and voted.total != gives.total:
+            raise SumDiffersFromVote(voted=voted.total, total=gives.total)
 
 
 async def _draft_contract(work: UnitOfWork, issuer: DocumentIssuer, case: Case, at: datetime) -> None:
@@ -137,16 +151,16 @@ async def refuse_application(
     at, case, official = await _begin_official_decision(work, acting, application, command)
     forbid_refusal_if_granted_before_complaint(case)
     require_applicable_refusal_ground(case, command.ground, at)
+    departure = await accept_ground_or_departure(work, case, command.ground, at, command.departure)
     step = case.get_current_step(OFFICIAL_DECISION_STEP_KIND)
     is_required = await load_policies_and_check_if_hearing_required(work, case, at)
     answers = require_applicant_heard(case, step.code, command.ground, at, command.answers, is_required=is_required)
-    calculation = None
-    with suppress(*CALCULATION_OBSTACLES):  # A refusal on another ground must not wait for a figure.
-        calculation = await calculate_advice(work, case, None, case.calendar.to_local_date(at))
+    calculation = await calculate_for_refusal(work, case, at)
     document = build_refusal_document(
         case, OFFICIAL_DECISION_STEP_KIND, command.ground, command.reasons, official, at, issuer.specimens
     )
     document = add_objection_answers_to_refusal(document, case, answers)
+    document = add_calculation(document, case.procedure, calculation, departure)
     common_fields = await _store_signed_decision_document(work, case, command, document, issuer)
     work.save_aggregate(
         OfficialDecision(
@@ -157,6 +171,7 @@ async def refuse_application(
             at=at,
             answers=answers,
             calculation=calculation,
+            departure=departure,
             **common_fields,
         )
     )
@@ -165,7 +180,7 @@ async def refuse_application(
 
 
 async def _begin_official_decision(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: BackdatableCommand
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: GrantApplication | RefuseApplication
 ) -> tuple[datetime, Case, str | None]:
     """Check that the caller may decide the application now. Return the decision's time, the case and the official's
     name.
@@ -176,6 +191,7 @@ async def _begin_official_decision(
     at, case = command.resolve_action_time(work), await load_case(work, application)
     step = case.get_current_step(OFFICIAL_DECISION_STEP_KIND)
     acting.caller.require_service_provider_role(step.role, provider=case.get_step_office(step))
+    require_head_if_departing(acting, case, step, command.departure)
     mistaken = get_correctable_official_decision(case, step) if isinstance(command, DecisionCorrectionCommand) else None
     (copy_case_without_official_decisions(case) if mistaken else case).require_open_step(
         step.code, acting.caller, at, work.now
@@ -184,6 +200,7 @@ async def _begin_official_decision(
     await require_not_barred_from_deciding_case(work, case, acting.account)
     if mistaken:
         case.require_step_time_not_too_early(mistaken.happened_at, at, case.get_step_action(step.code))
+        await withdraw_departure(work, acting, case)
         if mistaken.gives and case.procedure.gives:
             await revoke_benefit(work, case, case.procedure.gives, mistaken.happened_at)
     return at, case, await load_official_name(work, acting.account)
@@ -210,18 +227,18 @@ async def _store_signed_decision_document(
     }
 
 
-async def _grant_benefit(work: UnitOfWork, case: Case, command: GrantApplication, at: datetime) -> Giving | None:
+async def _grant_benefit(
+    work: UnitOfWork, case: Case, command: GrantApplication, benefit: Proposed | None, at: datetime
+) -> Giving | None:
     gives = case.procedure.gives
-    benefit = _choose_benefit_to_grant(case, gives, command) if gives else None
     if command.in_kind and not (gives and benefit and gives.in_kind and not gives.get_benefit(benefit.what).valid):
         raise GoodsInsteadOfMoneyNotAllowed
     if gives is None or benefit is None:
         return None
     if case.procedure.people:
         return await grant_benefit_to_recipient_list(work, case, gives, benefit)
-    return await grant_benefit(
-        work, case, gives, benefit, at, await _find_non_cash_benefit_to_renew(work, case, benefit, command.renews)
-    )
+    renewed = await _find_non_cash_benefit_to_renew(work, case, benefit, command.renews)
+    return await grant_benefit(work, case, gives, benefit, at, renewed, command.departure_sum)
 
 
 async def _find_non_cash_benefit_to_renew(

@@ -38,5 +38,6 @@ def decision_event_to_integration_events(
                     correction=event.correction,
                     explains_complaint=event.explains_complaint,
                     calculation=event.calculation,
+                    departure=event.departure,
                 ),
             )

@@ -1,4 +1,4 @@
-"""The read model behind the review of payments: changed details, repeated payments, undone returns and shared accounts.
+"""The read model behind the review of payments: changed or shared accounts, repeats, undone returns and departures.
 
 A subject is a case or a batch of a list. An account is stored encrypted with its holder's key, and compared by a digest
 under the provider's key. A person's rows go when the person is erased.
@@ -24,7 +24,7 @@ from shared.web.read_your_writes import wait_for_consistency_token
 
 CREATE_TABLE_SQL = """create table {table}(
   subject text not null, provider text not null, application uuid not null, key uuid not null, person uuid not null,
-  changed_at timestamptz, repeated_at timestamptz, undone_at timestamptz,
+  changed_at timestamptz, repeated_at timestamptz, undone_at timestamptz, departed_at timestamptz,
   account uuid, sealed_account text, sealed_name text
 );
 create index on {table}(subject);
@@ -32,6 +32,7 @@ create index on {table}(person);
 create index on {table}(provider, changed_at desc, key) where changed_at is not null;
 create index on {table}(provider, repeated_at desc, key) where repeated_at is not null;
 create index on {table}(provider, undone_at desc, key) where undone_at is not null;
+create index on {table}(provider, departed_at desc, key) where departed_at is not null;
 create index on {table}(account, person) where account is not null;
 create trigger note_shared_accounts after insert on {table} referencing new table as added
   for each statement execute function public.note_shared_accounts()"""
@@ -41,7 +42,7 @@ RELEVANT_EVENT_NAMES = frozenset(
         *("PeopleListed", "ShareChanged", "ContractBalanceChanged", "PaymentReturnCancelled"),
     }
 )
-"""`ApplicationDetermined` is listed because earlier releases published nothing when a benefit's account was entered."""
+"""`ApplicationDetermined` may depart from a calculation. Earlier releases also published nothing else for an account."""
 APPLICANTS_SQL = """select subject, data::jsonb ->> 'provider' as provider,
   (data::jsonb #>> '{applicant,person}')::uuid as person
   from events where subject = any($1::text[]) and type = 'ApplicationRegistered'"""
@@ -54,6 +55,7 @@ RECIPIENTS_SQL = """select application, key from views.payment_review
 CHANGED_PAYMENT_DETAILS_SQL = RECIPIENTS_SQL.format(time="changed_at")
 REPEATED_PAYMENTS_SQL = RECIPIENTS_SQL.format(time="repeated_at")
 UNDONE_RETURNS_SQL = RECIPIENTS_SQL.format(time="undone_at")
+DEPARTURES_SQL = RECIPIENTS_SQL.format(time="departed_at")
 SHARED_ACCOUNTS_SQL = """select account, people from shared_accounts shared, lateral (
     select count(distinct person) as people from views.payment_review where account = shared.account
   ) holders where provider = $1 and people > 1 order by people desc, account limit $2 offset $3"""
@@ -139,6 +141,9 @@ def _iter_findings(payee: Payee, events: list[StoredEvent], provider: str, keys:
         yield {"repeated_at": repeated_at}
     if undone_at := max((event.at for event in events if _is_return_undone_by_official(event, keys)), default=None):
         yield {"undone_at": undone_at}
+    decisions = [event for event in events if event.type == "ApplicationDetermined"]
+    if decisions and from_json(decisions[-1].data).get("departure"):
+        yield {"departed_at": decisions[-1].at}
     sealed_by_digest, key_id = {}, derive_provider_encryption_key_id(provider)
     for account in (payee.listed.get("account"), *map(_find_entered_account, events)):
         if account and (iban := keys.open(payee.person, account["sealed"])):
@@ -180,7 +185,13 @@ def _find_entered_account(event: StoredEvent) -> SealedValue | None:
 
 
 PAYMENT_REVIEW_PROJECTION = Projection(
-    "payment_review", CREATE_TABLE_SQL, is_review_event, load_review_context, project_review, person_column="person"
+    "payment_review",
+    CREATE_TABLE_SQL,
+    is_review_event,
+    load_review_context,
+    project_review,
+    person_column="person",
+    fold_version=2,
 )
 
 
@@ -205,7 +216,7 @@ async def wait_until_review_is_current(work: UnitOfWork) -> bool:
 async def query_recipients_with_suspicious_payments(
     work: UnitOfWork, sql: str, provider: str, limit: int, skip: int
 ) -> list[tuple[UUID, UUID]]:
-    """Return one page of the recipients whose details changed, who were paid twice or whose return was undone.
+    """Return one page of the recipients whose details changed, who were paid twice, and so on.
 
     Each finding is an application id with an entitlement key. The newest comes first.
     """

@@ -6,16 +6,18 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
+from services.commission.benefits.confirmation.departures import find_waiting_departure
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import get_applicant_name, get_payee, list_payment_details_changes
 from services.commission.payments.contract.money import ContractMoney, find_contract_money
 from services.commission.payments.oversight import projections
-from services.commission.payments.payment.confirmation_values import format_payment_details
+from services.commission.payments.payment.confirmation_values import describe_departure, format_payment_details
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.money.payment_details import get_payment_details_filed_with_application, pays_by_contract
 from shared.case.people.officials import load_official_name
 from shared.case.takeover import ImportResponse, list_imports
+from shared.contracts.commission import ApplicationDetermined
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 
@@ -69,6 +71,18 @@ class SharedAccountFinding(BaseModel):
     recipients: list[ReviewedRecipient]
 
 
+class DepartureFinding(ReviewedRecipient):
+    """A decision in which the head departed from the calculation."""
+
+    at: AwareDatetime
+    by: str | None
+    is_refusal: bool
+    calculated: str | None = Field(None, description="What the calculation advised")
+    total: str | None = Field(None, description="What was granted instead, in tenge")
+    departure: str | None = Field(None, description="The head's reasons")
+    is_waiting: bool = Field(description="Nothing is paid until a second official confirms it")
+
+
 class PaymentReviewResponse(BaseModel):
     """One page of the review of suspicious payments. `more` is true if any of its lists continues on the next page."""
 
@@ -76,6 +90,7 @@ class PaymentReviewResponse(BaseModel):
     repeated_payments: list[RepeatedPaymentFinding]
     shared_accounts: list[SharedAccountFinding]
     undone_returns: list[ReviewedRecipient] = Field(description="An official made a returned payment count again")
+    departures: list[DepartureFinding]
     imports: list[ImportResponse] = Field(
         description="Imports of old work, which create claims. Only on the first page"
     )
@@ -84,7 +99,7 @@ class PaymentReviewResponse(BaseModel):
 
     def list_applications(self) -> set[UUID]:
         sharing = (recipient for finding in self.shared_accounts for recipient in finding.recipients)
-        named = (*self.changed_accounts, *self.repeated_payments, *self.undone_returns, *sharing)
+        named = (*self.changed_accounts, *self.repeated_payments, *self.undone_returns, *self.departures, *sharing)
         return {recipient.application for recipient in named}
 
 
@@ -92,15 +107,15 @@ async def build_review_of_suspicious_payments(
     work: UnitOfWork, provider: str, page: int, language: Language
 ) -> PaymentReviewResponse:
     skip, size = (page - 1) * SUSPICIOUS_PAYMENTS_PER_PAGE, SUSPICIOUS_PAYMENTS_PER_PAGE
-    changed = await projections.query_recipients_with_suspicious_payments(
-        work, projections.CHANGED_PAYMENT_DETAILS_SQL, provider, size + 1, skip
-    )
-    repeated = await projections.query_recipients_with_suspicious_payments(
-        work, projections.REPEATED_PAYMENTS_SQL, provider, size + 1, skip
-    )
-    undone = await projections.query_recipients_with_suspicious_payments(
-        work, projections.UNDONE_RETURNS_SQL, provider, size + 1, skip
-    )
+    changed, repeated, undone, departed = [
+        await projections.query_recipients_with_suspicious_payments(work, sql, provider, size + 1, skip)
+        for sql in (
+            projections.CHANGED_PAYMENT_DETAILS_SQL,
+            projections.REPEATED_PAYMENTS_SQL,
+            projections.UNDONE_RETURNS_SQL,
+            projections.DEPARTURES_SQL,
+        )
+    ]
     shared = await projections.query_shared_accounts(work, provider, size + 1, skip)
     repeats = [await _build_repeated_payment_finding(work, *found, language) for found in repeated[:size]]
     return PaymentReviewResponse(
@@ -113,9 +128,10 @@ async def build_review_of_suspicious_payments(
             )
             for application, key in undone[:size]
         ],
+        departures=[await _build_departure_finding(work, application, language) for application, _ in departed[:size]],
         imports=await list_imports(work, provider) if page == 1 else [],
         page=page,
-        more=any(len(findings) > size for findings in (changed, repeated, undone, shared)),
+        more=any(len(findings) > size for findings in (changed, repeated, undone, departed, shared)),
     )
 
 
@@ -125,6 +141,20 @@ def _describe_recipient(case: Case, entitlement: Entitlement | None) -> Reviewed
         entitlement=entitlement.key if entitlement else None,
         number=case.registered.number,
         name=get_payee(case, entitlement).name if entitlement else get_applicant_name(case),
+    )
+
+
+async def _build_departure_finding(work: UnitOfWork, application: UUID, language: Language) -> DepartureFinding:
+    case = await load_case(work, application)
+    decisions = (event for event in case.events.values() if isinstance(event.body, ApplicationDetermined))
+    event = max(decisions, key=lambda event: event.version)
+    return DepartureFinding(
+        **dict(_describe_recipient(case, None)),
+        **describe_departure(case, language),
+        at=event.body.happened_at.astimezone(case.calendar.zone),
+        by=await load_official_name(work, event.author),
+        is_refusal=bool(event.step and event.step.outcome == "refused"),
+        is_waiting=bool(await find_waiting_departure(work, case)),
     )
 
 

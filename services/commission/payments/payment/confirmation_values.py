@@ -22,9 +22,12 @@ from shared.case.loading import load_case
 from shared.case.money.payment_details import get_payment_details
 from shared.case.money.payment_status import is_granted_in_kind
 from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER, load_official_name
+from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.payment_details import PaymentDetails
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.calculation_summary import summarise_calculation
 from shared.tables.iban import parse_iban
+from shared.texts.amounts import format_money
 from shared.texts.commands import get_choice_titles
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
@@ -57,6 +60,8 @@ async def describe_queued_command(
     values["case"] = case.registered.number
     if request.recipient:
         values["recipient"] = request.recipient.text or UNKNOWN_NAME_PLACEHOLDER
+    if proposal.kind == "departure" and request.state != "replaced":
+        return values | describe_departure(case, language)
     if parse_queued_command(request) is None:
         return values
     if proposal.kind in CONTRACT_COMMAND_TYPE_BY_KIND:
@@ -68,6 +73,21 @@ async def describe_queued_command(
     return values | (
         await _describe_affected_sum_and_account(work, request, case, language) if request.state == "waiting" else {}
     )
+
+
+def describe_departure(case: Case, language: Language) -> dict[str, str]:
+    """Return what the calculation advised, what the head granted instead, and why. An erasure leaves nothing."""
+    decision = case.get_latest_event(ApplicationDetermined)
+    if not (decision and decision.departure and decision.departure.reasons.text):
+        return {}
+    values = {}
+    if decision.calculation:
+        summary = summarise_calculation(case.procedure, decision.calculation, language)
+        advice = f"{format_money(summary.total)}\N{NO-BREAK SPACE}₸" if summary.payments else "; ".join(summary.causes)
+        values["calculated"] = f"{summary.headline} {advice}".strip()
+    if decision.gives and decision.gives.payments:
+        values["total"] = decision.gives.total
+    return values | {"departure": decision.departure.reasons.text}
 
 
 async def _describe_queued_pay_list(work: UnitOfWork, request: ConfirmationRequest) -> QueuedCommandDetails:

@@ -3,6 +3,7 @@
 A confirmed command runs through its ordinary handler, so every rule is checked again on the current state.
 """
 
+from datetime import date
 from typing import Any
 from uuid import UUID
 
@@ -13,7 +14,11 @@ from services.commission.benefits.confirmation.handlers import (
     close_confirmation_request,
     load_confirmation_request,
 )
-from services.commission.benefits.confirmation.refusals import BankReferenceMissing, ConfirmationOutdated
+from services.commission.benefits.confirmation.refusals import (
+    BankReferenceMissing,
+    ConfirmationOutdated,
+    DepartureStillGrants,
+)
 from services.commission.benefits.entitlement import payment_handlers, returns
 from services.commission.benefits.entitlement.commands import RecordPaymentReturnedByBank
 from services.commission.benefits.entitlement.corrections import apply_corrected_payment_details
@@ -116,9 +121,13 @@ async def confirm_request(
     status_code=201,
 )
 async def reject_request(work: UnitOfWork, acting: ActorContext, confirmation_id: UUID, command: RejectRequest) -> str:
-    """Remove a queued command from the queue without running it. Raises ConfirmationAlreadyClosed."""
+    """Remove a queued command from the queue without running it. Raises ConfirmationAlreadyClosed or DepartureStillGrants."""
     request = await _load_queued_command_for_official(work, acting, confirmation_id)
     request.require_awaiting_confirmation()
+    if request.proposal.kind == "departure" and request.proposal.entitlement:
+        _, entitlement = await payment_handlers.load_entitlement_with_case(work, request.proposal.entitlement)
+        if entitlement.get_months_due_for_payment(date.max):
+            raise DepartureStillGrants
     await close_confirmation_request(
         work, request, "rejected", await _wrap_note_as_personal_data(work, request, command.reason), acting.account
     )
@@ -156,6 +165,8 @@ async def _wrap_note_as_personal_data(
 
 async def _run_queued_command(work: UnitOfWork, acting: ConfirmingOfficialContext, request: ConfirmationRequest) -> str:
     proposal, command = request.proposal, parse_queued_command(request)
+    if proposal.kind == "departure":
+        return str(proposal.application)
     if proposal.kind == "pay-list":
         drawn = await load_queued_pay_list_payments(work, request, list(proposal.pinned_versions))
         if not (payments := [payment for payment in drawn if payment.months]):

@@ -20,6 +20,7 @@ from services.commission.sitting.model.state import AgendaItem, ProtocolSignatur
 from services.commission.sitting.tenge import (
     calculate_total_granted_for_item,
     convert_to_tenge,
+    describe_calculated_proposal,
     load_monthly_calculation_index_by_act,
 )
 from shared.case.case import Case
@@ -68,6 +69,8 @@ async def store_protocol_documents(
             index = index_by_act.get(case.edition.act.code)
             total = await calculate_total_granted_for_item(work, case, item, day)
             annex = build_annex_document(sitting, draft, body, case, issuer.specimens, index, total)
+            if calculated := await describe_calculated_proposal(work, case, item.proposed, day):
+                annex = replace(annex, values={**annex.values, "proposed": calculated})
             documents[case.subject] = DocumentToStore(
                 case.person,
                 _embed_row_of_list(annex, case, item, total),

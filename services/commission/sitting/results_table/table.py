@@ -3,6 +3,7 @@ budget.
 """
 
 from collections.abc import Mapping
+from contextlib import suppress
 from datetime import date
 from decimal import Decimal
 from uuid import UUID
@@ -15,6 +16,7 @@ from services.commission.benefits.entitlement.payment_handlers import load_entit
 from services.commission.benefits.entitlement.recipient import BenefitRecipient
 from services.commission.benefits.entitlement.updates import load_benefit_recipients
 from services.commission.body.access import load_deciding_body
+from services.commission.decisions.determination.eligibility import calculate_advice, list_possible_benefits
 from services.commission.sitting.access import load_cases
 from services.commission.sitting.grounds import is_refusal_ground_required, list_refusal_ground_choices
 from services.commission.sitting.model.domain import Sitting
@@ -30,6 +32,7 @@ from shared.case.successors import get_ids_of_case_and_predecessors, get_year_th
 from shared.contracts.commission import ApplicationDetermined
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import BenefitDefinition
+from shared.procedure.calculation import CALCULATION_FAILURES
 from shared.texts.languages import Language
 
 
@@ -38,7 +41,9 @@ class BenefitOption(BaseModel):
 
     what: str = Field(examples=["hardship"])
     title: str
-    count: str = Field(examples=["300"])
+    count: str = Field(
+        description="1 if a formula fixes the amount; empty while a ceiling is unknown", examples=["300"]
+    )
     unit: str = Field(
         description="`mci`, `tenge`, `calculated` for a formula, or `right` for a benefit that is not money"
     )
@@ -94,10 +99,10 @@ async def load_table_for_entering_sitting_results(
     rows = {}
     for case in cases:
         rows[case.application] = SittingTableRow(
-            options=options[case.digest],
+            options=await _calculate_options(work, case, options[case.digest]),
             earlier_help=await _list_benefits_granted_in_year(work, case, recipients, day.year, language),
             total=await calculate_total_granted_for_item(work, case, sitting.items[case.application], day),
-            grounds=list_refusal_ground_choices(case, language, work.now),
+            grounds=await list_refusal_ground_choices(work, case, language),
             needs_ground=is_refusal_ground_required(case, sitting.to_local_date(work.now)),
         )
     totals = {application: Decimal(row.total or 0) for application, row in rows.items()}
@@ -141,6 +146,27 @@ def _build_benefit_option(benefit: BenefitDefinition, index: Decimal | None, lan
         every=benefit.every,
         payment=convert_to_tenge(benefit.max_amount, unit, index),
     )
+
+
+async def _calculate_options(work: UnitOfWork, case: Case, options: list[BenefitOption]) -> list[BenefitOption]:
+    """Leave out the benefits that the case's answers rule out, and give each formula its sum."""
+    if not case.procedure.is_calculated:
+        return options
+    possible = {benefit.code: benefit for benefit in await list_possible_benefits(work, case)}
+    return [
+        option if possible[option.what].amount is None else await _add_calculated_sum(work, case, option)
+        for option in options
+        if option.what in possible
+    ]
+
+
+async def _add_calculated_sum(work: UnitOfWork, case: Case, option: BenefitOption) -> BenefitOption:
+    """A ceiling is that of the highest payment. Any other formula shows one payment only if all are equal."""
+    sums: set[Decimal] = set()
+    with suppress(*CALCULATION_FAILURES):
+        sums = {Decimal(p.sum) for p in (await calculate_advice(work, case, option.what, work.now)).payments}
+    payment = f"{max(sums):.2f}" if len(sums) == 1 or (sums and option.up_to) else None
+    return option.model_copy(update={"payment": payment, "count": (payment or "") if option.up_to else option.count})
 
 
 async def _list_benefits_granted_in_year(

@@ -1,7 +1,6 @@
 """The intake commands available for an application or a procedure, with their choices and form schemas."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from datetime import datetime
 from typing import Any
 
 from services.intake.access import INTAKE_API_PREFIX
@@ -33,7 +32,6 @@ from shared.case import corrections
 from shared.case.answers import is_past_last_decision
 from shared.case.case import Case
 from shared.case.deadlines.total_deadline import BRING_DOCUMENTS_STEP_KIND
-from shared.case.disputes.refusal_grounds import get_applicable_refusal_ground_titles
 from shared.case.money.payment_details import pays_money_to_applicant
 from shared.case.people.address import does_procedure_include_home_visit, get_applicant_address
 from shared.case.people.representation import get_representative
@@ -63,13 +61,14 @@ HOUSEHOLD_SCHEMA = {"type": "array", "format": "people", "items": {"type": "obje
 
 
 def list_available_commands(
-    case: Case, caller: Caller, language: Language, now: datetime
+    case: Case, caller: Caller, language: Language, grounds: dict[str, str]
 ) -> Iterator[CandidateCommand]:
+    """`grounds` are the titles of the grounds on which the check may refuse."""
     path_params = {"application": case.application}
     package = corrections.get_current_application_documents(case)
     titles = {code: getattr(word.title, language) for code, word in get_display_names(case.edition).documents.items()}
     if case.get_steps_of_kind("check"):
-        yield from _iter_admit_and_refuse_commands(case, language, now)
+        yield from _iter_admit_and_refuse_commands(case, language, grounds)
     if case.procedure.corrections:
         submitted = {d.code: titles[d.code] for d in package}
         yield CandidateCommand(
@@ -99,13 +98,15 @@ def list_available_commands(
     yield from list_suspend_resume_extend_commands(case, language)
 
 
-def _iter_admit_and_refuse_commands(case: Case, language: Language, now: datetime) -> Iterator[CandidateCommand]:
+def _iter_admit_and_refuse_commands(
+    case: Case, language: Language, grounds: dict[str, str]
+) -> Iterator[CandidateCommand]:
     """Yield the commands that end the document check: admit the application, or refuse it.
 
     Only the admission form requires an answer to every checklist question, because a refusal can stop the check early.
     """
     path_params, fee = {"application": case.application}, build_warning_if_fee_payment_unconfirmed(case, language)
-    choices = {"ground": get_applicable_refusal_ground_titles(case, language, now)}
+    choices = {"ground": grounds}
     admit = CandidateCommand("admit", handlers.admit_application, path_params, step_kind="check", summary_values=fee)
     refuse = CandidateCommand("refuse", handlers.refuse_application, path_params, choices=choices, step_kind="check")
     step = case.get_current_step("check").code

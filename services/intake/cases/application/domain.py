@@ -7,7 +7,7 @@ and from when.
 # ruff: noqa: ARG002 (events carry more data than the aggregate needs to keep)
 
 from datetime import datetime
-from typing import Literal
+from typing import Annotated, Literal
 from uuid import UUID
 
 from eventsourcing.domain import event
@@ -19,9 +19,10 @@ from services.intake.cases.application.registration import (
     StoredFiledDocument,
     StoredRepresentative,
 )
+from shared.contracts.calculation import Calculation
 from shared.contracts.hearing import ObjectionAnswer
 from shared.contracts.personal import Personal
-from shared.contracts.sensitive import FreeText, SensitiveModel, SensitiveText
+from shared.contracts.sensitive import FreeText, Sensitive, SensitiveModel, SensitiveText
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 ApplicantRequestChannel = Literal["cabinet", "chancellery"]
@@ -105,6 +106,7 @@ class Application(Aggregate):
         explains_complaint: bool = False
         answers: tuple[ObjectionAnswer, ...] = ()
         field_answers: Personal | None = None
+        calculation: Annotated[Calculation | None, Sensitive(None)] = None
 
     class RefusedForUnpaidFee(Aggregate.Event, SensitiveModel):
         ground: SensitiveText
@@ -242,10 +244,19 @@ class Application(Aggregate):
         explains_complaint: bool = False,
         answers: tuple[ObjectionAnswer, ...] = (),
         field_answers: Personal | None = None,
+        calculation: Calculation | None = None,
     ) -> None:
         """Refuse the application. `code` is the verification code printed on the refusal document."""
         self._apply_application_refused(
-            step, ground, self._wrap_as_personal_data(reasons), at, code, explains_complaint, answers, field_answers
+            step,
+            ground,
+            self._wrap_as_personal_data(reasons),
+            at,
+            code,
+            explains_complaint,
+            answers,
+            field_answers,
+            calculation,
         )
 
     def refuse_for_unpaid_fee(self, ground: str, reasons: str, at: datetime, explains_complaint: bool) -> None:

@@ -38,6 +38,7 @@ from shared.case import corrections
 from shared.case.case import Case
 from shared.case.disputes.hearing_guard import load_policies_and_check_if_hearing_required, require_applicant_heard
 from shared.case.disputes.refusal_grounds import require_applicable_refusal_ground
+from shared.case.eligibility import calculate_for_refusal, require_ground_not_excluded
 from shared.case.entered_answers import accept_answers_of_step
 from shared.case.loading import load_case
 from shared.case.money.held_grant import forbid_refusal_if_granted_before_complaint
@@ -53,6 +54,7 @@ from shared.case.refusals import (
 from shared.case.withdrawal import answer_withdrawal_requests, list_unanswered_withdrawal_requests
 from shared.contracts.answers import pack_answers
 from shared.contracts.intake import ExecutorAssigned
+from shared.documents.calculations import add_calculation
 from shared.documents.decisions import build_refusal_document
 from shared.documents.hearing import add_objection_answers_to_refusal
 from shared.documents.issuing import DocumentIssuer, build_document_location
@@ -103,9 +105,11 @@ async def refuse_application(
     typed = await accept_answers_of_step(
         work, case, step, command.field_answers, may_be_missing=True, pointer="/field_answers"
     )
+    await require_ground_not_excluded(work, case, command.ground, at, typed)
+    calculation = await calculate_for_refusal(work, case, at, typed)
     official = await find_account_holder_name(work, acting.account)
     document = build_refusal_document(case, "check", command.ground, command.reasons, official, at, press.specimens)
-    document = add_objection_answers_to_refusal(document, case, answers)
+    document = add_calculation(add_objection_answers_to_refusal(document, case, answers), case.procedure, calculation)
     stored_document = await press.store_and_sign_document(
         work, case, document, build_document_location("refusal", case.application), command.signature
     )
@@ -120,6 +124,7 @@ async def refuse_application(
         explains_complaint,
         answers,
         pack_answers(case.person, typed),
+        calculation,
     )
     return save_application(work, application)
 

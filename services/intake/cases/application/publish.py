@@ -129,6 +129,7 @@ def build_application_refused_event(event: Application.RefusedAfterDocumentCheck
         codes=codes,
         answers=event.answers,
         field_answers=event.field_answers,
+        calculation=event.calculation,
         explains_complaint=event.explains_complaint,
     )
 

@@ -1,0 +1,85 @@
+"""Lets the head grant otherwise than the calculation advises, because rules can be wrong and a case keeps its edition."""
+
+from datetime import datetime
+from uuid import uuid4
+
+from services.commission.benefits.confirmation.departures import build_departure_target, find_waiting_departure
+from services.commission.benefits.confirmation.domain import ConfirmationRequest, Proposal
+from services.commission.benefits.confirmation.handlers import (
+    close_confirmation_request,
+    is_confirmation_required,
+    load_confirmation_request,
+    queue_for_confirmation,
+)
+from services.commission.benefits.entitlement.payee import get_applicant_name
+from services.commission.decisions.determination.commands import GrantApplication
+from services.commission.decisions.determination.eligibility import calculate_advice, require_grant_advised
+from services.commission.decisions.determination.refusals import (
+    DepartureCannotBeConfirmed,
+    DepartureNeedsReasons,
+    SumNotCalculated,
+)
+from shared.case.case import Case
+from shared.case.eligibility import NothingToDepartFrom
+from shared.case.money.payment_details import pays_by_contract
+from shared.contracts.calculation import Calculation, Departure
+from shared.contracts.commission import Giving, Proposed
+from shared.contracts.personal import Personal
+from shared.identity.roles import Role
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.format import ProcedureStep
+from shared.web.commands import ActorContext
+
+
+def require_head_if_departing(acting: ActorContext, case: Case, step: ProcedureStep, reasons: str | None) -> None:
+    if reasons:
+        acting.caller.require_service_provider_role(Role.HEAD, provider=case.get_step_office(step))
+
+
+async def accept_grant_or_departure(
+    work: UnitOfWork, case: Case, command: GrantApplication, proposal: Proposed | None, at: datetime
+) -> tuple[Calculation | None, Departure | None]:
+    """Check that the grant follows the calculation, or that it gives reasons for a real departure."""
+    gives, stated = case.procedure.gives, command.departure_sum
+    benefit = gives.get_benefit(proposal.what) if gives and proposal else None
+    if stated and not command.departure:
+        raise DepartureNeedsReasons
+    if stated and not (benefit and benefit.amount is not None):
+        raise SumNotCalculated
+    if not case.procedure.is_calculated:
+        if command.departure:
+            raise NothingToDepartFrom
+        return None, None
+    calculation = await calculate_advice(work, case, benefit and benefit.code, at, may_fail=bool(command.departure))
+    if not command.departure:
+        require_grant_advised(case, calculation, benefit)
+        return calculation, None
+    if calculation.outcome == "grant" and (not stated or {p.sum for p in calculation.payments} == {f"{stated:.2f}"}):
+        raise NothingToDepartFrom
+    return calculation, Departure(reasons=Personal(person=case.person, text=command.departure), sets_sum=bool(stated))
+
+
+async def queue_departure(work: UnitOfWork, acting: ActorContext, case: Case, gives: Giving | None) -> None:
+    """Under the policy `four-eyes`, keep the benefit's payments back until a second official confirms the departure."""
+    if not await is_confirmation_required(work, case.registered.provider):
+        return
+    if case.procedure.people or pays_by_contract(case.procedure):
+        raise DepartureCannotBeConfirmed
+    if gives and gives.payments:
+        proposal = Proposal(
+            provider=case.registered.provider,
+            kind="departure",
+            target=build_departure_target(case),
+            application=case.application,
+            entitlement=case.application,
+        )
+        name = Personal(person=case.person, text=get_applicant_name(case))
+        await queue_for_confirmation(work, ConfirmationRequest(uuid4(), proposal, None, name, acting.account, work.now))
+
+
+async def withdraw_departure(work: UnitOfWork, acting: ActorContext, case: Case) -> None:
+    """A corrected decision leaves nothing to confirm."""
+    if request := await find_waiting_departure(work, case):
+        await close_confirmation_request(
+            work, await load_confirmation_request(work, request), "replaced", None, acting.account
+        )

@@ -1,0 +1,61 @@
+"""The commands with which the head departs from a calculation. They use the routes of the ordinary decisions."""
+
+from dataclasses import replace
+
+from services.commission.decisions.determination.eligibility import calculate_advice
+from shared.case.case import Case
+from shared.case.disputes.refusal_grounds import get_applicable_refusal_ground_titles
+from shared.case.eligibility import load_excluded_grounds
+from shared.case.money.held_grant import LessThanBefore
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.texts.languages import Language
+from shared.web.available_commands.form import get_request_body_schema
+from shared.web.available_commands.hearing import DEPARTING_REFUSAL_COMMAND
+from shared.web.available_commands.offer import CandidateCommand
+
+DEPARTURE_FIELDS = ("departure", "departure_sum")
+VALUES_THAT_A_DEPARTURE_MAY_CHANGE = ("each", "for_months", "total", "voted_total")
+
+
+async def offer_departing_grant(
+    work: UnitOfWork, case: Case, grant: CandidateCommand, what: str | None
+) -> list[CandidateCommand]:
+    """`grant` has every benefit among its choices. `what` is the benefit, unless the official chooses among several."""
+    gives, properties = case.procedure.gives, get_request_body_schema(grant.endpoint)["properties"]
+    benefits = [benefit for benefit in (gives.what if gives else ()) if what in (None, benefit.code)]
+    has_formula = any(benefit.amount is not None for benefit in benefits)
+    is_advised = (await calculate_advice(work, case, what, work.now, may_fail=True)).outcome == "grant"
+    is_only_sum_open = is_advised and (what or not any(benefit.when for benefit in benefits))
+    if is_only_sum_open and not has_formula:
+        return []
+    omitted = tuple(name for name in grant.omitted_fields if name not in DEPARTURE_FIELDS)
+    required = DEPARTURE_FIELDS if is_only_sum_open else ("departure",)
+    offer = replace(
+        grant,
+        name="grant-departing",
+        step_kind=None,
+        explain_any_refusal=False,
+        preset_fields={**grant.preset_fields, "total": None},
+        schema={**grant.schema, **{name: properties[name] for name in required}},
+        omitted_fields=omitted if has_formula else (*omitted, "departure_sum"),
+        example={**grant.example, **({"departure_sum": "0.01"} if has_formula else {})},
+        example_refusals=(LessThanBefore,),
+        summary_values={k: v for k, v in grant.summary_values.items() if k not in VALUES_THAT_A_DEPARTURE_MAY_CHANGE},
+    )
+    return [offer]
+
+
+async def offer_departing_refusal(
+    work: UnitOfWork, case: Case, refusal: CandidateCommand, language: Language
+) -> list[CandidateCommand]:
+    excluded = await load_excluded_grounds(work, case, work.now)
+    titles = get_applicable_refusal_ground_titles(case, language, work.now)
+    offer = replace(
+        refusal,
+        name=DEPARTING_REFUSAL_COMMAND,
+        step_kind=None,
+        choices={"ground": {code: title for code, title in titles.items() if code in excluded}},
+        schema={"departure": get_request_body_schema(refusal.endpoint)["properties"]["departure"]},
+        omitted_fields=(),
+    )
+    return [offer] if offer.choices["ground"] else []

@@ -1,0 +1,85 @@
+"""The route that explains a case's calculation: before the decision, in a hearing and afterwards."""
+
+from typing import Annotated, Literal
+from uuid import UUID
+
+from fastapi import APIRouter, Query, Request
+from pydantic import Field
+
+from services.commission.access import COMMISSION_API_PREFIX
+from services.commission.decisions.determination.api import is_decision_visible_to_applicant
+from services.commission.decisions.determination.eligibility import calculate_advice
+from services.commission.decisions.determination.handlers import get_benefit_proposed_by_commission
+from shared.case.case import Case
+from shared.case.disputes.hearing import find_latest_hearing
+from shared.case.disputes.reduction import find_open_reduction_hearing
+from shared.case.money.recalculations import list_recalculations
+from shared.case.people.representation import can_act_for_applicant
+from shared.contracts.calculation import Calculation, Departure
+from shared.contracts.commission import ApplicationDetermined
+from shared.contracts.intake import ApplicationRefused
+from shared.procedure.calculation_summary import CalculationSummary, summarise_calculation
+from shared.texts.languages import Language
+from shared.web.hearing_routes import CallerAllowedToReadDecisions, open_case_to_read_decision
+from shared.web.language import RequestLanguage
+
+CalculationBasis = Literal["current", "announcement", "recalculation", "decision"]
+
+router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["determinations"])
+
+
+class CaseCalculation(CalculationSummary):
+    """A calculation of a case. Only a `current` one is worked out now; the others are shown as they were stored."""
+
+    basis: CalculationBasis
+    departure: str | None = Field(description="The head's reasons for deciding otherwise")
+
+
+@router.get("/applications/{application}/calculations", summary="How an application was calculated")
+async def list_calculations(
+    application: UUID,
+    request: Request,
+    caller: CallerAllowedToReadDecisions,
+    language: RequestLanguage,
+    current: Annotated[bool, Query(description="Calculate from today's answers instead. Only for officials")] = False,
+) -> list[CaseCalculation]:
+    """Lists the calculations of an open hearing, of the latest recalculation and of the decision, in this order.
+
+    The applicant gets that of the decision once the case has ended. Officials get the current one while none is stored.
+    """
+    work, case = await open_case_to_read_decision(request, caller, application)
+    is_applicant = can_act_for_applicant(case, caller, work.now)
+    stored = _list_stored(case, language, with_decision=not is_applicant or is_decision_visible_to_applicant(case))
+    is_undecided = not (stored or case.progress.ended or case.get_latest_event(ApplicationDetermined))
+    if is_applicant or not (case.procedure.is_calculated and (current or is_undecided)):
+        return stored
+    proposed = get_benefit_proposed_by_commission(case)
+    advice = await calculate_advice(work, case, proposed.what if proposed else None, work.now, may_fail=True)
+    return [_explain(case, "current", advice, None, language)]
+
+
+def _list_stored(case: Case, language: Language, *, with_decision: bool) -> list[CaseCalculation]:
+    found: list[tuple[CalculationBasis, Calculation | None, Departure | None]] = []
+    if reduction := find_open_reduction_hearing(case):
+        found.append(("announcement", reduction.intent.calculation, None))
+    if (hearing := find_latest_hearing(case)) and (
+        hearing.is_open or (hearing.state == "refused" and hearing.intent.sitting)
+    ):
+        found.append(("announcement", hearing.intent.calculation, hearing.intent.departure))
+    if with_decision and (decision := case.get_latest_event(ApplicationDetermined)):
+        signed = [change for change in list_recalculations(case) if not change.is_indexation]
+        found += [("recalculation", change.calculation, None) for change in signed[-1:]]
+        found.append(("decision", decision.calculation, decision.departure))
+    elif with_decision and (refused := case.get_latest_event(ApplicationRefused)):
+        found.append(("decision", refused.calculation, None))
+    return [_explain(case, basis, one, departure, language) for basis, one, departure in found if one]
+
+
+def _explain(
+    case: Case, basis: CalculationBasis, calculation: Calculation, departure: Departure | None, language: Language
+) -> CaseCalculation:
+    return CaseCalculation(
+        **dict(summarise_calculation(case.procedure, calculation, language)),
+        basis=basis,
+        departure=departure.reasons.text if departure else None,
+    )
