@@ -120,6 +120,7 @@ FORMS_WITHOUT_STORED_VALUES = {
     "evaluation/batch.html",
     "identity/logs/security_log.html",
     "identity/second_factor/code.html",
+    "regulations/catalogue/estimate.html",
     "identity/second_factor/enrol.html",
     "identity/second_factor/recovery_codes.html",
     "identity/second_factor/settings.html",
