@@ -48,7 +48,8 @@ async def check_refusal_grounds_and_update_budgets(
 ) -> None:
     """Check each vote against the grounds of refusal, and record the granted sums in the budgets. No document is issued.
 
-    Advice in favour is recorded even while a ground holds, because the head may depart from the calculation.
+    Advice in favour is recorded even while a ground holds, because the head may depart from the calculation. So is a
+    grant that the applicant held before their own complaint, because it cannot be refused.
     """
     for case in cases:
         item = sitting.items[case.application]
@@ -58,6 +59,7 @@ async def check_refusal_grounds_and_update_budgets(
         elif takes_grounds and await is_refusal_ground_missing(work, item, case, at):
             raise RefusalGroundRequired
         is_granted = item.vote_count and item.vote_count.outcome == "granted" and not item.removal_reason
-        if is_granted and case.procedure.is_calculated and does_commission_make_final_decision(case):
+        is_bound = case.procedure.is_calculated and not case.registered.held
+        if is_granted and is_bound and does_commission_make_final_decision(case):
             require_grant_advised(case, await calculate_advice(work, case, None, at), None)
     await record_grants_in_budgets(work, cases)

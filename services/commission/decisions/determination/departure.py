@@ -50,7 +50,8 @@ async def accept_grant_or_departure(
         if command.departure:
             raise NothingToDepartFrom
         return None, None
-    calculation = await calculate_advice(work, case, benefit and benefit.code, at, may_fail=bool(command.departure))
+    what = proposal.what if proposal else None
+    calculation = await calculate_advice(work, case, what, at, may_fail=bool(command.departure))
     if not command.departure:
         require_grant_advised(case, calculation, benefit)
         return calculation, None

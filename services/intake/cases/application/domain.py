@@ -336,6 +336,7 @@ class Application(Aggregate):
         explains_complaint: bool,
         answers: tuple[ObjectionAnswer, ...],
         field_answers: Personal | None,
+        calculation: Calculation | None,
     ) -> None: ...
 
     @event(RefusedForUnpaidFee)

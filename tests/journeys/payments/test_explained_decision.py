@@ -1,0 +1,135 @@
+"""A calculation is explained before the decision, in the hearing and afterwards, to officials and to the applicant."""
+
+from typing import Any
+
+from shared.contracts.canonical import canonical
+from shared.procedure.editions import parse_edition
+from tests.journeys.erasure import erase_applicant, open_path
+from tests.journeys.installation import Installation, Json
+from tests.journeys.officials import apply_policy
+from tests.journeys.successors import COMMISSION, INTAKE, Chain, get_state, read_document, send_as_applicant
+from tests.journeys.targeted_assistance import ACTS, FAMILY, INCOMES, enter_poverty_line
+from tests.support.law_today import HARDSHIP_ACTS, prepare_case, take_over_procedure
+
+CHILDREN = [{"born": born} for born in ("2012-05-05", "2021-07-07", "2023-08-08")]
+WHY = "Табыстың бір бөлігі есепке кірмеген."
+TITLE = {"kk": "Шығын", "ru": "Расходы", "en": "Costs"}
+
+
+async def file_family_of_seven(installation: Installation, name: str) -> Chain:
+    """Play the case up to the report on incomes."""
+    edition = take_over_procedure("social-code-2026/targeted-assistance", name)
+    edition["act"] |= {"template": False, "in_force": {"since": "2026-01-01", "assumed": True}}
+    acts = (ACTS[0] | {"answers": {"household": [*FAMILY, *CHILDREN]}}, *ACTS[1:-1])
+    chain = Chain(installation, await prepare_case(installation, parse_edition(canonical(edition)), acts))
+    await enter_poverty_line(chain, "2026-01-01", "37060")
+    await chain.play(*acts)
+    return chain
+
+
+async def read_page(chain: Chain, official: str | None, path: str = "") -> str:
+    await get_state(chain)
+    reader = await (chain.driver.stage.get_client(official) if official else chain.driver.get_applicant_client())
+    response = await open_path(chain.installation, reader, f"/cases/{chain.application}{path}")
+    assert response.status_code == 200
+    return " ".join(response.text.split())
+
+
+async def list_bases_for_applicant(chain: Chain) -> list[str]:
+    await get_state(chain)
+    path = f"{COMMISSION}/applications/{chain.application}/calculations?current=true"
+    return [one["basis"] for one in await (await chain.driver.get_applicant_client()).get(path)]
+
+
+async def list_commands(chain: Chain, api: str, official: str) -> dict[str, Json]:
+    await get_state(chain)
+    return {one["name"]: one for one in await chain.get(official, f"{api}/applications/{chain.application}/commands")}
+
+
+async def test_departing_refusal_is_explained_at_every_stage(installation: Installation) -> None:
+    chain = await file_family_of_seven(installation, "explained")
+    assert "The calculation lacks these answers" in await read_page(chain, "executor")
+    incomes: Any = INCOMES["household"]
+    await chain.play(ACTS[-1] | {"answers": INCOMES | {"household": [*incomes, *[{"income": "0"}] * 3]}})
+    assert "141 824" in await read_page(chain, "head", "/grant-service")
+    assert "Sum of each payment" in await read_page(chain, "head", "/grant-departing")
+    assert await list_bases_for_applicant(chain) == []
+
+    path = f"{COMMISSION}/determinations/{chain.application}"
+    refusal = {"ground": "above-poverty-line", "reasons": "Табыс жоғары."}
+    async with apply_policy(installation, chain.driver.stage.provider_code, "hearing"):
+        assert "intend-refusal-departing" in await list_commands(chain, COMMISSION, "head")
+        assert await chain.send_refused("head", f"{path}/announcements", **refusal) == "ground-does-not-apply"
+        await chain.send("head", f"{path}/announcements", **refusal, departure=WHY)
+        await enter_poverty_line(chain, "2026-01-01", "38060")
+        page = await read_page(chain, None)
+        assert all(part in page for part in ("141 824", WHY))
+        text, _ = await read_document(chain, COMMISSION, "preliminary-decision")
+        assert all(part in text for part in ("141 824", WHY)), text
+        await send_as_applicant(chain, "hearing/waiver")
+        assert WHY in await read_page(chain, "head", "/refuse-departing")
+        await chain.send("head", f"{path}/refusal", **refusal, departure=WHY)
+    assert await list_bases_for_applicant(chain) == []
+    await chain.play({"do": "notify", "at": "2026-02-12 11:00"})
+    assert await list_bases_for_applicant(chain) == ["decision"]
+    text, _ = await read_document(chain, COMMISSION, "refusal")
+    assert all(part in text for part in ("147 824", WHY)), text
+    head = await chain.driver.stage.get_client("head")
+    assert WHY in (await open_path(installation, head, f"/payments/{chain.driver.stage.provider_code}/review")).text
+
+    await erase_applicant(installation, chain.driver)
+    page = await read_page(chain, "head")
+    assert not any(part in page for part in ("147 824", WHY))
+
+
+def build_procedure_with_costs(name: str) -> dict[str, Any]:
+    edition = take_over_procedure("example-2026/hardship", name)
+    edition["act"]["example"] = False
+    edition["procedure"]["form"]["fields"] = [{"code": "costs", "type": "tenge", "title": TITLE}]
+    return edition
+
+
+async def test_commission_sees_the_calculated_sum(installation: Installation) -> None:
+    edition, named = build_procedure_with_costs("voted-formula"), {"title": TITLE, "assumed": True}
+    edition["procedure"]["gives"]["what"] += [
+        {"code": "half", "amount": "costs / 2", **named},
+        {"code": "capped", "amount": "costs", "up_to": True, **named},
+        {"code": "small", "tenge": "10", "when": "costs < 100", **named},
+    ]
+    acts = [HARDSHIP_ACTS[0] | {"answers": {"costs": "24690"}}, *HARDSHIP_ACTS[1:]]
+    acts[6] = acts[6] | {"what": "half"}
+    chain = Chain(installation, await prepare_case(installation, parse_edition(canonical(edition)), acts))
+    await chain.play(*acts[:8])
+    verdict = await chain.get("head", f"{COMMISSION}/applications/{chain.application}/verdict")
+    assert verdict["sum"] == "12345.00"
+    table = await chain.get("secretary", f"{COMMISSION}/sittings/{verdict['sitting']}/results")
+    options = {option["what"]: option["payment"] for option in table["rows"][chain.application]["options"]}
+    assert (options["half"], options["capped"], "small" in options) == ("12345.00", "24690.00", False)
+    assert "12 345" in " ".join(table["sitting"]["items"][0]["proposed"].split())
+    await chain.play(*acts[8:])
+    await chain.decide("2026-03-05")
+    assert await chain.get_reserved() == "12345.00"
+
+
+async def test_check_cannot_refuse_on_a_false_ground(installation: Installation) -> None:
+    edition = build_procedure_with_costs("checked-formula")
+    procedure, named = edition["procedure"], {"title": TITLE, "assumed": True}
+    procedure["actions"][0]["steps"].append(
+        {"kind": "check", "role": "executor", "after": ["register"], "assumed": True}
+    )
+    procedure["actions"][1]["steps"][0]["after"] = ["check.admitted"]
+    procedure["ends"].append({"after": ["check.refused"], "outcome": "refused", "assumed": True})
+    procedure["refusal_grounds"] += [
+        {"code": "low", "when": "costs < 100", **named},
+        {"code": "high", "when": "costs > 20000", **named},
+    ]
+    acts = [HARDSHIP_ACTS[0] | {"answers": {"costs": "24690"}}]
+    chain = Chain(installation, await prepare_case(installation, parse_edition(canonical(edition)), acts))
+    await chain.play(*acts)
+    offered = (await list_commands(chain, INTAKE, "executor"))["refuse"]["form"]["properties"]["ground"]["oneOf"]
+    assert {"low", "high"} & {option["const"] for option in offered} == {"high"}
+    path = f"{INTAKE}/applications/{chain.application}/refusal"
+    assert await chain.send_refused("executor", path, ground="low", reasons="-") == "ground-does-not-apply"
+    await chain.send("executor", path, ground="high", reasons="-")
+    assert await list_bases_for_applicant(chain) == ["decision"]
+    assert "24 690" in (await read_document(chain, INTAKE, "refusal"))[0]
