@@ -8,6 +8,7 @@ from uuid import UUID
 
 from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.eligibility import list_possible_benefits
 from services.commission.body.access import load_deciding_body
 from services.commission.contract.access import is_contract_visible
 from services.commission.contract.available_commands import (
@@ -16,7 +17,6 @@ from services.commission.contract.available_commands import (
 )
 from services.commission.contract.domain import GrantContract, contract_stream_id
 from services.commission.decisions.determination.available_commands import offer_grant_or_refuse_commands
-from services.commission.decisions.determination.eligibility import list_possible_benefits
 from services.commission.decisions.recalculation.available_commands import offer_recalculation
 from services.commission.decisions.result.available_commands import offer_result_document_commands
 from services.commission.payments.contract.available_commands import offer_contract_money_commands

@@ -6,8 +6,8 @@ from collections.abc import Collection, Sequence
 from datetime import datetime
 from uuid import UUID
 
+from services.commission.benefits.entitlement.eligibility import calculate_advice, require_grant_advised
 from services.commission.benefits.grant_budget.budget import record_grants_in_budgets
-from services.commission.decisions.determination.eligibility import calculate_advice, require_grant_advised
 from services.commission.sitting.access import load_cases
 from services.commission.sitting.grounds import does_commission_make_final_decision, is_refusal_ground_missing
 from services.commission.sitting.hearings.rules import issue_preliminary_refusal_decisions

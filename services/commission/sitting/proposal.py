@@ -4,10 +4,10 @@ from contextlib import suppress
 from decimal import Decimal
 
 from services.commission.benefits.entitlement.calculation import validate_benefit_proposal
+from services.commission.benefits.entitlement.eligibility import require_benefit_applies
 from services.commission.benefits.entitlement.handlers import require_benefit_not_below_earlier_grant
 from services.commission.benefits.entitlement.refusals import AnswersMissing
 from services.commission.benefits.grant_budget.refusals import SumAboveRequest, SumNotDecidedHere
-from services.commission.decisions.determination.eligibility import require_benefit_applies
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.tenge import calculate_proposed_benefit
 from shared.case.case import Case

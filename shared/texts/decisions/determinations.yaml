@@ -50,13 +50,6 @@ commands:
       ru: Вы откажете по основанию, которое расчёт не подтверждает. Заявитель прочитает и расчёт, и ваши причины.
       en: You refuse on a ground that the calculation rules out. The applicant reads both the calculation and your reasons.
     done: {kk: "Есептен ауытқып, бас тартылды", ru: "Отказано с отступлением от расчёта", en: "The service is refused, departing from the calculation"}
-  intend-refusal-departing:
-    title: {kk: "Есептен ауытқып бас тарту туралы алдын ала хабарлау", ru: "Предупредить об отказе вопреки расчёту", en: "Announce a refusal that departs from the calculation"}
-    effect:
-      kk: Өтініш беруші алдын ала шешімді есеппен және сіздің себептеріңізбен бірге алады, қарсылық білдіре алады. Содан кейін ғана бас тартуға болады.
-      ru: Заявитель получит предварительное решение с расчётом и вашими причинами и сможет возразить. Только после этого можно отказать.
-      en: The applicant receives the preliminary decision with the calculation and your reasons, and may object. Only then can you refuse.
-    done: {kk: "Алдын ала шешім жасалды", ru: "Предварительное решение составлено", en: "The refusal is announced"}
   send-back:
     title: {kk: "Комиссияға қайтару", ru: "Вернуть в комиссию", en: "Send back to the commission"}
     effect:
@@ -82,7 +75,7 @@ fields:
 problems:
   ground-applies:
     title: {kk: Есеп бойынша бас тартуға негіз бар, ru: По расчёту есть основание для отказа, en: A ground of refusal applies}
-    detail: {kk: "{number}: {grounds}.", ru: "{number}: {grounds}.", en: "{number}: {grounds}."}
+    detail: {kk: "{number} ісі: {grounds}.", ru: "Дело {number}: {grounds}.", en: "Case {number}: {grounds}."}
     fix:
       kk: Жауаптарды тексеріңіз немесе бас тартыңыз. Қағида қате болса, шешім қабылдайтын басшы есептен ауытқи алады.
       ru: Проверьте ответы или откажите. Если ошибочно правило, руководитель, принимающий решение, может отступить от расчёта.

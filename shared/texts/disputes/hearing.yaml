@@ -14,6 +14,14 @@ commands:
           kk: Өтініш берушінің мерзімі осы күннен есептеледі. Оны кейін де жазуға болады
           ru: Срок заявителя пойдёт с этого дня. Его можно записать и потом
           en: The applicant's time runs from this day. You can also record it afterwards
+  intend-refusal-departing:
+    title: {kk: "Есептен ауытқып бас тарту туралы алдын ала хабарлау", ru: "Предупредить об отказе вопреки расчёту", en: "Announce a refusal that departs from the calculation"}
+    effect:
+      kk: Өтініш беруші алдын ала шешімді есеппен және сіздің себептеріңізбен бірге алады, қарсылық білдіре алады. Содан кейін ғана бас тартуға болады.
+      ru: Заявитель получит предварительное решение с расчётом и вашими причинами и сможет возразить. Только после этого можно отказать.
+      en: The applicant receives the preliminary decision with the calculation and your reasons, and may object. Only then can you refuse.
+    done: {kk: "Алдын ала шешім жасалды", ru: "Предварительное решение составлено", en: "The refusal is announced"}
+    fields: *announcement
   intend-refusal-again:
     title: {kk: "Жаңа алдын ала шешім жіберу", ru: "Направить новое предварительное решение", en: "Announce the refusal anew"}
     effect:

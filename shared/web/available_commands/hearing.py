@@ -34,6 +34,12 @@ class RefusalAnnouncementCommands(NamedTuple):
     step_kind: str
     first: CandidateCommand
     again: CandidateCommand
+    departing: CandidateCommand | None = None
+
+    def select_for(self, refusal: CandidateCommand) -> "RefusalAnnouncementCommands":
+        """A refusal that departs from the calculation is announced with the head's reasons, also when it is repeated."""
+        is_departing = refusal.name == DEPARTING_REFUSAL_COMMAND
+        return self._replace(first=self.departing, again=self.departing) if self.departing and is_departing else self
 
 
 async def adapt_commands_to_hearing(
@@ -51,7 +57,9 @@ async def adapt_commands_to_hearing(
     result = []
     for offer in offers:
         if offer.name in COMMANDS_THAT_REFUSE_APPLICATION:
-            result += await _adapt_refusal_command_to_hearing(work, case, caller, offer, announcing, language)
+            result += await _adapt_refusal_command_to_hearing(
+                work, case, caller, offer, announcing.select_for(offer), language
+            )
         else:
             result.append(offer)
     on_grant, hearing = find_open_hearing_on_grant(case), find_latest_hearing(case)
@@ -82,9 +90,6 @@ async def _adapt_refusal_command_to_hearing(
     step = case.get_current_step(announcing.step_kind)
     may_refuse = caller.has_role(step.role, provider=case.get_step_office(step)) and case.is_this_service_responsible
     is_required = may_refuse and await load_policies_and_check_if_hearing_required(work, case, work.now)
-    if refusal.name == DEPARTING_REFUSAL_COMMAND:
-        departing = replace(announcing.first, name="intend-refusal-departing", schema=refusal.schema, omitted_fields=())
-        announcing = announcing._replace(first=departing, again=departing)
     presets = {"told_at": None} if case.registered.channel == "portal" else {}
     announcement = replace(
         announcing.first, preset_fields=presets, choices=refusal.choices, step_kind=refusal.step_kind

@@ -9,20 +9,13 @@ from services.commission.benefits.entitlement import indexation
 from services.commission.benefits.entitlement.refusals import OverpaymentAlreadyRepaid
 from services.commission.payments.journal.subscription import get_journal
 from shared.case.money.recalculations import list_recalculations
-from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.intake import FigureSet
+from tests.commission.calculated import FIELDS, MONTHLY, apply, get_decision, list_payments
 from tests.commission.district import District
 from tests.commission.lists import load_memorial_days_edition
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
 from tests.commission.successors import TITLE, get_entitlement, grant, load_current_case, replace_grant
 
-NAMED = {"title": TITLE["title"]}
-COLUMNS = [{"code": "tag", "type": "text", **NAMED}]
-FIELDS = [
-    {"code": "rate", "type": "tenge", "title": {"kk": "Мөлшерлеме", "ru": "Ставка", "en": "Rate"}},
-    {"code": "animals", "type": "rows", "fields": COLUMNS, **NAMED},
-]
-MONTHLY = {"every": "month", **TITLE}
 UNEVEN = "rate if month < date(2016, 5, 1) else 0 if month < date(2016, 6, 1) else rate / 3"
 BENEFITS = [
     {"code": "uneven", "amount": UNEVEN, "until": "add_months(received, 3)", **MONTHLY},
@@ -40,23 +33,6 @@ async def district(shared_office: CommissionDriver) -> District:
     district = await District(shared_office, applicant_kind="citizen").set_up()
     await district.publish_edition(False, what=BENEFITS, fields=FIELDS, once_a_year=None)
     return district
-
-
-async def apply(district: District, person: int = 0, *tags: str, rate: str = "1000") -> UUID:
-    rows = {f"animals.{row}.tag": tag for row, tag in enumerate(tags, 1)}
-    return await district.create_application(person, answers={"rate": rate, "animals": str(len(tags)), **rows})
-
-
-async def get_decision(district: District, application: UUID) -> ApplicationDetermined:
-    decision = (await load_current_case(district, application)).get_latest_event(ApplicationDetermined)
-    assert decision
-    return decision
-
-
-async def list_payments(district: District, application: UUID) -> list[tuple[int, str]]:
-    gives = (await get_decision(district, application)).gives
-    assert gives
-    return [(payment.month.month, payment.sum) for payment in gives.schedule or ()]
 
 
 async def test_each_month_is_paid_and_claimed_back_at_its_own_sum(district: District) -> None:

@@ -5,8 +5,8 @@ from uuid import UUID
 
 import pytest
 
-from tests.commission.benefits.test_calculated_benefits import FIELDS, MONTHLY, apply, get_decision, list_payments
-from tests.commission.benefits.test_chain import set_policy
+from tests.commission.calculated import FIELDS, MONTHLY, apply, get_decision, list_payments
+from tests.commission.confirmations import set_policy
 from tests.commission.district import District
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
 from tests.commission.successors import TITLE, grant

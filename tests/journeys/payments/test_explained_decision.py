@@ -77,7 +77,7 @@ async def test_departing_refusal_is_explained_at_every_stage(installation: Insta
     head = await chain.driver.stage.get_client("head")
     assert WHY in (await open_path(installation, head, f"/payments/{chain.driver.stage.provider_code}/review")).text
 
-    await erase_applicant(installation, chain.driver)
+    await erase_applicant(installation, chain.driver, at="2031-05-06 10:00")
     page = await read_page(chain, "head")
     assert not any(part in page for part in ("147 824", WHY))
 

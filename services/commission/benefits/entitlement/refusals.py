@@ -41,6 +41,19 @@ class AnswersMissing(Refused):
     is_temporary = True
 
 
+class GroundApplies(Refused):
+    """The application `number` cannot be granted, because the answers make these `grounds` of refusal hold."""
+
+    is_temporary = True
+    param_names = ("grounds", "number")
+
+
+class BenefitDoesNotApply(Refused):
+    """The benefit `what` cannot be proposed or granted, because the answers make its condition false."""
+
+    param_names = ("what",)
+
+
 class NothingToPay(Refused):
     """The benefit cannot be granted, because the act's formula gives no payment above zero."""
 

@@ -16,6 +16,7 @@ from services.commission.benefits.entitlement.calculation import (
     validate_benefit_proposal,
 )
 from services.commission.benefits.entitlement.earlier_grants import calculate_benefit_of_case, find_earlier_grants
+from services.commission.benefits.entitlement.eligibility import list_possible_benefits
 from services.commission.benefits.entitlement.handlers import get_yearly_budget_stream_id, set_budget
 from services.commission.benefits.entitlement.renewal import RenewableNonCashBenefit, find_renewable_non_cash_benefits
 from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTACLES
@@ -27,7 +28,6 @@ from services.commission.decisions.determination.departure_commands import (
     offer_departing_grant,
     offer_departing_refusal,
 )
-from services.commission.decisions.determination.eligibility import list_possible_benefits
 from services.commission.decisions.determination.handlers import (
     NOT_A_RENEWAL_CHOICE,
     OFFICIAL_DECISION_STEP_KIND,
@@ -128,10 +128,16 @@ def _find_only_benefit(case: Case) -> str | None:
 
 
 def build_announce_refusal_commands(case: Case) -> RefusalAnnouncementCommands:
-    first = CandidateCommand(
-        "intend-refusal", hearing.announce_refusal, {"application": case.application}, omitted_fields=DEPARTURE_FIELDS
+    path_params = {"application": case.application}
+    departure = {"departure": get_request_body_schema(hearing.announce_refusal)["properties"]["departure"]}
+    return RefusalAnnouncementCommands(
+        OFFICIAL_DECISION_STEP_KIND,
+        CandidateCommand("intend-refusal", hearing.announce_refusal, path_params, omitted_fields=DEPARTURE_FIELDS),
+        CandidateCommand(
+            "intend-refusal-again", hearing.announce_refusal, path_params, omitted_fields=DEPARTURE_FIELDS
+        ),
+        CandidateCommand("intend-refusal-departing", hearing.announce_refusal, path_params, schema=departure),
     )
-    return RefusalAnnouncementCommands(OFFICIAL_DECISION_STEP_KIND, first, replace(first, name="intend-refusal-again"))
 
 
 def _is_official_decision_step_open(case: Case) -> bool:

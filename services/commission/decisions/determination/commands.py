@@ -52,6 +52,7 @@ class RefuseApplication(BackdatableCommand):
     signature: Signature | None = None
 
 
+@published_as("AnnounceRefusal")
 class AnnounceRefusalOfService(AnnounceRefusal):
     """Tell the applicant that the application is going to be refused. It cannot be dated in the past.
 

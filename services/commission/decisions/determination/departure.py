@@ -11,9 +11,9 @@ from services.commission.benefits.confirmation.handlers import (
     load_confirmation_request,
     queue_for_confirmation,
 )
+from services.commission.benefits.entitlement.eligibility import calculate_advice, require_grant_advised
 from services.commission.benefits.entitlement.payee import get_applicant_name
 from services.commission.decisions.determination.commands import GrantApplication
-from services.commission.decisions.determination.eligibility import calculate_advice, require_grant_advised
 from services.commission.decisions.determination.refusals import (
     DepartureCannotBeConfirmed,
     DepartureNeedsReasons,

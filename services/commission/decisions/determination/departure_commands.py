@@ -2,7 +2,8 @@
 
 from dataclasses import replace
 
-from services.commission.decisions.determination.eligibility import calculate_advice
+from services.commission.benefits.entitlement.eligibility import calculate_advice
+from services.commission.decisions.determination import api
 from shared.case.case import Case
 from shared.case.disputes.refusal_grounds import get_applicable_refusal_ground_titles
 from shared.case.eligibility import load_excluded_grounds
@@ -10,7 +11,6 @@ from shared.case.money.held_grant import LessThanBefore
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 from shared.web.available_commands.form import get_request_body_schema
-from shared.web.available_commands.hearing import DEPARTING_REFUSAL_COMMAND
 from shared.web.available_commands.offer import CandidateCommand
 
 DEPARTURE_FIELDS = ("departure", "departure_sum")
@@ -31,10 +31,10 @@ async def offer_departing_grant(
     omitted = tuple(name for name in grant.omitted_fields if name not in DEPARTURE_FIELDS)
     required = DEPARTURE_FIELDS if is_only_sum_open else ("departure",)
     offer = replace(
-        grant,
-        name="grant-departing",
-        step_kind=None,
-        explain_any_refusal=False,
+        CandidateCommand("grant-departing", api.replace_decision_with_grant, grant.path_params)
+        if grant.endpoint is api.replace_decision_with_grant
+        else CandidateCommand("grant-departing", api.grant_application, grant.path_params),
+        choices=grant.choices,
         preset_fields={**grant.preset_fields, "total": None},
         schema={**grant.schema, **{name: properties[name] for name in required}},
         omitted_fields=omitted if has_formula else (*omitted, "departure_sum"),
@@ -51,11 +51,10 @@ async def offer_departing_refusal(
     excluded = await load_excluded_grounds(work, case, work.now)
     titles = get_applicable_refusal_ground_titles(case, language, work.now)
     offer = replace(
-        refusal,
-        name=DEPARTING_REFUSAL_COMMAND,
-        step_kind=None,
+        CandidateCommand("refuse-departing", api.replace_decision_with_refusal, refusal.path_params)
+        if refusal.endpoint is api.replace_decision_with_refusal
+        else CandidateCommand("refuse-departing", api.refuse_application, refusal.path_params),
         choices={"ground": {code: title for code, title in titles.items() if code in excluded}},
         schema={"departure": get_request_body_schema(refusal.endpoint)["properties"]["departure"]},
-        omitted_fields=(),
     )
     return [offer] if offer.choices["ground"] else []

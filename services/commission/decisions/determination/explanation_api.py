@@ -1,15 +1,15 @@
 """The route that explains a case's calculation: before the decision, in a hearing and afterwards."""
 
-from typing import Annotated, Literal
+from typing import Annotated
 from uuid import UUID
 
 from fastapi import APIRouter, Query, Request
-from pydantic import Field
 
 from services.commission.access import COMMISSION_API_PREFIX
+from services.commission.benefits.entitlement.eligibility import calculate_advice
 from services.commission.decisions.determination.api import is_decision_visible_to_applicant
-from services.commission.decisions.determination.eligibility import calculate_advice
 from services.commission.decisions.determination.handlers import get_benefit_proposed_by_commission
+from services.commission.decisions.determination.schemas import CalculationBasis, CaseCalculation
 from shared.case.case import Case
 from shared.case.disputes.hearing import find_latest_hearing
 from shared.case.disputes.reduction import find_open_reduction_hearing
@@ -18,21 +18,12 @@ from shared.case.people.representation import can_act_for_applicant
 from shared.contracts.calculation import Calculation, Departure
 from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.intake import ApplicationRefused
-from shared.procedure.calculation_summary import CalculationSummary, summarise_calculation
+from shared.procedure.calculation_summary import summarise_calculation
 from shared.texts.languages import Language
 from shared.web.hearing_routes import CallerAllowedToReadDecisions, open_case_to_read_decision
 from shared.web.language import RequestLanguage
 
-CalculationBasis = Literal["current", "announcement", "recalculation", "decision"]
-
 router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["determinations"])
-
-
-class CaseCalculation(CalculationSummary):
-    """A calculation of a case. Only a `current` one is worked out now; the others are shown as they were stored."""
-
-    basis: CalculationBasis
-    departure: str | None = Field(description="The head's reasons for deciding otherwise")
 
 
 @router.get("/applications/{application}/calculations", summary="How an application was calculated")

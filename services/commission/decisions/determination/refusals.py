@@ -43,19 +43,6 @@ class NoConclusionToSendBack(Refused):
     """The official decides this application without a commission or council, so it cannot be sent back to one."""
 
 
-class GroundApplies(Refused):
-    """The application `number` cannot be granted, because the answers make these `grounds` of refusal hold."""
-
-    is_temporary = True
-    param_names = ("grounds", "number")
-
-
-class BenefitDoesNotApply(Refused):
-    """The benefit `what` cannot be proposed or granted, because the answers make its condition false."""
-
-    param_names = ("what",)
-
-
 class DepartureNeedsReasons(Refused):
     """Another sum than the calculated one needs written reasons."""
 

@@ -12,11 +12,11 @@ from pydantic import BaseModel, Field
 
 from services.commission.benefits.entitlement.budget import YearlyBudget
 from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.eligibility import calculate_advice, list_possible_benefits
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.recipient import BenefitRecipient
 from services.commission.benefits.entitlement.updates import load_benefit_recipients
 from services.commission.body.access import load_deciding_body
-from services.commission.decisions.determination.eligibility import calculate_advice, list_possible_benefits
 from services.commission.sitting.access import load_cases
 from services.commission.sitting.grounds import is_refusal_ground_required, list_refusal_ground_choices
 from services.commission.sitting.model.domain import Sitting

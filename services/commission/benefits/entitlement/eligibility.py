@@ -4,8 +4,8 @@ from contextlib import suppress
 from datetime import datetime
 
 from services.commission.benefits.entitlement.earlier_grants import collect_covered_months, find_earlier_grants
+from services.commission.benefits.entitlement.refusals import BenefitDoesNotApply, GroundApplies
 from services.commission.benefits.entitlement.schedule import build_answers_missing_error, find_first_free_month
-from services.commission.decisions.determination.refusals import BenefitDoesNotApply, GroundApplies
 from shared.case.case import Case
 from shared.case.eligibility import load_calculator
 from shared.contracts.calculation import Calculation

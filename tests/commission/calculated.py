@@ -1,0 +1,32 @@
+"""Applications with typed answers, for benefits that have a formula."""
+
+from uuid import UUID
+
+from shared.contracts.commission import ApplicationDetermined
+from tests.commission.district import District
+from tests.commission.successors import TITLE, load_current_case
+
+NAMED = {"title": TITLE["title"]}
+COLUMNS = [{"code": "tag", "type": "text", **NAMED}]
+FIELDS = [
+    {"code": "rate", "type": "tenge", "title": {"kk": "Мөлшерлеме", "ru": "Ставка", "en": "Rate"}},
+    {"code": "animals", "type": "rows", "fields": COLUMNS, **NAMED},
+]
+MONTHLY = {"every": "month", **TITLE}
+
+
+async def apply(district: District, person: int = 0, *tags: str, rate: str = "1000") -> UUID:
+    rows = {f"animals.{row}.tag": tag for row, tag in enumerate(tags, 1)}
+    return await district.create_application(person, answers={"rate": rate, "animals": str(len(tags)), **rows})
+
+
+async def get_decision(district: District, application: UUID) -> ApplicationDetermined:
+    decision = (await load_current_case(district, application)).get_latest_event(ApplicationDetermined)
+    assert decision
+    return decision
+
+
+async def list_payments(district: District, application: UUID) -> list[tuple[int, str]]:
+    gives = (await get_decision(district, application)).gives
+    assert gives
+    return [(payment.month.month, payment.sum) for payment in gives.schedule or ()]
