@@ -21,6 +21,7 @@ FORWARD_COMMANDS = (
 """In the order of preference."""
 LAST_RESORT_COMMANDS = (
     "replace-expert", "refuse-service", "intend-refusal", "refuse", "close-case", "refuse-instead", "grant-instead",
+    "grant-departing",
 )  # fmt: skip
 ENTERED_ONCE = {
     "opine",

@@ -197,7 +197,7 @@
 // The calculation on which a decision rests, as an annex. Both languages have the same lines.
 #let calculation() = if "calculation" in said {
   let (kk, russian) = (said.calculation.kk, said.calculation.ru)
-  let explained(line) = [#line.title: *#line.value*#if line.working != "" [ \ #line.working] #text(size: 7pt, fill: faint, line.source)]
+  let explained(line) = [#line.title: *#line.value*#if line.working != "" [ \ #line.working] #text(size: 7pt, fill: faint)[· #line.source]]
   let lines(part) = if kk.at(part).len() > 0 {
     set text(size: 8pt)
     set table.cell(breakable: false)
