@@ -11,6 +11,7 @@ from shared.case.case import Case
 from shared.case.disputes.hearing import AnyHearing, Objection, find_latest_hearing
 from shared.case.disputes.hearing_guard import find_hearing_of_refusal, load_policies_and_check_if_hearing_required
 from shared.case.disputes.reduction import find_open_hearing_on_grant
+from shared.contracts.hearing import RefusalIntended
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
@@ -19,7 +20,8 @@ from shared.web import hearing_routes
 from shared.web.available_commands.offer import CandidateCommand
 from shared.web.available_commands.schemas import AvailableCommandResponse
 
-COMMANDS_THAT_REFUSE_APPLICATION = ("refuse", "refuse-service", "refuse-instead")
+DEPARTING_REFUSAL_COMMAND = "refuse-departing"
+COMMANDS_THAT_REFUSE_APPLICATION = ("refuse", "refuse-service", "refuse-instead", DEPARTING_REFUSAL_COMMAND)
 MAX_OBJECTION_ANSWER_CHARACTERS = 8000
 
 
@@ -32,6 +34,12 @@ class RefusalAnnouncementCommands(NamedTuple):
     step_kind: str
     first: CandidateCommand
     again: CandidateCommand
+    departing: CandidateCommand | None = None
+
+    def select_for(self, refusal: CandidateCommand) -> "RefusalAnnouncementCommands":
+        """A refusal that departs from the calculation is announced with the head's reasons, also when it is repeated."""
+        is_departing = refusal.name == DEPARTING_REFUSAL_COMMAND
+        return self._replace(first=self.departing, again=self.departing) if self.departing and is_departing else self
 
 
 async def adapt_commands_to_hearing(
@@ -49,7 +57,9 @@ async def adapt_commands_to_hearing(
     result = []
     for offer in offers:
         if offer.name in COMMANDS_THAT_REFUSE_APPLICATION:
-            result += await _adapt_refusal_command_to_hearing(work, case, caller, offer, announcing, language)
+            result += await _adapt_refusal_command_to_hearing(
+                work, case, caller, offer, announcing.select_for(offer), language
+            )
         else:
             result.append(offer)
     on_grant, hearing = find_open_hearing_on_grant(case), find_latest_hearing(case)
@@ -92,7 +102,7 @@ async def _adapt_refusal_command_to_hearing(
             **refusal.schema,
             **build_schema_for_answering_objections(case, hearing, language, is_required=is_required),
         },
-        present_values={"ground": hearing.intent.ground, "reasons": hearing.intent.reasons.text},
+        present_values=_get_announced_values(hearing.intent),
     )
     if not is_required:
         return [answering]
@@ -102,6 +112,11 @@ async def _adapt_refusal_command_to_hearing(
     }
     again = replace(announcing.again, preset_fields=presets, choices=refusal.choices)
     return [replace(answering, choices={"ground": announced}), again] if announced else [announcement]
+
+
+def _get_announced_values(intent: RefusalIntended) -> dict[str, str | None]:
+    departure = {"departure": intent.departure.reasons.text} if intent.departure else {}
+    return {"ground": intent.ground, "reasons": intent.reasons.text, **departure}
 
 
 def build_schema_for_answering_objections(

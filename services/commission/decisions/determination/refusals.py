@@ -41,3 +41,21 @@ class SumDiffersFromVote(Refused):
 
 class NoConclusionToSendBack(Refused):
     """The official decides this application without a commission or council, so it cannot be sent back to one."""
+
+
+class DepartureNeedsReasons(Refused):
+    """Another sum than the calculated one needs written reasons."""
+
+    status = 422
+    field = "/departure"
+
+
+class SumNotCalculated(Refused):
+    """The head can state a sum only in place of a formula, and this benefit has none."""
+
+    status = 422
+    field = "/departure_sum"
+
+
+class DepartureCannotBeConfirmed(Refused):
+    """Under the policy `four-eyes`, a list or a contract cannot depart, because its payment cannot be kept back."""
