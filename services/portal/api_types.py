@@ -4769,14 +4769,6 @@ class MissingAnswer(TypedDict):
 
 
 @final
-class EstimateLine(TypedDict):
-    title: str
-    value: str
-    working: str
-    source: str
-
-
-@final
 class EstimateResponse(TypedDict):
     day: str
     outcome: Literal["grant", "refuse", "incomplete"]
@@ -4787,7 +4779,7 @@ class EstimateResponse(TypedDict):
     grounds: list[EstimateGround]
     unjudged_grounds: list[EstimateGround]
     missing: list[MissingAnswer]
-    explanation: list[EstimateLine]
+    explanation: list[CalculationLine]
 
 
 @final

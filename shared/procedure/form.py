@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from functools import cached_property
 from typing import Any, Literal, NamedTuple
 
-from pydantic import Field
+from pydantic import ConfigDict, Field
 
 from shared.contracts.schema_names import published_as
 from shared.procedure.basics import RuleWithLegalSource
@@ -33,6 +33,8 @@ class ApplicationFormDefinition(RuleWithLegalSource):
     - `standard_annexes`: the numbers of the annexes that define the form, for each way of applying (paper or portal).
       They are annexes of the Standard, the legal document that describes the public service.
     """
+
+    model_config = ConfigDict(json_schema_serialization_defaults_required=True)
 
     fields: tuple[FormField, ...] = Field((), max_length=MAX_FIELDS)
     project: dict[str, Any] = Field(

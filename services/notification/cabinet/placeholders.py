@@ -54,13 +54,13 @@ def build_benefit_placeholder(grant: Giving) -> TranslationPlaceholder:
     """Return a placeholder for a granted benefit and the calculation of its amount."""
     fields = {name: str(value) for name, value in grant.model_dump(exclude_none=True).items()}
     if grant.schedule is not None:
-        fields["schedule"] = " ".join(f"{p.month}/{p.sum}/{p.provisional}" for p in grant.schedule)
+        fields["schedule"] = " ".join(f"{p.month}/{p.sum}/{p.provisional}/{p.stated}" for p in grant.schedule)
     return {"@": "given:", **fields}
 
 
 def _parse_benefit_placeholder(params: TranslationPlaceholder) -> Giving:
     payments = (payment.split("/") for payment in str(params.get("schedule", "")).split())
-    schedule = [{"month": month, "sum": each, "provisional": flag} for month, each, flag in payments]
+    schedule = [dict(zip(("month", "sum", "provisional", "stated"), payment, strict=True)) for payment in payments]
     return Giving.model_validate({**params, "schedule": schedule or None})
 
 

@@ -19,13 +19,5 @@
 #quoted(said.reasons)
 #objections()
 
-#caption([Есебі], [Расчёт])
-#let explained(line) = text(size: 8.5pt, {
-  set par(justify: false)
-  [#line.title: *#line.value*]
-  if line.working != "" [ \ #line.working]
-  if line.source != "" [ \ #line.source]
-})
-#table(columns: (1fr, 1fr), inset: 4pt, ..said.explanation.map(line => (explained(line.kk), ru(explained(line.ru)))).flatten())
-
 #closing()
+#calculation()

@@ -12,12 +12,12 @@ from shared.case.disputes.remedies import describe_how_to_complain_in_document
 from shared.case.money.benefit_texts import describe_benefit
 from shared.case.people.officials import load_official_name
 from shared.contracts.recalculations import BenefitRecalculated
+from shared.documents.calculations import add_calculation
 from shared.documents.decisions import build_decision_template_values
 from shared.documents.hearing import add_objection_answers_to_refusal
 from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.documents.rendering import PdfDocument
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.explanation import render_explanation
 from shared.refusal import NotFound
 from shared.texts.texts import format_month
 from shared.web.documents import is_demo_installation
@@ -68,15 +68,14 @@ def _build_document(case: Case, change: BenefitRecalculated, official: str | Non
     at, reasons = change.happened_at, change.reasons.text if change.reasons else None
     if not (change.gives and change.calculation and change.since):  # after an erasure
         raise NotFound
-    kazakh, russian = (render_explanation(case.procedure, change.calculation, language) for language in ("kk", "ru"))
     values = {
         **build_decision_template_values(case, OFFICIAL_DECISION_STEP_KIND, reasons, official, at),
         "since": {"kk": format_month(change.since, "kk"), "ru": format_month(change.since, "ru")},
         "gives": describe_benefit(case.procedure, change.gives.model_copy(update={"paid_before": None})),
-        "explanation": [{"kk": kk._asdict(), "ru": ru._asdict()} for kk, ru in zip(kazakh, russian, strict=True)],
         "remedies": describe_how_to_complain_in_document(case, at, at) or None,
     }
     office = case.get_step_office(case.get_current_step(OFFICIAL_DECISION_STEP_KIND))
     day = case.calendar.to_local_date(at)
     document = PdfDocument(RECALCULATION_DOCUMENT_KIND, case.edition, day, values, specimen, office=office)
+    document = add_calculation(document, case.procedure, change.calculation)
     return add_objection_answers_to_refusal(document, case, change.answers)

@@ -6,6 +6,7 @@ from typing import Literal
 from pydantic import BaseModel, Field
 
 from shared.contracts.calculation import CalculatedPayment, Calculation
+from shared.procedure.calculation_summary import CalculationLine
 from shared.procedure.explanation import describe_answer_path, render_explanation
 from shared.procedure.format import Procedure
 from shared.texts.languages import Language
@@ -18,15 +19,6 @@ class EstimateGround(BaseModel):
     code: str
     title: str
     source: str | None = Field(description="Its paragraph; null if it is assumed")
-
-
-class EstimateLine(BaseModel):
-    """One line of the explanation."""
-
-    title: str
-    value: str
-    working: str
-    source: str
 
 
 class MissingAnswer(BaseModel):
@@ -46,7 +38,7 @@ class EstimateResponse(BaseModel):
     grounds: list[EstimateGround] = Field(description="The grounds of refusal that hold")
     unjudged_grounds: list[EstimateGround] = Field(description="Those that the answers neither show nor rule out")
     missing: list[MissingAnswer]
-    explanation: list[EstimateLine]
+    explanation: list[CalculationLine]
 
 
 def build_estimate_response(procedure: Procedure, calculation: Calculation, language: Language) -> EstimateResponse:
@@ -72,5 +64,7 @@ def build_estimate_response(procedure: Procedure, calculation: Calculation, lang
         missing=[
             MissingAnswer(path=p, title=describe_answer_path(procedure, p, language)) for p in calculation.missing
         ],
-        explanation=[EstimateLine(**line._asdict()) for line in render_explanation(procedure, calculation, language)],
+        explanation=[
+            CalculationLine(**line._asdict()) for line in render_explanation(procedure, calculation, language)
+        ],
     )
