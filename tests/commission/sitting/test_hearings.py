@@ -285,3 +285,36 @@ async def test_without_the_policy_pages_require_the_ground_and_nothing_waits(sit
     assert find_latest_hearing(case) is None
     assert (refusal := find_refusal(case))
     assert refusal.ground == GROUND
+
+
+async def hold_sitting_with_condition(office: CommissionDriver, when: str) -> HeldSitting:
+    edition = json.loads(load_test_edition().text)
+    ground = {"code": "dated", "when": when, "title": edition["procedure"]["title"], "assumed": True}
+    edition["procedure"]["refusal_grounds"].append(ground)
+    return await hold_sitting(office, edition)
+
+
+@pytest.mark.parametrize(
+    ("when", "vote", "code"),
+    [
+        ("year_of(received) > 2000", {"votes": "for"}, "ground-applies"),
+        ("year_of(received) < 2000", {"votes": "against", "reasons": "-", "ground": "dated"}, "ground-does-not-apply"),
+    ],
+)
+async def test_last_word_cannot_contradict_a_grounds_condition(
+    office: CommissionDriver, when: str, vote: dict[str, str], code: str
+) -> None:
+    sitting = await hold_sitting_with_condition(office, when)
+    rows = [{"application": sitting.winner, **vote}]
+    response = await office.post(FARIDA, f"{sitting.path}/results", present=MEMBERS, items=rows)
+    assert not response.is_success
+    assert code in response.text
+
+
+async def test_announcement_of_a_vote_stores_its_calculation(office: CommissionDriver) -> None:
+    sitting = await hold_sitting_with_condition(office, "year_of(received) < 2000")
+    await sitting.switch_policy_on()
+    await sitting.record_votes()
+    calculation = (await sitting.load_hearing()).intent.calculation
+    assert calculation
+    assert calculation.excluded_grounds == ("dated",)

@@ -23,6 +23,7 @@ from shared.case.award import is_sitting_protocol_final
 from shared.case.case import Case
 from shared.case.disputes.hearing import Hearing, find_latest_hearing
 from shared.case.disputes.hearing_guard import build_intended_refusal_event, load_policies_and_check_if_hearing_required
+from shared.case.eligibility import calculate_for_refusal
 from shared.contracts.commission import ApplicationDecided
 from shared.contracts.hearing import ObjectionAnswer
 from shared.documents.hearing import (
@@ -70,6 +71,7 @@ async def issue_preliminary_refusal_decisions(
         ):
             step, reasons = case.get_current_step("decide").code, (item.reasons and item.reasons.text) or ""
             intent = build_intended_refusal_event(case, step, item.ground, reasons, work.now, sitting=sitting.sitting)
+            intent = intent.model_copy(update={"calculation": await calculate_for_refusal(work, case, work.now)})
             document = build_preliminary_decision(case, intent, None, issuer.specimens)
             announcements.append((case, intent))
             documents.append(
