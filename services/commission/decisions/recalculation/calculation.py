@@ -4,8 +4,6 @@ from collections.abc import Mapping
 from datetime import date
 from functools import partial
 
-from shared.case.entered_answers import AnswersNotValid, require_answers_fit_event
-
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.earlier_grants import collect_covered_months, find_earlier_grants
 from services.commission.benefits.entitlement.schedule import (
@@ -17,6 +15,7 @@ from services.commission.benefits.entitlement.schedule import (
 )
 from services.commission.decisions.recalculation.refusals import MonthOutsideBenefit
 from shared.case.case import Case
+from shared.case.entered_answers import AnswersNotValid, require_answers_fit_event
 from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.figures import load_entered_reference_amounts
 from shared.case.money.payment_status import list_payment_months

@@ -1,8 +1,8 @@
 """The request body of the command that recalculates a benefit."""
 
 from pydantic import Field
-from shared.case.entered_answers import AnswersByPath
 
+from shared.case.entered_answers import AnswersByPath
 from shared.web.commands import Command, PlausibleDate, Signature
 from shared.web.hearing_routes import ObjectionAnswers
 from shared.web.printed_text import PrintedText
