@@ -24,7 +24,7 @@ def build_explanation_lines(
     months_by_row: dict[tuple[LineKind, str, str, str, str | None], dict[int | None, list[date]]] = {}
     for kind, outcome in ((kind, outcome) for kind, group in outcomes.items() for outcome in group):
         value, code = outcome.value, outcome.formula.code
-        if isinstance(value, Unknown) or (isinstance(value, str) and code in text_names):
+        if isinstance(value, Unknown) or (isinstance(value, str) and not text_names.isdisjoint(outcome.formula.names)):
             continue
         assert outcome.branch
         if kind == "payment" and isinstance(value, Fraction):

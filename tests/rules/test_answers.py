@@ -4,6 +4,8 @@ from functools import partial
 
 import pytest
 
+from services.intake.cases.application.answer_corrections import do_members_keep_their_rows
+from services.intake.cases.takeover.steps import list_reachable_steps
 from shared.procedure.answers import check_answers, drop_unasked_answers
 from shared.texts.texts import load_field_error_texts
 from tests.rules.acts import build_edition, create_calculator, load_template
@@ -86,3 +88,12 @@ def test_each_step_answers_its_own_fields_for_the_whole_household():
 def test_answer_that_is_no_longer_asked_is_dropped():
     answers = {"owns": "false", "cows": "1", "cows.1.tag": "x"}
     assert drop_unasked_answers(answers, partial(create_calculator, EDITION)) == {"owns": "false"}
+
+
+@pytest.mark.parametrize(("new", "keeps"), [("ABC", True), ("AC", True), ("BA", False), ("ACD", False), ("A", False)])
+def test_corrected_household_keeps_its_rows_only_if_nobody_can_inherit_one(new, keeps):
+    assert do_members_keep_their_rows(list("AB"), list(new)) is keeps
+
+
+def test_running_case_cannot_be_imported_past_the_step_that_asks_for_answers():
+    assert list_reachable_steps(load_template().procedure)[-1].code == "income"

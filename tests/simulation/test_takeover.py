@@ -252,6 +252,8 @@ async def test_budget_that_an_import_opened_is_still_to_be_entered(office: Offic
     await play(office, take_over(HELP | {"decided_on": "2025-05-12"}))
     [budget] = (await office.find("official", f"{COMMISSION}/new-year/2025"))["budgets"]
     assert not budget["is_set"]
+    await office.command("official", f"{COMMISSION}/budgets/{PROVIDER}/2025", {"amount": "0"})
+    assert (await office.find("official", f"{COMMISSION}/new-year/2025"))["budgets"][0]["is_set"]
 
 
 @pytest.mark.parametrize("failpoint", variations(FAILPOINTS, always=FAILPOINTS[:1]))

@@ -31,6 +31,8 @@ class YearlyBudget(Aggregate):
     Only a takeover, a calculated benefit or a bank can overdraw it. A calculated benefit does so by indexation, or before
     a coming year's amount is entered. A bank does so by paying a contract twice, or after its money was granted again.
 
+    A budget that such money has opened `awaits_amount` until the head enters one, even zero.
+
     The sums are encrypted with the provider's key (`key_id`), not the recipient's, so that they still add up after a
     recipient's data is erased.
     """
@@ -43,6 +45,7 @@ class YearlyBudget(Aggregate):
         amount: str
         by: UUID
         at: datetime
+        awaits_amount: bool = False
 
     class BudgetAmountChanged(Aggregate.Event):
         amount: str
@@ -78,8 +81,11 @@ class YearlyBudget(Aggregate):
         return f"budget:{provider}:{year}"
 
     @event(BudgetOpened)
-    def __init__(self, provider: str, year: int, amount: str, by: UUID, at: datetime) -> None:
+    def __init__(
+        self, provider: str, year: int, amount: str, by: UUID, at: datetime, awaits_amount: bool = False
+    ) -> None:
         self.year, self.amount, self.reserved = year, Decimal(amount), Decimal(0)
+        self.awaits_amount = awaits_amount
         self.earmarked = Decimal(0)
         self.grants: dict[UUID, GrantShare] = {}
         self.key_id = derive_provider_encryption_key_id(provider)
@@ -105,7 +111,7 @@ class YearlyBudget(Aggregate):
         granted = self.reserved + self.earmarked
         if amount < min(granted, self.amount):
             raise BudgetBelowReservedAmount(reserved=f"{granted:.2f}")
-        if amount != self.amount:
+        if amount != self.amount or self.awaits_amount:
             self._record_budget_amount_changed(f"{amount:.2f}", by, at)
 
     def reserve_money(self, application: UUID, needed: Decimal) -> None:
@@ -148,7 +154,7 @@ class YearlyBudget(Aggregate):
 
     @event(BudgetAmountChanged)
     def _record_budget_amount_changed(self, amount: str, by: UUID, at: datetime) -> None:
-        self.amount = Decimal(amount)
+        self.amount, self.awaits_amount = Decimal(amount), False
 
     @event(MoneyReserved)
     def _record_money_reserved(self, application: UUID, sum: str) -> None:

@@ -68,7 +68,7 @@ async def adjust_money_reserved_in_budgets(
             budget = await load_or_open_budget(work, stream, work.actor.account or UUID(int=0))
             if difference < 0:
                 budget.release_reserved_money(entitlement.application, -difference)
-            elif may_overdraw or (entitlement.gives.schedule and budget.year > work.now.year and not budget.amount):
+            elif may_overdraw or (entitlement.gives.schedule and budget.year > work.now.year and budget.awaits_amount):
                 budget.reserve_spent_money(entitlement.application, difference)
             else:
                 budget.reserve_money(entitlement.application, difference)
@@ -85,7 +85,8 @@ async def notify_recipient_if_payment_is_on_hold(work: UnitOfWork, case: Case, e
 async def load_or_open_budget(work: UnitOfWork, stream: str, by: UUID) -> YearlyBudget:
     """Open a missing budget with no money, so that what a takeover brings counts once the head enters the amount."""
     provider, _, year = stream.removeprefix("budget:").rpartition(":")
-    return await work.find_aggregate(YearlyBudget, stream) or YearlyBudget(provider, int(year), "0.00", by, work.now)
+    found = await work.find_aggregate(YearlyBudget, stream)
+    return found or YearlyBudget(provider, int(year), "0.00", by, work.now, awaits_amount=True)
 
 
 async def save_budget(work: UnitOfWork, budget: YearlyBudget) -> None:

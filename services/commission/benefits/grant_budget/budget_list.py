@@ -79,7 +79,7 @@ async def build_provider_budgets_response(
     for year in holder.years:
         budget = await work.find_aggregate(YearlyBudget, YearlyBudget.create_id(holder.code, year))
         amounts = build_budget_response(budget) if budget and with_amounts else None
-        years.append(BudgetYearResponse(year=year, is_set=budget is not None, amounts=amounts))
+        years.append(BudgetYearResponse(year=year, is_set=bool(budget and not budget.awaits_amount), amounts=amounts))
     return ProviderBudgetsResponse(
         provider=holder.code,
         title=getattr(holder.title, language),

@@ -56,9 +56,8 @@ async def get_money_of_new_year(
 
 
 async def _has_budget(work: UnitOfWork, provider: str, year: int) -> bool:
-    """An import opens a missing budget with zero tenge, which the head must still enter."""
     budget = await work.find_aggregate(YearlyBudget, YearlyBudget.create_id(provider, year))
-    return budget is not None and budget.amount > 0
+    return budget is not None and not budget.awaits_amount
 
 
 async def _count_open_payments(work: UnitOfWork, payer: PayingProvider, year: int, language: Language) -> OpenPayments:

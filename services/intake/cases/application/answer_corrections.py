@@ -57,7 +57,7 @@ async def correct_typed_answers(
     if (changed or household != old_household) and is_past_last_decision(case):
         raise AnswersLockedAfterDecision
     of_officials = {path: text for answers in by_step.values() for path, text in answers.items()}
-    is_reordered = any(number in numbers and numbers.index(number) != i for i, number in enumerate(old_numbers))
+    is_reordered = not do_members_keep_their_rows(old_numbers, numbers)
     _require_examined_rows_stay(stored, corrected, of_officials, is_household_reordered=is_reordered)
     _require_same_steps(case, before, after)
     require_answers_fit_event(corrected | of_officials)
@@ -67,6 +67,12 @@ async def correct_typed_answers(
         paths = changed[start : start + MAX_ANSWERS_PER_EVENT]
         was, now = (to_json({path: texts.get(path, "") for path in paths}).decode() for texts in (stored, corrected))
         application.record_correction(CORRECTED_ANSWERS_FIELD, was, now, command.reason, at)
+
+
+def do_members_keep_their_rows(old: Sequence[str], new: Sequence[str]) -> bool:
+    """An IIN may be retyped in its place, but not while people are added, because it could then be another person's."""
+    is_retyping = len(old) == len(new)
+    return all(new.index(number) == row if number in new else is_retyping for row, number in enumerate(old))
 
 
 def _check_members(case: Case, given: Sequence[HouseholdMemberInput] | None) -> Sequence[HouseholdMemberInput]:

@@ -8,6 +8,7 @@ from services.intake.cases.takeover.keys import normalise_old_number
 from shared.calendar.deadline import add_months
 from shared.case.annulment import is_annulled
 from shared.case.case import Case
+from shared.case.money.granted_sum import has_ended_with_grant
 from shared.case.money.payment_status import calculate_payment_status, list_payment_months
 from shared.case.successors import find_grant_replaced_event, get_year_that_grant_counts_for
 from shared.case.takeover import get_old_grant
@@ -76,14 +77,18 @@ def find_claim(case: Case) -> Claim | None:
 
 
 def _find_contract(case: Case) -> HeldContract | None:
-    takeover, grant, signed = case.registered.takeover, get_old_grant(case), case.get_latest_event(ContractSigned)
+    """A contract that is granted but not signed yet counts too. Its year is that of the decision."""
+    takeover, grant, vote = case.registered.takeover, get_old_grant(case), case.standing_vote
+    is_granted = vote and vote.step and vote.step.outcome == "granted" and case.procedure.result == "contract"
     if takeover and grant:
-        number, signed_at = normalise_old_number(grant.decision_number), takeover.passed_at
-    elif signed:
-        number, signed_at = "", signed.happened_at
+        number, decided_at = normalise_old_number(grant.decision_number), takeover.passed_at
+    elif vote and is_granted and (case.progress.ended is None or has_ended_with_grant(case)):
+        number, decided_at = "", vote.happened_at
+    elif signed := case.get_latest_event(ContractSigned):
+        number, decided_at = "", signed.happened_at
     else:
         return None
-    return HeldContract(number, Decimal(case.awarded or 0), case.calendar.to_local_date(signed_at).year)
+    return HeldContract(number, Decimal(case.awarded or 0), case.calendar.to_local_date(decided_at).year)
 
 
 def _list_covered_months(case: Case, gives: Giving) -> frozenset[date]:

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from uuid import UUID
 
 from shared.case.projections import ProjectionContext, load_projection_context
-from shared.contracts.intake import AnyRegistered
+from shared.contracts.intake import AnyRegistered, RegistrationCorrected
 from shared.contracts.topics import BY_TYPE
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.store.event_store import EventRow, EventStore
@@ -17,20 +17,20 @@ create index on {table}(person)"""
 APPLICATIONS_BY_MEMBER_SQL = "select subject from views.households where mark = any($1::text[]) order by subject"
 
 
-def is_registration(row: EventRow) -> bool:
-    return issubclass(BY_TYPE[row.source_service, row.type].fact, AnyRegistered)
+def may_change_household(row: EventRow) -> bool:
+    return issubclass(BY_TYPE[row.source_service, row.type].fact, AnyRegistered | RegistrationCorrected)
 
 
 def build_household_rows(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
     case = context.get_case("intake", subject, rows)
-    members = () if case.is_erased else case.registered.household
+    members = () if case.is_erased else case.household
     return [{"subject": subject, "person": case.person, "mark": member.mark} for member in members if member.mark]
 
 
 HOUSEHOLDS_PROJECTION = Projection(
     "households",
     CREATE_TABLE_SQL,
-    is_registration,
+    may_change_household,
     load_projection_context,
     build_household_rows,
     person_column="person",

@@ -15,7 +15,8 @@ def list_reachable_steps(procedure: Procedure) -> list[ProcedureStep]:
     """Return the steps at which a running case can go on, in the order of the act.
 
     The steps inside a sitting and after a decision need its votes or documents. An official can decide on a benefit
-    after a sitting on paper, but a sum for a contract comes only from a recorded vote.
+    after a sitting on paper, but a sum for a contract comes only from a recorded vote. A row has no answers to typed
+    fields, so it cannot have passed a step that asks for them.
     """
     steps = [step for _, step in procedure.steps.values()]
     deciding = {step.code for step in steps if step.kind in ("decide", "determine")}
@@ -23,6 +24,7 @@ def list_reachable_steps(procedure: Procedure) -> list[ProcedureStep]:
         step
         for step in steps
         if not (procedure.people or step.automatic)
+        and not any(map(procedure.form.has_fields_entered_in, procedure.preceding_steps[step.code]))
         and (
             (
                 step.kind in KINDS_THAT_NEED_NO_EARLIER_RECORD
