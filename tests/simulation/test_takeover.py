@@ -7,7 +7,9 @@ import pytest
 
 from reglament.demo.people import make_valid_iin_or_bin
 from services.intake.cases.takeover import domain
+from services.intake.cases.takeover.claims import HeldContract, find_claim
 from services.intake.cases.takeover.steps import list_reachable_steps
+from shared.contracts.commission import ContractSigned
 from tests.simulation.acts import PROVIDER, SOURCE_BY_KIND, build_edition
 from tests.simulation.history import History, replay
 from tests.simulation.inspection import inspect_installation
@@ -187,6 +189,16 @@ async def test_contract_with_a_corrected_date_is_noticed(office: Office) -> None
     assert (second["new"], list_codes(second["warnings"])) == (1, [(2, "number", "row-resembles-another")])
 
 
+async def test_contract_is_held_from_its_vote_and_in_the_votes_year(office: Office) -> None:
+    row = PERSON | {"of": "grant", "number": "firm-1"} | build_running_case("grant", "convene")
+    world = (await play(office, take_over(row), until="ending")).player.world
+    signed = await world.load(world.cases["A"])
+    unsigned = signed.copy_with_events(e for e in signed.events.values() if not isinstance(e.body, ContractSigned))
+    assert len(unsigned.events) < len(signed.events)
+    held = HeldContract("", Decimal(signed.awarded), signed.standing_vote.happened_at.year)
+    assert [find_claim(case).contract for case in (signed, unsigned)] == [held, held]
+
+
 async def test_spending_with_another_reference_counts_once(office: Office) -> None:
     world = await start(office)
     first, second, unnamed = world.resolve([SPENDING | {"reference": "1"}, SPENDING | {"reference": "2"}, SPENDING])
@@ -252,7 +264,7 @@ async def test_budget_that_an_import_opened_is_still_to_be_entered(office: Offic
     await play(office, take_over(HELP | {"decided_on": "2025-05-12"}))
     [budget] = (await office.find("official", f"{COMMISSION}/new-year/2025"))["budgets"]
     assert not budget["is_set"]
-    await office.command("official", f"{COMMISSION}/budgets/{PROVIDER}/2025", {"amount": "0"})
+    await office.command("official", f"{COMMISSION}/budgets/{PROVIDER}/2025", {"amount": "0"}, "PUT")
     assert (await office.find("official", f"{COMMISSION}/new-year/2025"))["budgets"][0]["is_set"]
 
 
