@@ -1300,6 +1300,24 @@ class DepartureFinding(TypedDict):
 
 
 @final
+class RaiseResponse(TypedDict):
+    at: str
+    by: str | None
+    before: str
+    total: str
+    reasons: str | None
+
+
+@final
+class RaiseFinding(TypedDict):
+    application: str
+    entitlement: str | None
+    number: str
+    name: str
+    raises: list[RaiseResponse]
+
+
+@final
 class ImportResponse(TypedDict):
     id: str
     state: Literal["awaiting-approval", "running", "finished", "rejected"]
@@ -1325,6 +1343,7 @@ class PaymentReviewResponse(TypedDict):
     shared_accounts: list[SharedAccountFinding]
     undone_returns: list[ReviewedRecipient]
     departures: list[DepartureFinding]
+    raised_benefits: list[RaiseFinding]
     imports: list[ImportResponse]
     page: int
     more: bool

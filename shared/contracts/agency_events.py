@@ -317,6 +317,15 @@ class GrantResumedData(CaseEventData):
     since: date
 
 
+class GrantRecalculatedData(CaseEventData):
+    """A benefit was recalculated or indexed. `sum` is its new total, and replaces that of `case.ended`."""
+
+    name = "grant.recalculated"
+    rights = ("money", "benefits")
+
+    sum: Tenge = None
+
+
 class QuestionAskedData(CaseEventData):
     """The agency is asked a question about an applicant, either by an official or automatically by the procedure."""
 
@@ -375,6 +384,7 @@ EVENT_DATA_CLASSES: tuple[type[AgencyEventData], ...] = (
     RepaymentCancelledData,
     GrantStoppedData,
     GrantResumedData,
+    GrantRecalculatedData,
     GrantReplacedData,
     GrantReinstatedData,
     QuestionAskedData,

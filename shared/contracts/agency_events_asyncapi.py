@@ -66,6 +66,7 @@ EXAMPLE_DATA: dict[type[AgencyEventData], dict[str, Any]] = {
     feed.RepaymentCancelledData: {**_EXAMPLE_CASE_FIELDS, **_EXAMPLE_SUM},
     feed.GrantStoppedData: {**_EXAMPLE_CASE_FIELDS, "since": "2019-12-01"},
     feed.GrantResumedData: {**_EXAMPLE_CASE_FIELDS, "since": "2019-12-01"},
+    feed.GrantRecalculatedData: {**_EXAMPLE_CASE_FIELDS, **_EXAMPLE_SUM},
     feed.QuestionAskedData: {**_EXAMPLE_CASE_FIELDS, "question": "tax-arrears", "answer": _EXAMPLE_ANSWER_URL_PATH},
     feed.EvaluationApprovedData: {
         "bin": "040540001234",

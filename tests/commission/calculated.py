@@ -2,8 +2,10 @@
 
 from uuid import UUID
 
+from services.commission.payments.journal.subscription import get_journal
 from shared.contracts.commission import ApplicationDetermined
 from tests.commission.district import District
+from tests.commission.office import HEAD
 from tests.commission.successors import TITLE, load_current_case
 
 NAMED = {"title": TITLE["title"]}
@@ -30,3 +32,19 @@ async def list_payments(district: District, application: UUID) -> list[tuple[int
     gives = (await get_decision(district, application)).gives
     assert gives
     return [(payment.month.month, payment.sum) for payment in gives.schedule or ()]
+
+
+async def require_journal_to_agree(district: District) -> None:
+    await district.office.wait_until_processed()
+    after: str | None = ""
+    while after is not None:
+        problems, after = await get_journal(district.office.node).check(after, 100)
+        assert problems == []
+
+
+async def recalculate(district: District, application: UUID, since: str, *tags: str, rate: str) -> str | None:
+    """Return the error code if it is refused. In 2016 the law asked for no hearing."""
+    answers = {"rate": rate, **{f"animals.{row}.tag": tag for row, tag in enumerate(tags, 1)}}
+    path = f"/determinations/{application}/recalculations"
+    response = await district.office.post(HEAD, path, since=since, answers=answers, reasons="-")
+    return None if response.is_success else str(response.json()["code"])

@@ -15,6 +15,7 @@ CHANGES = (
     "case.reopened",
     "grant.stopped",
     "grant.resumed",
+    "grant.recalculated",
     "grant.replaced",
     "grant.reinstated",
     "person.erased",

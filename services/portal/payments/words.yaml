@@ -135,6 +135,7 @@ review-departure-waits: {kk: "растауды күтіп тұр", ru: "ждёт
 review-departure-refused: {kk: "Бас тартылды.", ru: "Отказано.", en: "Refused."}
 review-departure-granted: {kk: "Оң шешім қабылданды.", ru: "Решение положительное.", en: "Granted."}
 review-departure-sum: {kk: "{0} тағайындалды.", ru: "Назначено {0}.", en: "Granted {0}."}
+review-raised-benefits: {kk: "Қайта есептеуден кейін өскен көмек", ru: "Помощь, увеличенная перерасчётом", en: "Benefits raised by a recalculation"}
 review-shared-accounts: {kk: "Бірнеше алушыға ортақ шоттар", ru: "Один счёт у нескольких получателей", en: "Accounts shared by several recipients"}
 review-changed-accounts: {kk: "Өзгертілген шоттар", ru: "Изменённые счета", en: "Changed accounts"}
 confirmed-by: {kk: "растаған: {0}", ru: "подтверждение: {0}", en: "confirmed by {0}"}

@@ -1,11 +1,15 @@
 """Reads a benefit as it stands after its recalculations, and the calculations that its months rest on."""
 
+from collections.abc import Iterable, Iterator
 from datetime import date
+from decimal import Decimal
 
 from shared.case.case import Case
 from shared.contracts.calculation import Calculation
 from shared.contracts.commission import ApplicationDetermined, Giving
 from shared.contracts.recalculations import BenefitRecalculated
+from shared.texts.languages import Language
+from shared.texts.texts import format_month
 
 
 def list_recalculations(case: Case) -> list[BenefitRecalculated]:
@@ -27,16 +31,34 @@ def get_current_benefit(case: Case) -> Giving | None:
 
 
 def list_calculations_in_force(case: Case) -> dict[date, Calculation]:
-    """Return the calculations of the decision and of later changes of the answers, by the month from which each applies."""
+    """Return the calculations of the decision and of later changes of the answers, by the month from which each applies.
+
+    Each applies until the next one's month, whichever of them was made first.
+    """
     decision = case.get_latest_event(ApplicationDetermined)
     in_force = {date.min: decision.calculation} if decision and decision.calculation else {}
     for change in list_recalculations(case):
         if change.calculation and change.since and not change.is_indexation:
-            in_force = {since: one for since, one in in_force.items() if since < change.since}
             in_force[change.since] = change.calculation
-    return in_force
+    return dict(sorted(in_force.items()))
 
 
 def find_calculation_of_month(case: Case, month: date) -> Calculation:
     """Return the calculation whose answers apply in this month. The case's decision must have stored one."""
     return [one for since, one in list_calculations_in_force(case).items() if since <= month][-1]
+
+
+def describe_recalculated_months(case: Case, language: Language) -> tuple[str, ...]:
+    """Name the first month of each recalculation that is in force."""
+    return tuple(format_month(since, language) for since in list_calculations_in_force(case) if since != date.min)
+
+
+def iter_raises(events: Iterable[ApplicationDetermined | BenefitRecalculated]) -> Iterator[tuple[int, Giving, Giving]]:
+    """Yield the index of each official's recalculation that raised the total, with the benefit before and after it."""
+    before = None
+    for index, event in enumerate(events):
+        after = event.gives
+        is_signed = isinstance(event, BenefitRecalculated) and not event.is_indexation
+        if is_signed and before and after and Decimal(after.total) > Decimal(before.total):
+            yield index, before, after
+        before = after

@@ -105,7 +105,7 @@ problems:
       en: The payment of a list or a contract cannot wait for that. Correct the answers, or follow the calculation.
   departure-not-confirmed:
     title: {kk: Есептен ауытқу әлі расталмаған, ru: Отступление от расчёта ещё не подтверждено, en: The departure from the calculation is not confirmed yet}
-    detail: {kk: "{number} ісі бойынша төлем күтіп тұр.", ru: "Выплата по делу {number} ждёт.", en: "The payment in case {number} waits."}
+    detail: {kk: "Ауытқу {number} ісінде. Төлем де, қайта есептеу де күтіп тұр.", ru: "Отступление есть в деле {number}. Выплата и перерасчёт ждут.", en: "The departure is in case {number}. Payments and recalculations wait."}
     fix: {kk: Оны екінші қызметкер істің бетінде растауы керек., ru: Его должен подтвердить второй сотрудник на странице дела., en: A second official must confirm it on the case's page.}
   departure-still-grants:
     title: {kk: Ауытқуы бар шешім әлі күшінде, ru: Решение с отступлением ещё действует, en: The decision that departs still stands}

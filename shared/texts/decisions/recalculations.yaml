@@ -7,7 +7,13 @@ commands:
       en: "From the chosen month, the payments follow the new answers. You see the new total first. If a payment falls, the applicant may object beforehand."
     done: {kk: "Жазылды. Өтініш берушіге хабарланады", ru: "Записано. Заявителю сообщат", en: "Recorded. The applicant is told"}
     fields:
-      since: {title: {kk: "Қай айдан бастап", ru: "С какого месяца", en: "From the month"}}
+      since:
+        title: {kk: "Қай айдан бастап", ru: "С какого месяца", en: "From the month"}
+        hint:
+          kk: "Нысанда ең соңғы кезеңнің жауаптары тұр. Ертерек айды таңдасаңыз, оларды тексеріңіз: олар келесі қайта есептеудің айына дейін ғана қолданылады."
+          ru: "В форме стоят ответы последнего периода. Если выбираете более ранний месяц, проверьте их: они будут действовать только до месяца следующего перерасчёта."
+          en: "The form holds the last period's answers. If you choose an earlier month, check them: they apply only until the month of the next recalculation."
+      recalculated: {title: {kk: "Мына айлардан бастап қайта есептелген", ru: "Уже пересчитано с этих месяцев", en: "Already recalculated from these months"}}
       answers: {title: {kk: "Осы айдан бастап қолданылатын жауаптар", ru: "Ответы, действующие с этого месяца", en: "The answers from that month on"}}
       reasons: {title: {kk: "Не өзгерді (өтініш беруші оқиды)", ru: "Что изменилось (это прочтёт заявитель)", en: "What has changed (the applicant reads it)"}}
       replies: {title: {kk: "Қарсылықтарға жауаптар", ru: "Ответы на возражения", en: "Answers to the objections"}}
@@ -30,6 +36,13 @@ problems:
   recalculation-changes-nothing:
     title: {kk: "Жауаптар да, төлемдер де өзгермейді", ru: "Ни ответы, ни выплаты не меняются", en: "Neither the answers nor the payments change"}
     fix: {kk: "Өзгерген жауаптарды енгізіңіз.", ru: "Внесите изменившиеся ответы.", en: "Enter the answers that have changed."}
+  raised-month-already-repaid:
+    title: {kk: "Алушы жаңа есеп бойынша тиістіден көп қайтарып қойған", ru: "Получатель уже вернул больше, чем был бы должен по новому расчёту", en: "The recipient has already repaid more than they would owe"}
+    detail: {kk: "Айырмасы: {excess:money} теңге.", ru: "Разница: {excess:money} тенге.", en: "The difference is {excess:money} tenge."}
+    fix:
+      kk: "Айырманы алушыға бухгалтерия арқылы қайтарыңыз. Содан кейін қайтару жазбасының күшін жойып, көмекті қайта есептеңіз де, мекемеде қалған соманы қайта жазыңыз."
+      ru: "Верните разницу получателю через бухгалтерию. Затем отмените запись о возврате, пересчитайте помощь и заново запишите сумму, которая осталась у учреждения."
+      en: "Have the accounts office refund the difference. Then cancel the repayment, recalculate, and record the part that the office has kept."
   new-total-not-confirmed:
     title: {kk: "Жаңа соманы растаңыз", ru: "Подтвердите новую сумму", en: "Confirm the new total"}
     detail: &totals {kk: "Барлық айлар үшін қазір: {before:money} теңге. Қайта есептеуден кейін: {total:money} теңге.", ru: "За все месяцы сейчас: {before:money} тенге. После перерасчёта: {total:money} тенге.", en: "For all months now: {before:money} tenge. After the recalculation: {total:money} tenge."}

@@ -11,6 +11,11 @@ commands:
 
 fields:
   granted_before: {title: {kk: "Шағымға дейін тағайындалғаны (азайтуға болмайды), теңге", ru: "Назначено до жалобы (меньше нельзя), тенге", en: "Granted before the complaint (the least allowed), tenge"}, format: money}
+  recalculated_before:
+    title:
+      kk: "Бұрынғы қайта есептеулер ескерілмейді. Тағайындаған соң оларды мына айлардан бастап қайталаңыз"
+      ru: "Прежние перерасчёты не учтены. После назначения повторите их с этих месяцев"
+      en: "Earlier recalculations are left out. After granting, repeat them from these months"
 
 problems:
   case-not-ended-yet:

@@ -1,16 +1,22 @@
 """A benefit whose formula gives each month its own sum. Applications arrive on 11 April 2016, when the MCI is 2,121."""
 
 from datetime import UTC, date, datetime
-from uuid import UUID
 
 import pytest
 
 from services.commission.benefits.entitlement import indexation
-from services.commission.benefits.entitlement.refusals import OverpaymentAlreadyRepaid
-from services.commission.payments.journal.subscription import get_journal
+from services.commission.benefits.entitlement.refusals import RaisedMonthAlreadyRepaid
 from shared.case.money.recalculations import list_recalculations
 from shared.contracts.intake import FigureSet
-from tests.commission.calculated import FIELDS, MONTHLY, apply, get_decision, list_payments
+from tests.commission.calculated import (
+    FIELDS,
+    MONTHLY,
+    apply,
+    get_decision,
+    list_payments,
+    recalculate,
+    require_journal_to_agree,
+)
 from tests.commission.district import District
 from tests.commission.lists import load_memorial_days_edition
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
@@ -171,22 +177,6 @@ async def test_provisional_months_are_indexed_once(district: District, monkeypat
     await require_journal_to_agree(district)
 
 
-async def require_journal_to_agree(district: District) -> None:
-    await district.office.wait_until_processed()
-    after: str | None = ""
-    while after is not None:
-        problems, after = await get_journal(district.office.node).check(after, 100)
-        assert problems == []
-
-
-async def recalculate(district: District, application: UUID, since: str, *tags: str, rate: str) -> str | None:
-    """Return the error code if it is refused. In 2016 the law asked for no hearing."""
-    answers = {"rate": rate, **{f"animals.{row}.tag": tag for row, tag in enumerate(tags, 1)}}
-    path = f"/determinations/{application}/recalculations"
-    response = await district.office.post(HEAD, path, since=since, answers=answers, reasons="-")
-    return None if response.is_success else str(response.json()["code"])
-
-
 async def test_reduction_of_a_paid_month_is_owed(district: District) -> None:
     application = await apply(district, rate="900")
     assert await grant(district, application, "uneven") is None
@@ -196,7 +186,7 @@ async def test_reduction_of_a_paid_month_is_owed(district: District) -> None:
     assert await recalculate(district, application, "2016-06-01", rate="0") is None
     assert await district.get_reserved_and_owed() == ("1200.00", "300.00")
     await district.office.post_ok(EXECUTOR, f"/entitlements/{application}/returns", sum="300")
-    assert await recalculate(district, application, "2016-06-01", rate="900") == OverpaymentAlreadyRepaid.code()
+    assert await recalculate(district, application, "2016-06-01", rate="900") == RaisedMonthAlreadyRepaid.code()
     await require_journal_to_agree(district)
 
 

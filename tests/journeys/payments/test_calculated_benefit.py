@@ -80,6 +80,8 @@ async def test_reduction_waits_for_the_hearing_and_an_increase_does_not(installa
     text, shown = await read_document(chain, COMMISSION, "recalculation")
     assert all(part in text for part in ("Бала туды.", "48 240")), text
     assert len(shown["signed"]) == 1
+    review = await open_path(installation, head, f"/payments/{chain.driver.stage.provider_code}/review")
+    assert all(part in review.text for part in ("Benefits raised by a recalculation", "Бала туды."))
 
     richer = born | {"answers": build_answers("330000", "2026-02-25"), "reasons": "Табыс өсті."}
     assert await chain.send_refused("head", path, **richer) == "reduction-not-announced"

@@ -163,6 +163,7 @@ class ConfirmationQueue(Aggregate):
     """A provider's commands that wait for a second official, oldest first, and the most recently rejected ones.
 
     Every command is queued through this one stream, so two duplicates can never wait at the same time.
+    `unconfirmed_departures` holds the request of each application whose departure waits or was rejected.
     """
 
     is_cached = True
@@ -185,14 +186,19 @@ class ConfirmationQueue(Aggregate):
     def __init__(self, provider: str) -> None:
         self.waiting: dict[UUID, QueuedRequest] = {}
         self.rejected: list[UUID] = []
+        self.unconfirmed_departures: dict[UUID, UUID] = {}
 
     @event(RequestQueued)
     def add_request(self, entry: QueuedRequest) -> None:
         self.waiting[entry.request] = entry
+        if entry.kind == "departure" and entry.application:
+            self.unconfirmed_departures[entry.application] = entry.request
 
     @event(RequestDequeued)
     def remove_request(self, request: UUID, state: ConfirmationState) -> None:
-        del self.waiting[request]
+        entry = self.waiting.pop(request)
+        if entry.kind == "departure" and entry.application and state != "rejected":
+            del self.unconfirmed_departures[entry.application]
         if state == "rejected":
             self.rejected = [request, *self.rejected][:MAX_REJECTED_REQUESTS_KEPT_IN_QUEUE]
 

@@ -25,7 +25,7 @@ class BankReferenceMissing(Refused):
 
 
 class DepartureNotConfirmed(Refused):
-    """Nothing is paid in case `number` until a second official confirms its departure from the calculation."""
+    """Nothing is paid or recalculated until a second official confirms the departure in case `number`."""
 
     is_temporary = True
     param_names = ("number",)

@@ -52,6 +52,8 @@ class EntitlementBalance:
     - `recorded_repayments`: the repayments that were not cancelled.
     - `earlier_sums`: what was paid under cancelled decisions on the same application, by month.
     - `earlier_reservations`: what those decisions reserved, by the budget's stream id.
+    - `reduced_sums`: how much recalculations took from each month after it was paid.
+    - `credited_sums`: the part of that which the successor counts as received, so that it is no longer owed.
     """
 
     gives: Giving
@@ -68,6 +70,8 @@ class EntitlementBalance:
     recorded_repayments: list[Repayment]
     earlier_sums: dict[date, Decimal]
     earlier_reservations: dict[str, Decimal]
+    reduced_sums: dict[date, Decimal]
+    credited_sums: dict[date, Decimal]
     replaced_by: UUID | None
 
     @property
@@ -116,10 +120,31 @@ class EntitlementBalance:
         doubled, sums = self._calculate_doubled_sums(self.unreturned_payments, self.earlier_sums), {}
         paid = {month: amount - doubled[month] for month, amount in self.paid_sum_by_month.items()}
         repaid = max(self.repaid_amount - sum(doubled.values()), Decimal(0))
-        for month in reversed(self.months):
+        for month in sorted(self._allowed_sums, reverse=True):
             repaid -= (taken := min(repaid, paid.get(month, Decimal(0))))
             sums[month] = paid.get(month, 0) + self.earlier_sums.get(month, 0) - taken
         return sums
+
+    @property
+    def _allowed_sums(self) -> dict[date, Decimal]:
+        """What each month may get without a debt."""
+        credited = {month: self.granted_sums.get(month, 0) + each for month, each in self.credited_sums.items()}
+        return self.granted_sums | credited
+
+    def select_excess_to_credit(self, successor: Mapping[date, Decimal]) -> dict[date, Decimal]:
+        """Return the unrepaid excess of reductions that a successor with these monthly sums counts as received.
+
+        The rest stays owed: what exceeds the successor's total, and what a stopped month would pass on to another.
+        """
+        room = sum(successor.values(), Decimal(0)) - sum(self.net_received_sum_by_month.values())
+        rest, credited = min(room, self._unrepaid_doubled_sum), {}
+        for month, excess in self._calculate_doubled_sums(self.unreturned_payments, self.earlier_sums).items():
+            amount = min(rest, excess, self.reduced_sums.get(month, Decimal(0)))
+            if self.benefit_stopped_since and month >= self.benefit_stopped_since:
+                amount = min(amount, successor.get(month, Decimal(0)) - self.granted_sums.get(month, 0))
+            if amount > 0:
+                credited[month], rest = amount, rest - amount
+        return credited
 
     def get_months_due_for_payment(self, until: date) -> tuple[date, ...]:
         """Return the months of the benefit that are due by the day `until` and not paid yet.
@@ -206,7 +231,7 @@ class EntitlementBalance:
 
         That happens if a mistaken return had it sent again, or if a recalculation lowered the sum.
         """
-        granted, paid = self.granted_sums, _sum_by_month(payments)
+        granted, paid = self._allowed_sums, _sum_by_month(payments)
         return {m: max(amount + earlier.get(m, 0) - granted.get(m, 0), Decimal(0)) for m, amount in paid.items()}
 
     def _is_stopped(self, payment: SentPayment, stops: Collection[PaymentStop]) -> bool:
@@ -290,7 +315,9 @@ class EntitlementBalance:
     def charged_sum_by_month(self) -> dict[date, Decimal]:
         """What each month has got or will get, before repayments, and without money that was sent twice."""
         parts = self.paid_sum_by_month, self.earlier_sums, self.due_sum_by_month
-        return {m: min(sum((p[m] for p in parts if m in p), Decimal(0)), each) for m, each in self.granted_sums.items()}
+        return {
+            m: min(sum((p[m] for p in parts if m in p), Decimal(0)), each) for m, each in self._allowed_sums.items()
+        }
 
     def select_sums_of_later_budgets(self, sums_by_month: Mapping[date, Decimal]) -> dict[str, Decimal]:
         """Add up the months that a later year's budget pays for, by that budget's stream id."""

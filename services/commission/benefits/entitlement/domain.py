@@ -21,6 +21,7 @@ from services.commission.benefits.entitlement.refusals import (
     OverpaymentAlreadyRepaid,
     PaymentAlreadyRepaid,
     PaymentCameBackFromAccount,
+    RaisedMonthAlreadyRepaid,
     RepaymentAlreadyRecorded,
     RepaymentExceedsDebt,
     ReturnNotContradicted,
@@ -101,6 +102,12 @@ class Entitlement(EntitlementBalance, Aggregate):
         """Payments made under cancelled decisions were counted towards this benefit. `sums` holds the amount for each
         month.
         """
+
+        sums: Annotated[dict[date, Decimal], Sensitive({})]
+        at: datetime
+
+    class ExcessCredited(Aggregate.Event, SensitiveModel):
+        """What these months had got beyond their reduced sums counts towards the successor, and is no longer owed."""
 
         sums: Annotated[dict[date, Decimal], Sensitive({})]
         at: datetime
@@ -283,6 +290,8 @@ class Entitlement(EntitlementBalance, Aggregate):
         self._start_empty_records()
 
     def _start_empty_records(self) -> None:
+        self.reduced_sums: dict[date, Decimal] = {}
+        self.credited_sums: dict[date, Decimal] = {}
         self.payment_orders: dict[int, str] = {}
         self.payment_references: dict[int, str] = {}
         self.last_returned_sum = Decimal(0)
@@ -314,7 +323,7 @@ class Entitlement(EntitlementBalance, Aggregate):
         """
         self.gives, self.granted_sums, self.stops, self.recorded_repayments = BLANK_BENEFIT, {}, [], []
         self.sent_payments, self.unreturned_payments, self.earlier_sums = [], [], {}
-        self.contradicted_returns, self.revocation_stop = {}, None
+        self.contradicted_returns, self.revocation_stop, self.credited_sums = {}, None, {}
 
     # -- rules
 
@@ -362,7 +371,7 @@ class Entitlement(EntitlementBalance, Aggregate):
         self._record_benefit_recalculated(gives, by, at)
 
     def require_may_recalculate(self, gives: Giving) -> None:
-        """Raises NoPaymentLeft, OverpaymentAlreadyRepaid, or LessThanBefore if cancelled decisions have paid more."""
+        """Raises NoPaymentLeft, RaisedMonthAlreadyRepaid, or LessThanBefore if cancelled decisions have paid more."""
         if not gives.payments:
             raise NoPaymentLeft
         if Decimal(gives.total) < (received := sum(self.earlier_sums.values())):
@@ -370,7 +379,7 @@ class Entitlement(EntitlementBalance, Aggregate):
         after = copy(self)
         after.apply_new_payments(gives)
         if after.overpaid_amount < 0:
-            raise OverpaymentAlreadyRepaid
+            raise RaisedMonthAlreadyRepaid(excess=f"{-after.overpaid_amount:.2f}")
 
     def record_payment_returned_by_bank(
         self,
@@ -477,13 +486,17 @@ class Entitlement(EntitlementBalance, Aggregate):
     def _record_earlier_payments_counted(self, sums: dict[date, Decimal], at: datetime) -> None:
         self.earlier_sums = sums
 
+    @event(ExcessCredited)
+    def credit_excess(self, sums: dict[date, Decimal], at: datetime) -> None:
+        self.credited_sums = sums
+
     @event(BenefitHandedOver)
     def hand_over(self, successor: UUID, number: str, at: datetime) -> None:
         self.replaced_by = successor
 
     @event(BenefitReinstated)
     def reinstate(self, at: datetime) -> None:
-        self.replaced_by = None
+        self.replaced_by, self.credited_sums = None, {}
 
     @event(BenefitGrantedAgain)
     def grant_benefit_again(self, gives: Giving, budget: str | None, by_payment_year: bool = False) -> None:
@@ -500,8 +513,13 @@ class Entitlement(EntitlementBalance, Aggregate):
         self.apply_new_payments(gives)
 
     def apply_new_payments(self, gives: Giving) -> None:
+        before = self._calculate_doubled_sums(self.unreturned_payments, self.earlier_sums)
         self.gives, self.granted_sums = gives, get_granted_sum_by_month(gives)
         self.earlier_sums = spread_received_sums_over_months(self.earlier_sums, self.granted_sums)
+        self.reduced_sums = self.reduced_sums | {
+            month: max(self.reduced_sums.get(month, 0) + excess - before[month], Decimal(0))
+            for month, excess in self._calculate_doubled_sums(self.unreturned_payments, self.earlier_sums).items()
+        }
 
     @event(BankAccountSet)
     def _replay_bank_account_set(self, account: Personal, by: UUID, at: datetime) -> None:

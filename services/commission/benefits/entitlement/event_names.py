@@ -28,6 +28,7 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "entitlement.recalculated": Entitlement.BenefitRecalculated,
     "entitlement.taken-over": Entitlement.EarlierBenefitTakenOver,
     "entitlement.earlier-payments-counted": Entitlement.EarlierPaymentsCounted,
+    "entitlement.excess-credited": Entitlement.ExcessCredited,
     "entitlement.handed-over": Entitlement.BenefitHandedOver,
     "entitlement.reinstated": Entitlement.BenefitReinstated,
     "entitlement.paid": Entitlement.BenefitPaid,

@@ -8,7 +8,7 @@ from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.earlier_grants import collect_covered_months, find_earlier_grants
 from services.commission.benefits.entitlement.indexation_queue import list_provisional_months, load_indexation_queue
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
-from services.commission.benefits.entitlement.refusals import NoPaymentLeft, OverpaymentAlreadyRepaid
+from services.commission.benefits.entitlement.refusals import NoPaymentLeft, RaisedMonthAlreadyRepaid
 from services.commission.benefits.entitlement.schedule import (
     CALCULATION_OBSTACLES,
     calculate_payments,
@@ -75,7 +75,7 @@ async def _index_benefit(
     for (since, used), until in zip(calculations.items(), [*list(calculations)[1:], date.max], strict=False):
         months = {month for month in list_provisional_months(entitlement.gives, used) if since <= month < until}
         is_settled = not months
-        with suppress(*CALCULATION_OBSTACLES, OverpaymentAlreadyRepaid, NoPaymentLeft, LessThanBefore):
+        with suppress(*CALCULATION_OBSTACLES, RaisedMonthAlreadyRepaid, NoPaymentLeft, LessThanBefore):
             is_settled = is_settled or await _index_months(work, case, entitlement, used, months, entered)
         is_waiting |= not is_settled
     return entitlement.gives != before, is_waiting

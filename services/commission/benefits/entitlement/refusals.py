@@ -58,6 +58,12 @@ class NothingToPay(Refused):
     """The benefit cannot be granted, because the act's formula gives no payment above zero."""
 
 
+class RaisedMonthAlreadyRepaid(Refused):
+    """After the recalculation, the recipient would have repaid `excess` tenge more than they owe."""
+
+    param_names = ("excess",)
+
+
 class NoPaymentLeft(Refused):
     """The recalculation would leave no payment in any month. Such a benefit is stopped instead."""
 

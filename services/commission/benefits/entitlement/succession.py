@@ -7,7 +7,9 @@ cases is paid. Returned payments and overpayments are still recorded on the enti
 
 from collections.abc import AsyncIterator
 from datetime import date, datetime
+from decimal import Decimal
 
+from services.commission.benefits.confirmation.departures import queue_rejected_departures_again
 from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import get_payee
@@ -60,6 +62,8 @@ async def replace_earlier_entitlement(
     if earlier.has_returned_payment:
         hold_payments_if_failed_account_is_reused(work, case, entitlement, earlier_case, earlier)
     await adjust_money_reserved_in_budgets(work, entitlement, reserved, entitlement.reservations)
+    if entitlement.due_sum_by_month:
+        await queue_rejected_departures_again(work, case)
     work.save_aggregate(earlier)
     work.save_aggregate(entitlement)
 
@@ -83,10 +87,13 @@ async def annul_entitlement_and_restore_earlier_one(
 
     The money reserved in the budget goes back to the earlier amount. Both entitlements are saved.
     """
-    reserved = entitlement.reservations
+    own, left = entitlement.reservations, earlier.reservations
+    reserved = {budget: own.get(budget, Decimal(0)) + left.get(budget, 0) for budget in {*own, *left}}
     (await load_chain(work, case, entitlement)).bring_up_to_date(earlier_case, earlier, work)
     entitlement.annul_grant()
     earlier.reinstate(work.now)
-    await adjust_money_reserved_in_budgets(work, entitlement, reserved, earlier.transferable_reservations)
+    await adjust_money_reserved_in_budgets(work, entitlement, reserved, earlier.reservations)
+    if earlier.due_sum_by_month:
+        await queue_rejected_departures_again(work, earlier_case)
     work.save_aggregate(entitlement)
     work.save_aggregate(earlier)

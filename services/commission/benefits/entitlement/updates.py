@@ -5,7 +5,10 @@ from contextlib import asynccontextmanager
 from decimal import Decimal
 from uuid import UUID
 
-from services.commission.benefits.confirmation.departures import require_departure_confirmed
+from services.commission.benefits.confirmation.departures import (
+    queue_rejected_departures_again,
+    require_departure_confirmed,
+)
 from services.commission.benefits.entitlement.budget import YearlyBudget
 from services.commission.benefits.entitlement.chain import BenefitChain, load_chain
 from services.commission.benefits.entitlement.domain import Entitlement
@@ -32,13 +35,15 @@ async def save_entitlement_and_budget_on_exit(
     benefits, such as death, are then applied to any money that has become due. The entitlement's case must already be
     loaded. Raises InsufficientBudget.
     """
-    reserved = entitlement.reservations
+    reserved, was_due = entitlement.reservations, bool(entitlement.due_sum_by_month)
     yield
     await adjust_money_reserved_in_budgets(
         work, entitlement, reserved, entitlement.reservations, may_overdraw=may_overdraw
     )
     if entitlement.share:
         await work.load_stream_version_before_append(part_of(entitlement.application, entitlement.share.part))
+    elif not was_due and entitlement.due_sum_by_month:
+        await queue_rejected_departures_again(work, await load_case(work, entitlement.application))
     work.save_aggregate(entitlement)
     if entitlement.replaced_by:
         case = await load_case(work, entitlement.replaced_by)

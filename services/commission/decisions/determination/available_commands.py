@@ -20,6 +20,7 @@ from services.commission.benefits.entitlement.eligibility import list_possible_b
 from services.commission.benefits.entitlement.handlers import get_yearly_budget_stream_id, set_budget
 from services.commission.benefits.entitlement.renewal import RenewableNonCashBenefit, find_renewable_non_cash_benefits
 from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTACLES
+from services.commission.benefits.entitlement.succession import find_earlier_entitlement
 from services.commission.benefits.entitlement.updates import load_benefit_recipients
 from services.commission.benefits.recipient_list.granting import get_benefit_occasion_date
 from services.commission.decisions.determination import api, hearing
@@ -45,6 +46,7 @@ from shared.case.money.benefit_texts import (
     get_benefit_amount_unit,
 )
 from shared.case.money.payment_status import get_titles_of_reasons_to_stop_benefit
+from shared.case.money.recalculations import describe_recalculated_months
 from shared.case.reports import collect_reports
 from shared.case.successors import calculate_increase_over_earlier_grants
 from shared.contracts.commission import ApplicationDetermined, Proposed
@@ -258,9 +260,17 @@ async def _build_summary_for_deciding_official(
         "recorded": await _describe_reasons_to_stop_benefits(work, case, language),
         "unfavourable": unfavourable,
         "granted_before": case.registered.held and case.registered.held.sum,
+        "recalculated_before": await _list_months_recalculated_before(work, case, language),
         "left": budget and f"{budget.available_amount:.2f}",
     }
     return {name: value for name, value in summary.items() if value}
+
+
+async def _list_months_recalculated_before(work: UnitOfWork, case: Case, language: Language) -> tuple[str, ...]:
+    """A successor starts from the application's answers, so the official must repeat the recalculations that still apply."""
+    if not (case.procedure.is_calculated and (earlier := await find_earlier_entitlement(work, case))):
+        return ()
+    return describe_recalculated_months(earlier[0], language)
 
 
 def _find_benefit_to_confirm(case: Case, gives: BenefitRules) -> Proposed | None:

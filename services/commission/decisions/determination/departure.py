@@ -3,7 +3,10 @@
 from datetime import datetime
 from uuid import uuid4
 
-from services.commission.benefits.confirmation.departures import build_departure_target, find_waiting_departure
+from services.commission.benefits.confirmation.departures import (
+    find_unconfirmed_departures,
+    queue_rejected_departures_again,
+)
 from services.commission.benefits.confirmation.domain import ConfirmationRequest, Proposal
 from services.commission.benefits.confirmation.handlers import (
     close_confirmation_request,
@@ -70,7 +73,7 @@ async def queue_departure(work: UnitOfWork, acting: ActorContext, case: Case, gi
         proposal = Proposal(
             provider=case.registered.provider,
             kind="departure",
-            target=build_departure_target(case),
+            target=f"departure:{case.application}",
             application=case.application,
             entitlement=case.application,
         )
@@ -79,8 +82,10 @@ async def queue_departure(work: UnitOfWork, acting: ActorContext, case: Case, gi
 
 
 async def withdraw_departure(work: UnitOfWork, acting: ActorContext, case: Case) -> None:
-    """A corrected decision leaves nothing to confirm."""
-    if request := await find_waiting_departure(work, case):
+    """A corrected decision leaves nothing to confirm. A rejected request is queued again first, so that it can be closed."""
+    if case.application in await find_unconfirmed_departures(work, case):
+        await queue_rejected_departures_again(work, case)
+        request = (await find_unconfirmed_departures(work, case))[case.application]
         await close_confirmation_request(
             work, await load_confirmation_request(work, request), "replaced", None, acting.account
         )

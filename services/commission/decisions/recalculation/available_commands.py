@@ -14,7 +14,11 @@ from shared.case.disputes.reduction import ReductionHearing, find_open_reduction
 from shared.case.money.benefit_texts import describe_benefit
 from shared.case.money.held_grant import LessThanBefore
 from shared.case.money.payment_status import get_granted_benefit, list_payment_months
-from shared.case.money.recalculations import find_calculation_of_month, list_calculations_in_force
+from shared.case.money.recalculations import (
+    describe_recalculated_months,
+    find_calculation_of_month,
+    list_calculations_in_force,
+)
 from shared.contracts.calculation import Calculation
 from shared.contracts.commission import Giving
 from shared.procedure.calculator import list_months_through
@@ -28,7 +32,7 @@ from shared.web.available_commands.typed_fields import TypedForm, build_typed_an
 REFUSALS_OF_EXAMPLE = (
     *CALCULATION_OBSTACLES,
     *(refusals.RecalculationChangesNothing, refusals.ReductionNotAnnounced, refusals.ReductionNotHeardYet),
-    *(benefit_refusals.InsufficientBudget, benefit_refusals.NoPaymentLeft, benefit_refusals.OverpaymentAlreadyRepaid),
+    *(benefit_refusals.InsufficientBudget, benefit_refusals.NoPaymentLeft, benefit_refusals.RaisedMonthAlreadyRepaid),
     *(benefit_refusals.ValueAlreadyPaidFor, benefit_refusals.MonthsAlreadyCoveredByLaterGrant),
     *(LessThanBefore, ObjectionNotAnswered, refusals.MonthOutsideBenefit),
 )
@@ -42,7 +46,9 @@ def offer_recalculation(case: Case, today: date, language: Language) -> list[Can
     months = _list_months(gives, find_calculation_of_month(case, date.min))
     since = max(months[0], *(month for month in months if month <= today), *list_calculations_in_force(case))
     present: dict[str, Any] = {"since": since.isoformat(), "answers": latest.answers}
-    summary = {}
+    summary: dict[str, object] = {}
+    if recalculated := describe_recalculated_months(case, language):
+        summary["recalculated"] = recalculated
     if hearing and (intent := hearing.intent).gives and intent.calculation:
         present = {"since": str(intent.since), "answers": intent.calculation.answers, "reasons": intent.reasons.text}
         summary["announced"] = describe_benefit(case.procedure, intent.gives)["sum"][language]

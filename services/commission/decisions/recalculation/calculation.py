@@ -1,4 +1,4 @@
-"""Calculates a running benefit again, from one month on, with changed answers."""
+"""Calculates a running benefit again, from one month until the next recalculation, with changed answers."""
 
 from collections.abc import Mapping
 from datetime import date
@@ -19,7 +19,7 @@ from shared.case.entered_answers import AnswersNotValid, require_answers_fit_eve
 from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.figures import load_entered_reference_amounts
 from shared.case.money.payment_status import list_payment_months
-from shared.case.money.recalculations import find_calculation_of_month
+from shared.case.money.recalculations import find_calculation_of_month, list_calculations_in_force
 from shared.contracts.calculation import Calculation
 from shared.contracts.commission import Giving
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -33,13 +33,16 @@ async def recalculate_from_month(
 ) -> tuple[Giving, Calculation]:
     """Return the whole benefit with its new payments, and their calculation.
 
-    A ground of refusal that has come to hold ends the payments. One that the decision had departed from does not.
+    A ground of refusal that has come to hold ends those payments. One that the decision had departed from does not.
     Raises AnswersNotValid, MonthOutsideBenefit or one of `CALCULATION_OBSTACLES`.
     """
     gives, definition = entitlement.gives, get_benefit_definition(case.procedure, entitlement.gives)
     used, decided = find_calculation_of_month(case, since), find_calculation_of_month(case, date.min)
     entered = await load_entered_reference_amounts(work, case.edition.act.code)
-    create_calculator = partial(create_recalculator, case, used, entered=entered, is_month_wanted=lambda m: m >= since)
+    until = min((month for month in list_calculations_in_force(case) if month > since), default=date.max)
+    create_calculator = partial(
+        create_recalculator, case, used, entered=entered, is_month_wanted=lambda month: since <= month < until
+    )
     answers = used.answers if written is None else _accept_answers(case.procedure, written, create_calculator)
     calculation = calculate_grant(create_calculator(answers), gives.what, used.starts_on)
     if calculation.outcome == "incomplete":
@@ -50,7 +53,7 @@ async def recalculate_from_month(
         raise MonthOutsideBenefit
     covered = collect_covered_months(await find_earlier_grants(work, case, definition, answers))
     payable = select_payable_months(case, definition, payments, covered - entitlement.months_covered_by_benefit)
-    kept = (payment for payment in gives.schedule or () if payment.month < since)
+    kept = (payment for payment in gives.schedule or () if not since <= payment.month < until)
     return replace_schedule(gives, [*kept, *payable]), calculation
 
 

@@ -11,7 +11,7 @@ from shared.web.printed_text import PrintedText
 class RecalculateBenefit(Command):
     """Recalculates a calculated benefit from the month of `since`. Earlier months keep their sums.
 
-    It replaces any earlier recalculation of that month or of later ones.
+    It replaces an earlier recalculation from the same month, and applies only until the month of the next one.
 
     - `answers`: all answers that apply from that month, the applicant's and the officials', by path. Leave it out to keep
       those of that month, for example after a figure was corrected.

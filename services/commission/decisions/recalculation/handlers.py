@@ -5,6 +5,7 @@ from decimal import Decimal
 from uuid import UUID
 
 from services.commission.access import COMMISSION_API_PREFIX
+from services.commission.benefits.confirmation.departures import require_departure_confirmed
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.earlier_grants import require_no_overlapping_grant
 from services.commission.benefits.entitlement.indexation import apply_recalculation
@@ -90,6 +91,7 @@ async def _load_benefit_as_deciding_official(
     await require_not_barred_from_deciding_case(work, case, acting.account)
     if not has_recalculable_benefit(case):
         raise refusals.NothingToRecalculate
+    await require_departure_confirmed(work, case)
     return case, await work.load_aggregate(Entitlement, Entitlement.create_id(application))
 
 

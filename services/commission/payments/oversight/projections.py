@@ -1,4 +1,4 @@
-"""The read model behind the review of payments: changed or shared accounts, repeats, undone returns and departures.
+"""The read model behind the review of payments: changed or shared accounts, repeats, undone returns, departures, raises.
 
 A subject is a case or a batch of a list. An account is stored encrypted with its holder's key, and compared by a digest
 under the provider's key. A person's rows go when the person is erased.
@@ -12,8 +12,11 @@ from uuid import UUID, uuid5
 
 from pydantic_core import from_json
 
+from shared.case.money.recalculations import iter_raises
+from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.payment_orders import ContractBalanceChanged
 from shared.contracts.personal import derive_provider_encryption_key_id
+from shared.contracts.recalculations import BenefitRecalculated
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.projections.projection import Projection, ReadModelRows
@@ -25,7 +28,7 @@ from shared.web.read_your_writes import wait_for_consistency_token
 CREATE_TABLE_SQL = """create table {table}(
   subject text not null, provider text not null, application uuid not null, key uuid not null, person uuid not null,
   changed_at timestamptz, repeated_at timestamptz, undone_at timestamptz, departed_at timestamptz,
-  account uuid, sealed_account text, sealed_name text
+  raised_at timestamptz, account uuid, sealed_account text, sealed_name text
 );
 create index on {table}(subject);
 create index on {table}(person);
@@ -33,16 +36,21 @@ create index on {table}(provider, changed_at desc, key) where changed_at is not 
 create index on {table}(provider, repeated_at desc, key) where repeated_at is not null;
 create index on {table}(provider, undone_at desc, key) where undone_at is not null;
 create index on {table}(provider, departed_at desc, key) where departed_at is not null;
+create index on {table}(provider, raised_at desc, key) where raised_at is not null;
 create index on {table}(account, person) where account is not null;
 create trigger note_shared_accounts after insert on {table} referencing new table as added
   for each statement execute function public.note_shared_accounts()"""
 RELEVANT_EVENT_NAMES = frozenset(
     {
         *("ApplicantDetailsGiven", "PaymentDetailsChanged", "ApplicationDetermined", "PaymentMade"),
-        *("PeopleListed", "ShareChanged", "ContractBalanceChanged", "PaymentReturnCancelled"),
+        *("PeopleListed", "ShareChanged", "ContractBalanceChanged", "PaymentReturnCancelled", "BenefitRecalculated"),
     }
 )
 """`ApplicationDetermined` may depart from a calculation. Earlier releases also published nothing else for an account."""
+GRANTING_EVENT_CLASSES: dict[str, type[ApplicationDetermined | BenefitRecalculated]] = {
+    "ApplicationDetermined": ApplicationDetermined,
+    "BenefitRecalculated": BenefitRecalculated,
+}
 APPLICANTS_SQL = """select subject, data::jsonb ->> 'provider' as provider,
   (data::jsonb #>> '{applicant,person}')::uuid as person
   from events where subject = any($1::text[]) and type = 'ApplicationRegistered'"""
@@ -56,6 +64,7 @@ CHANGED_PAYMENT_DETAILS_SQL = RECIPIENTS_SQL.format(time="changed_at")
 REPEATED_PAYMENTS_SQL = RECIPIENTS_SQL.format(time="repeated_at")
 UNDONE_RETURNS_SQL = RECIPIENTS_SQL.format(time="undone_at")
 DEPARTURES_SQL = RECIPIENTS_SQL.format(time="departed_at")
+RAISES_SQL = RECIPIENTS_SQL.format(time="raised_at")
 SHARED_ACCOUNTS_SQL = """select account, people from shared_accounts shared, lateral (
     select count(distinct person) as people from views.payment_review where account = shared.account
   ) holders where provider = $1 and people > 1 order by people desc, account limit $2 offset $3"""
@@ -144,6 +153,8 @@ def _iter_findings(payee: Payee, events: list[StoredEvent], provider: str, keys:
     decisions = [event for event in events if event.type == "ApplicationDetermined"]
     if decisions and from_json(decisions[-1].data).get("departure"):
         yield {"departed_at": decisions[-1].at}
+    if raised_at := _find_time_of_last_raise(events, keys):
+        yield {"raised_at": raised_at}
     sealed_by_digest, key_id = {}, derive_provider_encryption_key_id(provider)
     for account in (payee.listed.get("account"), *map(_find_entered_account, events)):
         if account and (iban := keys.open(payee.person, account["sealed"])):
@@ -151,6 +162,14 @@ def _iter_findings(payee: Payee, events: list[StoredEvent], provider: str, keys:
     name = payee.listed["name"]["sealed"] if payee.listed else None
     for digest, sealed in sealed_by_digest.items():
         yield {"account": digest, "sealed_account": sealed, "sealed_name": name}
+
+
+def _find_time_of_last_raise(events: list[StoredEvent], keys: KeyRing) -> datetime | None:
+    if not any(event.type == "BenefitRecalculated" for event in events):
+        return None
+    grants = [event for event in events if event.type in GRANTING_EVENT_CLASSES]
+    bodies = (GRANTING_EVENT_CLASSES[event.type].model_validate_json(event.data, context=keys) for event in grants)
+    return max((grants[index].at for index, _, _ in iter_raises(bodies)), default=None)
 
 
 def _iter_times_of_repeated_payments(events: list[StoredEvent]) -> Iterator[datetime]:
@@ -191,7 +210,7 @@ PAYMENT_REVIEW_PROJECTION = Projection(
     load_review_context,
     project_review,
     person_column="person",
-    fold_version=2,
+    fold_version=3,
 )
 
 

@@ -6,7 +6,7 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from services.commission.benefits.confirmation.departures import find_waiting_departure
+from services.commission.benefits.confirmation.departures import find_unconfirmed_departures
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import get_applicant_name, get_payee, list_payment_details_changes
 from services.commission.payments.contract.money import ContractMoney, find_contract_money
@@ -15,9 +15,11 @@ from services.commission.payments.payment.confirmation_values import describe_de
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.money.payment_details import get_payment_details_filed_with_application, pays_by_contract
+from shared.case.money.recalculations import iter_raises
 from shared.case.people.officials import load_official_name
 from shared.case.takeover import ImportResponse, list_imports
 from shared.contracts.commission import ApplicationDetermined
+from shared.contracts.recalculations import BenefitRecalculated
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 
@@ -78,9 +80,25 @@ class DepartureFinding(ReviewedRecipient):
     by: str | None
     is_refusal: bool
     calculated: str | None = Field(None, description="What the calculation advised")
-    total: str | None = Field(None, description="What was granted instead, in tenge")
+    total: str | None = Field(None, description="What is granted now, in tenge")
     departure: str | None = Field(None, description="The head's reasons")
     is_waiting: bool = Field(description="Nothing is paid until a second official confirms it")
+
+
+class RaiseResponse(BaseModel):
+    """A recalculation that raised the benefit's total from `before` to `total` tenge."""
+
+    at: AwareDatetime
+    by: str | None
+    before: str
+    total: str
+    reasons: str | None
+
+
+class RaiseFinding(ReviewedRecipient):
+    """A recipient whose benefit an official has raised by recalculating it."""
+
+    raises: list[RaiseResponse]
 
 
 class PaymentReviewResponse(BaseModel):
@@ -91,6 +109,7 @@ class PaymentReviewResponse(BaseModel):
     shared_accounts: list[SharedAccountFinding]
     undone_returns: list[ReviewedRecipient] = Field(description="An official made a returned payment count again")
     departures: list[DepartureFinding]
+    raised_benefits: list[RaiseFinding]
     imports: list[ImportResponse] = Field(
         description="Imports of old work, which create claims. Only on the first page"
     )
@@ -100,20 +119,21 @@ class PaymentReviewResponse(BaseModel):
     def list_applications(self) -> set[UUID]:
         sharing = (recipient for finding in self.shared_accounts for recipient in finding.recipients)
         named = (*self.changed_accounts, *self.repeated_payments, *self.undone_returns, *self.departures, *sharing)
-        return {recipient.application for recipient in named}
+        return {recipient.application for recipient in (*named, *self.raised_benefits)}
 
 
 async def build_review_of_suspicious_payments(
     work: UnitOfWork, provider: str, page: int, language: Language
 ) -> PaymentReviewResponse:
     skip, size = (page - 1) * SUSPICIOUS_PAYMENTS_PER_PAGE, SUSPICIOUS_PAYMENTS_PER_PAGE
-    changed, repeated, undone, departed = [
+    changed, repeated, undone, departed, raised = [
         await projections.query_recipients_with_suspicious_payments(work, sql, provider, size + 1, skip)
         for sql in (
             projections.CHANGED_PAYMENT_DETAILS_SQL,
             projections.REPEATED_PAYMENTS_SQL,
             projections.UNDONE_RETURNS_SQL,
             projections.DEPARTURES_SQL,
+            projections.RAISES_SQL,
         )
     ]
     shared = await projections.query_shared_accounts(work, provider, size + 1, skip)
@@ -129,9 +149,10 @@ async def build_review_of_suspicious_payments(
             for application, key in undone[:size]
         ],
         departures=[await _build_departure_finding(work, application, language) for application, _ in departed[:size]],
+        raised_benefits=[await _build_raise_finding(work, application) for application, _ in raised[:size]],
         imports=await list_imports(work, provider) if page == 1 else [],
         page=page,
-        more=any(len(findings) > size for findings in (changed, repeated, undone, departed, shared)),
+        more=any(len(findings) > size for findings in (changed, repeated, undone, departed, raised, shared)),
     )
 
 
@@ -150,12 +171,33 @@ async def _build_departure_finding(work: UnitOfWork, application: UUID, language
     event = max(decisions, key=lambda event: event.version)
     return DepartureFinding(
         **dict(_describe_recipient(case, None)),
-        **describe_departure(case, language),
+        **await describe_departure(work, case, language),
         at=event.body.happened_at.astimezone(case.calendar.zone),
         by=await load_official_name(work, event.author),
         is_refusal=bool(event.step and event.step.outcome == "refused"),
-        is_waiting=bool(await find_waiting_departure(work, case)),
+        is_waiting=application in await find_unconfirmed_departures(work, case),
     )
+
+
+async def _build_raise_finding(work: UnitOfWork, application: UUID) -> RaiseFinding:
+    case, raises = await load_case(work, application), []
+    grants = [
+        (event.body, event.author)
+        for event in sorted(case.events.values(), key=lambda event: event.version)
+        if isinstance(event.body, ApplicationDetermined | BenefitRecalculated)
+    ]
+    for index, before, after in iter_raises(body for body, _ in grants):
+        change, author = grants[index]
+        raises.append(
+            RaiseResponse(
+                at=change.happened_at.astimezone(case.calendar.zone),
+                by=await load_official_name(work, author),
+                before=before.total,
+                total=after.total,
+                reasons=change.reasons.text if change.reasons else None,
+            )
+        )
+    return RaiseFinding(**dict(_describe_recipient(case, None)), raises=raises)
 
 
 async def _build_changed_account_finding(

@@ -4,6 +4,7 @@ from decimal import Decimal
 from typing import Any
 
 from services.commission.benefits.confirmation.domain import ConfirmationRequest
+from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.commands import RecordPaymentReturnedByBank
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import get_payee, get_personal_text_or_empty
@@ -61,7 +62,7 @@ async def describe_queued_command(
     if request.recipient:
         values["recipient"] = request.recipient.text or UNKNOWN_NAME_PLACEHOLDER
     if proposal.kind == "departure" and request.state != "replaced":
-        return values | describe_departure(case, language)
+        return values | await describe_departure(work, case, language)
     if parse_queued_command(request) is None:
         return values
     if proposal.kind in CONTRACT_COMMAND_TYPE_BY_KIND:
@@ -75,8 +76,8 @@ async def describe_queued_command(
     )
 
 
-def describe_departure(case: Case, language: Language) -> dict[str, str]:
-    """Return what the calculation advised, what the head granted instead, and why. An erasure leaves nothing."""
+async def describe_departure(work: UnitOfWork, case: Case, language: Language) -> dict[str, str]:
+    """Return what the calculation advised, what is granted now, and the head's reasons. An erasure leaves nothing."""
     decision = case.get_latest_event(ApplicationDetermined)
     if not (decision and decision.departure and decision.departure.reasons.text):
         return {}
@@ -86,7 +87,8 @@ def describe_departure(case: Case, language: Language) -> dict[str, str]:
         advice = f"{format_money(summary.total)}\N{NO-BREAK SPACE}₸" if summary.payments else "; ".join(summary.causes)
         values["calculated"] = f"{summary.headline} {advice}".strip()
     if decision.gives and decision.gives.payments:
-        values["total"] = decision.gives.total
+        entitlements = (await load_chain(work, case)).entitlements
+        values["total"] = (entitlements[-1].gives if entitlements else decision.gives).total
     return values | {"departure": decision.departure.reasons.text}
 
 

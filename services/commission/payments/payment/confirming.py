@@ -3,7 +3,6 @@
 A confirmed command runs through its ordinary handler, so every rule is checked again on the current state.
 """
 
-from datetime import date
 from typing import Any
 from uuid import UUID
 
@@ -20,6 +19,7 @@ from services.commission.benefits.confirmation.refusals import (
     DepartureStillGrants,
 )
 from services.commission.benefits.entitlement import payment_handlers, returns
+from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.commands import RecordPaymentReturnedByBank
 from services.commission.benefits.entitlement.corrections import apply_corrected_payment_details
 from services.commission.benefits.entitlement.four_eyes import CONFIRMATION_KIND_BY_COMMAND_TYPE, EntitlementHandler
@@ -125,8 +125,8 @@ async def reject_request(work: UnitOfWork, acting: ActorContext, confirmation_id
     request = await _load_queued_command_for_official(work, acting, confirmation_id)
     request.require_awaiting_confirmation()
     if request.proposal.kind == "departure" and request.proposal.entitlement:
-        _, entitlement = await payment_handlers.load_entitlement_with_case(work, request.proposal.entitlement)
-        if entitlement.get_months_due_for_payment(date.max):
+        chain = await load_chain(work, await load_case(work, request.proposal.entitlement))
+        if any(entitlement.due_sum_by_month for entitlement in chain.entitlements):
             raise DepartureStillGrants
     await close_confirmation_request(
         work, request, "rejected", await _wrap_note_as_personal_data(work, request, command.reason), acting.account

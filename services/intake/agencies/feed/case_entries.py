@@ -33,6 +33,7 @@ from shared.contracts.payment_orders import (
 )
 from shared.contracts.people import ListPaid
 from shared.contracts.questions import QuestionAsked
+from shared.contracts.recalculations import BenefitRecalculated
 
 PAYMENT_EVENT_CLASSES = (
     PaymentConfirmed,
@@ -47,6 +48,7 @@ PAYMENT_EVENT_CLASSES = (
     ShareChanged,
     GrantStopped,
     GrantResumed,
+    BenefitRecalculated,
 )
 """Events about payments. The feed holds them back until the case has ended.
 
@@ -214,6 +216,8 @@ class CaseFeedEntryBuilder:
                 return self._build_feed_entry(cause, at, feed.PaymentReturnedData, sum=body.sum)
             case ShareChanged():
                 return self._build_entry_for_stopped_or_resumed_benefit(cause, body)
+            case BenefitRecalculated(gives=gives):
+                return self._build_feed_entry(cause, at, feed.GrantRecalculatedData, sum=gives and gives.total)
             case GrantStopped():
                 return self._build_feed_entry(cause, at, feed.GrantStoppedData, since=body.since)
             case GrantResumed() if stop := self._find_benefit_stop_before_resumption(cause):

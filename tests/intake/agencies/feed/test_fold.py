@@ -12,12 +12,20 @@ import pytest
 from pydantic_core import from_json
 
 from shared.case.projections import ProjectionContext
-from shared.contracts.commission import ApplicationDetermined, GrantStopped, MoneyReturned, PaymentMade, PaymentSentBack
+from shared.contracts.commission import (
+    ApplicationDetermined,
+    Giving,
+    GrantStopped,
+    MoneyReturned,
+    PaymentMade,
+    PaymentSentBack,
+)
 from shared.contracts.intake import RegistrationCorrected
 from shared.contracts.money import GrantResumed, MoneyMovement, PaymentReturnCancelled, RepaymentCancelled, ShareChanged
 from shared.contracts.notification import EscalationWithdrawn
 from shared.contracts.payment_orders import PaymentConfirmed, ShareConfirmed
 from shared.contracts.personal import Personal
+from shared.contracts.recalculations import BenefitRecalculated
 from shared.kernel.store.event_store import EventStorePosition, NewEventRow
 from shared.kernel.store.vault import KeyRing
 from tests.intake.agencies.feed.reading import list_names
@@ -144,6 +152,14 @@ def test_money_outside_the_orders_is_reported_unless_an_earlier_release_recorded
         ("repayment.recorded", "6.00"),
         ("repayment.cancelled", "6.00"),
     ]
+
+
+def test_recalculation_reports_the_new_total(recorded: RecordedStore) -> None:
+    rows = recorded.cases[HARDSHIP]
+    gives = Giving(what="-", count="1", sum="40.00", total="70.00", first=date(2015, 12, 1))
+    recorded.append(rows, "commission", BenefitRecalculated(happened_at=LATER, gives=gives, is_indexation=True))
+    events = list_events(recorded, rows)[-1:]
+    assert (list_names(events), events[0]["sum"]) == (["grant.recalculated"], "70.00")
 
 
 def test_decision_that_is_made_again_reopens_the_case(recorded: RecordedStore) -> None:
