@@ -37,7 +37,8 @@ class SimulatedCase:
             "intake", CaseFact(happened_at=self.parse_instant(first.at), moments=self._registration_moments(first))
         )
         for act in example_case.acts:
-            if act.do == WAIT_FOR_ESCALATION_ACTION:
+            is_payment_after_end = act.do == "pay" and self.case.progress.ended
+            if act.do == WAIT_FOR_ESCALATION_ACTION or act.refused_with or is_payment_after_end:
                 continue
             self._perform_act(act)
             self._complete_automatic_steps(self.parse_instant(act.at))

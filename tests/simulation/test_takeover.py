@@ -9,7 +9,8 @@ from reglament.demo.people import make_valid_iin_or_bin
 from services.intake.cases.takeover import domain
 from services.intake.cases.takeover.claims import HeldContract, find_claim
 from services.intake.cases.takeover.steps import list_reachable_steps
-from shared.contracts.commission import ContractSigned
+from shared.case.events import CaseEvent
+from shared.contracts.commission import ApplicationDecided
 from tests.simulation.acts import PROVIDER, SOURCE_BY_KIND, build_edition
 from tests.simulation.history import History, replay
 from tests.simulation.inspection import inspect_installation
@@ -192,11 +193,17 @@ async def test_contract_with_a_corrected_date_is_noticed(office: Office) -> None
 async def test_contract_is_held_from_its_vote_and_in_the_votes_year(office: Office) -> None:
     row = PERSON | {"of": "grant", "number": "firm-1"} | build_running_case("grant", "convene")
     world = (await play(office, take_over(row), until="ending")).player.world
-    signed = await world.load(world.cases["A"])
-    unsigned = signed.copy_with_events(e for e in signed.events.values() if not isinstance(e.body, ContractSigned))
-    assert len(unsigned.events) < len(signed.events)
-    held = HeldContract("", Decimal(signed.awarded), signed.standing_vote.happened_at.year)
-    assert [find_claim(case).contract for case in (signed, unsigned)] == [held, held]
+    case = await world.load(world.cases["A"])
+    [vote] = [event for event in case.events.values() if isinstance(event.body, ApplicationDecided)]
+    earlier = [one for one in case.events.values() if one.source == "intake" or one.position < vote.position]
+
+    def find_contract(outcome: str) -> HeldContract | None:
+        body = vote.body.model_copy(update={"step": vote.step.model_copy(update={"outcome": outcome}), "sum": "7000"})
+        changed = CaseEvent(vote.id, vote.source, vote.version, vote.name, body)
+        return find_claim(case.copy_with_events([*earlier, changed])).contract
+
+    assert find_contract("granted") == HeldContract("", Decimal(7000), 2026)
+    assert find_contract("refused") is None
 
 
 async def test_spending_with_another_reference_counts_once(office: Office) -> None:

@@ -23,6 +23,7 @@ ACT = {
     "archive": True,
     "published": True,
     "example": False,
+    "template": False,
     "undecided": [{"pointer": "/file/ideas.yaml/7", "what": "ideas.yaml, строка 7: взято из другого акта"}],
 }
 VALUES = {

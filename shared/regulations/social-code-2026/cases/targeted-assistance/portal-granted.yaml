@@ -27,3 +27,13 @@ expect:
   outcome: assistance
   # 222,360 / 2 / 3 = 37,060 does not exceed the line, so only the child's supplement is paid.
   payments: [6488, 6488, 6488]
+  actions:
+    # 1 working day from Monday 12 January, and 3 from that day: 13, 14, 15
+    - {code: send, started_at: "2026-01-12 10:00", due_at: "2026-01-13 18:30", completed_at: "2026-01-12 11:30"}
+    - {code: inspection, started_at: "2026-01-12 11:30", due_at: "2026-01-15 18:30", completed_at: "2026-01-13 12:00"}
+    # 3 from Tuesday 13: 14, 15, 16
+    - {code: income, started_at: "2026-01-13 12:00", due_at: "2026-01-16 18:30", completed_at: "2026-01-14 15:00"}
+    # 15 from Monday 12: 13-16 (4), 19-23 (9), 26-30 (14), 2 February
+    - {code: decision, started_at: "2026-01-12 10:00", due_at: "2026-02-02 18:30", completed_at: "2026-01-15 12:00"}
+    # 3 from Thursday 15: 16, 19, 20
+    - {code: notice, started_at: "2026-01-15 12:00", due_at: "2026-01-20 18:30", completed_at: "2026-01-15 15:00"}
