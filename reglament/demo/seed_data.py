@@ -63,10 +63,12 @@ async def ensure_demo_budgets_exist(operator: Client, edition: RegulationEdition
     for year in (day.year, day.year + 1):
         budget = f"/api/commission/v1/budgets/{edition.procedure.provider.code}/{year}"
         try:
-            await head.get(budget)
+            is_set = (await head.get(budget))["amount"] != "0.00"  # An import opens a budget at zero.
         except Answered as error:
             if error.status != 404:
                 raise
+            is_set = False
+        if not is_set:
             await head.command(budget, {"amount": DEMO_BUDGET_TENGE}, method="PUT")
 
 

@@ -12,6 +12,7 @@ from reglament.demo.online_filing import fill_draft_application
 from reglament.demo.people import DEMO_PASSWORD, EXPERT_USERNAMES, make_valid_iin_or_bin
 from reglament.examples.format import parse_local_time
 from reglament.examples.loading import load_example_case
+from services.intake.main import publish_editions
 from tests.browser.sample_competition import create_sample_competition
 from tests.browser.sample_evaluations import CLINIC_BIN, EVALUATION_USERS, create_sample_evaluations
 from tests.documents.pdf_text import extract_pdf_text as words_on
@@ -21,6 +22,7 @@ from tests.journeys.other_procedures import INNOVATION_ACTS, INNOVATION_PROCEDUR
 from tests.support.agencies import add_agency
 from tests.support.hearing import prepare_heard_case
 from tests.support.law_today import build_grant, prepare_stage
+from tests.support.typed_acts import build_earlier_assistance
 from tests.support.whole_system import PROCEDURE
 
 TYPED_AT_COUNTER = {
@@ -53,7 +55,7 @@ SAMPLE_PAGES = (
     SamplePage("services", "", "/services"),
     SamplePage("services-archive", "", "/services/archive"),
     SamplePage("service-with-benefits", "", "/services/sozak-2015/hardship"),
-    SamplePage("estimate", "", "/services/social-code-2026/targeted-assistance/estimate"),
+    SamplePage("estimate", "", "/services/{estimated}/targeted-assistance/estimate"),
     SamplePage("service", "", f"/services/{PROCEDURE}"),
     SamplePage("service-diagrams", "", f"/services/{PROCEDURE}/diagrams"),
     SamplePage("help", "", "/help"),
@@ -227,6 +229,7 @@ async def prepare_sample_pages(
     placeholders = {
         **evaluations,
         "clinic": CLINIC_BIN,
+        "estimated": await _publish_sample_calculation(installation),
         "competition": competition.sitting,
         "scorer": competition.stage.accounts["member-1"],
         "listed": list_case.application,
@@ -253,6 +256,13 @@ async def prepare_sample_pages(
         ),
     }
     return {page.name: replace(page, address=page.address.format_map(placeholders)) for page in SAMPLE_PAGES}
+
+
+async def _publish_sample_calculation(installation: Installation) -> str:
+    published = build_earlier_assistance()
+    await publish_editions(installation.system.nodes["intake"], [published])
+    await installation.wait_until_consistent(published.digest)
+    return published.edition.act.code
 
 
 async def _import_sample_spending(case: ExampleCaseDriver, user_text: str) -> str:

@@ -40,6 +40,7 @@ PLAYED_CASES = [
     ("karaganda-2019/new-business-ideas", "declined"),
     ("karaganda-2019/new-business-ideas", "late-sitting-and-protocol"),
     ("shymkent-2019/infrastructure", "late"),
+    ("social-code-2026/targeted-assistance", "withdrawn"),
     ("sozak-2015/hardship", "by-akim"),
     ("sozak-2015/hardship", "papers-asked"),
     ("sozak-2015/hardship", "refused"),

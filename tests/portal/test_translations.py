@@ -30,6 +30,8 @@ def test_every_text_is_used():
     quoted = set(re.findall(r"""["']([\w-]+)(?=["'])""", PORTAL_SOURCE_TEXT))
     prefixes = tuple(re.findall(r'"([\w-]*-)" ~', PORTAL_SOURCE_TEXT))
     prefixes += tuple(re.findall(r'translate\(f"([\w-]*-)\{', PORTAL_SOURCE_TEXT))
+    suffixes = {"-hearing", "-state-open", "-state-refused", "-from"}
+    quoted |= {about + suffix for about in ("reduction", "revocation") for suffix in suffixes}
     unquoted = [name for name in TRANSLATIONS if not {name, name.removesuffix("-how")} & quoted]
     assert [name for name in unquoted if not name.startswith(prefixes)] == []
 

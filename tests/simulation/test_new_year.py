@@ -211,6 +211,8 @@ async def test_checklist_stays_from_december_until_its_lines_are_closed(office: 
     history = await play(office, REGISTER + grant("taught-at-home"))
     assert await list_open_lines("official") is None
     await go_on(history, DECEMBER)
+    assert (await list_open_lines("operator")).count("operator") == 2
+    await office.enter_poverty_line(date(2027, 1, 1))
     assert (
         await list_open_lines("official")
         == await list_open_lines("operator")

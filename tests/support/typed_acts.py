@@ -29,6 +29,14 @@ def build_assistance() -> PublishedEdition:
 
 
 @cache
+def build_earlier_assistance() -> PublishedEdition:
+    """The same procedure, in force in the years of the repealed acts."""
+    edition = _copy_assistance("earlier-assistance", "EAS")
+    edition["act"]["in_force"]["since"] = "2015-01-01"
+    return parse_edition(canonical(edition))
+
+
+@cache
 def build_hives() -> PublishedEdition:
     """Imported hives need a certificate and a check. `address` and `unit` are also the names of built-in fields."""
     edition = _copy_assistance("typed-hives", "THV")

@@ -11,7 +11,7 @@ from pydantic import BaseModel, Field, field_validator
 
 from shared.web.body_limit import BodyLimitMiddleware
 from shared.web.direct_route import DirectRoute
-from shared.web.fastapi_internals import replace_route_search, returns_json
+from shared.web.fastapi_internals import find_request_body, replace_route_search, returns_json
 from shared.web.route_index import RouteIndex
 from tests.support.service_apps import APPS
 
@@ -141,6 +141,4 @@ def test_most_json_routes_are_called_directly_and_no_upload_is():
     routes = [route for _, app in APPS for route in iter_route_contexts(app.routes) if returns_json(route)]
     direct = [route for route in routes if DirectRoute.supports(route)]
     assert len(direct) > 0.8 * len(routes)
-    assert not [
-        route.path for route in direct if "x-max-body-bytes" in (route.openapi_extra or ()) and route.body_field
-    ]
+    assert not [route.path for route in direct if (body := find_request_body(route)) and body.is_form]

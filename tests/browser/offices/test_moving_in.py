@@ -62,8 +62,8 @@ async def test_spending_is_imported_and_reversed_with_a_second_official(
         visitors.numbers[name] = (await hire_official(installation, [role], ["sozak-social"])).number
     async with apply_policy(installation, "sozak-social", "four-eyes"):
         head = await visitors.open_plain("spender", PAGE)
-        await head.submit({"file": ("spent.csv", "Дата;Сумма;Вид помощи\n01.06.2015;5000;taught-at-home".encode())})
-        assert "from the budget for 2015. That budget is not entered" in head.read()
+        await head.submit({"file": ("spent.csv", "Дата;Сумма;Вид помощи\n01.06.2014;5000;taught-at-home".encode())})
+        assert "from the budget for 2014. That budget is not entered" in head.read()
         await head.submit(button="Import the rows")
         second = await visitors.open_plain("approver", "/work")
         [link] = second.select("a[href*=imports]")

@@ -30,7 +30,7 @@ class TestLintOfBuiltInActs:
         result = run_cli("lint", "--json")
         assert result.exit_code == 0
         by_code = {p["procedure"]: p for p in json.loads(result.stdout)["procedures"]}
-        assert len(by_code) == 12
+        assert len(by_code) == 13
         (finding,) = [f for f in by_code["karaganda-2019/infrastructure"]["findings"] if f["rule"] == "two-terms"]
         assert finding["paragraphs"] == ["annex 2 §8.2", "annex 2 §5.2"]
         assert {r["value"] for r in finding["declared"]["readings"]} == {"5-working-days", "7-working-days"}
@@ -54,6 +54,7 @@ class TestLintOfBuiltInActs:
             "karaganda-2019/new-business-ideas": 8 + 8 + 3 + 8 + 6,
             "shymkent-2019/infrastructure": 6 + 6 + 5 + 6 + 11,
             "shymkent-2019/innovation-projects": 9 + 8 + 5 + 8 + 11,
+            "social-code-2026/targeted-assistance": 0,  # the Code is not a regulation with numbered actions
             "sozak-2015/memorial-days": 12,
             "sozak-2015/hardship": 5 + 3 + 4,  # documents, grounds to refuse, grounds to stop
             "shymkent-2019/new-business-ideas": 9 + 9 + 5 + 9 + 11,
