@@ -1,5 +1,6 @@
 """The current answers of a case to its procedure's typed fields, and a calculator for them."""
 
+from collections.abc import Mapping
 from datetime import date
 from functools import partial
 
@@ -65,6 +66,9 @@ def create_calculator_factory(case: Case, entered: OperatorEnteredReferenceAmoun
     return partial(Calculator, case.edition, received=case.calendar.to_local_date(case.applied_at), entered=entered)
 
 
-def create_case_calculator(case: Case, decided: date, entered: OperatorEnteredReferenceAmounts) -> Calculator:
-    received = case.calendar.to_local_date(case.applied_at)
-    return Calculator(case.edition, collect_case_answers(case, entered), received, decided, entered)
+def create_case_calculator(
+    case: Case, decided: date, entered: OperatorEnteredReferenceAmounts, pending: Mapping[str, str] | None = None
+) -> Calculator:
+    """`pending` are the answers that the running command is about to store."""
+    answers = {**collect_case_answers(case, entered), **(pending or {})}
+    return Calculator(case.edition, answers, case.calendar.to_local_date(case.applied_at), decided, entered)

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 from datetime import datetime
 
-from shared.case.answers import collect_case_answers
+from shared.case.answers import create_case_calculator
 from shared.case.case import Case
 from shared.case.disputes.refusal_grounds import get_applicable_refusal_ground_titles
 from shared.case.money.figures import load_entered_reference_amounts
@@ -40,10 +40,8 @@ class NothingToDepartFrom(Refused):
 async def load_calculator(
     work: UnitOfWork, case: Case, at: datetime, pending: Mapping[str, str] | None = None
 ) -> Calculator:
-    """`pending` are the answers that the running command is about to store."""
-    entered, to_date = await load_entered_reference_amounts(work, case.edition.act.code), case.calendar.to_local_date
-    answers = {**collect_case_answers(case, entered), **(pending or {})}
-    return Calculator(case.edition, answers, to_date(case.applied_at), to_date(at), entered)
+    entered = await load_entered_reference_amounts(work, case.edition.act.code)
+    return create_case_calculator(case, case.calendar.to_local_date(at), entered, pending)
 
 
 async def load_excluded_grounds(
