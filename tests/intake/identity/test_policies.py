@@ -53,6 +53,16 @@ async def test_policy_is_switched_for_one_provider_and_changes_no_edition(counte
     assert await count_events(counter, "EditionPublished") == editions
 
 
+async def test_demo_lists_the_office_of_a_template_once_a_policy_is_set_for_it(counter: IntakeClient) -> None:
+    async def list_providers(is_demo: bool) -> set[str]:
+        work = await counter.node.begin_unit_of_work()
+        return {policy.provider for policy in await queries.list_provider_policies(work, "en", is_demo)}
+
+    assert await list_providers(is_demo=False) - await list_providers(is_demo=True) == {"sample-district"}
+    assert (await switch(counter, True, provider="sample-district")).status_code == 200
+    assert await list_providers(is_demo=True) == await list_providers(is_demo=False)
+
+
 async def test_wrong_requests_switch_nothing(counter: IntakeClient) -> None:
     assert (await switch(counter, True, provider="nowhere")).json()["code"] == "unknown-provider"
     assert (await switch(counter, True, name="five-eyes")).status_code == 422

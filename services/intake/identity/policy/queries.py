@@ -20,13 +20,21 @@ DISABLED_POLICY_WARNING_PERIOD = timedelta(days=30)
 """How long pages warn the provider's head and the auditor that a policy was switched off. It should outlast a vacation."""
 
 
-async def list_provider_policies(work: UnitOfWork, language: Language) -> list[ProviderPolicyResponse]:
-    """Return each policy of each service provider, ordered by the provider's code."""
-    editions = await load_regulation_edition_contents(work.store)
+async def list_provider_policies(work: UnitOfWork, language: Language, is_demo: bool) -> list[ProviderPolicyResponse]:
+    """Return each policy of each service provider, ordered by the provider's code.
+
+    A demonstration publishes templates by itself. Their placeholder office is listed once a policy is set for it.
+    """
+    settings, switched_off = await load_policies(work), await _load_when_policies_were_last_disabled(work)
+    configured = {provider for provider, _ in settings.latest_events}
+    editions = [
+        edition
+        for edition in await load_regulation_edition_contents(work.store)
+        if not (is_demo and edition.act.template) or edition.procedure.provider.code in configured
+    ]
     titles = {edition.procedure.provider.code: get_display_names(edition).provider for edition in editions}
     latest_editions = {edition.code: edition for edition in list_unexpired_editions(editions, work.now)}.values()
     active = {edition.procedure.provider.code for edition in latest_editions}
-    settings, switched_off = await load_policies(work), await _load_when_policies_were_last_disabled(work)
     return [
         ProviderPolicyResponse(
             provider=provider,
