@@ -1,6 +1,7 @@
 """`reglament act new`: create the data files for a region's legal act in a new folder, by copying an existing act."""
 
 import sys
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -11,6 +12,7 @@ from reglament.law.procedures.find import find_procedure_edition
 from services.intake.regulations.act.commands import CopyLegalActForRegion
 from services.intake.regulations.act.regional_copy import write_regional_copy_of_act
 from shared.documents.templates import find_legal_act_folder
+from shared.procedure.act import LegalAct
 from shared.procedure.validation_messages import describe_regulation_error
 from shared.texts.strict_yaml import YamlKeyPath
 from shared.validation_messages import describe_validation_errors
@@ -19,6 +21,11 @@ COPIED_EXAMPLE_ACT_WARNING = (
     "{act} is invented, and your copy is no longer marked as an example. "
     "Compare every amount, time limit, ground and paragraph number with your own act."
 )
+COPIED_TEMPLATE_WARNING = (
+    "{act} is a law in force. Your copy keeps its title, number and date instead of your answers, and marks nothing for "
+    "review. Change them in act.yaml if you are writing another act."
+)
+SAMPLE_SETTLEMENTS_WARNING = "The copy has the template's sample settlements. Replace `units` in act.yaml."
 
 
 def create_legal_act_from_existing(folder: Path, source: str, **answers: Any) -> None:
@@ -52,8 +59,17 @@ def _copy_legal_act(folder: Path, source: str, answers: dict[str, Any]) -> None:
         write_regional_copy_of_act(source_folder, procedure, takeover, folder)
     except OSError as error:
         raise InvalidArgument(f"{folder} can't be written: {error.strerror}") from None
-    if find_procedure_edition(source).act.example:
-        sys.stderr.write(f"{COPIED_EXAMPLE_ACT_WARNING.format(act=act)}\n")
+    for warning in _iter_warnings(find_procedure_edition(source).act, takeover):
+        sys.stderr.write(f"{warning}\n")
+
+
+def _iter_warnings(source: LegalAct, takeover: CopyLegalActForRegion) -> Iterator[str]:
+    if source.example:
+        yield COPIED_EXAMPLE_ACT_WARNING.format(act=source.code)
+    if source.template:
+        yield COPIED_TEMPLATE_WARNING.format(act=source.code)
+    if source.template and source.units and not takeover.units:
+        yield SAMPLE_SETTLEMENTS_WARNING
 
 
 def _describe_invalid_field(loc: YamlKeyPath) -> str:

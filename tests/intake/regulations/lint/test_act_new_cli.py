@@ -41,10 +41,21 @@ def run_act_new(folder: Path, source: str = IDEAS, **overrides: str) -> tuple[in
     return result.exit_code, result.stderr
 
 
+def is_marked_for_review(code: str) -> bool:
+    is_bundled = (BUILT_IN_LEGAL_ACTS_DIR / code.partition("/")[0]).is_dir()
+    return is_bundled and not load_all_editions()[code].edition.act.template
+
+
+def test_copy_of_a_template_says_what_it_keeps(tmp_path: Path) -> None:
+    exit_code, warning = run_act_new(tmp_path / "abai-2027", "social-code-2026/targeted-assistance")
+    assert (exit_code, "keeps its title, number" in warning, "sample settlements" in warning) == (0, True, True)
+    assert run_cli("lint", tmp_path / "abai-2027").exit_code == 0
+
+
 @pytest.mark.parametrize(
     "source",
     variations(
-        [code for code in load_all_editions() if (BUILT_IN_LEGAL_ACTS_DIR / code.split("/")[0]).is_dir()],
+        [code for code in load_all_editions() if is_marked_for_review(code)],
         always=["example-2026/competition", "shymkent-2019/innovation-projects", "sozak-2015/hardship"],
     ),
 )
