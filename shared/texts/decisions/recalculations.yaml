@@ -18,6 +18,9 @@ commands:
       reasons: {title: {kk: "Не өзгерді (өтініш беруші оқиды)", ru: "Что изменилось (это прочтёт заявитель)", en: "What has changed (the applicant reads it)"}}
       replies: {title: {kk: "Қарсылықтарға жауаптар", ru: "Ответы на возражения", en: "Answers to the objections"}}
       announced: {title: {kk: "Өтініш берушіге хабарланғаны", ru: "Объявлено заявителю", en: "Announced to the applicant"}}
+      replace_stated:
+        title: {kk: "Басшы белгілеген соманы формуламен ауыстыру", ru: "Заменить установленную руководителем сумму расчётной", en: "Replace the sum that the head stated with the formula's"}
+        hint: {kk: "Шешім есептен ауытқыған. Формулаға тек басшы қайта орала алады.", ru: "Решение отступило от расчёта. Вернуться к формуле может только руководитель.", en: "The decision departed from the calculation. Only the head can return to the formula."}
       announce:
         title: {kk: "Азайту туралы өтініш берушіге хабарлау", ru: "Объявить заявителю об уменьшении", en: "Announce the reduction to the applicant"}
         hint: {kk: "Төлемдер әзірге өзгермейді. Тыңдаудан кейін осы нысанды қайта жіберіңіз.", ru: "Выплаты пока не изменятся. После заслушивания отправьте эту форму ещё раз.", en: "The payments do not change yet. Send this form again after the hearing."}
@@ -43,6 +46,12 @@ problems:
       kk: "Айырманы алушыға бухгалтерия арқылы қайтарыңыз. Содан кейін қайтару жазбасының күшін жойып, көмекті қайта есептеңіз де, мекемеде қалған соманы қайта жазыңыз."
       ru: "Верните разницу получателю через бухгалтерию. Затем отмените запись о возврате, пересчитайте помощь и заново запишите сумму, которая осталась у учреждения."
       en: "Have the accounts office refund the difference. Then cancel the repayment, recalculate, and record the part that the office has kept."
+  stated-sum-would-be-replaced:
+    title: {kk: "Бұл айлардың сомасын басшы белгілеген", ru: "Сумму за эти месяцы установил руководитель", en: "The head stated the sum of these months"}
+    fix:
+      kk: "Қайта есептеу оны формула бойынша сомамен ауыстырады. Бұл дұрыс болса, басшы белгі қойып, қайта жібереді."
+      ru: "Перерасчёт заменит её суммой по формуле. Если это верно, руководитель ставит отметку и отправляет форму ещё раз."
+      en: "A recalculation replaces it with the formula's. If that is right, the head ticks the box and sends the form again."
   new-total-not-confirmed:
     title: {kk: "Жаңа соманы растаңыз", ru: "Подтвердите новую сумму", en: "Confirm the new total"}
     detail: &totals {kk: "Барлық айлар үшін қазір: {before:money} теңге. Қайта есептеуден кейін: {total:money} теңге.", ru: "За все месяцы сейчас: {before:money} тенге. После перерасчёта: {total:money} тенге.", en: "For all months now: {before:money} tenge. After the recalculation: {total:money} tenge."}

@@ -119,7 +119,8 @@ def raise_to_cancelled_grant(benefit: Giving, cancelled: Giving, least: Decimal)
         return benefit
     earlier = (payment.model_copy(update={"provisional": False}) for payment in cancelled.schedule)
     if benefit.every is None:
-        return replace_schedule(benefit, [CalculatedPayment(month=benefit.first, sum=f"{least:.2f}")])
+        kept = CalculatedPayment(month=benefit.first, sum=f"{least:.2f}", stated=cancelled.schedule[0].stated)
+        return replace_schedule(benefit, [kept])
     highest = {p.month: p for p in sorted((*earlier, *(benefit.schedule or ())), key=lambda p: Decimal(p.sum))}
     if (rest := least - sum(Decimal(payment.sum) for payment in highest.values())) > 0:  # It was indexed down since.
         last = max(highest)

@@ -34,7 +34,7 @@ REFUSALS_OF_EXAMPLE = (
     *(refusals.RecalculationChangesNothing, refusals.ReductionNotAnnounced, refusals.ReductionNotHeardYet),
     *(benefit_refusals.InsufficientBudget, benefit_refusals.NoPaymentLeft, benefit_refusals.RaisedMonthAlreadyRepaid),
     *(benefit_refusals.ValueAlreadyPaidFor, benefit_refusals.MonthsAlreadyCoveredByLaterGrant),
-    *(LessThanBefore, ObjectionNotAnswered, refusals.MonthOutsideBenefit),
+    *(LessThanBefore, ObjectionNotAnswered, refusals.MonthOutsideBenefit, refusals.StatedSumWouldBeReplaced),
 )
 """Each depends on the answers or the month, so other input may pass."""
 

@@ -15,6 +15,7 @@ class RecalculateBenefit(Command):
 
     - `answers`: all answers that apply from that month, the applicant's and the officials', by path. Leave it out to keep
       those of that month, for example after a figure was corrected.
+    - `replace_stated`: the head lets the formula replace the sums that a departure had stated for these months.
     - `announce`: if a payment falls, announce that to the applicant and change nothing yet. Send the command again
       without it after the hearing.
     - `replies`: the answer to each objection of that hearing, by the objection's id.
@@ -25,6 +26,7 @@ class RecalculateBenefit(Command):
     answers: AnswersByPath | None = None
     reasons: PrintedText
     replies: ObjectionAnswers = Field(default_factory=dict)
+    replace_stated: bool = False
     announce: bool = False
     total_confirmed: bool | None = None
     signature: Signature | None = None

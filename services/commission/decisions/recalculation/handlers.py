@@ -30,7 +30,7 @@ from shared.contracts.commission import Giving
 from shared.contracts.personal import Personal
 from shared.contracts.recalculations import BenefitRecalculated, ReductionIntended
 from shared.documents.issuing import DocumentIssuer
-from shared.identity.roles import OFFICIAL_ROLES
+from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.general_law import HearingRule, find_hearing_time_limits
 from shared.web.command_router import CommandRouter
@@ -50,6 +50,7 @@ async def recalculate_benefit(
     gives, calculation = await recalculate_from_month(work, case, entitlement, since, command.answers)
     if gives == before and calculation.answers == find_calculation_of_month(case, since).answers:
         raise refusals.RecalculationChangesNothing
+    _require_stated_sums_kept(acting, case, command, gives, before)
     reasons = Personal(person=case.person, text=command.reasons)
     change = BenefitRecalculated(
         happened_at=work.now, since=since, gives=gives, calculation=calculation, reasons=reasons
@@ -93,6 +94,17 @@ async def _load_benefit_as_deciding_official(
         raise refusals.NothingToRecalculate
     await require_departure_confirmed(work, case)
     return case, await work.load_aggregate(Entitlement, Entitlement.create_id(application))
+
+
+def _require_stated_sums_kept(
+    acting: ActorContext, case: Case, command: RecalculateBenefit, gives: Giving, before: Giving
+) -> None:
+    """The head may have departed because the formula is wrong, so it does not come back unless the head asks."""
+    if any(payment.stated and payment not in (gives.schedule or ()) for payment in before.schedule or ()):
+        if not command.replace_stated:
+            raise refusals.StatedSumWouldBeReplaced
+        office = case.get_step_office(case.get_current_step(OFFICIAL_DECISION_STEP_KIND))
+        acting.caller.require_service_provider_role(Role.HEAD, provider=office)
 
 
 def _lowers_a_payment(gives: Giving, *others: Giving) -> bool:

@@ -36,3 +36,9 @@ class ReductionNotHeardYet(Refused):
     """The applicant can still object to the announced reduction, which is possible from `reduce_from`."""
 
     param_names = ("reduce_from",)
+
+
+class StatedSumWouldBeReplaced(Refused):
+    """The head stated the sum of some of these months, and only the head can let the formula replace it."""
+
+    field = "/replace_stated"
