@@ -1,7 +1,7 @@
 """Loads and formats the API's user-facing texts in Kazakh, Russian and English from the YAML files in this folder."""
 
 import re
-from collections.abc import Iterable, Mapping, Sized
+from collections.abc import Iterable, Mapping, Sequence, Sized
 from dataclasses import dataclass
 from datetime import date, datetime
 from functools import cache
@@ -160,6 +160,11 @@ def format_value_in_language(value: object, language: Language, kind: str = "") 
 
 def format_month(day: date, language: Language) -> str:
     return format_date(day, "LLLL y", locale=_BABEL_LOCALES[language])
+
+
+def format_month_run(months: Sequence[date], language: Language) -> str:
+    """Name the first and the last of these consecutive months."""
+    return " – ".join(format_month(month, language) for month in dict.fromkeys((months[0], months[-1])))
 
 
 def _format_instant(at: datetime, language: Language) -> str:

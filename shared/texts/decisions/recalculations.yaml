@@ -10,9 +10,9 @@ commands:
       since:
         title: {kk: "Қай айдан бастап", ru: "С какого месяца", en: "From the month"}
         hint:
-          kk: "Нысанда ең соңғы кезеңнің жауаптары тұр. Ертерек айды таңдасаңыз, оларды тексеріңіз: олар келесі қайта есептеудің айына дейін ғана қолданылады."
-          ru: "В форме стоят ответы последнего периода. Если выбираете более ранний месяц, проверьте их: они будут действовать только до месяца следующего перерасчёта."
-          en: "The form holds the last period's answers. If you choose an earlier month, check them: they apply only until the month of the next recalculation."
+          kk: "Нысанда осы кезеңнің жауаптары тұр. Бұрын қайта есептелген болса, әр кезеңнің істің бетінде өз нысаны бар."
+          ru: "В форме стоят ответы этого периода. Если перерасчёт уже был, у каждого периода своя форма на странице дела."
+          en: "The form holds this period's answers. After a recalculation, each period has its own form on the case's page."
       recalculated: {title: {kk: "Мына айлардан бастап қайта есептелген", ru: "Уже пересчитано с этих месяцев", en: "Already recalculated from these months"}}
       answers: {title: {kk: "Осы айдан бастап қолданылатын жауаптар", ru: "Ответы, действующие с этого месяца", en: "The answers from that month on"}}
       reasons: {title: {kk: "Не өзгерді (өтініш беруші оқиды)", ru: "Что изменилось (это прочтёт заявитель)", en: "What has changed (the applicant reads it)"}}

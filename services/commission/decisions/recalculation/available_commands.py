@@ -1,6 +1,10 @@
-"""Offers the recalculation of a running benefit, with the answers that are in force or were announced."""
+"""Offers the recalculation of a running benefit, with the answers that are in force in each period or were announced."""
 
+from bisect import bisect_right
+from dataclasses import replace
 from datetime import date
+from functools import partial
+from itertools import groupby
 from typing import Any
 
 from services.commission.benefits.entitlement import refusals as benefit_refusals
@@ -23,12 +27,14 @@ from shared.contracts.calculation import Calculation
 from shared.contracts.commission import Giving
 from shared.procedure.calculator import list_months_through
 from shared.procedure.field_conditions import FieldConditions
+from shared.texts.commands import load_command_texts
 from shared.texts.languages import Language
-from shared.texts.texts import format_month
+from shared.texts.texts import format_month, format_month_run
 from shared.web.available_commands.hearing import build_schema_for_answering_objections
 from shared.web.available_commands.offer import CandidateCommand
 from shared.web.available_commands.typed_fields import TypedForm, build_typed_answers_rules
 
+NAME = "recalculate-benefit"
 REFUSALS_OF_EXAMPLE = (
     *CALCULATION_OBSTACLES,
     *(refusals.RecalculationChangesNothing, refusals.ReductionNotAnnounced, refusals.ReductionNotHeardYet),
@@ -40,36 +46,60 @@ REFUSALS_OF_EXAMPLE = (
 
 
 def offer_recalculation(case: Case, today: date, language: Language) -> list[CandidateCommand]:
+    """Offer one command for each period. The first is for the announced or else the last one, and has no `item`."""
     if not (has_recalculable_benefit(case) and (gives := get_granted_benefit(case))):
         return []
-    hearing, latest = find_open_reduction_hearing(case), find_calculation_of_month(case, date.max)
-    months = _list_months(gives, find_calculation_of_month(case, date.min))
-    since = max(months[0], *(month for month in months if month <= today), *list_calculations_in_force(case))
-    present: dict[str, Any] = {"since": since.isoformat(), "answers": latest.answers}
+    hearing, starts = find_open_reduction_hearing(case), list(list_calculations_in_force(case))
+    months = sorted({*_list_months(gives, find_calculation_of_month(case, date.min)), *starts[1:]})
+    periods = [list(run) for _, run in groupby(months, key=partial(bisect_right, starts))]
+    main = next((period for period in periods if hearing and hearing.intent.since in period), periods[-1])
+    offer, title = partial(_offer_period, case, gives, hearing, language), load_command_texts().commands[NAME].title
+    return [
+        offer(main, max([main[0], *(month for month in main if month <= today)])),
+        *(
+            replace(
+                offer(period, period[0]),
+                item=period[0].isoformat(),
+                title=f"{getattr(title, language)}: {format_month_run(period, language)}",
+            )
+            for period in periods
+            if period is not main
+        ),
+    ]
+
+
+def _offer_period(
+    case: Case, gives: Giving, hearing: ReductionHearing | None, language: Language, months: list[date], since: date
+) -> CandidateCommand:
+    used = find_calculation_of_month(case, since)
+    present: dict[str, Any] = {"since": since.isoformat(), "answers": used.answers}
     summary: dict[str, object] = {}
     if recalculated := describe_recalculated_months(case, language):
         summary["recalculated"] = recalculated
     if hearing and (intent := hearing.intent).gives and intent.calculation:
-        present = {"since": str(intent.since), "answers": intent.calculation.answers, "reasons": intent.reasons.text}
         summary["announced"] = describe_benefit(case.procedure, intent.gives)["sum"][language]
-    schema = _build_fields(case, hearing, latest, language)
-    return [
-        CandidateCommand(
-            "recalculate-benefit",
-            recalculate_benefit,
-            {"application": case.application},
-            choices={"since": {month.isoformat(): format_month(month, language) for month in months}},
-            schema=schema,
-            omitted_fields=tuple(name for name in ("answers", "replies") if name not in schema),
-            body_rules={"properties": {"answers": build_typed_answers_rules(schema["answers"])}}
-            if "answers" in schema
-            else {},
-            example={"answers": None, "replies": {}},
-            example_refusals=REFUSALS_OF_EXAMPLE,
-            present_values=present,
-            summary_values=summary,
-        )
-    ]
+        if intent.since in months:
+            answers = intent.calculation.answers
+            present = {"since": str(intent.since), "answers": answers, "reasons": intent.reasons.text}
+    schema = _build_fields(case, hearing, used, language)
+    is_stated = any(payment.stated and payment.month in months for payment in gives.schedule or ())
+    omitted = [name for name in ("answers", "replies") if name not in schema]
+    return CandidateCommand(
+        NAME,
+        recalculate_benefit,
+        {"application": case.application},
+        choices={"since": {month.isoformat(): format_month(month, language) for month in months}},
+        schema=schema,
+        omitted_fields=tuple(omitted if is_stated else [*omitted, "replace_stated"]),
+        body_rules={"properties": {"answers": build_typed_answers_rules(schema["answers"])}}
+        if "answers" in schema
+        else {},
+        example={"answers": None, "replies": {}},
+        example_refusals=REFUSALS_OF_EXAMPLE,
+        present_values=present,
+        summary_values=summary,
+        shares_dry_run=True,
+    )
 
 
 def _list_months(gives: Giving, calculation: Calculation) -> list[date]:
@@ -85,10 +115,10 @@ def _list_months(gives: Giving, calculation: Calculation) -> list[date]:
 
 
 def _build_fields(
-    case: Case, hearing: ReductionHearing | None, latest: Calculation, language: Language
+    case: Case, hearing: ReductionHearing | None, used: Calculation, language: Language
 ) -> dict[str, Any]:
     """Each checkbox appears only with the error that tells the official the new total."""
-    conditions = FieldConditions(case.edition, list_all_answering_steps(case.procedure), {}, latest.received)
+    conditions = FieldConditions(case.edition, list_all_answering_steps(case.procedure), {}, used.received)
     answers = TypedForm(conditions, language).build_group("heading-of-recalculation")
     replies = build_schema_for_answering_objections(case, hearing, language, is_required=True) if hearing else {}
     checkbox = {"type": "boolean", "required": []}
