@@ -2,9 +2,9 @@ commands:
   recalculate-benefit:
     title: {kk: "Көмекті қайта есептеу", ru: "Пересчитать помощь", en: "Recalculate the benefit"}
     effect:
-      kk: "Таңдалған айдан бастап төлемдер жаңа жауаптар бойынша есептеледі. Алдымен жаңа соманы көресіз. Төлем азайса, өтініш беруші алдын ала қарсылық білдіре алады."
-      ru: "С выбранного месяца выплаты рассчитают по новым ответам. Сначала вы увидите новую сумму. Если выплата уменьшается, заявитель сможет заранее возразить."
-      en: "From the chosen month, the payments follow the new answers. You see the new total first. If a payment falls, the applicant may object beforehand."
+      kk: "Таңдалған айдан бастап төлемдер жаңа жауаптар бойынша есептеледі. Алдымен жаңа соманы көресіз. Төлем азайса, өтініш беруші алдын ала қарсылық білдіре алады. Төлем артса және екінші қызметкердің растауы қосылған болса, төлемдер соны күтеді."
+      ru: "С выбранного месяца выплаты рассчитают по новым ответам. Сначала вы увидите новую сумму. Если выплата уменьшается, заявитель сможет заранее возразить. Если она растёт и включено подтверждение вторым сотрудником, выплаты будут ждать его."
+      en: "From the chosen month, the payments follow the new answers. You see the new total first. If a payment falls, the applicant may object beforehand. If one rises and a second official must confirm, the payments wait for that."
     done: {kk: "Жазылды. Өтініш берушіге хабарланады", ru: "Записано. Заявителю сообщат", en: "Recorded. The applicant is told"}
     fields:
       since:
@@ -52,6 +52,16 @@ problems:
       kk: "Қайта есептеу оны формула бойынша сомамен ауыстырады. Бұл дұрыс болса, басшы белгі қойып, қайта жібереді."
       ru: "Перерасчёт заменит её суммой по формуле. Если это верно, руководитель ставит отметку и отправляет форму ещё раз."
       en: "A recalculation replaces it with the formula's. If that is right, the head ticks the box and sends the form again."
+  raise-not-confirmed:
+    title: {kk: "Төлемнің артуы әлі расталмаған", ru: "Увеличение выплаты ещё не подтверждено", en: "The raised payment is not confirmed yet"}
+    detail: {kk: "Қайта есептеу {number} ісінде. Төлем күтіп тұр.", ru: "Перерасчёт сделан в деле {number}. Выплата ждёт.", en: "The recalculation is in case {number}. Payments wait."}
+    fix: {kk: "Оны екінші қызметкер «Төлемдер» бетінде растауы керек.", ru: "Его должен подтвердить второй сотрудник на странице «Выплаты».", en: "A second official must confirm it on the Payments page."}
+  raise-still-grants:
+    title: {kk: "Қайта есептеу әлі күшінде", ru: "Перерасчёт ещё действует", en: "The recalculation still stands"}
+    fix:
+      kk: "Келіспесеңіз, растамаңыз, сонда ештеңе төленбейді. Көмекті тағы қайта есептеуді сұраңыз да, дұрыс соманы растаңыз."
+      ru: "Если вы не согласны, не подтверждайте, и выплаты не будет. Попросите пересчитать помощь ещё раз и подтвердите верную сумму."
+      en: "If you disagree, do not confirm it, and nothing is paid. Ask for another recalculation, and then confirm the right sum."
   new-total-not-confirmed:
     title: {kk: "Жаңа соманы растаңыз", ru: "Подтвердите новую сумму", en: "Confirm the new total"}
     detail: &totals {kk: "Барлық айлар үшін қазір: {before:money} теңге. Қайта есептеуден кейін: {total:money} теңге.", ru: "За все месяцы сейчас: {before:money} тенге. После перерасчёта: {total:money} тенге.", en: "For all months now: {before:money} tenge. After the recalculation: {total:money} tenge."}

@@ -19,3 +19,4 @@ contract-repayment: {kk: "Алушының грантты қайтаруы", ru:
 contract-reversal: {kk: "Шарт бойынша жазбаның күшін жою", ru: "Отмена записи по договору", en: "The reversal of an entry under a contract"}
 contract-restoration: {kk: "Күші жойылған грантты қалпына келтіру", ru: "Восстановление отменённого гранта", en: "The restoration of a cancelled grant"}
 departure: {kk: "Есептен ауытқып тағайындау", ru: "Назначение с отступлением от расчёта", en: "A grant that departs from its calculation"}
+raise: {kk: "Төлемді арттыратын қайта есептеу", ru: "Перерасчёт, увеличивающий выплату", en: "A recalculation that raises a payment"}

@@ -29,6 +29,10 @@ commands:
       ground: {title: {kk: "Тоқтату негізі", ru: "Основание прекращения", en: "Ground for stopping"}}
       why: {title: {kk: "Не болды", ru: "Что произошло", en: "What happened"}}
       reason: {title: {kk: "Себебі", ru: "Причина", en: "Reason"}}
+      decided_total:
+        title: {kk: "Шешім бойынша барлығы, теңге", ru: "Всего по решению, тенге", en: "Total of the decision, tenge"}
+        format: money
+      new_payments: {title: {kk: "Қайта есептеуден кейінгі төлемдер", ru: "Выплаты после перерасчёта", en: "The payments after the recalculation"}}
       reference:
         title: {kk: "Банк құжатының нөмірі мен күні", ru: "Номер и дата документа банка", en: "Number and date of the bank's paper"}
         hint: {kk: "Ақшаның қайтарылғанын көрсететін құжаттың өзінен көшіріңіз.", ru: "Перепишите с самого документа о возврате.", en: "Copy them from the paper that shows the return."}

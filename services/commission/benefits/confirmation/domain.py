@@ -35,6 +35,7 @@ ConfirmationKind = Literal[
     "contract-reversal",
     "contract-restoration",
     "departure",
+    "raise",
 ]
 ConfirmationState = Literal["waiting", "confirmed", "rejected", "replaced"]
 COMMAND_KINDS_DEDUPLICATED_BY_PAYLOAD = ("repayment", "contract-repayment", "lifting")
@@ -43,6 +44,8 @@ COMMAND_KINDS_DEDUPLICATED_BY_PAYLOAD = ("repayment", "contract-repayment", "lif
 One recipient may have several of these waiting. They share one `target`, because the target is stored unencrypted and
 so must not contain the sum or the reason that tells them apart.
 """
+GRANT_KINDS = ("departure", "raise")
+"""The kinds of request that have no command. The decision or the recalculation is made, and only the payments wait."""
 MAX_REJECTED_REQUESTS_KEPT_IN_QUEUE = 10
 
 
@@ -72,7 +75,7 @@ class ConfirmationRequest(Aggregate):
 
     `command` is the command's request body as JSON, and `recipient` is the name of the person whom the command
     concerns. Both are None for a command that creates a pay list, whose payments are listed in
-    `proposal.pinned_versions`. A `departure` has no command: its decision is made, and only the payments wait.
+    `proposal.pinned_versions`. The `GRANT_KINDS` have no command either.
     """
 
     class ConfirmationRequested(Aggregate.Created):
@@ -163,7 +166,7 @@ class ConfirmationQueue(Aggregate):
     """A provider's commands that wait for a second official, oldest first, and the most recently rejected ones.
 
     Every command is queued through this one stream, so two duplicates can never wait at the same time.
-    `unconfirmed_departures` holds the request of each application whose departure waits or was rejected.
+    `unconfirmed_grants` holds the request of each application whose departure or raise waits or was rejected.
     """
 
     is_cached = True
@@ -178,6 +181,9 @@ class ConfirmationQueue(Aggregate):
         request: UUID
         state: ConfirmationState
 
+    class RejectedGrantForgotten(Aggregate.Event):
+        application: UUID
+
     @staticmethod
     def create_id(provider: str) -> str:
         return f"confirmation-queue:{provider}"
@@ -186,21 +192,25 @@ class ConfirmationQueue(Aggregate):
     def __init__(self, provider: str) -> None:
         self.waiting: dict[UUID, QueuedRequest] = {}
         self.rejected: list[UUID] = []
-        self.unconfirmed_departures: dict[UUID, UUID] = {}
+        self.unconfirmed_grants: dict[UUID, QueuedRequest] = {}
 
     @event(RequestQueued)
     def add_request(self, entry: QueuedRequest) -> None:
         self.waiting[entry.request] = entry
-        if entry.kind == "departure" and entry.application:
-            self.unconfirmed_departures[entry.application] = entry.request
+        if entry.kind in GRANT_KINDS and entry.application:
+            self.unconfirmed_grants[entry.application] = entry
 
     @event(RequestDequeued)
     def remove_request(self, request: UUID, state: ConfirmationState) -> None:
         entry = self.waiting.pop(request)
-        if entry.kind == "departure" and entry.application and state != "rejected":
-            del self.unconfirmed_departures[entry.application]
+        if entry.kind in GRANT_KINDS and entry.application and state != "rejected":
+            del self.unconfirmed_grants[entry.application]
         if state == "rejected":
             self.rejected = [request, *self.rejected][:MAX_REJECTED_REQUESTS_KEPT_IN_QUEUE]
+
+    @event(RejectedGrantForgotten)
+    def forget_rejected_grant(self, application: UUID) -> None:
+        del self.unconfirmed_grants[application]
 
 
 EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
@@ -209,4 +219,5 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "confirmation-queue.opened": ConfirmationQueue.QueueOpened,
     "confirmation-queue.added": ConfirmationQueue.RequestQueued,
     "confirmation-queue.removed": ConfirmationQueue.RequestDequeued,
+    "confirmation-queue.grant-forgotten": ConfirmationQueue.RejectedGrantForgotten,
 }

@@ -35,3 +35,16 @@ class DepartureStillGrants(Refused):
     """A departure cannot leave the queue unconfirmed while its decision grants money, because nobody could pay that."""
 
     is_temporary = True
+
+
+class RaiseNotConfirmed(Refused):
+    """Nothing is paid until a second official confirms the recalculation that raised a payment in case `number`."""
+
+    is_temporary = True
+    param_names = ("number",)
+
+
+class RaiseStillGrants(Refused):
+    """A raise cannot leave the queue unconfirmed while money is due, because nobody could pay that."""
+
+    is_temporary = True

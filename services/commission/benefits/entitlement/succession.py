@@ -9,7 +9,7 @@ from collections.abc import AsyncIterator
 from datetime import date, datetime
 from decimal import Decimal
 
-from services.commission.benefits.confirmation.departures import queue_rejected_departures_again
+from services.commission.benefits.confirmation.unconfirmed_grants import queue_rejected_grants_again
 from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import get_payee
@@ -63,7 +63,7 @@ async def replace_earlier_entitlement(
         hold_payments_if_failed_account_is_reused(work, case, entitlement, earlier_case, earlier)
     await adjust_money_reserved_in_budgets(work, entitlement, reserved, entitlement.reservations)
     if entitlement.due_sum_by_month:
-        await queue_rejected_departures_again(work, case)
+        await queue_rejected_grants_again(work, case)
     work.save_aggregate(earlier)
     work.save_aggregate(entitlement)
 
@@ -94,6 +94,6 @@ async def annul_entitlement_and_restore_earlier_one(
     earlier.reinstate(work.now)
     await adjust_money_reserved_in_budgets(work, entitlement, reserved, earlier.reservations)
     if earlier.due_sum_by_month:
-        await queue_rejected_departures_again(work, earlier_case)
+        await queue_rejected_grants_again(work, earlier_case)
     work.save_aggregate(entitlement)
     work.save_aggregate(earlier)

@@ -5,9 +5,9 @@ from contextlib import asynccontextmanager
 from decimal import Decimal
 from uuid import UUID
 
-from services.commission.benefits.confirmation.departures import (
-    queue_rejected_departures_again,
-    require_departure_confirmed,
+from services.commission.benefits.confirmation.unconfirmed_grants import (
+    queue_rejected_grants_again,
+    require_grant_confirmed,
 )
 from services.commission.benefits.entitlement.budget import YearlyBudget
 from services.commission.benefits.entitlement.chain import BenefitChain, load_chain
@@ -43,7 +43,7 @@ async def save_entitlement_and_budget_on_exit(
     if entitlement.share:
         await work.load_stream_version_before_append(part_of(entitlement.application, entitlement.share.part))
     elif not was_due and entitlement.due_sum_by_month:
-        await queue_rejected_departures_again(work, await load_case(work, entitlement.application))
+        await queue_rejected_grants_again(work, await load_case(work, entitlement.application))
     work.save_aggregate(entitlement)
     if entitlement.replaced_by:
         case = await load_case(work, entitlement.replaced_by)
@@ -140,9 +140,9 @@ async def change_payment_details(work: UnitOfWork, chain: BenefitChain, change: 
 async def prepare_for_payment(work: UnitOfWork, case: Case, entitlement: Entitlement) -> None:
     """Apply any stop or account that an earlier release recorded in only a part of the entitlement's chain.
 
-    Raises PaymentAwaitsCheckOfReturn if the money may have arrived already, or DepartureNotConfirmed.
+    Raises PaymentAwaitsCheckOfReturn if the money may have arrived already, DepartureNotConfirmed or RaiseNotConfirmed.
     """
-    await require_departure_confirmed(work, case)
+    await require_grant_confirmed(work, case)
     chain = await load_chain(work, case, entitlement)
     if doubted := chain.find_case_with_contradicted_return():
         raise PaymentAwaitsCheckOfReturn(number=doubted.registered.number)

@@ -1,18 +1,16 @@
 """Lets the head grant otherwise than the calculation advises, because rules can be wrong and a case keeps its edition."""
 
 from datetime import datetime
-from uuid import uuid4
 
-from services.commission.benefits.confirmation.departures import (
-    find_unconfirmed_departures,
-    queue_rejected_departures_again,
-)
-from services.commission.benefits.confirmation.domain import ConfirmationRequest, Proposal
 from services.commission.benefits.confirmation.handlers import (
     close_confirmation_request,
     is_confirmation_required,
+    load_confirmation_queue,
     load_confirmation_request,
-    queue_for_confirmation,
+)
+from services.commission.benefits.confirmation.unconfirmed_grants import (
+    find_unconfirmed_grants,
+    queue_grant,
 )
 from services.commission.benefits.entitlement.eligibility import calculate_advice, require_grant_advised
 from services.commission.benefits.entitlement.payee import get_applicant_name
@@ -70,22 +68,16 @@ async def queue_departure(work: UnitOfWork, acting: ActorContext, case: Case, gi
     if case.procedure.people or pays_by_contract(case.procedure):
         raise DepartureCannotBeConfirmed
     if gives and gives.payments:
-        proposal = Proposal(
-            provider=case.registered.provider,
-            kind="departure",
-            target=f"departure:{case.application}",
-            application=case.application,
-            entitlement=case.application,
-        )
-        name = Personal(person=case.person, text=get_applicant_name(case))
-        await queue_for_confirmation(work, ConfirmationRequest(uuid4(), proposal, None, name, acting.account, work.now))
+        await queue_grant(work, case, "departure", get_applicant_name(case), acting.account)
 
 
 async def withdraw_departure(work: UnitOfWork, acting: ActorContext, case: Case) -> None:
-    """A corrected decision leaves nothing to confirm. A rejected request is queued again first, so that it can be closed."""
-    if case.application in await find_unconfirmed_departures(work, case):
-        await queue_rejected_departures_again(work, case)
-        request = (await find_unconfirmed_departures(work, case))[case.application]
-        await close_confirmation_request(
-            work, await load_confirmation_request(work, request), "replaced", None, acting.account
-        )
+    """A corrected decision leaves nothing to confirm."""
+    if (entry := (await find_unconfirmed_grants(work, case)).get(case.application)) is None:
+        return
+    if (request := await load_confirmation_request(work, entry.request)).state == "waiting":
+        await close_confirmation_request(work, request, "replaced", None, acting.account)
+    else:
+        queue = await load_confirmation_queue(work, case.registered.provider)
+        queue.forget_rejected_grant(case.application)
+        work.save_aggregate(queue)

@@ -5,11 +5,13 @@ from decimal import Decimal
 from uuid import UUID
 
 from services.commission.access import COMMISSION_API_PREFIX
-from services.commission.benefits.confirmation.departures import require_departure_confirmed
+from services.commission.benefits.confirmation.handlers import is_confirmation_required
+from services.commission.benefits.confirmation.unconfirmed_grants import queue_grant, require_grant_confirmed
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.earlier_grants import require_no_overlapping_grant
 from services.commission.benefits.entitlement.indexation import apply_recalculation
 from services.commission.benefits.entitlement.indexation_queue import load_indexation_queue, queue_for_indexation
+from services.commission.benefits.entitlement.payee import get_applicant_name
 from services.commission.benefits.entitlement.updates import reapply_reasons_to_stop_benefit
 from services.commission.decisions.determination.handlers import OFFICIAL_DECISION_STEP_KIND
 from services.commission.decisions.recalculation import refusals
@@ -71,6 +73,8 @@ async def recalculate_benefit(
         work, case, entitlement, await sign_recalculation(work, issuer, case, change, command.signature)
     )
     await _update_claims(work, case, entitlement)
+    if _raises_a_payment(gives, before) and await is_confirmation_required(work, case.registered.provider):
+        await queue_grant(work, case, "raise", get_applicant_name(case), acting.account)
     queue_for_indexation(work, indexation, case, gives, calculation)
     return case.subject
 
@@ -92,7 +96,7 @@ async def _load_benefit_as_deciding_official(
     await require_not_barred_from_deciding_case(work, case, acting.account)
     if not has_recalculable_benefit(case):
         raise refusals.NothingToRecalculate
-    await require_departure_confirmed(work, case)
+    await require_grant_confirmed(work, case, ["departure"])  # A raise that waits can be put right.
     return case, await work.load_aggregate(Entitlement, Entitlement.create_id(application))
 
 
@@ -111,6 +115,10 @@ def _lowers_a_payment(gives: Giving, *others: Giving) -> bool:
     """Return whether some month gets less than in each of the `others`."""
     new, earlier = get_granted_sum_by_month(gives), [get_granted_sum_by_month(other) for other in others]
     return any(new.get(month, 0) < min(sums.get(month, Decimal(0)) for sums in earlier) for month in earlier[0])
+
+
+def _raises_a_payment(gives: Giving, before: Giving) -> bool:
+    return _lowers_a_payment(before, gives)
 
 
 def _was_reduction_heard(

@@ -6,7 +6,7 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from services.commission.benefits.confirmation.departures import find_unconfirmed_departures
+from services.commission.benefits.confirmation.unconfirmed_grants import find_unconfirmed_grants
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import get_applicant_name, get_payee, list_payment_details_changes
 from services.commission.payments.contract.money import ContractMoney, find_contract_money
@@ -175,7 +175,7 @@ async def _build_departure_finding(work: UnitOfWork, application: UUID, language
         at=event.body.happened_at.astimezone(case.calendar.zone),
         by=await load_official_name(work, event.author),
         is_refusal=bool(event.step and event.step.outcome == "refused"),
-        is_waiting=application in await find_unconfirmed_departures(work, case),
+        is_waiting=application in await find_unconfirmed_grants(work, case, ["departure"]),
     )
 
 

@@ -20,8 +20,10 @@ from services.commission.payments.payment.handlers import (
 )
 from shared.case.case import Case
 from shared.case.loading import load_case
+from shared.case.money.benefit_texts import describe_benefit
 from shared.case.money.payment_details import get_payment_details
 from shared.case.money.payment_status import is_granted_in_kind
+from shared.case.money.recalculations import list_recalculations
 from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER, load_official_name
 from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.payment_details import PaymentDetails
@@ -63,6 +65,8 @@ async def describe_queued_command(
         values["recipient"] = request.recipient.text or UNKNOWN_NAME_PLACEHOLDER
     if proposal.kind == "departure" and request.state != "replaced":
         return values | await describe_departure(work, case, language)
+    if proposal.kind == "raise" and request.state == "waiting":
+        return values | await _describe_raise(work, case, language)
     if parse_queued_command(request) is None:
         return values
     if proposal.kind in CONTRACT_COMMAND_TYPE_BY_KIND:
@@ -90,6 +94,21 @@ async def describe_departure(work: UnitOfWork, case: Case, language: Language) -
         entitlements = (await load_chain(work, case)).entitlements
         values["total"] = (entitlements[-1].gives if entitlements else decision.gives).total
     return values | {"departure": decision.departure.reasons.text}
+
+
+async def _describe_raise(work: UnitOfWork, case: Case, language: Language) -> QueuedCommandDetails:
+    """Return the decision's total, what is granted now, and why it was recalculated. An erasure leaves nothing."""
+    decision = case.get_latest_event(ApplicationDetermined)
+    if case.is_erased or not (decision and decision.gives):
+        return {}
+    gives = (await load_chain(work, case)).entitlements[-1].gives
+    changes = [change for change in list_recalculations(case) if change.reasons]
+    return {
+        "decided_total": decision.gives.total,
+        "total": gives.total,
+        "new_payments": describe_benefit(case.procedure, gives)["sum"][language],
+        "reason": tuple(get_personal_text_or_empty(change.reasons) for change in changes),
+    }
 
 
 async def _describe_queued_pay_list(work: UnitOfWork, request: ConfirmationRequest) -> QueuedCommandDetails:

@@ -7,7 +7,7 @@ from typing import Any
 from uuid import UUID
 
 from services.commission.access import COMMISSION_API_PREFIX
-from services.commission.benefits.confirmation.domain import ConfirmationKind, ConfirmationRequest
+from services.commission.benefits.confirmation.domain import GRANT_KINDS, ConfirmationKind, ConfirmationRequest
 from services.commission.benefits.confirmation.handlers import (
     ConfirmingOfficialContext,
     close_confirmation_request,
@@ -17,6 +17,7 @@ from services.commission.benefits.confirmation.refusals import (
     BankReferenceMissing,
     ConfirmationOutdated,
     DepartureStillGrants,
+    RaiseStillGrants,
 )
 from services.commission.benefits.entitlement import payment_handlers, returns
 from services.commission.benefits.entitlement.chain import load_chain
@@ -121,13 +122,16 @@ async def confirm_request(
     status_code=201,
 )
 async def reject_request(work: UnitOfWork, acting: ActorContext, confirmation_id: UUID, command: RejectRequest) -> str:
-    """Remove a queued command from the queue without running it. Raises ConfirmationAlreadyClosed or DepartureStillGrants."""
+    """Remove a queued command from the queue without running it.
+
+    Raises ConfirmationAlreadyClosed, DepartureStillGrants or RaiseStillGrants.
+    """
     request = await _load_queued_command_for_official(work, acting, confirmation_id)
     request.require_awaiting_confirmation()
-    if request.proposal.kind == "departure" and request.proposal.entitlement:
+    if request.proposal.kind in GRANT_KINDS and request.proposal.entitlement:
         chain = await load_chain(work, await load_case(work, request.proposal.entitlement))
         if any(entitlement.due_sum_by_month for entitlement in chain.entitlements):
-            raise DepartureStillGrants
+            raise RaiseStillGrants if request.proposal.kind == "raise" else DepartureStillGrants
     await close_confirmation_request(
         work, request, "rejected", await _wrap_note_as_personal_data(work, request, command.reason), acting.account
     )
@@ -165,7 +169,7 @@ async def _wrap_note_as_personal_data(
 
 async def _run_queued_command(work: UnitOfWork, acting: ConfirmingOfficialContext, request: ConfirmationRequest) -> str:
     proposal, command = request.proposal, parse_queued_command(request)
-    if proposal.kind == "departure":
+    if proposal.kind in GRANT_KINDS:
         return str(proposal.application)
     if proposal.kind == "pay-list":
         drawn = await load_queued_pay_list_payments(work, request, list(proposal.pinned_versions))

@@ -14,7 +14,7 @@ from uuid import UUID, uuid4
 
 from services.commission.benefits.confirmation.domain import ConfirmationRequest, Proposal
 from services.commission.benefits.confirmation.handlers import is_confirmation_required, queue_for_confirmation
-from services.commission.benefits.confirmation.refusals import DepartureNotConfirmed
+from services.commission.benefits.confirmation.refusals import DepartureNotConfirmed, RaiseNotConfirmed
 from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import find_reason_payment_cannot_be_sent, get_payee
@@ -163,11 +163,11 @@ async def _load_due_payments(
 ) -> list[DuePayment]:
     """Return up to `limit` payments that are due and that the calling official may make. The rest wait for another official.
 
-    Raises OfficialIsPartyToCase, DeciderMayNotPay, PaymentAwaitsCheckOfReturn or DepartureNotConfirmed if that keeps
-    every due payment back.
+    Raises OfficialIsPartyToCase, DeciderMayNotPay, PaymentAwaitsCheckOfReturn, DepartureNotConfirmed or
+    RaiseNotConfirmed if that keeps every due payment back.
     """
     payments: list[DuePayment] = []
-    bars: list[OfficialBarredFromCase | PaymentAwaitsCheckOfReturn | DepartureNotConfirmed] = []
+    bars: list[OfficialBarredFromCase | PaymentAwaitsCheckOfReturn | DepartureNotConfirmed | RaiseNotConfirmed] = []
     seen = 0
     while (wanted := limit - len(payments)) > 0:
         keys = list(
@@ -178,7 +178,12 @@ async def _load_due_payments(
             try:
                 if months := await _list_months_to_pay(work, acting, case, entitlement, today):
                     payments.append(DuePayment(case, entitlement, months))
-            except (OfficialBarredFromCase, PaymentAwaitsCheckOfReturn, DepartureNotConfirmed) as bar:
+            except (
+                OfficialBarredFromCase,
+                PaymentAwaitsCheckOfReturn,
+                DepartureNotConfirmed,
+                RaiseNotConfirmed,
+            ) as bar:
                 bars.append(bar)
         if len(keys) < wanted:
             break
