@@ -42,7 +42,9 @@ commands:
       ru: В решении будут и расчёт, и причины отступления от него. Оно попадёт в проверку выплат. Если включено подтверждение вторым сотрудником, выплата будет ждать его.
       en: The decision states both the calculation and your reasons, and appears in the review of payments. Where a second official must confirm, the payment waits for that.
     done: {kk: "Есептен ауытқып, оң шешім қабылданды", ru: "Положительное решение принято с отступлением от расчёта", en: "The service is granted, departing from the calculation"}
-    fields: *difference
+    fields:
+      <<: *difference
+      replies: {title: {kk: "Қарсылықтарға жауаптар (сома есептен аз болса)", ru: "Ответы на возражения (если сумма меньше расчётной)", en: "Answers to the objections (if the sum is below the calculation)"}}
   refuse-departing:
     title: {kk: "Есептен ауытқып бас тарту", ru: "Отказать, отступив от расчёта", en: "Refuse, departing from the calculation"}
     effect:
@@ -94,6 +96,12 @@ problems:
   departure-needs-reasons:
     title: {kk: Басқа сомаға себеп керек, ru: Для другой суммы нужны причины, en: Another sum needs reasons}
     fix: {kk: Есептен неге ауытқитыныңызды жазыңыз., ru: "Напишите, почему вы отступаете от расчёта.", en: Write why you depart from the calculation.}
+  lower-sum-not-announced:
+    title: {kk: "Сома есептен аз, сондықтан алдымен өтініш берушіні тыңдау керек", ru: "Сумма меньше расчётной, поэтому сначала нужно заслушать заявителя", en: "The sum is below the calculation, so the applicant must be heard first"}
+    fix:
+      kk: Бұл ішінара бас тарту. Бас тарту ниеті туралы хабарлап, себептерінде осы соманы көрсетіңіз. Тыңдаудан кейін осы нысанды қайта жіберіңіз.
+      ru: Это частичный отказ. Объявите о намерении отказать и назовите эту сумму в причинах. После заслушивания отправьте эту форму ещё раз.
+      en: That refuses a part. Announce a refusal, and name this sum in its reasons. Send this form again after the hearing.
   sum-not-calculated:
     title: {kk: Бұл сома формуламен есептелмейді, ru: Эту сумму не рассчитывают по формуле, en: No formula calculates this sum}
     fix: {kk: Соманы бос қалдырыңыз., ru: Оставьте сумму пустой., en: Leave the sum empty.}

@@ -95,7 +95,8 @@ async def _build_grant_and_refusal(
 ) -> tuple[CandidateCommand, CandidateCommand]:
     path_params, form = {"application": case.application}, _build_benefit_fields_of_grant_form(case, language)
     _add_sum_confirmation_fields(form, case.procedure, summary)
-    form |= {"summary_values": summary, "omitted_fields": (*form.get("omitted_fields", ()), *DEPARTURE_FIELDS)}
+    omitted = (*form.get("omitted_fields", ()), *DEPARTURE_FIELDS, "replies")
+    form |= {"summary_values": summary, "omitted_fields": omitted}
     if is_correction:
         grant = CandidateCommand("grant-instead", api.replace_decision_with_grant, path_params, **form)
         refuse = CandidateCommand("refuse-instead", api.replace_decision_with_refusal, path_params)
@@ -115,7 +116,7 @@ async def _adapt_commands_to_calculation(
 ) -> list[CandidateCommand]:
     """Leave the benefits that are ruled out to the head's departure."""
     departures = [
-        *await offer_departing_grant(work, case, grant, _find_only_benefit(case)),
+        *await offer_departing_grant(work, case, grant, _find_only_benefit(case), language),
         *await offer_departing_refusal(work, case, refuse, language),
     ]
     if not isinstance(labels := grant.choices.get("what"), dict):

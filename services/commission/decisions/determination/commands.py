@@ -23,6 +23,7 @@ class GrantApplication(BackdatableCommand):
       Send `false` to have such a sum refused. If it is left out, the sums are not compared.
     - `departure`: the head's reasons for granting although the calculation advises otherwise, or has no result.
     - `departure_sum`: with `departure`, each payment in tenge, in place of the benefit's formula.
+    - `replies`: with a `departure_sum` below the calculation, the answer to each objection, by the objection's id.
     """
 
     reasons: PrintedText | None = None
@@ -34,6 +35,7 @@ class GrantApplication(BackdatableCommand):
     difference_confirmed: bool | None = None
     departure: PrintedText | None = None
     departure_sum: GrantSum | None = None
+    replies: ObjectionAnswers = Field(default_factory=dict)
     signature: Signature | None = None
 
 

@@ -1,6 +1,7 @@
 """Lets the head grant otherwise than the calculation advises, because rules can be wrong and a case keeps its edition."""
 
 from datetime import datetime
+from decimal import Decimal
 
 from services.commission.benefits.confirmation.handlers import (
     close_confirmation_request,
@@ -18,13 +19,20 @@ from services.commission.decisions.determination.commands import GrantApplicatio
 from services.commission.decisions.determination.refusals import (
     DepartureCannotBeConfirmed,
     DepartureNeedsReasons,
+    LowerSumNotAnnounced,
     SumNotCalculated,
 )
 from shared.case.case import Case
+from shared.case.disputes.hearing_guard import (
+    find_hearing_of_refusal,
+    load_policies_and_check_if_hearing_required,
+    require_applicant_heard,
+)
 from shared.case.eligibility import NothingToDepartFrom
 from shared.case.money.payment_details import pays_by_contract
 from shared.contracts.calculation import Calculation, Departure
 from shared.contracts.commission import Giving, Proposed
+from shared.contracts.hearing import ObjectionAnswer
 from shared.contracts.personal import Personal
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -59,6 +67,26 @@ async def accept_grant_or_departure(
     if calculation.outcome == "grant" and (not stated or {p.sum for p in calculation.payments} == {f"{stated:.2f}"}):
         raise NothingToDepartFrom
     return calculation, Departure(reasons=Personal(person=case.person, text=command.departure), sets_sum=bool(stated))
+
+
+async def require_lower_sum_heard(
+    work: UnitOfWork, case: Case, step: str, command: GrantApplication, calculation: Calculation | None, at: datetime
+) -> tuple[ObjectionAnswer, ...]:
+    """Treat a stated sum below a calculated payment as a refusal of the rest. Return the answers to the objections.
+
+    A ceiling gives no claim to its sum. A successor cannot announce a refusal, and cannot give less than before.
+    """
+    gives, stated = case.procedure.gives, command.departure_sum
+    if not (gives and stated and calculation and calculation.what) or case.registered.held:
+        return ()
+    if gives.get_benefit(calculation.what).up_to or all(stated >= Decimal(p.sum) for p in calculation.payments):
+        return ()
+    is_required = await load_policies_and_check_if_hearing_required(work, case, at)
+    if hearing := find_hearing_of_refusal(case, step):
+        return require_applicant_heard(case, step, hearing.intent.ground, at, command.replies, is_required=is_required)
+    if is_required:
+        raise LowerSumNotAnnounced
+    return ()
 
 
 async def queue_departure(work: UnitOfWork, acting: ActorContext, case: Case, gives: Giving | None) -> None:

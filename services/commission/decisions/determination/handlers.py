@@ -42,6 +42,7 @@ from services.commission.decisions.determination.departure import (
     accept_grant_or_departure,
     queue_departure,
     require_head_if_departing,
+    require_lower_sum_heard,
     withdraw_departure,
 )
 from services.commission.decisions.determination.domain import OfficialDecision
@@ -91,6 +92,8 @@ async def grant_application(
     late_payment_escalates = await should_escalate_late_payment(work, case, at)
     proposal = _choose_benefit_to_grant(case, case.procedure.gives, command) if case.procedure.gives else None
     calculation, departure = await accept_grant_or_departure(work, case, command, proposal, at)
+    step = case.get_current_step(OFFICIAL_DECISION_STEP_KIND).code
+    answers = await require_lower_sum_heard(work, case, step, command, calculation, at)
     gives, in_kind = await _grant_benefit(work, case, command, proposal, at), _as_personal_data(case, command.in_kind)
     await _require_sum_as_expected(work, case, command, gives)
     if departure:
@@ -98,18 +101,12 @@ async def grant_application(
     document = build_grant_decision_document(
         case, command.reasons, gives, command.in_kind, official, at, issuer.specimens
     )
+    document = add_objection_answers_to_refusal(document, case, answers)
     document = add_calculation(document, case.procedure, calculation, departure)
-    common_fields = await _store_signed_decision_document(work, case, command, document, issuer)
-    common_fields |= {
-        "late_payment_escalates": late_payment_escalates,
-        "calculation": calculation,
-        "departure": departure,
-    }
-    work.save_aggregate(
-        OfficialDecision(
-            application, "granted", None, by=acting.account, at=at, gives=gives, in_kind=in_kind, **common_fields
-        )
-    )
+    fields = await _store_signed_decision_document(work, case, command, document, issuer)
+    fields |= {"gives": gives, "in_kind": in_kind, "late_payment_escalates": late_payment_escalates}
+    fields |= {"answers": answers, "calculation": calculation, "departure": departure}
+    work.save_aggregate(OfficialDecision(application, "granted", None, by=acting.account, at=at, **fields))
     if gives and not case.procedure.people:
         entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(application))
         await notify_recipient_if_payment_is_on_hold(work, case, entitlement)

@@ -59,3 +59,9 @@ class SumNotCalculated(Refused):
 
 class DepartureCannotBeConfirmed(Refused):
     """Under the policy `four-eyes`, a list or a contract cannot depart, because its payment cannot be kept back."""
+
+
+class LowerSumNotAnnounced(Refused):
+    """Under the policy `hearing`, a sum below the calculation refuses the rest, so a refusal must be announced first."""
+
+    field = "/departure_sum"
