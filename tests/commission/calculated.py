@@ -42,9 +42,11 @@ async def require_journal_to_agree(district: District) -> None:
         assert problems == []
 
 
-async def recalculate(district: District, application: UUID, since: str, *tags: str, rate: str) -> str | None:
+async def recalculate(
+    district: District, application: UUID, since: str, *tags: str, rate: str, **fields: bool
+) -> str | None:
     """Return the error code if it is refused. In 2016 the law asked for no hearing."""
     answers = {"rate": rate, **{f"animals.{row}.tag": tag for row, tag in enumerate(tags, 1)}}
     path = f"/determinations/{application}/recalculations"
-    response = await district.office.post(HEAD, path, since=since, answers=answers, reasons="-")
+    response = await district.office.post(HEAD, path, since=since, answers=answers, reasons="-", **fields)
     return None if response.is_success else str(response.json()["code"])

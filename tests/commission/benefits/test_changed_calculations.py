@@ -1,13 +1,17 @@
 """Departures, recalculations and successors of one benefit, which pays its rate from April to July 2016."""
 
+from datetime import UTC, datetime
 from typing import Any
 from uuid import UUID
 
 import pytest
 
+from shared.case.disputes.hearing import find_latest_hearing
 from shared.case.money.recalculations import get_current_benefit
-from tests.commission.calculated import FIELDS, MONTHLY, apply, recalculate, require_journal_to_agree
-from tests.commission.confirmations import set_policy
+from shared.contracts.hearing import ApplicantObjected
+from shared.contracts.personal import Personal
+from tests.commission.calculated import FIELDS, MONTHLY, apply, get_decision, recalculate, require_journal_to_agree
+from tests.commission.confirmations import get_waiting_paths, set_policy
 from tests.commission.district import District
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
 from tests.commission.successors import create_successor, grant, load_current_case, replace_grant
@@ -97,7 +101,7 @@ async def test_raise_waits_for_the_departure_and_is_reviewed(district: District)
     application = await depart(district)
     assert await recalculate(district, application, "2016-04-01", rate="2000") == "departure-not-confirmed"
     assert await answer_request(district, "approval") is None
-    assert await recalculate(district, application, "2016-04-01", rate="500") is None
+    assert await recalculate(district, application, "2016-04-01", rate="500", replace_stated=True) is None
     assert (await get_review(district))["raised_benefits"] == []
     assert await recalculate(district, application, "2016-07-01", rate="2000") is None
     [finding] = (await get_review(district))["raised_benefits"]
@@ -165,3 +169,91 @@ async def test_recalculation_applies_until_the_next_one(district: District) -> N
     gives = get_current_benefit(await load_current_case(district, application))
     assert gives
     assert [payment.sum for payment in gives.schedule or ()] == ["800.00", "800.00", "100.00", "100.00"]
+
+
+async def test_stated_sum_is_replaced_only_on_request(district: District) -> None:
+    application = await apply(district, rate="100")
+    assert await grant(district, application, "plain", departure_sum="700", departure="-") is None
+    assert await recalculate(district, application, "2016-06-01", rate="800") == "stated-sum-would-be-replaced"
+    assert await recalculate(district, application, "2016-06-01", rate="800", replace_stated=True) is None
+    assert await recalculate(district, application, "2016-07-01", rate="900") is None
+    assert await district.get_reserved_and_owed() == ("3100.00", "0.00")
+    successor = await replace_grant(district, application, "plain")
+    assert await recalculate(district, successor, "2016-05-01", rate="200") == "stated-sum-would-be-replaced"
+
+
+async def raise_under_four_eyes(district: District) -> UUID:
+    application = await apply(district, rate="900")
+    assert await grant(district, application, "plain") is None
+    await set_policy(district, "four-eyes", on=True)
+    assert await recalculate(district, application, "2016-06-01", rate="100") is None
+    assert await get_waiting_paths(district) == []
+    assert await recalculate(district, application, "2016-04-01", rate="9000") is None
+    return application
+
+
+async def test_raise_is_not_paid_until_a_second_official_confirms_it(district: District) -> None:
+    application = await raise_under_four_eyes(district)
+    [seen] = await get_waiting_paths(district)
+    assert await recalculate(district, application, "2016-04-01", rate="9500") is None
+    assert await send(district, f"{seen}/approval") == "confirmation-already-closed"
+    await set_policy(district, "four-eyes", on=False)
+    assert await send(district, f"/entitlements/{application}/payments") == "raise-not-confirmed"
+    await district.office.wait_until_processed()
+    assert await send(district, f"{district.payments_path}/pay-lists") == "raise-not-confirmed"
+    assert await answer_request(district, "rejection", reason="-") == "raise-still-grants"
+    assert await recalculate(district, application, "2016-04-01", rate="950") is None
+    [path] = await get_waiting_paths(district)
+    shown = str(await district.office.get_json(EXECUTOR, path))
+    assert all(total in shown for total in ("3600.00", "2100.00")), shown
+    assert await district.office.post_refused(HEAD, f"{path}/approval") == "second-official-needed"
+    assert await answer_request(district, "approval") is None
+    assert await district.issue_pay_list() == [(0, "950.00")]
+
+
+async def test_successor_waits_for_the_raise_that_it_keeps(district: District) -> None:
+    successor = await replace_grant(district, await raise_under_four_eyes(district), "plain")
+    await set_policy(district, "four-eyes", on=False)
+    assert await send(district, f"/entitlements/{successor}/payments") == "raise-not-confirmed"
+    assert await answer_request(district, "approval") is None
+    assert await district.issue_pay_list() == [(0, "9000.00")]
+
+
+async def test_each_period_has_a_form_with_its_own_answers(district: District) -> None:
+    application = await apply(district, rate="900")
+    assert await grant(district, application, "plain") is None
+    assert await recalculate(district, application, "2016-06-01", rate="100") is None
+    commands = await district.office.get_json(HEAD, f"/applications/{application}/commands")
+    forms = [command["form"]["properties"] for command in commands if command["name"] == "recalculate-benefit"]
+    assert [
+        ([one["const"][5:7] for one in form["since"]["oneOf"]], form["answers"]["properties"]["rate"]["default"])
+        for form in forms
+    ] == [(["06", "07"], "100.00"), (["04", "05"], "900")]
+
+
+async def test_stated_sum_below_the_calculation_needs_the_hearing(district: District) -> None:
+    office, lower = district.office, {"departure_sum": "0.01", "departure": "-"}
+    application, other = await apply(district, rate="900"), await apply(district, 1, rate="900")
+    office.clock.at = at = datetime(2022, 4, 11, 5, tzinfo=UTC)
+    await set_policy(district, "hearing", on=True)
+    assert await grant(district, other, "plain", departure_sum="901", departure="-") is None
+    assert await grant(district, application, "plain", **lower) == "lower-sum-not-announced"
+    path = f"/determinations/{application}"
+    await office.post_ok(HEAD, f"{path}/announcements", ground="not-as-required", reasons="-")
+    hearing = find_latest_hearing(await load_current_case(district, application))
+    assert hearing
+    text = Personal(person=application, text="Аз.")
+    objection = ApplicantObjected(
+        happened_at=at, announcement=hearing.announcement.id, text=text, handed_in_through="cabinet"
+    )
+    await office.deliver_event("intake", str(application), objection)
+    assert await grant(district, application, "plain", **lower) == "not-heard-yet"
+    office.clock.at = hearing.refuse_from
+    assert await grant(district, application, "plain", **lower) == "objection-not-answered"
+    commands = await office.get_json(HEAD, f"/applications/{application}/commands")
+    [offer] = [command for command in commands if command["name"] == "grant-departing"]
+    replies = dict.fromkeys(offer["form"]["properties"]["replies"]["properties"], "Ереже қате.")
+    assert await grant(district, application, "plain", **lower, replies=replies) is None
+    assert [one.text and one.text.text for one in (await get_decision(district, application)).answers] == [
+        "Ереже қате."
+    ]

@@ -26,7 +26,7 @@ async def draw_pay_list(chain: Chain, day: str) -> list[str]:
 async def get_recalculation_form(chain: Chain) -> Json:
     await chain.installation.wait_until_consistent(chain.application)
     commands = await chain.get("head", f"{COMMISSION}/applications/{chain.application}/commands")
-    [offer] = [command for command in commands if command["name"] == "recalculate-benefit"]
+    [offer] = [command for command in commands if (command["name"], command["item"]) == ("recalculate-benefit", None)]
     return offer["form"]["properties"]
 
 
