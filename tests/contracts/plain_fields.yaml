@@ -92,7 +92,7 @@ A digest, a list of digests, or a document's address or format: >
   ResultDocuments.DocumentsPrepared.digests ResultDocuments.DocumentsPreparedAgain.digests ResultIssued.papers
   ResultPrepared.papers ResultSigned.papers SecondFactor.RecoveryCodeAccepted.digest
   SecondFactor.RecoveryCodesReplaced.recovery_digests SecondFactor.SecondFactorEnrolled.recovery_digests
-  GrantContract.ContractRedrafted.digest
+  GrantContract.ContractRedrafted.digest IndexationQueue.FilesChanged.digest
   ReportAttachment.code ReportAttachment.digest
   SignedApplication.file SignedApplication.text SignedText.FirstSignatureAdded.digest
   SittingMeeting.AgendaItemDecided.conclusion SittingMeeting.AgendaItemDiscussed.conclusion StepDone.pins

@@ -1,12 +1,13 @@
 """A benefit whose formula gives each month its own sum. Applications arrive on 11 April 2016, when the MCI is 2,121."""
 
 from datetime import UTC, date, datetime
+from pathlib import Path
 
 import pytest
 
 from services.commission.benefits.entitlement import indexation
 from services.commission.benefits.entitlement.refusals import RaisedMonthAlreadyRepaid
-from shared.case.money.recalculations import list_recalculations
+from shared.case.money.recalculations import get_current_benefit, list_recalculations
 from shared.contracts.intake import FigureSet
 from tests.commission.calculated import (
     FIELDS,
@@ -28,6 +29,7 @@ BENEFITS = [
     {"code": "capped", "amount": UNEVEN, "up_to": True, "times": 3, **MONTHLY},
     {"code": "long", "amount": "rate", "times": 11, **MONTHLY},
     {"code": "indexed", "amount": "poverty_line - rate", "indexed": True, "times": 4, **MONTHLY},
+    {"code": "into-winter", "amount": "poverty_line - rate", "indexed": True, "times": 9, **MONTHLY},
     {"code": "purchase", "amount": "rate", "once_for": "animals.tag", **TITLE},
     {"code": "upkeep", "amount": "rate", "once_for": "animals.tag", "times": 2, **MONTHLY},
 ]
@@ -174,6 +176,30 @@ async def test_provisional_months_are_indexed_once(district: District, monkeypat
     [change] = list_recalculations(await load_current_case(district, second))
     assert change.gives
     assert (change.since, change.gives.total) == (date(2016, 7, 1), "650.00")
+    await require_journal_to_agree(district)
+
+
+async def test_figure_from_a_file_indexes_all_but_a_repaid_month(
+    district: District, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    for since in (date(2016, 4, 1), date(2016, 7, 1)):
+        await enter_figure(district, since, "1250.00")
+    plain, repaid = await apply(district, 0, rate="250"), await apply(district, 1, rate="250")
+    assert [await grant(district, one, "into-winter") for one in (plain, repaid)] == [None, None]
+    district.set_date(10, 20)
+    assert await district.issue_pay_list() == [(0, "7000.00"), (1, "7000.00")]
+    assert await recalculate(district, repaid, "2016-10-01", rate="350") is None
+    await district.office.post_ok(EXECUTOR, f"/entitlements/{repaid}/returns", sum="100")
+    figures = tmp_path / "figures.yaml"
+    figures.write_text("poverty-line: {title: {kk: a, ru: a, en: a}, since: {2016-10-01: {tenge: '1300', source: a}}}")
+    monkeypatch.setenv("REGLAMENT_FIGURES", str(figures))
+    for _ in range(2):
+        await indexation.index_by_figures_in_files(district.office.node)
+    for application, sums in ((plain, ["1050.00"] * 3), (repaid, ["900.00", "950.00", "950.00"])):
+        gives = get_current_benefit(await load_current_case(district, application))
+        assert gives
+        assert [payment.sum for payment in (gives.schedule or ())[6:]] == sums
+    assert await district.issue_pay_list() == [(0, "50.00")]
     await require_journal_to_agree(district)
 
 

@@ -1,7 +1,10 @@
-"""Recalculates provisional months when the operator enters the figure that they have waited for."""
+"""Recalculates provisional months when the figure that they have waited for is entered, or arrives in a file."""
 
+import asyncio
 from contextlib import suppress
 from datetime import date
+from functools import partial
+from hashlib import sha256
 from uuid import UUID
 
 from services.commission.benefits.entitlement.domain import Entitlement
@@ -18,17 +21,18 @@ from services.commission.benefits.entitlement.schedule import (
 )
 from services.commission.benefits.entitlement.updates import save_entitlement_and_budget_on_exit
 from shared.case.case import Case
-from shared.case.loading import load_case
+from shared.case.loading import load_case, load_regulation_edition_contents
 from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.figures import build_subject_id_for_reference_amounts, collect_reference_amounts
 from shared.case.money.held_grant import LessThanBefore
 from shared.case.money.recalculations import list_calculations_in_force
 from shared.contracts.calculation import CalculatedPayment, Calculation
 from shared.contracts.recalculations import BenefitRecalculated
-from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
+from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventRow
 from shared.procedure.calculation import calculate_grant
-from shared.procedure.figures import OperatorEnteredReferenceAmounts
+from shared.procedure.figures import OperatorEnteredReferenceAmounts, load_reference_amounts
 
 MAX_BENEFITS_INDEXED_PER_COMMIT = 20
 
@@ -39,6 +43,32 @@ async def when_figure_is_entered_then_index_benefits(work: UnitOfWork, row: Even
 
 async def when_benefit_is_indexed_then_index_next(work: UnitOfWork, row: EventRow) -> None:
     await _index_next_benefits(work, (await load_case(work, row.subject or "")).edition.act.code)
+
+
+async def run_indexation_at_start(node: ServiceNode) -> None:
+    """A process reads the files of figures only once, so this loop has nothing to do afterwards."""
+    await index_by_figures_in_files(node)
+    await asyncio.Event().wait()
+
+
+async def index_by_figures_in_files(node: ServiceNode) -> None:
+    acts = {
+        edition.act.code
+        for edition in await load_regulation_edition_contents(node.store)
+        if edition.procedure.gives and any(benefit.indexed for benefit in edition.procedure.gives.what)
+    }
+    for act in sorted(acts):
+        await node.execute_command(partial(_index_if_files_have_changed, act=act), SYSTEM_ACTOR)
+
+
+async def _index_if_files_have_changed(work: UnitOfWork, act: str) -> str:
+    queue, figures = await load_indexation_queue(work, act), load_reference_amounts()
+    values = sorted(f"{code} {day} {one.tenge}" for code in figures for day, one in figures[code].since.items())
+    if queue.waiting and (digest := sha256("\n".join(values).encode()).hexdigest()) != queue.files_digest:
+        queue.change_files(digest)
+        work.save_aggregate(queue)
+        await _index_next_benefits(work, act)
+    return act
 
 
 async def _index_next_benefits(work: UnitOfWork, act: str) -> None:
@@ -76,7 +106,11 @@ async def _index_benefit(
         months = {month for month in list_provisional_months(entitlement.gives, used) if since <= month < until}
         is_settled = not months
         with suppress(*CALCULATION_OBSTACLES, RaisedMonthAlreadyRepaid, NoPaymentLeft, LessThanBefore):
-            is_settled = is_settled or await _index_months(work, case, entitlement, used, months, entered)
+            try:
+                is_settled = is_settled or await _index_months(work, case, entitlement, used, months, entered)
+            except RaisedMonthAlreadyRepaid:
+                without_debt = {month for month in months if not entitlement.reduced_sums.get(month)}
+                await _index_months(work, case, entitlement, used, without_debt, entered)
         is_waiting |= not is_settled
     return entitlement.gives != before, is_waiting
 

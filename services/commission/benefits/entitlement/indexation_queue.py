@@ -28,6 +28,11 @@ class IndexationQueue(Aggregate):
     class FiguresCounted(Aggregate.Event):
         entries: int
 
+    class FilesChanged(Aggregate.Event):
+        """A release or the operator's file brought other figures, so every waiting benefit is outdated."""
+
+        digest: str
+
     class BenefitQueued(Aggregate.Event):
         application: UUID
         entries: int
@@ -41,7 +46,7 @@ class IndexationQueue(Aggregate):
 
     @event(QueueOpened)
     def __init__(self, act: str) -> None:
-        self.entries = 0
+        self.entries, self.files_digest = 0, ""
         self.waiting: dict[UUID, int] = {}
 
     def list_outdated_applications(self) -> list[UUID]:
@@ -50,6 +55,10 @@ class IndexationQueue(Aggregate):
     @event(FiguresCounted)
     def count_figures(self, entries: int) -> None:
         self.entries = entries
+
+    @event(FilesChanged)
+    def change_files(self, digest: str) -> None:
+        self.files_digest, self.waiting = digest, dict.fromkeys(self.waiting, -1)
 
     @event(BenefitQueued)
     def add_benefit(self, application: UUID, entries: int) -> None:
@@ -83,6 +92,7 @@ def queue_for_indexation(
 EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "indexation.opened": IndexationQueue.QueueOpened,
     "indexation.figures-counted": IndexationQueue.FiguresCounted,
+    "indexation.files-changed": IndexationQueue.FilesChanged,
     "indexation.added": IndexationQueue.BenefitQueued,
     "indexation.removed": IndexationQueue.BenefitDequeued,
 }
