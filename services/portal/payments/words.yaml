@@ -195,6 +195,10 @@ verdict-not-final: {kk: "Хаттамаға әлі толық қол қойыл�
 awarded-sum: {kk: "Бөлінген сома", ru: "Выделенная сумма", en: "Sum granted"}
 budgets: {kk: "Бюджет", ru: "Бюджет", en: "Budget"}
 budgets-none: {kk: "Мекемеңіздің қызметтері бюджеттен ақша бөлмейді.", ru: "По услугам вашего учреждения деньги из бюджета не выделяются.", en: "None of your office's services grants money from a budget."}
+budget-overdrawn:
+  kk: "Бюджеттен асқан сома: {0}. Тағайындалған көмек төлене береді, ал жаңасын тағайындау үшін басшы бюджетті ұлғайтуы керек."
+  ru: "Бюджет превышен на {0}. Назначенную помощь продолжают платить, но для новой руководитель должен увеличить бюджет."
+  en: "The budget is overdrawn by {0}. Granted benefits are still paid, but the head must raise it for new ones."
 budget-free: {kk: "бос қалғаны", ru: "свободно", en: "free"}
 budget-approved: {kk: "Жылға бекітілгені", ru: "Утверждено на год", en: "Approved for the year"}
 budget-reserved: {kk: "Бөлініп қойғаны", ru: "Уже выделено", en: "Already granted"}
