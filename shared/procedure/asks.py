@@ -18,7 +18,7 @@ class RequestedSumCeiling(StatedAmount):
 
     @model_validator(mode="after")
     def check_amount_is_in_either_mci_or_tenge(self) -> Self:
-        if self.stated_amounts != 1:
+        if self.count_stated_amounts() != 1:
             raise ValueError(
                 translate_message("state the ceiling either in mci or in tenge, or write its formula in amount")
             )

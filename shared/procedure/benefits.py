@@ -72,8 +72,7 @@ class StatedAmount(RuleWithLegalSource):
     mci: Annotated[Decimal | None, MULTIPLIER_VALIDATOR] = Field(None, gt=0)
     tenge: Annotated[Decimal | None, TENGE_AMOUNT_VALIDATOR] = Field(None, gt=0, decimal_places=2)
 
-    @property
-    def stated_amounts(self) -> int:
+    def count_stated_amounts(self) -> int:
         return sum(value is not None for value in (self.amount, self.mci, self.tenge))
 
 
@@ -115,7 +114,7 @@ class BenefitDefinition(StatedAmount):
 
     @model_validator(mode="after")
     def check_fields_are_consistent(self) -> Self:
-        if self.stated_amounts + (self.valid is not None) != 1:
+        if self.count_stated_amounts() + (self.valid is not None) != 1:
             raise ValueError(
                 translate_message(
                     "state the amount, in mci, in tenge or as a formula in amount; or, for a right, how long it is valid"

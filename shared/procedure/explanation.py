@@ -14,7 +14,7 @@ from shared.procedure.form_fields import HOUSEHOLD_ROWS_CODE
 from shared.procedure.format import Procedure
 from shared.texts.languages import Language
 from shared.texts.paragraphs import format_paragraph_reference
-from shared.texts.texts import format_month, load_display_names
+from shared.texts.texts import format_month_run, load_display_names, split_into_month_runs
 
 _PLACEHOLDER_PATTERN = re.compile(r"\{([^{}]+)\}")
 _NUMBER_PATTERN = re.compile(r"(-?[0-9.]+)(~?)")
@@ -96,9 +96,7 @@ class _Renderer:
         return self.say(f"{noun}s" if len(numbers) > 1 else noun, numbers=listed)
 
     def _describe_months(self, months: Sequence[date]) -> str:
-        numbered = groupby(enumerate(months), key=lambda pair: pair[1].year * 12 + pair[1].month - pair[0])
-        runs = [[format_month(month, self.language) for _, month in run] for _, run in numbered]
-        return ", ".join(f"{run[0]} – {run[-1]}" if len(run) > 1 else run[0] for run in runs)
+        return ", ".join(format_month_run(run, self.language) for run in split_into_month_runs(months))
 
     def _get_title_of_line(self, line: ExplanationLine) -> str:
         if line.kind == "rule":

@@ -18,7 +18,7 @@ from shared.texts.amounts import TENGE_DECIMAL_PLACES
 
 def find_amount_in_tenge(calculator: Calculator, stated: StatedAmount | None) -> Decimal | None:
     """Return None if no amount is stated, or if it needs a figure or an answer that is not known."""
-    if stated is not None and stated.stated_amounts:
+    if stated is not None and stated.count_stated_amounts():
         with suppress(CalculationFailed, ReferenceAmountNotSet):
             tenge = calculator.calculate_tenge("amount", stated)
             return None if isinstance(tenge, Unknown) else tenge

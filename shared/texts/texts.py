@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from functools import cache
 from hashlib import sha256
+from itertools import groupby
 from pathlib import Path
 from typing import Annotated, NamedTuple, cast
 
@@ -160,6 +161,12 @@ def format_value_in_language(value: object, language: Language, kind: str = "") 
 
 def format_month(day: date, language: Language) -> str:
     return format_date(day, "LLLL y", locale=_BABEL_LOCALES[language])
+
+
+def split_into_month_runs(months: Iterable[date], step: int = 1) -> list[list[date]]:
+    """Split ascending months wherever one does not follow the last after `step` months."""
+    runs = groupby(enumerate(months), key=lambda pair: pair[1].year * 12 + pair[1].month - pair[0] * step)
+    return [[month for _, month in run] for _, run in runs]
 
 
 def format_month_run(months: Sequence[date], language: Language) -> str:

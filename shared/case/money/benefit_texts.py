@@ -20,7 +20,7 @@ from shared.procedure.shorthands import calculate_payment_of_count
 from shared.texts.amounts import format_money
 from shared.texts.languages import LANGUAGES, Language
 from shared.texts.paragraphs import format_paragraph_reference
-from shared.texts.texts import format_month, load_display_names
+from shared.texts.texts import format_month_run, load_display_names, split_into_month_runs
 
 TextByLanguage = dict[str, str]
 
@@ -74,13 +74,12 @@ def _describe_payments(benefit: Giving, language: Language) -> str:
         return _format_benefit_text(
             "again", language, every=every, sum=format_money(benefit.sum), payments=benefit.payments
         )
-    keyed = [(p.month.year * 12 + p.month.month - place * step, p) for place, p in enumerate(benefit.schedule)]
     texts = []
-    for (_, each, is_provisional), run in groupby(keyed, key=lambda pair: (pair[0], pair[1].sum, pair[1].provisional)):
-        months = [format_month(payment.month, language) for _, payment in run]
-        code, period = ("scheduled-again", f"{months[0]} – {months[-1]}") if months[1:] else ("scheduled", months[0])
-        text = _format_benefit_text(code, language, months=period, sum=format_money(each), every=every)
-        texts.append(_format_benefit_text("provisional", language, payment=text) if is_provisional else text)
+    for (each, is_provisional), alike in groupby(benefit.schedule, key=lambda p: (p.sum, p.provisional)):
+        for run in split_into_month_runs((payment.month for payment in alike), step):
+            code, period = "scheduled-again" if run[1:] else "scheduled", format_month_run(run, language)
+            text = _format_benefit_text(code, language, months=period, sum=format_money(each), every=every)
+            texts.append(_format_benefit_text("provisional", language, payment=text) if is_provisional else text)
     if len(benefit.schedule) == 1:
         return texts[0]
     return _format_benefit_text("schedule", language, payments="; ".join(texts), total=format_money(benefit.total))

@@ -21,7 +21,7 @@ PaymentHoldReason = Literal["no-account", "returned"]
 def pays_money_to_applicant(procedure: Procedure) -> bool:
     """Return whether the procedure can grant money that the provider pays to the applicant personally."""
     gives = procedure.gives
-    return bool(gives and not procedure.people and any(what.stated_amounts for what in gives.what))
+    return bool(gives and not procedure.people and any(what.count_stated_amounts() for what in gives.what))
 
 
 def pays_by_contract(procedure: Procedure) -> bool:

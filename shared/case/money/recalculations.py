@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Iterator
 from datetime import date
 from decimal import Decimal
+from typing import TypeGuard
 
 from shared.case.case import Case
 from shared.contracts.calculation import Calculation
@@ -10,6 +11,10 @@ from shared.contracts.commission import ApplicationDetermined, Giving
 from shared.contracts.recalculations import BenefitRecalculated
 from shared.texts.languages import Language
 from shared.texts.texts import format_month
+
+
+def is_recalculation_by_official(event: object) -> TypeGuard[BenefitRecalculated]:
+    return isinstance(event, BenefitRecalculated) and not event.is_indexation
 
 
 def list_recalculations(case: Case) -> list[BenefitRecalculated]:
@@ -37,8 +42,8 @@ def list_calculations_in_force(case: Case) -> dict[date, Calculation]:
     """
     decision = case.get_latest_event(ApplicationDetermined)
     in_force = {date.min: decision.calculation} if decision and decision.calculation else {}
-    for change in list_recalculations(case):
-        if change.calculation and change.since and not change.is_indexation:
+    for change in filter(is_recalculation_by_official, list_recalculations(case)):
+        if change.calculation and change.since:
             in_force[change.since] = change.calculation
     return dict(sorted(in_force.items()))
 
@@ -46,6 +51,11 @@ def list_calculations_in_force(case: Case) -> dict[date, Calculation]:
 def find_calculation_of_month(case: Case, month: date) -> Calculation:
     """Return the calculation whose answers apply in this month. The case's decision must have stored one."""
     return [one for since, one in list_calculations_in_force(case).items() if since <= month][-1]
+
+
+def get_calculation_of_decision(case: Case) -> Calculation:
+    """The case's decision must have stored one."""
+    return list_calculations_in_force(case)[date.min]
 
 
 def describe_recalculated_months(case: Case, language: Language) -> tuple[str, ...]:
@@ -58,7 +68,6 @@ def iter_raises(events: Iterable[ApplicationDetermined | BenefitRecalculated]) -
     before = None
     for index, event in enumerate(events):
         after = event.gives
-        is_signed = isinstance(event, BenefitRecalculated) and not event.is_indexation
-        if is_signed and before and after and Decimal(after.total) > Decimal(before.total):
+        if is_recalculation_by_official(event) and before and after and Decimal(after.total) > Decimal(before.total):
             yield index, before, after
         before = after

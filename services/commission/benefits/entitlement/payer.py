@@ -55,7 +55,7 @@ async def load_payers(work: UnitOfWork) -> dict[str, PayingProvider]:
         new = PayingProvider(provider.code, provider.title, zone, work.now.astimezone(zone).date())
         if pays_by_contract(edition.procedure):
             payers_by_code.setdefault(provider.code, new)
-        if gives and any(what.stated_amounts for what in gives.what):
+        if gives and any(what.count_stated_amounts() for what in gives.what):
             payer = payers_by_code.setdefault(provider.code, new)
             payer.pays_benefits = True
             payer.stop_grounds = {stop.code: stop.title for stop in gives.stops} | payer.stop_grounds

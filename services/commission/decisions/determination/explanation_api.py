@@ -13,7 +13,7 @@ from services.commission.decisions.determination.schemas import CalculationBasis
 from shared.case.case import Case
 from shared.case.disputes.hearing import find_latest_hearing
 from shared.case.disputes.reduction import find_open_reduction_hearing
-from shared.case.money.recalculations import list_recalculations
+from shared.case.money.recalculations import is_recalculation_by_official, list_recalculations
 from shared.case.people.representation import can_act_for_applicant
 from shared.contracts.calculation import Calculation, Departure
 from shared.contracts.commission import ApplicationDetermined
@@ -58,7 +58,7 @@ def _list_stored(case: Case, language: Language, *, with_decision: bool) -> list
     ):
         found.append(("announcement", hearing.intent.calculation, hearing.intent.departure))
     if with_decision and (decision := case.get_latest_event(ApplicationDetermined)):
-        signed = [change for change in list_recalculations(case) if not change.is_indexation]
+        signed = list(filter(is_recalculation_by_official, list_recalculations(case)))
         found += [("recalculation", change.calculation, None) for change in signed[-1:]]
         found.append(("decision", decision.calculation, decision.departure))
     elif with_decision and (refused := case.get_latest_event(ApplicationRefused)):

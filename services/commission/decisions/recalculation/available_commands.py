@@ -21,6 +21,7 @@ from shared.case.money.payment_status import get_granted_benefit, list_payment_m
 from shared.case.money.recalculations import (
     describe_recalculated_months,
     find_calculation_of_month,
+    get_calculation_of_decision,
     list_calculations_in_force,
 )
 from shared.contracts.calculation import Calculation
@@ -50,7 +51,7 @@ def offer_recalculation(case: Case, today: date, language: Language) -> list[Can
     if not (has_recalculable_benefit(case) and (gives := get_granted_benefit(case))):
         return []
     hearing, starts = find_open_reduction_hearing(case), list(list_calculations_in_force(case))
-    months = sorted({*_list_months(gives, find_calculation_of_month(case, date.min)), *starts[1:]})
+    months = sorted({*_list_months(gives, get_calculation_of_decision(case)), *starts[1:]})
     periods = [list(run) for _, run in groupby(months, key=partial(bisect_right, starts))]
     main = next((period for period in periods if hearing and hearing.intent.since in period), periods[-1])
     offer, title = partial(_offer_period, case, gives, hearing, language), load_command_texts().commands[NAME].title

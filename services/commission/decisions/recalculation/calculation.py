@@ -19,7 +19,11 @@ from shared.case.entered_answers import AnswersNotValid, require_answers_fit_eve
 from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.figures import load_entered_reference_amounts
 from shared.case.money.payment_status import list_payment_months
-from shared.case.money.recalculations import find_calculation_of_month, list_calculations_in_force
+from shared.case.money.recalculations import (
+    find_calculation_of_month,
+    get_calculation_of_decision,
+    list_calculations_in_force,
+)
 from shared.contracts.calculation import Calculation
 from shared.contracts.commission import Giving
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -37,7 +41,7 @@ async def recalculate_from_month(
     Raises AnswersNotValid, MonthOutsideBenefit or one of `CALCULATION_OBSTACLES`.
     """
     gives, definition = entitlement.gives, get_benefit_definition(case.procedure, entitlement.gives)
-    used, decided = find_calculation_of_month(case, since), find_calculation_of_month(case, date.min)
+    used, decided = find_calculation_of_month(case, since), get_calculation_of_decision(case)
     entered = await load_entered_reference_amounts(work, case.edition.act.code)
     until = min((month for month in list_calculations_in_force(case) if month > since), default=date.max)
     create_calculator = partial(

@@ -10,6 +10,7 @@ from services.commission.decisions.determination.handlers import OFFICIAL_DECISI
 from shared.case.case import Case
 from shared.case.disputes.remedies import describe_how_to_complain_in_document
 from shared.case.money.benefit_texts import describe_benefit
+from shared.case.money.recalculations import is_recalculation_by_official
 from shared.case.people.officials import load_official_name
 from shared.contracts.recalculations import BenefitRecalculated
 from shared.documents.calculations import add_calculation
@@ -50,7 +51,7 @@ async def sign_recalculation(
 
 def _list_signed_recalculations(case: Case) -> list[tuple[BenefitRecalculated, UUID | None]]:
     events = sorted(case.events.values(), key=lambda event: event.version)
-    return [(e.body, e.author) for e in events if isinstance(e.body, BenefitRecalculated) and not e.body.is_indexation]
+    return [(e.body, e.author) for e in events if is_recalculation_by_official(e.body)]
 
 
 def build_recalculation_location(case: Case, ordinal: int) -> str:

@@ -23,7 +23,7 @@ from shared.case.loading import load_case
 from shared.case.money.benefit_texts import describe_benefit
 from shared.case.money.payment_details import get_payment_details
 from shared.case.money.payment_status import is_granted_in_kind
-from shared.case.money.recalculations import list_recalculations
+from shared.case.money.recalculations import is_recalculation_by_official, list_recalculations
 from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER, load_official_name
 from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.payment_details import PaymentDetails
@@ -102,7 +102,7 @@ async def _describe_raise(work: UnitOfWork, case: Case, language: Language) -> Q
     if case.is_erased or not (decision and decision.gives):
         return {}
     gives = (await load_chain(work, case)).entitlements[-1].gives
-    changes = [change for change in list_recalculations(case) if change.reasons]
+    changes = filter(is_recalculation_by_official, list_recalculations(case))
     return {
         "decided_total": decision.gives.total,
         "total": gives.total,
