@@ -36,6 +36,7 @@ from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.figures import load_entered_reference_amounts
 from shared.case.money.payment_status import list_payment_months
 from shared.case.successors import get_ids_of_case_and_predecessors, get_year_that_grant_counts_for
+from shared.contracts.calculation import Calculation
 from shared.contracts.commission import ApplicationDetermined, Giving, Proposed
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.answers import list_column_answers
@@ -174,6 +175,7 @@ async def calculate_benefit_of_case(
     day: date,
     people: int | None = None,
     stated: Decimal | None = None,
+    advice: Calculation | None = None,
 ) -> Giving:
     """Calculate the sums and months of the case's benefit, for a decision made on `day`.
 
@@ -188,7 +190,7 @@ async def calculate_benefit_of_case(
     covered = collect_covered_months(earlier_grants)
     if gives.get_benefit(proposal.what).has_schedule:
         calculator = create_case_calculator(case, day, entered)
-        scheduled = calculate_scheduled_benefit(case, proposal, calculator, covered, stated)
+        scheduled = calculate_scheduled_benefit(case, proposal, calculator, covered, stated, advice)
         return scheduled if stated else await _keep_held_sum(work, case, scheduled)
     starts_on = _get_benefit_start_date(case, earlier_grants)
     ordinary = calculate_benefit(gives, proposal, starts_on, day, people, entered, find_day_of_vote(case))

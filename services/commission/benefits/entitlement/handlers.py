@@ -47,6 +47,7 @@ from shared.case.money.held_grant import require_benefit_not_below_cancelled_gra
 from shared.case.money.payment_status import get_granted_sum_by_month, list_payment_months
 from shared.case.policies import Policy, load_policies
 from shared.case.successors import get_year_that_grant_counts_for
+from shared.contracts.calculation import Calculation
 from shared.contracts.commission import Giving, Proposed
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -81,6 +82,7 @@ async def grant_benefit(
     at: datetime,
     renewed: RenewableNonCashBenefit | None,
     stated: Decimal | None = None,
+    advice: Calculation | None = None,
 ) -> Giving:
     """Grant the benefit in the same commit as the official's decision, so that two concurrent grants cannot both
     succeed.
@@ -92,7 +94,9 @@ async def grant_benefit(
     day, definition = case.calendar.to_local_date(at), gives.get_benefit(proposal.what)
     earlier_grants = await find_earlier_grants(work, case, definition)
     starts_on = renewed.last_day + ONE_DAY if renewed else day
-    benefit = await calculate_benefit_of_case(work, case, proposal, earlier_grants, starts_on, stated=stated)
+    benefit = await calculate_benefit_of_case(
+        work, case, proposal, earlier_grants, starts_on, stated=stated, advice=advice
+    )
     benefit = benefit.model_copy(update={"renews": renewed and renewed.number})
     claim_year = get_year_that_grant_counts_for(case, at, benefit)
     applied_in = case.calendar.to_local_date(case.applied_at).replace(day=1)

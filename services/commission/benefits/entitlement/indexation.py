@@ -141,15 +141,15 @@ async def _index_months(
             calculation=calculate_grant(calculator, gives.what, used.starts_on),
             is_indexation=True,
         )
-        await apply_recalculation(work, case, entitlement, change)
+        work.record_integration_event(case.subject, await apply_recalculation(work, entitlement, change))
     return len(known) == len(payable)
 
 
 async def apply_recalculation(
-    work: UnitOfWork, case: Case, entitlement: Entitlement, change: BenefitRecalculated
-) -> None:
-    """Give the entitlement its new payments, and publish `change`. An indexation is due by law, so it may overdraw."""
+    work: UnitOfWork, entitlement: Entitlement, change: BenefitRecalculated
+) -> BenefitRecalculated:
+    """Replace the entitlement's payments, and return the event to publish. An indexation is due by law, so it may overdraw."""
     assert change.gives
     async with save_entitlement_and_budget_on_exit(work, entitlement, may_overdraw=change.is_indexation):
         entitlement.recalculate(change.gives, work.actor.account, work.now)
-    work.record_integration_event(case.subject, change.model_copy(update={"standing": entitlement.payment_status}))
+    return change.model_copy(update={"standing": entitlement.payment_status})

@@ -27,7 +27,12 @@ CALCULATION_OBSTACLES = (ReferenceAmountNotSet, CalculationFailed, AnswersMissin
 
 
 def calculate_scheduled_benefit(
-    case: Case, proposal: Proposed, calculator: Calculator, covered: Set[date], stated: Decimal | None = None
+    case: Case,
+    proposal: Proposed,
+    calculator: Calculator,
+    covered: Set[date],
+    stated: Decimal | None = None,
+    advice: Calculation | None = None,
 ) -> Giving:
     """Leave out the months that other grants have `covered`. A `stated` sum replaces the formula in every payment.
 
@@ -38,7 +43,7 @@ def calculate_scheduled_benefit(
     payments = (
         _state_payments(definition, calculator, first, stated)
         if stated
-        else calculate_payments(proposal, calculator, first)
+        else calculate_payments(proposal, calculator, first, advice)
     )
     payments = select_payable_months(case, definition, payments, covered)
     if definition.up_to and definition.amount is not None and not stated:
@@ -66,12 +71,19 @@ def find_first_free_month(case: Case, covered: Set[date]) -> date:
     return first
 
 
-def calculate_payments(proposal: Proposed, calculator: Calculator, first: date | None) -> list[CalculatedPayment]:
-    """Return the payments, including those of zero. With `up_to`, none exceeds the proposal or its month's ceiling."""
+def calculate_payments(
+    proposal: Proposed, calculator: Calculator, first: date | None, advice: Calculation | None = None
+) -> list[CalculatedPayment]:
+    """Return the payments, including those of zero. With `up_to`, none exceeds the proposal or its month's ceiling.
+
+    The `advice` for the same benefit, answers and months saves calculating again. Its payments of zero stay left out.
+    """
     definition, count = get_benefit_definition(calculator.procedure, proposal), Decimal(proposal.count)
     if definition.amount is None:
         definition = definition.model_copy(update={"mci" if definition.mci else "tenge": count})
-    if isinstance(payments := calculator.calculate_payments(definition, first), Unknown):
+    advised = advice if advice and advice.outcome == "grant" and definition.amount is not None else None
+    payments = list(advised.payments) if advised else calculator.calculate_payments(definition, first)
+    if isinstance(payments, Unknown):
         raise build_answers_missing_error(calculator.procedure, payments.missing)
     if definition.up_to and definition.amount is not None:
         return [p.model_copy(update={"sum": f"{min(Decimal(p.sum), count):.2f}"}) for p in payments]

@@ -62,6 +62,7 @@ from shared.case.money.carry_out import should_escalate_late_payment
 from shared.case.money.held_grant import forbid_refusal_if_granted_before_complaint
 from shared.case.people.officials import load_official_name
 from shared.case.takeover import was_step_passed_before_takeover
+from shared.contracts.calculation import Calculation
 from shared.contracts.commission import ApplicationDecided, Giving, Proposed
 from shared.contracts.personal import Personal
 from shared.documents.calculations import add_calculation
@@ -94,7 +95,7 @@ async def grant_application(
     calculation, departure = await accept_grant_or_departure(work, case, command, proposal, at)
     step = case.get_current_step(OFFICIAL_DECISION_STEP_KIND).code
     answers = await require_lower_sum_heard(work, case, step, command, calculation, at)
-    gives, in_kind = await _grant_benefit(work, case, command, proposal, at), _as_personal_data(case, command.in_kind)
+    gives = await _grant_benefit(work, case, command, proposal, calculation, at)
     await _require_sum_as_expected(work, case, command, gives)
     if departure:
         await queue_departure(work, acting, case, gives)
@@ -104,7 +105,11 @@ async def grant_application(
     document = add_objection_answers_to_refusal(document, case, answers)
     document = add_calculation(document, case.procedure, calculation, departure)
     fields = await _store_signed_decision_document(work, case, command, document, issuer)
-    fields |= {"gives": gives, "in_kind": in_kind, "late_payment_escalates": late_payment_escalates}
+    fields |= {
+        "gives": gives,
+        "in_kind": _as_personal_data(case, command.in_kind),
+        "late_payment_escalates": late_payment_escalates,
+    }
     fields |= {"answers": answers, "calculation": calculation, "departure": departure}
     work.save_aggregate(OfficialDecision(application, "granted", None, by=acting.account, at=at, **fields))
     if gives and not case.procedure.people:
@@ -225,7 +230,12 @@ async def _store_signed_decision_document(
 
 
 async def _grant_benefit(
-    work: UnitOfWork, case: Case, command: GrantApplication, benefit: Proposed | None, at: datetime
+    work: UnitOfWork,
+    case: Case,
+    command: GrantApplication,
+    benefit: Proposed | None,
+    advice: Calculation | None,
+    at: datetime,
 ) -> Giving | None:
     gives = case.procedure.gives
     if command.in_kind and not (gives and benefit and gives.in_kind and not gives.get_benefit(benefit.what).valid):
@@ -235,7 +245,7 @@ async def _grant_benefit(
     if case.procedure.people:
         return await grant_benefit_to_recipient_list(work, case, gives, benefit)
     renewed = await _find_non_cash_benefit_to_renew(work, case, benefit, command.renews)
-    return await grant_benefit(work, case, gives, benefit, at, renewed, command.departure_sum)
+    return await grant_benefit(work, case, gives, benefit, at, renewed, command.departure_sum, advice)
 
 
 async def _find_non_cash_benefit_to_renew(

@@ -30,6 +30,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.answers import CalculatorFactory, check_answers
 from shared.procedure.calculation import calculate_grant
 from shared.procedure.format import Procedure
+from shared.rules.evaluation import Unknown
 
 
 async def recalculate_from_month(
@@ -52,8 +53,10 @@ async def recalculate_from_month(
     if calculation.outcome == "incomplete":
         raise build_answers_missing_error(case.procedure, calculation.missing)
     has_ended = set(calculation.grounds) - set(decided.grounds) or (decided.what and not calculation.what)
-    payments = [] if has_ended else calculate_payments(gives, create_calculator(answers), used.starts_on)
-    if since not in (*list_payment_months(gives), *(payment.month for payment in payments)):
+    calculator = create_calculator(answers)
+    payments = [] if has_ended else calculate_payments(gives, calculator, used.starts_on, calculation)
+    months = [] if has_ended else calculator.list_payment_months(definition, used.starts_on)
+    if since not in list_payment_months(gives) and (isinstance(months, Unknown) or since not in months):
         raise MonthOutsideBenefit
     covered = collect_covered_months(await find_earlier_grants(work, case, definition, answers))
     payable = select_payable_months(case, definition, payments, covered - entitlement.months_covered_by_benefit)

@@ -68,10 +68,8 @@ async def recalculate_benefit(
         raise refusals.NewTotalNotConfirmed(before=before.total, total=gives.total)
     replies = collect_answers(case, hearing.objections if hearing else (), command.replies, is_required=True)
     change = change.model_copy(update={"announcement": hearing and hearing.announcement.id, "answers": replies})
-    entitlement.require_may_recalculate(gives)
-    await apply_recalculation(
-        work, case, entitlement, await sign_recalculation(work, issuer, case, change, command.signature)
-    )
+    change = await apply_recalculation(work, entitlement, change)
+    work.record_integration_event(case.subject, await sign_recalculation(work, issuer, case, change, command.signature))
     await _update_claims(work, case, entitlement)
     if _raises_a_payment(gives, before) and await is_confirmation_required(work, case.registered.provider):
         await queue_grant(work, case, "raise", get_applicant_name(case), acting.account)
