@@ -921,7 +921,7 @@ class ConfirmationLineResponse(TypedDict):
 class ConfirmationResponse(TypedDict):
     id: str
     provider: str
-    kind: Literal["account", "cash", "sent-back", "sent-back-undone", "sent-back-confirmed", "payment", "repayment", "repayment-undone", "resumption", "lifting", "pay-list", "list-payment", "contract-account", "contract-cash", "contract-payment", "contract-return", "contract-repayment", "contract-reversal", "contract-restoration", "departure"]
+    kind: Literal["account", "cash", "sent-back", "sent-back-undone", "sent-back-confirmed", "payment", "repayment", "repayment-undone", "resumption", "lifting", "pay-list", "list-payment", "contract-account", "contract-cash", "contract-payment", "contract-return", "contract-repayment", "contract-reversal", "contract-restoration", "departure", "raise"]
     title: str
     state: Literal["waiting", "confirmed", "rejected", "replaced"]
     application: str | None
@@ -1203,7 +1203,7 @@ class PaymentsOverviewResponse(TypedDict):
 class ConfirmationListItem(TypedDict):
     id: str
     provider: str
-    kind: Literal["account", "cash", "sent-back", "sent-back-undone", "sent-back-confirmed", "payment", "repayment", "repayment-undone", "resumption", "lifting", "pay-list", "list-payment", "contract-account", "contract-cash", "contract-payment", "contract-return", "contract-repayment", "contract-reversal", "contract-restoration", "departure"]
+    kind: Literal["account", "cash", "sent-back", "sent-back-undone", "sent-back-confirmed", "payment", "repayment", "repayment-undone", "resumption", "lifting", "pay-list", "list-payment", "contract-account", "contract-cash", "contract-payment", "contract-return", "contract-repayment", "contract-reversal", "contract-restoration", "departure", "raise"]
     title: str
     state: Literal["waiting", "confirmed", "rejected", "replaced"]
     application: str | None

@@ -16,3 +16,6 @@ async def test_head_adds_a_child_and_confirms_the_new_total(installation: Instal
     assert "65 908" in page.read(".errors")
     await page.press(page.select("p.actions button")[0], {"total_confirmed": "yes"})
     assert "48 240" in page.read("main")
+    earlier = await visitors.open_plain("head", f"/cases/{chain.application}/recalculate-benefit?item=2026-02-01")
+    assert read_initial_values(earlier.find("[name='answers.household.3.born']")) == ["2019-02-20"]
+    assert not earlier.select("[name='answers.household.5.born']")

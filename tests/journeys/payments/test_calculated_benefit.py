@@ -52,11 +52,15 @@ async def test_child_turns_seven_from_filing_to_the_pay_list(installation: Insta
 async def test_next_quarter_is_indexed_when_its_line_is_entered(installation: Installation) -> None:
     chain = await grant_assistance(installation, "into-april", until="add_months(received, 2)")
     assert "provisional" in (await get_state(chain))["given"]["gives"]["sum"]
+    await chain.leave_in_budget(Decimal(1000))
     await enter_poverty_line(chain, "2026-04-01", "38060")
     state = await get_state(chain)
     assert "provisional" not in state["given"]["gives"]["sum"]
     assert [message["template"] for message in state["messages"]].count("benefit-indexed") == 1
     assert await chain.get_reserved() == "43028.00"  # April is 11,180 + 3 × 1,000.
+    for path in ("/overview", f"/payments/{chain.driver.stage.provider_code}"):
+        page = await open_path(installation, await chain.driver.stage.get_client("head"), path)
+        assert "overdrawn by 2\N{NO-BREAK SPACE}000" in page.text
 
 
 async def test_reduction_waits_for_the_hearing_and_an_increase_does_not(installation: Installation) -> None:

@@ -1,0 +1,6 @@
+- {do: register, at: counter calculated, enter: {applicant.number: person-1}, name: A}
+- {do: file-report, at: expertise A}
+- {do: grant-departing, at: commission A, enter: {departure_sum: '100'}}
+- {do: notify, at: notification A}
+- {do: policy, enter: {four-eyes: true}}
+- {do: recalculate-benefit, at: commission A, enter: {replace_stated: true}}
