@@ -14,6 +14,7 @@ commands:
       difference_confirmed:
         title: {kk: "Сома комиссия дауыс берген сомадан өзгеше екенін растаймын", ru: "Подтверждаю сумму, хотя комиссия голосовала за другую", en: "I confirm the sum, although the commission voted for another"}
         hint: {kk: "Сома шешім қабылданған күнгі АЕК бойынша есептеледі", ru: "Сумма считается по МРП на день решения", en: "The sum uses the MCI of the day of the decision"}
+      replies: {title: {kk: "Қарсылықтарға жауаптар (сома есептен аз болса)", ru: "Ответы на возражения (если сумма меньше расчётной)", en: "Answers to the objections (if the sum is below the calculation)"}}
   grant-instead:
     rare: [in_kind]
     title: {kk: "Шешімді түзету: қызмет көрсету", ru: "Исправить решение: оказать услугу", en: "Correct the decision: grant"}
@@ -42,9 +43,7 @@ commands:
       ru: В решении будут и расчёт, и причины отступления от него. Оно попадёт в проверку выплат. Если включено подтверждение вторым сотрудником, выплата будет ждать его.
       en: The decision states both the calculation and your reasons, and appears in the review of payments. Where a second official must confirm, the payment waits for that.
     done: {kk: "Есептен ауытқып, оң шешім қабылданды", ru: "Положительное решение принято с отступлением от расчёта", en: "The service is granted, departing from the calculation"}
-    fields:
-      <<: *difference
-      replies: {title: {kk: "Қарсылықтарға жауаптар (сома есептен аз болса)", ru: "Ответы на возражения (если сумма меньше расчётной)", en: "Answers to the objections (if the sum is below the calculation)"}}
+    fields: *difference
   refuse-departing:
     title: {kk: "Есептен ауытқып бас тарту", ru: "Отказать, отступив от расчёта", en: "Refuse, departing from the calculation"}
     effect:

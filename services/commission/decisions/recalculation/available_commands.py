@@ -35,7 +35,6 @@ from shared.web.available_commands.hearing import build_schema_for_answering_obj
 from shared.web.available_commands.offer import CandidateCommand
 from shared.web.available_commands.typed_fields import TypedForm, build_typed_answers_rules
 
-NAME = "recalculate-benefit"
 REFUSALS_OF_EXAMPLE = (
     *CALCULATION_OBSTACLES,
     *(refusals.RecalculationChangesNothing, refusals.ReductionNotAnnounced, refusals.ReductionNotHeardYet),
@@ -54,7 +53,8 @@ def offer_recalculation(case: Case, today: date, language: Language) -> list[Can
     months = sorted({*_list_months(gives, get_calculation_of_decision(case)), *starts[1:]})
     periods = [list(run) for _, run in groupby(months, key=partial(bisect_right, starts))]
     main = next((period for period in periods if hearing and hearing.intent.since in period), periods[-1])
-    offer, title = partial(_offer_period, case, gives, hearing, language), load_command_texts().commands[NAME].title
+    offer = partial(_offer_period, case, gives, hearing, language)
+    title = load_command_texts().commands["recalculate-benefit"].title
     return [
         offer(main, max([main[0], *(month for month in main if month <= today)])),
         *(
@@ -86,7 +86,7 @@ def _offer_period(
     is_stated = any(payment.stated and payment.month in months for payment in gives.schedule or ())
     omitted = [name for name in ("answers", "replies") if name not in schema]
     return CandidateCommand(
-        NAME,
+        "recalculate-benefit",
         recalculate_benefit,
         {"application": case.application},
         choices={"since": {month.isoformat(): format_month(month, language) for month in months}},
