@@ -14,6 +14,7 @@ commands:
       difference_confirmed:
         title: {kk: "Сома комиссия дауыс берген сомадан өзгеше екенін растаймын", ru: "Подтверждаю сумму, хотя комиссия голосовала за другую", en: "I confirm the sum, although the commission voted for another"}
         hint: {kk: "Сома шешім қабылданған күнгі АЕК бойынша есептеледі", ru: "Сумма считается по МРП на день решения", en: "The sum uses the MCI of the day of the decision"}
+      replies: {title: {kk: "Қарсылықтарға жауаптар (сома есептен аз болса)", ru: "Ответы на возражения (если сумма меньше расчётной)", en: "Answers to the objections (if the sum is below the calculation)"}}
   grant-instead:
     rare: [in_kind]
     title: {kk: "Шешімді түзету: қызмет көрсету", ru: "Исправить решение: оказать услугу", en: "Correct the decision: grant"}
@@ -94,6 +95,12 @@ problems:
   departure-needs-reasons:
     title: {kk: Басқа сомаға себеп керек, ru: Для другой суммы нужны причины, en: Another sum needs reasons}
     fix: {kk: Есептен неге ауытқитыныңызды жазыңыз., ru: "Напишите, почему вы отступаете от расчёта.", en: Write why you depart from the calculation.}
+  lower-sum-not-announced:
+    title: {kk: "Сома есептен аз, сондықтан алдымен өтініш берушіні тыңдау керек", ru: "Сумма меньше расчётной, поэтому сначала нужно заслушать заявителя", en: "The sum is below the calculation, so the applicant must be heard first"}
+    fix:
+      kk: Бұл ішінара бас тарту. Бас тарту ниеті туралы хабарлап, себептерінде осы соманы көрсетіңіз. Тыңдаудан кейін осы нысанды қайта жіберіңіз.
+      ru: Это частичный отказ. Объявите о намерении отказать и назовите эту сумму в причинах. После заслушивания отправьте эту форму ещё раз.
+      en: That refuses a part. Announce a refusal, and name this sum in its reasons. Send this form again after the hearing.
   sum-not-calculated:
     title: {kk: Бұл сома формуламен есептелмейді, ru: Эту сумму не рассчитывают по формуле, en: No formula calculates this sum}
     fix: {kk: Соманы бос қалдырыңыз., ru: Оставьте сумму пустой., en: Leave the sum empty.}

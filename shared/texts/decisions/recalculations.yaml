@@ -2,22 +2,25 @@ commands:
   recalculate-benefit:
     title: {kk: "Көмекті қайта есептеу", ru: "Пересчитать помощь", en: "Recalculate the benefit"}
     effect:
-      kk: "Таңдалған айдан бастап төлемдер жаңа жауаптар бойынша есептеледі. Алдымен жаңа соманы көресіз. Төлем азайса, өтініш беруші алдын ала қарсылық білдіре алады."
-      ru: "С выбранного месяца выплаты рассчитают по новым ответам. Сначала вы увидите новую сумму. Если выплата уменьшается, заявитель сможет заранее возразить."
-      en: "From the chosen month, the payments follow the new answers. You see the new total first. If a payment falls, the applicant may object beforehand."
+      kk: "Таңдалған айдан бастап төлемдер жаңа жауаптар бойынша есептеледі. Алдымен жаңа соманы көресіз. Төлем азайса, өтініш беруші алдын ала қарсылық білдіре алады. Төлем артса және екінші қызметкердің растауы қосылған болса, төлемдер соны күтеді."
+      ru: "С выбранного месяца выплаты рассчитают по новым ответам. Сначала вы увидите новую сумму. Если выплата уменьшается, заявитель сможет заранее возразить. Если она растёт и включено подтверждение вторым сотрудником, выплаты будут ждать его."
+      en: "From the chosen month, the payments follow the new answers. You see the new total first. If a payment falls, the applicant may object beforehand. If one rises and a second official must confirm, the payments wait for that."
     done: {kk: "Жазылды. Өтініш берушіге хабарланады", ru: "Записано. Заявителю сообщат", en: "Recorded. The applicant is told"}
     fields:
       since:
         title: {kk: "Қай айдан бастап", ru: "С какого месяца", en: "From the month"}
         hint:
-          kk: "Нысанда ең соңғы кезеңнің жауаптары тұр. Ертерек айды таңдасаңыз, оларды тексеріңіз: олар келесі қайта есептеудің айына дейін ғана қолданылады."
-          ru: "В форме стоят ответы последнего периода. Если выбираете более ранний месяц, проверьте их: они будут действовать только до месяца следующего перерасчёта."
-          en: "The form holds the last period's answers. If you choose an earlier month, check them: they apply only until the month of the next recalculation."
+          kk: "Нысанда осы кезеңнің жауаптары тұр. Бұрын қайта есептелген болса, әр кезеңнің істің бетінде өз нысаны бар."
+          ru: "В форме стоят ответы этого периода. Если перерасчёт уже был, у каждого периода своя форма на странице дела."
+          en: "The form holds this period's answers. After a recalculation, each period has its own form on the case's page."
       recalculated: {title: {kk: "Мына айлардан бастап қайта есептелген", ru: "Уже пересчитано с этих месяцев", en: "Already recalculated from these months"}}
       answers: {title: {kk: "Осы айдан бастап қолданылатын жауаптар", ru: "Ответы, действующие с этого месяца", en: "The answers from that month on"}}
       reasons: {title: {kk: "Не өзгерді (өтініш беруші оқиды)", ru: "Что изменилось (это прочтёт заявитель)", en: "What has changed (the applicant reads it)"}}
       replies: {title: {kk: "Қарсылықтарға жауаптар", ru: "Ответы на возражения", en: "Answers to the objections"}}
       announced: {title: {kk: "Өтініш берушіге хабарланғаны", ru: "Объявлено заявителю", en: "Announced to the applicant"}}
+      replace_stated:
+        title: {kk: "Басшы белгілеген соманы формуламен ауыстыру", ru: "Заменить установленную руководителем сумму расчётной", en: "Replace the sum that the head stated with the formula's"}
+        hint: {kk: "Шешім есептен ауытқыған. Формулаға тек басшы қайта орала алады.", ru: "Решение отступило от расчёта. Вернуться к формуле может только руководитель.", en: "The decision departed from the calculation. Only the head can return to the formula."}
       announce:
         title: {kk: "Азайту туралы өтініш берушіге хабарлау", ru: "Объявить заявителю об уменьшении", en: "Announce the reduction to the applicant"}
         hint: {kk: "Төлемдер әзірге өзгермейді. Тыңдаудан кейін осы нысанды қайта жіберіңіз.", ru: "Выплаты пока не изменятся. После заслушивания отправьте эту форму ещё раз.", en: "The payments do not change yet. Send this form again after the hearing."}
@@ -43,6 +46,22 @@ problems:
       kk: "Айырманы алушыға бухгалтерия арқылы қайтарыңыз. Содан кейін қайтару жазбасының күшін жойып, көмекті қайта есептеңіз де, мекемеде қалған соманы қайта жазыңыз."
       ru: "Верните разницу получателю через бухгалтерию. Затем отмените запись о возврате, пересчитайте помощь и заново запишите сумму, которая осталась у учреждения."
       en: "Have the accounts office refund the difference. Then cancel the repayment, recalculate, and record the part that the office has kept."
+  stated-sum-would-be-replaced:
+    title: {kk: "Бұл айлардың сомасын басшы белгілеген", ru: "Сумму за эти месяцы установил руководитель", en: "The head stated the sum of these months"}
+    fix:
+      kk: "Қайта есептеу оны формула бойынша сомамен ауыстырады. Бұл дұрыс болса, басшы белгі қойып, қайта жібереді."
+      ru: "Перерасчёт заменит её суммой по формуле. Если это верно, руководитель ставит отметку и отправляет форму ещё раз."
+      en: "A recalculation replaces it with the formula's. If that is right, the head ticks the box and sends the form again."
+  raise-not-confirmed:
+    title: {kk: "Төлемнің артуы әлі расталмаған", ru: "Увеличение выплаты ещё не подтверждено", en: "The raised payment is not confirmed yet"}
+    detail: {kk: "Қайта есептеу {number} ісінде. Төлем күтіп тұр.", ru: "Перерасчёт сделан в деле {number}. Выплата ждёт.", en: "The recalculation is in case {number}. Payments wait."}
+    fix: {kk: "Оны екінші қызметкер «Төлемдер» бетінде растауы керек.", ru: "Его должен подтвердить второй сотрудник на странице «Выплаты».", en: "A second official must confirm it on the Payments page."}
+  raise-still-grants:
+    title: {kk: "Қайта есептеу әлі күшінде", ru: "Перерасчёт ещё действует", en: "The recalculation still stands"}
+    fix:
+      kk: "Келіспесеңіз, растамаңыз, сонда ештеңе төленбейді. Көмекті тағы қайта есептеуді сұраңыз да, дұрыс соманы растаңыз."
+      ru: "Если вы не согласны, не подтверждайте, и выплаты не будет. Попросите пересчитать помощь ещё раз и подтвердите верную сумму."
+      en: "If you disagree, do not confirm it, and nothing is paid. Ask for another recalculation, and then confirm the right sum."
   new-total-not-confirmed:
     title: {kk: "Жаңа соманы растаңыз", ru: "Подтвердите новую сумму", en: "Confirm the new total"}
     detail: &totals {kk: "Барлық айлар үшін қазір: {before:money} теңге. Қайта есептеуден кейін: {total:money} теңге.", ru: "За все месяцы сейчас: {before:money} тенге. После перерасчёта: {total:money} тенге.", en: "For all months now: {before:money} tenge. After the recalculation: {total:money} tenge."}

@@ -1,18 +1,17 @@
 """Lets the head grant otherwise than the calculation advises, because rules can be wrong and a case keeps its edition."""
 
 from datetime import datetime
-from uuid import uuid4
+from decimal import Decimal
 
-from services.commission.benefits.confirmation.departures import (
-    find_unconfirmed_departures,
-    queue_rejected_departures_again,
-)
-from services.commission.benefits.confirmation.domain import ConfirmationRequest, Proposal
 from services.commission.benefits.confirmation.handlers import (
     close_confirmation_request,
     is_confirmation_required,
+    load_confirmation_queue,
     load_confirmation_request,
-    queue_for_confirmation,
+)
+from services.commission.benefits.confirmation.unconfirmed_grants import (
+    find_unconfirmed_grants,
+    queue_grant,
 )
 from services.commission.benefits.entitlement.eligibility import calculate_advice, require_grant_advised
 from services.commission.benefits.entitlement.payee import get_applicant_name
@@ -20,13 +19,20 @@ from services.commission.decisions.determination.commands import GrantApplicatio
 from services.commission.decisions.determination.refusals import (
     DepartureCannotBeConfirmed,
     DepartureNeedsReasons,
+    LowerSumNotAnnounced,
     SumNotCalculated,
 )
 from shared.case.case import Case
+from shared.case.disputes.hearing_guard import (
+    find_hearing_of_refusal,
+    load_policies_and_check_if_hearing_required,
+    require_applicant_heard,
+)
 from shared.case.eligibility import NothingToDepartFrom
 from shared.case.money.payment_details import pays_by_contract
 from shared.contracts.calculation import Calculation, Departure
 from shared.contracts.commission import Giving, Proposed
+from shared.contracts.hearing import ObjectionAnswer
 from shared.contracts.personal import Personal
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -63,6 +69,26 @@ async def accept_grant_or_departure(
     return calculation, Departure(reasons=Personal(person=case.person, text=command.departure), sets_sum=bool(stated))
 
 
+async def require_lower_sum_heard(
+    work: UnitOfWork, case: Case, step: str, command: GrantApplication, calculation: Calculation | None, at: datetime
+) -> tuple[ObjectionAnswer, ...]:
+    """Treat a stated sum below a calculated payment as a refusal of the rest. Return the answers to the objections.
+
+    A ceiling gives no claim to its sum. A successor cannot announce a refusal, and cannot give less than before.
+    """
+    gives, stated = case.procedure.gives, command.departure_sum
+    if not (gives and stated and calculation and calculation.what) or case.registered.held:
+        return ()
+    if gives.get_benefit(calculation.what).up_to or all(stated >= Decimal(p.sum) for p in calculation.payments):
+        return ()
+    is_required = await load_policies_and_check_if_hearing_required(work, case, at)
+    if hearing := find_hearing_of_refusal(case, step):
+        return require_applicant_heard(case, step, hearing.intent.ground, at, command.replies, is_required=is_required)
+    if is_required:
+        raise LowerSumNotAnnounced
+    return ()
+
+
 async def queue_departure(work: UnitOfWork, acting: ActorContext, case: Case, gives: Giving | None) -> None:
     """Under the policy `four-eyes`, keep the benefit's payments back until a second official confirms the departure."""
     if not await is_confirmation_required(work, case.registered.provider):
@@ -70,22 +96,16 @@ async def queue_departure(work: UnitOfWork, acting: ActorContext, case: Case, gi
     if case.procedure.people or pays_by_contract(case.procedure):
         raise DepartureCannotBeConfirmed
     if gives and gives.payments:
-        proposal = Proposal(
-            provider=case.registered.provider,
-            kind="departure",
-            target=f"departure:{case.application}",
-            application=case.application,
-            entitlement=case.application,
-        )
-        name = Personal(person=case.person, text=get_applicant_name(case))
-        await queue_for_confirmation(work, ConfirmationRequest(uuid4(), proposal, None, name, acting.account, work.now))
+        await queue_grant(work, case, "departure", get_applicant_name(case), acting.account)
 
 
 async def withdraw_departure(work: UnitOfWork, acting: ActorContext, case: Case) -> None:
-    """A corrected decision leaves nothing to confirm. A rejected request is queued again first, so that it can be closed."""
-    if case.application in await find_unconfirmed_departures(work, case):
-        await queue_rejected_departures_again(work, case)
-        request = (await find_unconfirmed_departures(work, case))[case.application]
-        await close_confirmation_request(
-            work, await load_confirmation_request(work, request), "replaced", None, acting.account
-        )
+    """A corrected decision leaves nothing to confirm."""
+    if (entry := (await find_unconfirmed_grants(work, case)).get(case.application)) is None:
+        return
+    if (request := await load_confirmation_request(work, entry.request)).state == "waiting":
+        await close_confirmation_request(work, request, "replaced", None, acting.account)
+    else:
+        queue = await load_confirmation_queue(work, case.registered.provider)
+        queue.forget_rejected_grant(case.application)
+        work.save_aggregate(queue)

@@ -42,6 +42,7 @@ from services.commission.decisions.determination.departure import (
     accept_grant_or_departure,
     queue_departure,
     require_head_if_departing,
+    require_lower_sum_heard,
     withdraw_departure,
 )
 from services.commission.decisions.determination.domain import OfficialDecision
@@ -61,6 +62,7 @@ from shared.case.money.carry_out import should_escalate_late_payment
 from shared.case.money.held_grant import forbid_refusal_if_granted_before_complaint
 from shared.case.people.officials import load_official_name
 from shared.case.takeover import was_step_passed_before_takeover
+from shared.contracts.calculation import Calculation
 from shared.contracts.commission import ApplicationDecided, Giving, Proposed
 from shared.contracts.personal import Personal
 from shared.documents.calculations import add_calculation
@@ -91,25 +93,25 @@ async def grant_application(
     late_payment_escalates = await should_escalate_late_payment(work, case, at)
     proposal = _choose_benefit_to_grant(case, case.procedure.gives, command) if case.procedure.gives else None
     calculation, departure = await accept_grant_or_departure(work, case, command, proposal, at)
-    gives, in_kind = await _grant_benefit(work, case, command, proposal, at), _as_personal_data(case, command.in_kind)
+    step = case.get_current_step(OFFICIAL_DECISION_STEP_KIND).code
+    answers = await require_lower_sum_heard(work, case, step, command, calculation, at)
+    gives = await _grant_benefit(work, case, command, proposal, calculation, at)
     await _require_sum_as_expected(work, case, command, gives)
     if departure:
         await queue_departure(work, acting, case, gives)
     document = build_grant_decision_document(
         case, command.reasons, gives, command.in_kind, official, at, issuer.specimens
     )
+    document = add_objection_answers_to_refusal(document, case, answers)
     document = add_calculation(document, case.procedure, calculation, departure)
-    common_fields = await _store_signed_decision_document(work, case, command, document, issuer)
-    common_fields |= {
+    fields = await _store_signed_decision_document(work, case, command, document, issuer)
+    fields |= {
+        "gives": gives,
+        "in_kind": _as_personal_data(case, command.in_kind),
         "late_payment_escalates": late_payment_escalates,
-        "calculation": calculation,
-        "departure": departure,
     }
-    work.save_aggregate(
-        OfficialDecision(
-            application, "granted", None, by=acting.account, at=at, gives=gives, in_kind=in_kind, **common_fields
-        )
-    )
+    fields |= {"answers": answers, "calculation": calculation, "departure": departure}
+    work.save_aggregate(OfficialDecision(application, "granted", None, by=acting.account, at=at, **fields))
     if gives and not case.procedure.people:
         entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(application))
         await notify_recipient_if_payment_is_on_hold(work, case, entitlement)
@@ -228,7 +230,12 @@ async def _store_signed_decision_document(
 
 
 async def _grant_benefit(
-    work: UnitOfWork, case: Case, command: GrantApplication, benefit: Proposed | None, at: datetime
+    work: UnitOfWork,
+    case: Case,
+    command: GrantApplication,
+    benefit: Proposed | None,
+    advice: Calculation | None,
+    at: datetime,
 ) -> Giving | None:
     gives = case.procedure.gives
     if command.in_kind and not (gives and benefit and gives.in_kind and not gives.get_benefit(benefit.what).valid):
@@ -238,7 +245,7 @@ async def _grant_benefit(
     if case.procedure.people:
         return await grant_benefit_to_recipient_list(work, case, gives, benefit)
     renewed = await _find_non_cash_benefit_to_renew(work, case, benefit, command.renews)
-    return await grant_benefit(work, case, gives, benefit, at, renewed, command.departure_sum)
+    return await grant_benefit(work, case, gives, benefit, at, renewed, command.departure_sum, advice)
 
 
 async def _find_non_cash_benefit_to_renew(

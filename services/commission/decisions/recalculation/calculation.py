@@ -19,13 +19,18 @@ from shared.case.entered_answers import AnswersNotValid, require_answers_fit_eve
 from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.figures import load_entered_reference_amounts
 from shared.case.money.payment_status import list_payment_months
-from shared.case.money.recalculations import find_calculation_of_month, list_calculations_in_force
+from shared.case.money.recalculations import (
+    find_calculation_of_month,
+    get_calculation_of_decision,
+    list_calculations_in_force,
+)
 from shared.contracts.calculation import Calculation
 from shared.contracts.commission import Giving
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.answers import CalculatorFactory, check_answers
 from shared.procedure.calculation import calculate_grant
 from shared.procedure.format import Procedure
+from shared.rules.evaluation import Unknown
 
 
 async def recalculate_from_month(
@@ -37,7 +42,7 @@ async def recalculate_from_month(
     Raises AnswersNotValid, MonthOutsideBenefit or one of `CALCULATION_OBSTACLES`.
     """
     gives, definition = entitlement.gives, get_benefit_definition(case.procedure, entitlement.gives)
-    used, decided = find_calculation_of_month(case, since), find_calculation_of_month(case, date.min)
+    used, decided = find_calculation_of_month(case, since), get_calculation_of_decision(case)
     entered = await load_entered_reference_amounts(work, case.edition.act.code)
     until = min((month for month in list_calculations_in_force(case) if month > since), default=date.max)
     create_calculator = partial(
@@ -48,8 +53,10 @@ async def recalculate_from_month(
     if calculation.outcome == "incomplete":
         raise build_answers_missing_error(case.procedure, calculation.missing)
     has_ended = set(calculation.grounds) - set(decided.grounds) or (decided.what and not calculation.what)
-    payments = [] if has_ended else calculate_payments(gives, create_calculator(answers), used.starts_on)
-    if since not in (*list_payment_months(gives), *(payment.month for payment in payments)):
+    calculator = create_calculator(answers)
+    payments = [] if has_ended else calculate_payments(gives, calculator, used.starts_on, calculation)
+    months = [] if has_ended else calculator.list_payment_months(definition, used.starts_on)
+    if since not in list_payment_months(gives) and (isinstance(months, Unknown) or since not in months):
         raise MonthOutsideBenefit
     covered = collect_covered_months(await find_earlier_grants(work, case, definition, answers))
     payable = select_payable_months(case, definition, payments, covered - entitlement.months_covered_by_benefit)

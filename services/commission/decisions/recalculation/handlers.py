@@ -5,11 +5,13 @@ from decimal import Decimal
 from uuid import UUID
 
 from services.commission.access import COMMISSION_API_PREFIX
-from services.commission.benefits.confirmation.departures import require_departure_confirmed
+from services.commission.benefits.confirmation.handlers import is_confirmation_required
+from services.commission.benefits.confirmation.unconfirmed_grants import queue_grant, require_grant_confirmed
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.earlier_grants import require_no_overlapping_grant
 from services.commission.benefits.entitlement.indexation import apply_recalculation
 from services.commission.benefits.entitlement.indexation_queue import load_indexation_queue, queue_for_indexation
+from services.commission.benefits.entitlement.payee import get_applicant_name
 from services.commission.benefits.entitlement.updates import reapply_reasons_to_stop_benefit
 from services.commission.decisions.determination.handlers import OFFICIAL_DECISION_STEP_KIND
 from services.commission.decisions.recalculation import refusals
@@ -30,7 +32,7 @@ from shared.contracts.commission import Giving
 from shared.contracts.personal import Personal
 from shared.contracts.recalculations import BenefitRecalculated, ReductionIntended
 from shared.documents.issuing import DocumentIssuer
-from shared.identity.roles import OFFICIAL_ROLES
+from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.general_law import HearingRule, find_hearing_time_limits
 from shared.web.command_router import CommandRouter
@@ -50,6 +52,7 @@ async def recalculate_benefit(
     gives, calculation = await recalculate_from_month(work, case, entitlement, since, command.answers)
     if gives == before and calculation.answers == find_calculation_of_month(case, since).answers:
         raise refusals.RecalculationChangesNothing
+    _require_stated_sums_kept(acting, case, command, gives, before)
     reasons = Personal(person=case.person, text=command.reasons)
     change = BenefitRecalculated(
         happened_at=work.now, since=since, gives=gives, calculation=calculation, reasons=reasons
@@ -65,11 +68,11 @@ async def recalculate_benefit(
         raise refusals.NewTotalNotConfirmed(before=before.total, total=gives.total)
     replies = collect_answers(case, hearing.objections if hearing else (), command.replies, is_required=True)
     change = change.model_copy(update={"announcement": hearing and hearing.announcement.id, "answers": replies})
-    entitlement.require_may_recalculate(gives)
-    await apply_recalculation(
-        work, case, entitlement, await sign_recalculation(work, issuer, case, change, command.signature)
-    )
+    change = await apply_recalculation(work, entitlement, change)
+    work.record_integration_event(case.subject, await sign_recalculation(work, issuer, case, change, command.signature))
     await _update_claims(work, case, entitlement)
+    if _raises_a_payment(gives, before) and await is_confirmation_required(work, case.registered.provider):
+        await queue_grant(work, case, "raise", get_applicant_name(case), acting.account)
     queue_for_indexation(work, indexation, case, gives, calculation)
     return case.subject
 
@@ -91,14 +94,29 @@ async def _load_benefit_as_deciding_official(
     await require_not_barred_from_deciding_case(work, case, acting.account)
     if not has_recalculable_benefit(case):
         raise refusals.NothingToRecalculate
-    await require_departure_confirmed(work, case)
+    await require_grant_confirmed(work, case, ["departure"])  # A raise that waits can be put right.
     return case, await work.load_aggregate(Entitlement, Entitlement.create_id(application))
+
+
+def _require_stated_sums_kept(
+    acting: ActorContext, case: Case, command: RecalculateBenefit, gives: Giving, before: Giving
+) -> None:
+    """The head may have departed because the formula is wrong, so it does not come back unless the head asks."""
+    if any(payment.stated and payment not in (gives.schedule or ()) for payment in before.schedule or ()):
+        if not command.replace_stated:
+            raise refusals.StatedSumWouldBeReplaced
+        office = case.get_step_office(case.get_current_step(OFFICIAL_DECISION_STEP_KIND))
+        acting.caller.require_service_provider_role(Role.HEAD, provider=office)
 
 
 def _lowers_a_payment(gives: Giving, *others: Giving) -> bool:
     """Return whether some month gets less than in each of the `others`."""
     new, earlier = get_granted_sum_by_month(gives), [get_granted_sum_by_month(other) for other in others]
     return any(new.get(month, 0) < min(sums.get(month, Decimal(0)) for sums in earlier) for month in earlier[0])
+
+
+def _raises_a_payment(gives: Giving, before: Giving) -> bool:
+    return _lowers_a_payment(before, gives)
 
 
 def _was_reduction_heard(
