@@ -11,14 +11,15 @@ problems:
     fix: {kk: "Файлды және бағандардың сәйкестігін тексеріңіз.", ru: "Проверьте файл и сопоставление столбцов.", en: "Check the file and the matching of its columns."}
   matching-names-unknown-part:
     title: {kk: "Сәйкестендіруде белгісіз парақ, баған немесе мағына аталған", ru: "В сопоставлении назван неизвестный лист, столбец или смысл столбца", en: "The matching names an unknown sheet, column or meaning"}
+    detail: {kk: "«{name}» табылмады.", ru: "Не найдено: «{name}».", en: "“{name}” was not found."}
     fix: {kk: "Оны файлдың парақтарымен және бағандарымен салыстырыңыз.", ru: "Сверьте его с листами и столбцами файла.", en: "Compare it with the file's sheets and columns."}
   matching-names-unknown-code:
     title: {kk: "Сәйкестендіруде белгісіз код аталған", ru: "В сопоставлении назван неизвестный код", en: "The matching names an unknown code"}
-    detail: {kk: "Бұл өріс үшін «{code}» коды жоқ.", ru: "Для этого поля нет кода «{code}».", en: "This field has no code “{code}”."}
+    detail: {kk: "«{field}» өрісі үшін «{code}» коды жоқ.", ru: "Для поля «{field}» нет кода «{code}».", en: "The field “{field}” has no code “{code}”."}
     fix: {kk: "Ұсынылған кодтардың бірін таңдаңыз.", ru: "Выберите один из предложенных кодов.", en: "Choose one of the offered codes."}
   matched-text-not-found:
     title: {kk: "Сәйкестендірудегі мән кестеде жоқ", ru: "Значения из сопоставления нет в таблице", en: "A value of the matching is not in the table"}
-    detail: {kk: "Ол «{column}» өрісі үшін берілген және ешбір жолға әсер етпейді.", ru: "Оно задано для поля «{column}» и не действует ни на одну строку.", en: "It is given for the field “{column}”, and affects no row."}
+    detail: {kk: "«{text}» мәні «{column}» өрісі үшін берілген және ешбір жолға әсер етпейді.", ru: "Значение «{text}» задано для поля «{column}» и не действует ни на одну строку.", en: "“{text}” is given for the field “{column}”, and affects no row."}
     fix: {kk: "Оның жазылуын ұяшықтармен салыстырыңыз.", ru: "Сверьте его написание с ячейками.", en: "Compare its spelling with the cells."}
   column-matched-twice:
     title: {kk: "Екі бағанның мағынасы бірдей", ru: "Два столбца означают одно и то же", en: "Two columns have the same meaning"}

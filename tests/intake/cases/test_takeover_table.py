@@ -166,6 +166,32 @@ def test_unknown_code_is_named_as_the_matchings_fault(read, matching: dict[str, 
     assert read(f"{HEADINGS}\n{ROW}", **matching) == [(None, "matching-names-unknown-code")]
 
 
+@pytest.mark.parametrize(
+    ("sheets", "params"),
+    [
+        ({"Shet": {"skip": True}}, {"name": "Shet"}),
+        ({"": {"columns": {"Денги": "sum"}}}, {"name": "Денги"}),
+        ({"": {"columns": {"G": "summ"}}}, {"name": "summ"}),
+        ({"": {"defaults": {"kind": "hlep"}}}, {"field": "kind", "code": "hlep"}),
+    ],
+)
+def test_mistake_in_the_matching_is_quoted_and_blames_no_sheet(
+    catalogue: Catalogue, tmp_path: Path, sheets: dict[str, object], params: dict[str, str]
+) -> None:
+    book = Workbook()
+    for row in (HEADINGS, ROW):
+        book.worksheets[0].append([*row.split(";"), "Прочее"])
+    book.save(file := tmp_path / "table")
+    outcome = read_office_table(file, catalogue, TableMatching.model_validate({"sheets": sheets}), 5, tmp_path / "rows")
+    assert [(one.sheet, one.params) for one in outcome.problems] == [(None, params)]
+
+
+def test_matched_text_that_no_cell_has_is_quoted(read, tmp_path: Path) -> None:
+    values = {"benefit": {"Уголь": "-", "taught-at-home": "taught-at-home"}}
+    assert read(f"{HEADINGS}\n{ROW}", values=values) == [EXPECTED]
+    assert ReadTable.model_validate_json((tmp_path / "rows").read_bytes()).unused_matches == [("benefit", "Уголь")]
+
+
 def test_dos_encoding_is_named(read) -> None:
     assert read(f"{HEADINGS}\n{ROW}", "cp866") == [(None, "unknown-encoding")]
 

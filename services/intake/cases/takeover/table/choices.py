@@ -77,15 +77,16 @@ class ValueMatcher:
     def find_choices(self, name: ChoiceField, code: str) -> list[Choice]:
         return [choice for choice in self.catalogue.choices[name] if choice.code == code]
 
-    def find_unknown_code(self) -> str | None:
-        """Return the first code of the matching that is none of the choices."""
+    def find_unknown_code(self) -> tuple[ChoiceField, str] | None:
+        """Return the first code of the matching that is none of the choices, with its field."""
         named = [(name, code) for (name, _), code in self._chosen.items()]
         named += (pair for sheet in self.matching.sheets.values() for pair in sheet.defaults.items())
-        unknown = (code for name, code in named if code not in ("", LEAVE_OUT) and not self.find_choices(name, code))
+        unknown = (pair for pair in named if pair[1] not in ("", LEAVE_OUT) and not self.find_choices(*pair))
         return next(unknown, None)
 
-    def list_fields_with_unused_match(self) -> list[ChoiceField]:
-        return list(dict.fromkeys(name for name, words in self._chosen if (name, words) not in self.seen))
+    def list_unused_matches(self) -> list[tuple[ChoiceField, str]]:
+        named = ((name, text) for name, codes in self.matching.values.items() for text in codes)
+        return [(name, text) for name, text in named if (name, split_into_words(text)) not in self.seen]
 
     def _guess(self, name: ChoiceField, words: Words) -> tuple[str | None, bool]:
         """Only whole words count for settlements, which often begin alike, and for steps, which share their words."""

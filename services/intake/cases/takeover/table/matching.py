@@ -91,7 +91,7 @@ class ReadRow(BaseModel):
 class ReadTable(BaseModel):
     """- `rows`: each a `ReadRow` as JSON, which takes a fifth of the memory.
     - `left_out`: the numbers of the rows that the matching excludes, by sheet.
-    - `unused_matches`: the fields for which the matching names a text that the file does not have.
+    - `unused_matches`: the texts of the matching that the file does not have, each with its field.
     """
 
     rows: list[bytes] = []
@@ -99,4 +99,4 @@ class ReadTable(BaseModel):
     values: list[MatchedValue] = []
     problems: list[TableFinding] = []
     left_out: dict[str, list[int]] = {}
-    unused_matches: list[ChoiceField] = []
+    unused_matches: list[tuple[ChoiceField, str]] = []

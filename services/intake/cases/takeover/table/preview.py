@@ -136,7 +136,7 @@ def build_table_preview(table: UploadedTable, checked: CheckedTable, secret: byt
     problems = [*map(locator.describe_cell_error, table.outcome.problems), *map(locator.describe, checked.problems)]
     problems += map(locator.describe_row_finding, result.problems)
     warnings = [*map(locator.describe, checked.warnings), *map(locator.describe_row_finding, result.warnings)]
-    warnings += map(locator.describe_unused_match, found.unused_matches if found.sheets else ())
+    warnings += (locator.describe_unused_match(*unused) for unused in found.unused_matches if found.sheets)
     choices = {str(name): list_titles_by_code(table.catalogue, name, language) for name in CHOICE_FIELDS}
     return TablePreview(
         digest=_compute_preview_digest(secret, table, result) if result.new_rows and not problems else None,
@@ -181,8 +181,8 @@ class _ProblemLocator:
         described = describe_finding(finding, self.language)
         return self.locate(described.field, dict(described))
 
-    def describe_unused_match(self, name: str) -> TableProblem:
-        unused = refusals.MatchedTextNotFound(column=self.titles[name])
+    def describe_unused_match(self, name: str, text: str) -> TableProblem:
+        unused = refusals.MatchedTextNotFound(column=self.titles[name], text=text)
         return self.describe_cell_error(TableErrorWithLocation(None, None, unused.code(), unused.params))
 
     def describe_cell_error(self, error: TableErrorWithLocation) -> TableProblem:

@@ -56,7 +56,7 @@ def read_office_table(
     rows = [row.model_dump_json().encode() for row in reader.read_file(file) if row is not _COUNTED_ROW]
     reader.found.rows = rows if reader.records <= max_rows else []
     reader.found.values = list(islice(reader.matcher.seen.values(), MAX_LISTED_VALUES))
-    reader.found.unused_matches = reader.matcher.list_fields_with_unused_match()
+    reader.found.unused_matches = reader.matcher.list_unused_matches()[:MAX_LISTED_VALUES]
     into.write_text(reader.found.model_dump_json(), encoding="utf-8")
     return reader.result
 
@@ -73,14 +73,22 @@ class _OfficeTableReader(TableChecker[ReadRow]):
 
     def iter_valid_rows(self, sheets: Iterator[TableSheet]) -> Iterator[ReadRow]:
         if unknown := self.matcher.find_unknown_code():
-            raise refusals.MatchingNamesUnknownCode(code=unknown)
+            raise refusals.MatchingNamesUnknownCode(field=unknown[0], code=unknown[1])
         yield from super().iter_valid_rows(filter(None, map(self._open_sheet, sheets)))
+        if parts := self._list_unknown_parts():
+            self.sheet = None
+            raise refusals.MatchingNamesUnknownPart(name=parts[0])
+
+    def _list_unknown_parts(self) -> list[str]:
+        """Return the matching's sheets and columns that the file lacks, and its meanings that no column can have."""
         chosen, meanings = self.matcher.matching.sheets, {"", *(column.code for column in self.table.columns)}
+        sheets = {"", *(sheet.name for sheet in self.found.sheets)}
         columns = [pair for sheet in chosen.values() if not sheet.skip for pair in sheet.columns.items()]
-        if chosen.keys() - {"", *(sheet.name for sheet in self.found.sheets)} or any(
-            key not in self._used_keys or code not in meanings for key, code in columns
-        ):
-            raise refusals.MatchingNamesUnknownPart
+        return [
+            *(name for name in chosen if name not in sheets),
+            *(key for key, _ in columns if key not in self._used_keys),
+            *(code for _, code in columns if code not in meanings),
+        ]
 
     def read_headings(self, row: TableRow) -> SheetHeadings | None:
         return self._headings if self._headings and row.number == self._headings.row.number else None

@@ -19,17 +19,19 @@ class TableHasNoRecords(TableImportError):
 class MatchingNamesUnknownPart(TableImportError):
     """The matching names a sheet or a column that the file does not have, or an unknown meaning of a column."""
 
+    param_names = ("name",)
+
 
 class MatchingNamesUnknownCode(TableImportError):
-    """The matching names the code `code`, which is none of the provider's choices for its field."""
+    """The matching names the code `code`, which is none of the provider's choices for the field `field`."""
 
-    param_names = ("code",)
+    param_names = ("field", "code")
 
 
 class MatchedTextNotFound(TableImportError):
-    """A warning: the matching gives a code to a text that no cell of the column `column` has."""
+    """A warning: the matching gives a code to the text `text`, which no cell of the column `column` has."""
 
-    param_names = ("column",)
+    param_names = ("column", "text")
 
 
 class ColumnMatchedTwice(TableImportError):
