@@ -13,7 +13,7 @@ from shared.case.people.officials import load_official_name
 from shared.case.progress import TAKEN_OVER_GRANT_TYPES
 from shared.contracts.case import WithdrawalDeclined
 from shared.contracts.intake import AnyRegistered, WithdrawalRequested
-from shared.contracts.payment_details import ApplicantDetailsGiven
+from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentHeld
 from shared.contracts.payment_orders import ContractBalanceChanged
 from shared.contracts.takeover import ImportChanged, ImportState, OldGrant
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -90,7 +90,7 @@ def find_first_act_since_takeover(case: Case) -> CaseEvent | None:
 
 def _is_part_of_takeover_or_automatic(event: CaseEvent) -> bool:
     match event.body:
-        case AnyRegistered() | WithdrawalDeclined() | WithdrawalRequested(mistake=True):
+        case AnyRegistered() | PaymentHeld() | WithdrawalDeclined() | WithdrawalRequested(mistake=True):
             return True
         case ApplicantDetailsGiven(corrected_by=None) | ContractBalanceChanged(cause="taken-over"):
             return True
