@@ -123,6 +123,7 @@ before-takeover: {kk: "Іс көшірілгенге дейін", ru: "До пе
 statement-no-recipient: {kk: "Алушысы көрсетілмеген", ru: "Получатель не указан", en: "No recipient named"}
 review-imports: {kk: "Кестелерден көшірілгені", ru: "Перенесено из таблиц", en: "Taken over from tables"}
 review-import-sums: {kk: "Жолдар: {0}. Бұрын төленгені: {1}, төленетіні: {2}.", ru: "Строк: {0}. Выплачено ранее: {1}, предстоит выплатить: {2}.", en: "Rows: {0}. Paid earlier: {1}, still to pay: {2}."}
+review-import-skipped: {kk: "Оның ішінде көшірілмеген жолдар: {0}", ru: "Из них не перенесено строк: {0}", en: "Of these rows, not imported: {0}"}
 review-import-officials: {kk: "Қызметкерлер туралы жолдар: {0}", ru: "Строк о сотрудниках: {0}", en: "Rows about officials: {0}"}
 review-import-unusual: {kk: "Сомасы күмәнді жолдар: {0}", ru: "Строк с необычной суммой: {0}", en: "Rows with an unusual sum: {0}"}
 review-import-reversals: {kk: "Болдырмау сұралған жолдар: {0}", ru: "Строк, по которым запрошена отмена: {0}", en: "Rows whose reversal was requested: {0}"}
