@@ -87,6 +87,13 @@ class Office:
         response = await self.send(self.tokens[actor], "GET", path, params=params or None)
         return None if response.status_code == 404 else response.raise_for_status().json()
 
+    async def open_page(self, token: str, path: str, form: dict[str, str] | None = None) -> httpx.Response:
+        """Get or post a page of the portal. `token` may also be an official's name."""
+        headers = {"Cookie": f"session={self.tokens.get(token, token)}", "Accept-Language": "en"}
+        response = await self.system.http.request("POST" if form else "GET", path, data=form, headers=headers)
+        self.system.http.cookies.clear()
+        return response
+
     async def enter_poverty_line(self, day: date, tenge: str = POVERTY_LINES[0]) -> None:
         """Enter or correct the line of this day's quarter."""
         since = day.replace(month=day.month - (day.month - 1) % 3, day=1)

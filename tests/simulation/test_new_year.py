@@ -15,7 +15,7 @@ from tests.simulation.acts import PROVIDER, build_edition
 from tests.simulation.history import History, replay
 from tests.simulation.inspection import inspect_installation
 from tests.simulation.moves import parse_history
-from tests.simulation.office import COMMISSION, INTAKE, Office
+from tests.simulation.office import COMMISSION, INTAKE, SCORING, Office
 
 pytestmark = pytest.mark.server
 
@@ -52,13 +52,6 @@ async def go_on(history: History, text: str) -> None:
         assert await history.player.play(move), (move, history.player.refusals)
 
 
-async def open_page(office: Office, token: str, path: str, form: dict[str, str] | None = None) -> httpx.Response:
-    headers = {"Cookie": f"session={office.tokens.get(token, token)}", "Accept-Language": "en"}
-    response = await office.system.http.request("POST" if form else "GET", path, data=form, headers=headers)
-    office.system.http.cookies.clear()
-    return response
-
-
 async def read_years(office: Office, figure: str) -> list[float]:
     """Also check that each statement agrees with its budget."""
     figures = []
@@ -81,9 +74,9 @@ class TestBudgetYears:
         assert await read_years(office, "committed") == [34600, 0]
         assert await read_commitments(office, 2026) == [(2026, 2026, "8650.00"), (2026, 2027, "25950.00")]
         assert await read_commitments(office, 2027) == [(2026, 2027, "25950.00")]
-        page = await open_page(office, "official", f"/payments/{PROVIDER}/statement?year=2027")
+        page = await office.open_page("official", f"/payments/{PROVIDER}/statement?year=2027")
         assert "Payments of 2027, charged to 2026" in page.text
-        assert (await open_page(office, "official", f"/payments/{PROVIDER}/statement.xlsx")).is_success
+        assert (await office.open_page("official", f"/payments/{PROVIDER}/statement.xlsx")).is_success
 
     async def test_policy_keeps_each_month_in_its_year_through_a_return_and_a_stop(self, office: Office) -> None:
         opening = POLICY_ON + DECEMBER + REGISTER + grant("four-months") + POLICY_OFF
@@ -129,14 +122,25 @@ class TestCalendar:
         world, form = history.player.world, {"days_off": "2026-11-03", "source": "Resolution 7"}
         preview = await office.find("operator", "/api/notification/v1/calendars/kz-2015/preview", days_off="2026-11-03")
         moved, number = preview["items"][0], preview["items"][0]["number"]
-        assert number in (await open_page(office, "operator", CALENDAR, form)).text
+        assert number in (await office.open_page("operator", CALENDAR, form)).text
         assert moved["before"] in str(await world.fetch_state(world.cases["A"]))
-        saved = await open_page(office, "operator", CALENDAR, form | {"save": "yes", "key": uuid4().hex})
+        saved = await office.open_page("operator", CALENDAR, form | {"save": "yes", "key": uuid4().hex})
         assert saved.status_code == 303
         await office.system.follow_calendar()
         assert moved["after"] in str(await office.find("official", "/api/notification/v1/work"))
-        assert await office.system.nodes["scoring"].store.read_stream("intake:calendar-amendments")
         await inspect_installation(world)
+
+    async def test_time_to_object_to_an_evaluation_follows_the_amendment(self, office: Office) -> None:
+        """Ten working days from Monday 2 November end on the 16th, or on the 17th with one more day off."""
+        history = await play(office, "- {do: calendar, enter: {day: '2026-11-03'}}")
+        for service, node in office.system.nodes.items():
+            if service != "scoring":  # The services share one process here, and so one calendar.
+                node.calendar_follower.close()
+        for command in ("close-reporting", "compute-points", "send-sheet"):
+            await go_on(history, f"- {{do: {command}, by: evaluator, at: evaluation}}")
+        await go_on(history, "- {do: confirm-sheet-receipt, by: evaluated-body, at: evaluation}")
+        evaluation = await office.find("evaluator", f"{SCORING}/evaluations/{office.evaluation}")
+        assert evaluation["due"][:10] == "2026-11-17"
 
     async def test_amendment_outlives_a_restart_with_a_newer_file(
         self, office: Office, monkeypatch: pytest.MonkeyPatch
@@ -154,7 +158,7 @@ class TestCalendar:
         await office.system.nodes["intake"].calendar_follower.load()
         await publish_calendars(office.system.nodes["intake"])
         assert not any(get_calendar("Asia/Almaty").is_working_day(date(2026, 11, day)) for day in (3, 4))
-        assert "A calendar file says otherwise about 3 November" in (await open_page(office, "operator", CALENDAR)).text
+        assert "A calendar file says otherwise about 3 November" in (await office.open_page("operator", CALENDAR)).text
 
     async def test_mistaken_amendment_names_its_cause(self, office: Office) -> None:
         await office.restore_state()
@@ -164,7 +168,7 @@ class TestCalendar:
             ({"days_off": "2062-11-06"}, "cannot be amended"),
             ({"confirm": "yes"}, "Nothing changes"),
         ):
-            page = await open_page(office, "operator", CALENDAR, form | {"source": "Resolution 7"})
+            page = await office.open_page("operator", CALENDAR, form | {"source": "Resolution 7"})
             assert (page.status_code, cause in page.text, "Resolution 7" in page.text) == (422, True, True)
 
 
@@ -175,27 +179,27 @@ class TestExpiringBenefits:
             await go_on(history, f"- {{do: wait, enter: {{days: {days}}}}}")
             assert [row.type for row in office.system.network.published].count("BenefitEndAnnounced") == count
         world = history.player.world
-        page = await open_page(office, world.get_token("applicant", "intake A"), f"/cases/{world.cases['A'].id}")
+        page = await office.open_page(world.get_token("applicant", "intake A"), f"/cases/{world.cases['A'].id}")
         assert re.search(r"is 31\sDecember\s2026.*from 1\sJanuary\s2027", page.text)
 
     async def test_stopped_recipient_is_neither_listed_nor_reminded(self, office: Office) -> None:
         await play(office, REGISTER + grant("taught-at-home") + "- {do: send-registry, at: payments}\n" + DECEMBER)
         assert "BenefitEndAnnounced" not in [row.type for row in office.system.network.published]
-        assert "No benefit ends" in (await open_page(office, "official", f"/expiring/{PROVIDER}")).text
+        assert "No benefit ends" in (await office.open_page("official", f"/expiring/{PROVIDER}")).text
 
     async def test_new_application_takes_over_details_but_no_proof(self, office: Office) -> None:
         history = await play(office, REGISTER + grant("taught-at-home"))
         world = history.player.world
         case, applicant = world.cases["A"].id, world.get_token("applicant", "intake A")
         phone = (await office.find("official", f"{INTAKE}/applications/{case}"))["applicant"]["phone"]
-        link = (await open_page(office, "official", f"/cases/{case}/renewal")).headers["location"]
-        counter = (await open_page(office, "official", link)).text
+        link = (await office.open_page("official", f"/cases/{case}/renewal")).headers["location"]
+        counter = (await office.open_page("official", link)).text
         assert f'value="{world.resolve("person-1")}"' in counter
         assert f'value="{phone}"' in counter
         assert not re.search(r'name="consent"[^>]*checked', counter)
-        started = await open_page(office, applicant, f"/cases/{case}/renewal", {"key": uuid4().hex})
+        started = await office.open_page(applicant, f"/cases/{case}/renewal", {"key": uuid4().hex})
         draft = httpx.URL(started.headers["location"]).path
-        assert f'value="{phone}"' in (await open_page(office, applicant, f"{draft}/give-own-data")).text
+        assert f'value="{phone}"' in (await office.open_page(applicant, f"{draft}/give-own-data")).text
         parts = (await office.send(applicant, "GET", f"{INTAKE}{draft}")).json()["parts"]
         assert "done" not in [part["state"] for part in parts]
         stranger = office.issue_token(office.accounts["member"], AccountRoleGrant(role=Role.APPLICANT))
@@ -205,7 +209,7 @@ class TestExpiringBenefits:
 
 async def test_checklist_stays_from_december_until_its_lines_are_closed(office: Office) -> None:
     async def list_open_lines(actor: str) -> list[str] | None:
-        text = (await open_page(office, actor, "/")).text
+        text = (await office.open_page(actor, "/")).text
         return re.findall(r'tag soon">For the (\w+)', text) if "Crossing into 2027" in text else None
 
     history = await play(office, REGISTER + grant("taught-at-home"))

@@ -178,6 +178,21 @@ async def test_check_lists_every_problem_and_stores_nothing(office: Office) -> N
     assert len(office.system.network.published) == stored
 
 
+async def test_calculated_benefit_cannot_be_imported(office: Office) -> None:
+    [benefit] = build_edition("calculated").edition.procedure.gives.what
+    calculated = {"of": "calculated", "benefit": benefit.code}
+    preview = await check(await start(office), BENEFIT | calculated, HELP | calculated | {"number": "person-2"})
+    assert [problem["code"] for problem in preview["problems"]] == ["calculated-benefit-cannot-be-taken-over"] * 2
+
+
+async def test_contracts_page_offers_to_order_the_rest_and_shows_no_empty_payment(office: Office) -> None:
+    world = await start(office, take_over(CONTRACT | {"paid": "0"}))
+    page = (await office.open_page("official", f"/cases/{world.cases['A'].id}")).text
+    assert "/set-contract-account" in page
+    assert "Recorded as paid" not in page
+    assert "/record-contract-return" not in page
+
+
 async def test_contract_with_a_corrected_date_is_noticed(office: Office) -> None:
     world = await start(office, take_over(CONTRACT | {"decision_number": "№ 7"}))
     corrected = CONTRACT | {"decided_on": "2026-06-02"}
@@ -287,6 +302,8 @@ async def test_two_imports_with_a_crash_double_nothing(office: Office, monkeypat
     assert [one["state"] for one in imports] == ["finished"] * 2
     assert sum(one["skipped"] for one in imports) == 3
     assert await import_rows(office, *rows) is None
+    for path in (f"/payments/{PROVIDER}/review", f"/imports/{PROVIDER}"):
+        assert "Of these rows, not imported" in (await office.open_page("official", path)).text
     assert await read_statement(office) == {"committed": 1259500, "sent": 1242200, "due": 17300}
 
 
@@ -360,6 +377,17 @@ async def test_row_cannot_be_reversed_after_a_payment(office: Office) -> None:
     assert refused.json()["code"] == "takeover-already-acted-on"
     [found] = await office.find("official", IMPORTS)
     assert not (await office.find("official", f"{IMPORTS}/{found['id']}"))["items"][0]["is_reversible"]
+
+
+async def test_row_that_a_pay_list_left_out_can_be_reversed(office: Office) -> None:
+    row = BENEFIT | {"paid_through": "2026-10-01"}
+    moves = take_over(row | {"iban": None}), take_over(row | {"number": "person-2", "old_number": None}, "B")
+    world = await start(
+        office, *moves, Move("draw-pay-list", at="payments"), Move("reverse-takeover", at="intake A", lag=5)
+    )
+    assert "PaymentHeld" in [row.type for row in office.system.network.published]
+    assert await read_statement(office) == {"committed": 173000, "sent": 155700, "due": 17300}
+    await inspect_installation(world)
 
 
 @pytest.mark.parametrize("place", variations(REACHABLE_STEPS, always=["benefit determine"]))
