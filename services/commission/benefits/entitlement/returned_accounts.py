@@ -17,18 +17,21 @@ PAYEE_PSEUDONYM_SQL = (
 )
 """The SQL expression for the pseudonymous id of the person who receives a benefit (see `get_payee_pseudonym`).
 
-The query must select the entitlement's first event as `granted`, and include `JOIN_REGISTRATION_EVENT_SQL`.
+The query must include `JOIN_GRANT_AND_REGISTRATION_SQL`.
 """
-JOIN_REGISTRATION_EVENT_SQL = (
-    "join events registered"
-    " on registered.subject = granted.data::jsonb ->> 'application' and registered.type = 'ApplicationRegistered'"
-)
+JOIN_GRANT_AND_REGISTRATION_SQL = """
+  cross join lateral (select data from events where stream = chosen.stream and version = 1 offset 0) granted
+  cross join lateral (
+    select data from events where subject = granted.data::jsonb ->> 'application' and type = 'ApplicationRegistered' offset 0
+  ) registered"""
+"""Adds the first event of the entitlement `chosen.stream`, and its case's registration.
+
+`offset 0` fixes the order of the joins. Before a new table is analysed, PostgreSQL may otherwise take seconds.
+"""
 ENTITLEMENTS_WITH_RETURNED_PAYMENT_SQL = f"""select {PAYEE_PSEUDONYM_SQL} as mark,
-    array_agg(split_part(granted.stream, ':', 2)::uuid) as keys
-  from events granted {JOIN_REGISTRATION_EVENT_SQL}
-  where granted.version = 1 and registered.data::jsonb ->> 'provider' = $1
-    and granted.stream in (select stream from events where type in ('entitlement.sent-back', 'entitlement.account-held'))
-  group by 1"""
+    array_agg(split_part(chosen.stream, ':', 2)::uuid) as keys
+  from (select distinct stream from events where type in ('entitlement.sent-back', 'entitlement.account-held')) chosen
+  {JOIN_GRANT_AND_REGISTRATION_SQL} where registered.data::jsonb ->> 'provider' = $1 group by 1"""
 
 
 async def query_entitlements_with_returned_payment(work: UnitOfWork, provider: str) -> dict[str, list[UUID]]:

@@ -11,7 +11,7 @@ from uuid import UUID
 
 from pydantic_core import from_json
 
-from services.commission.benefits.entitlement.returned_accounts import JOIN_REGISTRATION_EVENT_SQL, PAYEE_PSEUDONYM_SQL
+from services.commission.benefits.entitlement.returned_accounts import JOIN_GRANT_AND_REGISTRATION_SQL, PAYEE_PSEUDONYM_SQL
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.case import Case
 from shared.case.disputes.complaints import is_overpayment_debt_disputed
@@ -123,19 +123,18 @@ BENEFITS_ON_HOLD_WITHOUT_NOTICE_SQL = (
 )
 PAYABLE_ENTITLEMENTS_OF_PEOPLE_SQL = (
     f"select entitlement, {PAYEE_PSEUDONYM_SQL} as mark"
-    f" from (select entitlement {FROM_PROVIDER_ENTITLEMENTS_SQL} and {SQL_FILTER_BY_ENTITLEMENT_CATEGORY['payable']}) payable"
-    " join events granted on granted.stream = 'entitlement:' || entitlement and granted.version = 1"
-    f" {JOIN_REGISTRATION_EVENT_SQL} where {PAYEE_PSEUDONYM_SQL} = any($3::text[])"
+    f" from (select entitlement, 'entitlement:' || entitlement as stream {FROM_PROVIDER_ENTITLEMENTS_SQL}"
+    f" and {SQL_FILTER_BY_ENTITLEMENT_CATEGORY['payable']}) chosen"
+    f" {JOIN_GRANT_AND_REGISTRATION_SQL} where {PAYEE_PSEUDONYM_SQL} = any($3::text[])"
 )
-CONTRADICTED_RETURNS_SQL = f"""select distinct split_part(latest.stream, ':', 2)::uuid as entitlement
+CONTRADICTED_RETURNS_SQL = f"""select distinct split_part(chosen.stream, ':', 2)::uuid as entitlement
   from (
     select distinct on (stream, data::jsonb -> 'ordinal') stream, type from events
     where stream in (select stream from events where type in ('entitlement.sent-back', 'entitlement.account-held'))
       and type in ('entitlement.sent-back-contradicted', 'entitlement.sent-back-confirmed', 'entitlement.sent-back-undone')
     order by stream, data::jsonb -> 'ordinal', version desc
-  ) latest
-  join events granted on granted.stream = latest.stream and granted.version = 1 {JOIN_REGISTRATION_EVENT_SQL}
-  where latest.type = 'entitlement.sent-back-contradicted' and registered.data::jsonb ->> 'provider' = $1 order by 1"""
+  ) chosen {JOIN_GRANT_AND_REGISTRATION_SQL}
+  where chosen.type = 'entitlement.sent-back-contradicted' and registered.data::jsonb ->> 'provider' = $1 order by 1"""
 PAYMENT_TOTALS_SQL = f"""select *, due - unbanked - returned as payable, sum - held_sum as payable_sum from (
   select count(*) filter (where transfer_state = 'unbanked') as unbanked,
     count(*) filter (where transfer_state = 'returned') as returned, coalesce(sum(sum), 0) as held_sum

@@ -271,7 +271,7 @@ def build_register_application_command(
             **({"payment": PAYMENT_FORM_SCHEMA} if pays else {}),
         },
         example={
-            "documents": [{"code": code, "sheets": 1, "compared": compared} for code in required],
+            "documents": [{"code": code, "sheets": 1, "compared": compared} for code in required or codes[:1]],
             "receipt": now,
             **(EXAMPLE_PAYMENT if pays else {}),
             **{name: next(iter(choices)) for name, choices in asked_choices.items()},
