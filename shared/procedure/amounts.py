@@ -37,7 +37,7 @@ def _parse_tenge_amount(value: object, info: ValidationInfo) -> object:
     return Decimal(repr(value)) if isinstance(value, float) else amount
 
 
-def _reject_ambiguous_multiplier(value: object, info: ValidationInfo) -> object:
+def reject_ambiguous_multiplier(value: object, info: ValidationInfo) -> object:
     written = str(_get_number_as_written_in_yaml(value)).strip()
     if info.context is HANDWRITTEN_FILE_VALIDATION_CONTEXT and _AMBIGUOUS_MULTIPLIER_PATTERN.fullmatch(written):
         message = "'{written}' is ambiguous: write {whole} or {fraction}"
@@ -47,4 +47,4 @@ def _reject_ambiguous_multiplier(value: object, info: ValidationInfo) -> object:
 
 
 TENGE_AMOUNT_VALIDATOR = BeforeValidator(_parse_tenge_amount)
-MULTIPLIER_VALIDATOR = BeforeValidator(_reject_ambiguous_multiplier)
+MULTIPLIER_VALIDATOR = BeforeValidator(reject_ambiguous_multiplier)

@@ -16,6 +16,7 @@ from shared.calendar.term import Term
 from shared.contracts.schema_names import published_as
 from shared.procedure.amounts import MULTIPLIER_VALIDATOR, TENGE_AMOUNT_VALIDATOR
 from shared.procedure.basics import MONTH_DAY_PATTERN, Code, RegulationModel, RuleWithLegalSource, TrilingualName
+from shared.procedure.expression_text import ExpressionText
 from shared.texts.sentences import translate_message
 
 NON_LEAP_YEAR = 2015
@@ -68,7 +69,7 @@ class Stop(RuleWithLegalSource):
 class StatedAmount(RuleWithLegalSource):
     """A sum of money, stated as an expression in tenge (`amount`), or by one of the shorthands `mci` and `tenge`."""
 
-    amount: str | None = None
+    amount: ExpressionText | None = None
     mci: Annotated[Decimal | None, MULTIPLIER_VALIDATOR] = Field(None, gt=0)
     tenge: Annotated[Decimal | None, TENGE_AMOUNT_VALIDATOR] = Field(None, gt=0, decimal_places=2)
 
@@ -100,8 +101,8 @@ class BenefitDefinition(StatedAmount):
 
     code: Code
     title: TrilingualName
-    when: str | None = None
-    until: str | None = None
+    when: ExpressionText | None = None
+    until: ExpressionText | None = None
     indexed: bool = False
     once_for: str | None = None
     valid: Term | None = None

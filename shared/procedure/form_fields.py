@@ -1,7 +1,6 @@
 """The typed questions of an application form (the YAML key `form.fields`)."""
 
 import keyword
-from datetime import date
 from decimal import Decimal
 from typing import Annotated, Literal, Self
 
@@ -9,10 +8,10 @@ from pydantic import AfterValidator, BeforeValidator, Field, StringConstraints, 
 
 from shared.procedure.amounts import MULTIPLIER_VALIDATOR
 from shared.procedure.basics import Code, Paragraph, RegulationModel, TrilingualName
+from shared.procedure.expression_text import ExpressionText, write_scalar_as_text
 from shared.rules.parsing import BOOLEAN_BY_NAME
 from shared.rules.rule_set import MONTH, RECEIVED
 from shared.texts.sentences import translate_message
-from shared.texts.strict_yaml import YamlFloat
 
 MAX_ROWS = 500
 MAX_FIELDS = 200
@@ -31,18 +30,12 @@ def _reject_reserved_name(name: str) -> str:
     return name
 
 
-def _write_default_as_answer(value: object) -> object:
-    if isinstance(value, YamlFloat):
-        return value.written
-    return str(value).lower() if isinstance(value, bool | int | date) else value
-
-
 RuleName = Annotated[
     str, StringConstraints(pattern=SNAKE_CASE_NAME_PATTERN, max_length=64), AfterValidator(_reject_reserved_name)
 ]
 Bound = Annotated[Decimal | None, MULTIPLIER_VALIDATOR, Field(gt=-(10**18), lt=10**18, decimal_places=6)]
 DefaultAnswer = Annotated[
-    str | None, BeforeValidator(_write_default_as_answer, json_schema_input_type=str | bool | float | None)
+    str | None, BeforeValidator(write_scalar_as_text, json_schema_input_type=str | bool | float | None)
 ]
 
 
@@ -71,7 +64,7 @@ class FormColumn(RegulationModel):
     max: Bound = None
     default: DefaultAnswer = None
     required: bool = True
-    when: str | None = None
+    when: ExpressionText | None = None
     entered_in: Code | None = None
     paragraph: Paragraph | None = None
     assumed: bool = False

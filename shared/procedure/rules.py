@@ -6,6 +6,7 @@ from typing import Self
 from pydantic import Field, model_validator
 
 from shared.procedure.basics import Paragraph, RegulationModel, RuleWithLegalSource, TrilingualName
+from shared.procedure.expression_text import ExpressionText
 from shared.procedure.form_fields import RuleName
 from shared.texts.sentences import translate_message
 
@@ -16,8 +17,8 @@ MAX_CASES = 100
 class RuleCase(RegulationModel):
     """One case of a rule. Without a `paragraph`, it has the rule's."""
 
-    when: str | None = None
-    value: str
+    when: ExpressionText | None = None
+    value: ExpressionText
     paragraph: Paragraph | None = None
 
 
@@ -32,7 +33,7 @@ class CalculationRule(RuleWithLegalSource):
     code: RuleName
     title: TrilingualName
     rows: str | None = Field(None, alias="for")
-    value: str | None = None
+    value: ExpressionText | None = None
     cases: tuple[RuleCase, ...] = Field((), max_length=MAX_CASES)
 
     @model_validator(mode="after")

@@ -5,10 +5,12 @@ import shutil
 import pytest
 from pydantic import ValidationError
 
+from shared.operator_files import parse_operator_yaml
 from shared.procedure.editions import InvalidRegulation, load_procedure_file
 from shared.procedure.format import Procedure
 from shared.procedure.path_checks import check_all_procedure_paths
 from shared.procedure.rule_checks import check_fields_and_rules
+from shared.procedure.rules import CalculationRule
 from tests.rules.acts import TEMPLATE_FILE, TEMPLATE_FOLDER, build_procedure_data
 
 
@@ -140,3 +142,32 @@ def test_mistake_is_reported_with_its_file_and_line(tmp_path):
         load_procedure_file(path)
     line = text[: text.index("memberz")].count("\n") + 1
     assert str(invalid.value).startswith(f"{path}:{line}: rules.3.value: there is no field, rule or figure memberz")
+
+
+def read_rule(value):
+    text = f"{{code: x, assumed: true, title: {{kk: X, ru: X, en: X}}, value: {value}}}"
+    return parse_operator_yaml(TEMPLATE_FILE, text, CalculationRule, None).value
+
+
+@pytest.mark.parametrize(
+    ("value", "said"),
+    [
+        ('"150.000"', "write 150000 or 150"),
+        ("1.500", "write 1500 or 1.5"),
+        ('"min(a, 150,000)"', "'150,000' is ambiguous"),
+        ('"date(2026, min(a, 1,5), 1)"', "'1,5' is ambiguous"),
+        ('"year_of(d) > 2026-10-10"', "write it as date"),
+        ('"d > 01.01.2026"', "write it as date"),
+        ("2026-12-31", "write it as date"),
+    ],
+)
+def test_number_or_date_that_would_be_misread_is_refused_in_a_file(value, said):
+    with pytest.raises(InvalidRegulation, match=said):
+        read_rule(value)
+
+
+@pytest.mark.parametrize(
+    "value", ["2", "1.50", "1.125", "0.500", "true", '"date(year_of(d),1,1)"', '"a in [1,2]"', '"min(a1,5)"']
+)
+def test_plain_value_needs_no_quotes_and_a_list_no_spaces(value):
+    assert read_rule(value) == value.strip('"')
