@@ -13,12 +13,15 @@ from shared.rules.numbers import format_number, round_half_up
 from shared.rules.parsing import BOOLEAN_BY_NAME
 from shared.texts.amounts import TENGE_DECIMAL_PLACES, InvalidAmount, parse_tenge
 from shared.texts.dates import find_written_date, remove_date_suffix
-from shared.texts.pasted import normalize_pasted_text, remove_invisible_characters
+from shared.texts.pasted import join_text_into_one_line, normalize_pasted_text
 
 MAX_ANSWER_LENGTH = 1000
 MAX_ANSWER_DIGITS = 18
 """The limit on the digits before the point, and on those after it."""
 _NUMBER_PATTERN = re.compile(r"(?P<whole>[-+]?([0-9]+|[0-9]{1,3}( [0-9]{3})+))([.,](?P<fraction>[0-9]+))?")
+_HALF_CHARACTER_PATTERN = re.compile("[\ud800-\udfff]")
+"""Matches what is left of an emoji that a client cut in two. It cannot be stored."""
+_LATIN_BY_CYRILLIC_LOOKALIKE = str.maketrans("авекмнорстухі", "abekmhopctyxi")
 
 
 class InvalidAnswer(ValueError):
@@ -34,7 +37,7 @@ def parse_answer(field: FormColumn, written: str) -> Value:
     if len(written) > MAX_ANSWER_LENGTH:
         raise InvalidAnswer("string_too_long", max_length=MAX_ANSWER_LENGTH)
     if field.type == "text":
-        return remove_invisible_characters(written).strip()
+        return _parse_text(written)
     text = normalize_pasted_text(written)
     match field.type:
         case "date":
@@ -64,8 +67,27 @@ def write_answer(field: FormColumn, value: Value) -> str:
 
 
 def normalize_for_comparison(answer: str) -> str:
-    """Return the form in which `once_for` compares answers, so that `KZ 01-a` and `kz01A` are one ear tag."""
-    return "".join(filter(str.isalnum, normalize_pasted_text(answer).casefold())) or answer
+    """Return the form in which `once_for` compares answers, so that `KZ 01-a` and `kz01A` are one ear tag.
+
+    A Cyrillic letter counts as the Latin one that it looks like, because nobody can see which keyboard typed it.
+    """
+    folded = normalize_pasted_text(answer).casefold().translate(_LATIN_BY_CYRILLIC_LOOKALIKE)
+    return "".join(filter(str.isalnum, folded)) or answer
+
+
+def is_blank(written: str) -> bool:
+    return not _join_lines(written)
+
+
+def _join_lines(written: str) -> str:
+    return join_text_into_one_line(written.replace("\0", " "))
+
+
+def _parse_text(written: str) -> str:
+    """Keep one line, because a form's input would join the words around a line break when the answer is corrected."""
+    if _HALF_CHARACTER_PATTERN.search(written):
+        raise InvalidAnswer("string_unicode")
+    return _join_lines(written)
 
 
 def _parse_date(text: str) -> date:

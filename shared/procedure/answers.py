@@ -8,13 +8,14 @@ from dataclasses import dataclass, field
 from types import MappingProxyType
 from typing import NamedTuple
 
-from shared.procedure.answer_values import InvalidAnswer, normalize_for_comparison, parse_answer, write_answer
+from shared.procedure.answer_values import InvalidAnswer, is_blank, normalize_for_comparison, parse_answer, write_answer
 from shared.procedure.calculator import Calculator
 from shared.procedure.form import ApplicationFormDefinition
 from shared.procedure.form_fields import MAX_ROWS, FormColumn, FormField
 from shared.procedure.format import Procedure
 from shared.rules.evaluation import build_answer_path
-from shared.texts.pasted import normalize_pasted_text
+from shared.rules.parsing import parse_expression
+from shared.rules.rule_set import Formula
 
 CalculatorFactory = Callable[[Mapping[str, str]], Calculator]
 
@@ -57,7 +58,7 @@ def check_answers(
     that number stands. Otherwise the highest row number counts, so a form without rows has none.
     """
     form, checked = procedure.form, CheckedAnswers()
-    given = {path: text for path, text in written.items() if normalize_pasted_text(text)}
+    given = {path: text for path, text in written.items() if not is_blank(text)}
     for rows in (f for f in form.fields if f.fields and f.entered_in in steps):
         if count := earlier.get(rows.code) or _count_rows(rows, given, may_be_missing=may_be_missing):
             given[rows.code] = count
@@ -71,6 +72,8 @@ def check_answers(
             checked.faults.append(AnswerFault(path, error.error_type, error.params))
     calculator = create_calculator({**earlier, **checked.answers})
     places = [place for place in iter_fields_at_paths(calculator) if place.step in steps]
+    doubtful = _find_fields_that_depend_on_faults(procedure, checked.faults)
+    places = [p._replace(is_asked=None) if doubtful.intersection(p.path.split(".")) else p for p in places]
     _check_against_conditions(checked, places, given, may_be_missing=may_be_missing)
     checked.faults += _find_repeated_values(procedure, checked.answers)
     return checked
@@ -84,6 +87,17 @@ def _count_rows(rows: FormField, given: Mapping[str, str], *, may_be_missing: bo
     if counted:
         return str(max(counted))
     return None if may_be_missing or rows.min or not rows.required else "0"
+
+
+def _find_fields_that_depend_on_faults(procedure: Procedure, faults: list[AnswerFault]) -> set[str]:
+    """Return the codes of the fields whose condition reads a wrong answer. Its default must not decide if they are asked."""
+    wrong = {question.code for fault in faults if (question := procedure.form.find_field(fault.path))}
+    conditions = {code: placed.field.when for code, placed in procedure.form.fields_by_code.items()} if wrong else {}
+    return {
+        code
+        for code, when in conditions.items()
+        if when and wrong & procedure.rule_set.find_inputs(Formula.of(code, parse_expression(when)))
+    }
 
 
 def _check_against_conditions(
@@ -148,7 +162,9 @@ def flatten_answers(form: ApplicationFormDefinition, nested: Mapping[str, object
     flat = CheckedAnswers()
     for code, value in nested.items():
         question = form.find_field(code)
-        if question is None or question.type != "rows" or value is None:
+        if "." in code and code.partition(".")[0] in nested:  # It would silently replace a cell of the list.
+            flat.faults.append(AnswerFault(code, "extra_forbidden"))
+        elif question is None or question.type != "rows" or value is None:
             _add_plain_answer(flat, code, value)
         elif not isinstance(value, list):
             flat.faults.append(AnswerFault(code, "list_type"))

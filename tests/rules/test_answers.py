@@ -17,6 +17,7 @@ EDITION = build_edition(
     - {code: pay, type: tenge, required: false}
     - {code: day, type: date, required: false}
     - {code: child, type: iin, required: false}
+    - {code: note, type: text, required: false}
     - {code: owns, type: yes-no, default: false}
     - {code: cows, type: rows, when: owns, max: 3, fields: [{code: tag, type: text}]}
     """,
@@ -39,6 +40,7 @@ def check(written, edition=EDITION, **options):
         ("area", "−0.5", "-0.5"),
         ("pay", "150 000,5 тг", "150000.50"),
         ("day", "5.2.2026 г.", "2026-02-05"),
+        ("note", "Абай\r\nкөшесі,\x001\x1b", "Абай көшесі, 1"),
     ],
 )
 def test_answer_is_stored_in_one_form(code, written, stored):
@@ -56,6 +58,10 @@ def test_answer_is_stored_in_one_form(code, written, stored):
         ({"day": "30.02.2026", "child": "123456789012"}, {"day": "date_parsing", "child": "iin_parsing"}),
         ({"day": "0026-02-05", "owns": "perhaps"}, {"day": "date_greater_than", "owns": "bool_parsing"}),
         ({"tag": "x", "cows.0.tag": "x"}, {"tag": "extra_forbidden", "cows.0.tag": "extra_forbidden"}),
+        ({"note": "Hi \ud83d"}, {"note": "string_unicode"}),
+        ({"owns": "true", "cows": "1", "cows.1.tag": "\x01"}, {"cows.1.tag": "missing"}),
+        ({"owns": "yes", "cows.1.tag": "x"}, {"owns": "bool_parsing"}),
+        ({"owns": "true", "cows.1.tag": "KZT 01", "cows.2.tag": "КZТ 01"}, {"cows.2.tag": "repeated_in_rows"}),
         ({"cows.1.tag": "x"}, {"cows": "not_asked", "cows.1.tag": "not_asked"}),
         ({"owns": "true", "cows.2.tag": "x"}, {"cows.1.tag": "missing"}),
         ({"owns": "true", "cows.4.tag": "x"}, {"cows": "too_long"}),
