@@ -15,7 +15,7 @@ from reglament.law.procedures.find import find_procedure_edition
 from reglament.output import print_json, print_lines
 from shared.contracts.calculation import Calculation
 from shared.procedure.act import RegulationEdition
-from shared.procedure.answers import check_answers, flatten_answers
+from shared.procedure.answers import AnswerFault, check_answers, flatten_answers
 from shared.procedure.calculation import calculate_grant
 from shared.procedure.calculator import Calculator
 from shared.procedure.editions import InvalidRegulation, RegulationFileFault
@@ -26,6 +26,7 @@ from shared.procedure.format import Procedure
 from shared.rules.evaluation import CalculationFailed, Result, Unknown
 from shared.rules.functions import MAX_YEAR, MIN_YEAR
 from shared.rules.numbers import format_number
+from shared.rules.parsing import BOOLEAN_BY_NAME
 from shared.texts.amounts import format_money
 from shared.texts.languages import Language
 from shared.texts.sentences import message_in_language, translate_message
@@ -67,9 +68,8 @@ def _calculate_from_file(edition: RegulationEdition, path: Path, language: Langu
         procedure, flat.answers, create_calculator, steps={None, *procedure.steps}, may_be_missing=True
     )
     if faults := [*flat.faults, *checked.faults][:MAX_REPORTED_FAULTS]:
-        texts = [". ".join(render_field_error_text(f.error_type, language, f.params)) for f in faults]
         raise InvalidRegulation(
-            [RegulationFileFault(path, None, f.path, t) for f, t in zip(faults, texts, strict=True)]
+            [RegulationFileFault(path, None, f.path, _describe_fault(procedure, f, language)) for f in faults]
         )
     calculator = create_calculator(checked.answers)
     try:
@@ -84,6 +84,15 @@ def _calculate_from_file(edition: RegulationEdition, path: Path, language: Langu
             hint = translate_message("Add {figure} to the file that REGLAMENT_FIGURES names.", figure=codes)
             fix = message_in_language(language, hint)
         raise InvalidRegulation([RegulationFileFault(path, None, "", f"{text.title}. {text.detail} {fix}")]) from None
+
+
+def _describe_fault(procedure: Procedure, fault: AnswerFault, language: Language) -> str:
+    """A file has no list to choose from, so name the possible answers."""
+    question = procedure.form.find_field(fault.path)
+    if question and fault.error_type in ("literal_error", "bool_parsing"):
+        expected = [option.code for option in question.options] or list(BOOLEAN_BY_NAME)
+        return message_in_language(language, translate_message("write one of: {expected}", expected=expected))
+    return ". ".join(render_field_error_text(fault.error_type, language, fault.params))
 
 
 def _check_case_file(procedure: Procedure, path: Path, case: CaseFile, language: Language) -> None:
@@ -145,5 +154,6 @@ def _format_calculation(procedure: Procedure, calculation: Calculation, language
     for payment in calculation.payments:
         note = f"  {say('provisional')}" if payment.provisional else ""
         yield f"  {format_month(payment.month, language):<20}{format_money(payment.sum):>16}{note}"
-    if calculation.payments:
+    benefit = procedure.gives.find_benefit(calculation.what) if procedure.gives else None
+    if calculation.payments or (calculation.outcome == "grant" and benefit and benefit.amount):
         yield f"  {say('total'):<20}{format_money(calculation.total):>16}"

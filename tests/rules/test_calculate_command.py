@@ -52,6 +52,11 @@ def test_grant_in_words(run):
     assert [line.split() for line in lines[-2:]] == [["март", "2026", "10", "608"], ["Всего", "10", "608"]]
 
 
+def test_grant_without_a_payment_shows_its_total(run):
+    """An income of 3 × 37,060 is not above the poverty line, and leaves no shortfall."""
+    assert run([PARENT | {"income": "111180"}]).stdout.split()[-2:] == ["Total", "0"]
+
+
 def test_incomplete_case_names_the_missing_answers(run):
     result = run([{"born": "1991-04-04"}])
     assert (result.exit_code, result.stdout.splitlines()[-1].split()[-1]) == (3, "household.1.income")
@@ -64,6 +69,9 @@ def test_incomplete_case_names_the_missing_answers(run):
         ([PARENT | {"income": 1.5}], {}, "household.1.income: A decimal number in quotes"),
         ([PARENT | {"away": "conscript"}], {}, "household.1.income: With the other answers"),
         ([PARENT | {"age": "3"}], {}, "household.1.age: There is no such field"),
+        ([PARENT | {"away": "army"}], {}, "household.1.away: write one of: at-home, state-care"),
+        ([], {"answers": {"refused_work": "yes"}}, "refused_work: write one of: true, false"),
+        ([], {"answers": {"household": [PARENT], "household.1.income": "5"}}, "household.1.income: There is no such"),
         ([], {}, "household: The list is too short"),
         ("two", {}, "household: A list is expected"),
         ([{"born": "2005-01-01", "away": "conscript"}], {}, "The formula: per_head. The cause: division by zero"),
