@@ -78,7 +78,8 @@ def _count_rows(rows: FormField, stored: FormValues, submitted: SubmittedForm) -
     people = (rows.people and rows.people.value) or {}
     numbers += [_parse_row_number(part) + FIRST_RELATIVES_ROW for part, text in people.items() if text]
     least = rows.schema["min_rows"] if rows.required or rows.people or "asked_if" in rows.schema else 0
-    return int(min(max(least, *numbers), rows.schema["max_rows"]))
+    # One row beyond the limit stays, so that the API refuses the form instead of getting a part of it.
+    return int(min(max(least, *numbers), rows.schema["max_rows"] + 1))
 
 
 def _parse_row_number(text: str) -> int:
