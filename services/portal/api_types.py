@@ -2921,6 +2921,7 @@ class FormColumn(TypedDict):
     options: list[FieldOption]
     min: str | None
     max: str | None
+    past: bool
     default: str | None
     required: bool
     when: str | None
@@ -2937,6 +2938,7 @@ class FormField(TypedDict):
     options: list[FieldOption]
     min: str | None
     max: str | None
+    past: bool
     default: str | None
     required: bool
     when: str | None

@@ -84,8 +84,15 @@ async def accept_answers_of_step(
     earlier = {path: text for path, text in current.items() if path not in stored}
     if written is None:
         written = {path: text for path, text in current.items() if path in stored}
+    today = case.calendar.to_local_date(work.now)
     checked = check_answers(
-        case.procedure, written, create_calculator, steps={step}, earlier=earlier, may_be_missing=may_be_missing
+        case.procedure,
+        written,
+        create_calculator,
+        steps={step},
+        earlier=earlier,
+        may_be_missing=may_be_missing,
+        today=today,
     )
     if checked.faults:
         raise AnswersNotValid.from_faults(pointer, checked.faults)

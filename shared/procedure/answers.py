@@ -5,6 +5,7 @@ Answers are strings under paths such as `household.2.born`. The path of the rows
 
 from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass, field
+from datetime import date
 from types import MappingProxyType
 from typing import NamedTuple
 
@@ -51,11 +52,13 @@ def check_answers(
     steps: Collection[str | None],
     earlier: Mapping[str, str] = MappingProxyType({}),
     may_be_missing: bool = False,
+    today: date | None = None,
 ) -> CheckedAnswers:
     """Check the answers to the fields that are entered in `steps`, where None stands for the applicant.
 
     `earlier` are the stored answers of other steps. If they have the number of some rows, as they do for the household,
-    that number stands. Otherwise the highest row number counts, so a form without rows has none.
+    that number stands. Otherwise the highest row number counts, so a form without rows has none. `today` is the day of
+    answering, if that is not the calculator's.
     """
     form, checked = procedure.form, CheckedAnswers()
     given = {path: text for path, text in written.items() if not is_blank(text)}
@@ -76,7 +79,13 @@ def check_answers(
     places = [p._replace(is_asked=None) if doubtful.intersection(p.path.split(".")) else p for p in places]
     _check_against_conditions(checked, places, given, may_be_missing=may_be_missing)
     checked.faults += _find_repeated_values(procedure, checked.answers)
+    checked.faults += _find_future_dates(places, checked.answers, today or calculator.decided)
     return checked
+
+
+def _find_future_dates(places: list[FieldAtPath], answers: Mapping[str, str], today: date) -> list[AnswerFault]:
+    paths = (place.path for place in places if place.field.past and place.path in answers)
+    return [AnswerFault(path, "date_past") for path in paths if date.fromisoformat(answers[path]) > today]
 
 
 def _count_rows(rows: FormField, given: Mapping[str, str], *, may_be_missing: bool) -> str | None:

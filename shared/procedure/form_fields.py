@@ -50,6 +50,7 @@ class FormColumn(RegulationModel):
     """A question of the form, or a column of its rows.
 
     - `min`, `max`: the bounds of a number, or of the number of rows. A sum in tenge is not negative unless `min` is.
+    - `past`: a date cannot lie after the day on which it is answered.
     - `default`: the value of an unanswered field. Any other field must be answered, unless it has `required: false`.
     - `when`: the field is asked only if this condition holds.
     - `entered_in`: the `check` or `report` step in which an official answers. Without it, the applicant does.
@@ -62,6 +63,7 @@ class FormColumn(RegulationModel):
     options: tuple[FieldOption, ...] = ()
     min: Bound = None
     max: Bound = None
+    past: bool = False
     default: DefaultAnswer = None
     required: bool = True
     when: ExpressionText | None = None
@@ -78,6 +80,8 @@ class FormColumn(RegulationModel):
             raise ValueError(translate_message("{name}: only numbers and rows have min and max", name=self.code))
         if self.min is not None and self.max is not None and self.min > self.max:
             raise ValueError(translate_message("{name}: min is greater than max", name=self.code))
+        if self.past and self.type != "date":
+            raise ValueError(translate_message("{name}: only a date has past", name=self.code))
         if self.type == "rows" and not isinstance(self, FormField):
             raise ValueError(translate_message("{name}: rows cannot be nested", name=self.code))
         return self

@@ -178,6 +178,16 @@ late:
     kk: Жылын тексеріңіз.
     ru: Проверьте год.
     en: Check the year.
+future:
+  types: [date_past]
+  what:
+    kk: Бұл күн әлі келген жоқ
+    ru: Этот день ещё не наступил
+    en: This day has not come yet
+  how:
+    kk: Жылын тексеріңіз.
+    ru: Проверьте год.
+    en: Check the year.
 short-list:
   types: [too_short]
   what:

@@ -147,6 +147,7 @@ nobody computes the income; add a step of kind compute-income: {kk: "табыс�
 "{name} has its own meaning in expressions; choose another code": {kk: "өрнектерде {name} сөзінің өз мағынасы бар; басқа код таңдаңыз", ru: "у {name} в выражениях своё значение; выберите другой код"}
 "{name}: a choice has options, and no other type has": {kk: "{name}: options тек choice түрінде болады және онда міндетті", ru: "{name}: options обязательны для choice и не бывают у других типов"}
 "{name}: only numbers and rows have min and max": {kk: "{name}: min мен max тек сандар мен жолдарда болады", ru: "{name}: min и max бывают только у чисел и строк"}
+"{name}: only a date has past": {kk: "{name}: past тек күнде болады", ru: "{name}: past бывает только у даты"}
 "{name}: min is greater than max": {kk: "{name}: min мәні max мәнінен үлкен", ru: "{name}: min больше, чем max"}
 "{name}: rows cannot be nested": {kk: "{name}: жолдардың ішінде жолдар болмайды", ru: "{name}: строки нельзя вкладывать в строки"}
 "{name}: rows have fields and no default, and no other type has fields": {kk: "{name}: rows түрінде fields болады, default болмайды; басқа түрлерде fields болмайды", ru: "{name}: у rows есть fields и нет default, а у других типов fields не бывает"}

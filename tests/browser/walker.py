@@ -20,7 +20,12 @@ from tests.browser.visitors import DisplaySettings, Visitors
 
 ACTION_BUTTON_PATTERN = re.compile(r'class="(button|ballot)\b')
 """Matches a button or ballot. A work list also shows items that wait for other people, and those have neither."""
-DEFAULT_ANSWERS = {"number": "2", "text": "Наубайхана", "textarea": "Жоба шарттарға сәйкес келеді."}
+DEFAULT_ANSWERS = {
+    "number": "2",
+    "date": "1995-05-05",
+    "text": "Наубайхана",
+    "textarea": "Жоба шарттарға сәйкес келеді.",
+}
 """The value to type into each kind of field. An applicant adds their own IIN, phone and email address."""
 MEDIA_TYPE_BY_FILE_NAME = {"list.csv": "text/csv", "scan.pdf": "application/pdf"}
 

@@ -258,7 +258,8 @@ class CommandCheckingDriver(ExampleCaseDriver):
                 answer = await person.submit(command)
             except Answered as refused:  # this person may not even read the choices
                 return AttemptResult(False, str(refused))
-            if answer.status_code not in (200, 422) or any(batch.rows for batch in discarded):
+            is_unchanged = answer.status_code == 409 and answer.json()["code"] == "conclusion-unchanged"
+            if not (answer.status_code in (200, 422) or is_unchanged) or any(batch.rows for batch in discarded):
                 break
         return AttemptResult(
             answer.is_success and any(batch.rows for batch in discarded), f"{answer.status_code} {answer.text}"

@@ -1,6 +1,7 @@
 """`reglament calculate`, whose JSON output and exit codes are a released interface."""
 
 import json
+import shutil
 
 import pytest
 from typer.testing import CliRunner
@@ -20,12 +21,12 @@ def run(tmp_path, monkeypatch):
     )
     monkeypatch.setenv("REGLAMENT_FIGURES", str(figures))
 
-    def calculate(household, *options, **case):
+    def calculate(household, *options, file=TEMPLATE_FILE, **case):
         path = tmp_path / "case.json"
         path.write_text(
             json.dumps({"received": "2026-03-02", "answers": {"household": household}, **case}), "utf-8-sig"
         )
-        return CliRunner().invoke(app, ["calculate", str(TEMPLATE_FILE), str(path), *options])
+        return CliRunner().invoke(app, ["calculate", str(file), str(path), *options])
 
     return calculate
 
@@ -57,6 +58,15 @@ def test_grant_without_a_payment_shows_its_total(run):
     assert run([PARENT | {"income": "111180"}]).stdout.split()[-2:] == ["Total", "0"]
 
 
+def test_family_in_which_nobody_counts_is_refused_and_needs_its_guard(run, tmp_path):
+    conscript = [{"born": "2005-01-01", "away": "conscript"}]
+    assert json.loads(run(conscript, "--json").stdout)["outcome"] == "refuse"
+    file = shutil.copytree(TEMPLATE_FILE.parent, tmp_path / TEMPLATE_FILE.parent.name) / TEMPLATE_FILE.name
+    file.write_text(file.read_text().replace("members > 0 and ", ""))
+    result = run(conscript, file=file)
+    assert (result.exit_code, "The formula: per_head. The cause: division by zero" in result.stderr) == (2, True)
+
+
 def test_incomplete_case_names_the_missing_answers(run):
     result = run([{"born": "1991-04-04"}])
     assert (result.exit_code, result.stdout.splitlines()[-1].split()[-1]) == (3, "household.1.income")
@@ -74,7 +84,7 @@ def test_incomplete_case_names_the_missing_answers(run):
         ([], {"answers": {"household": [PARENT], "household.1.income": "5"}}, "household.1.income: There is no such"),
         ([], {}, "household: The list is too short"),
         ("two", {}, "household: A list is expected"),
-        ([{"born": "2005-01-01", "away": "conscript"}], {}, "The formula: per_head. The cause: division by zero"),
+        ([PARENT, CHILD | {"born": "2026-03-03"}], {}, "household.2.born: This day has not come yet"),
         ([PARENT], {"received": "2026-04-01"}, "Add poverty-line to the file"),
         ([PARENT], {"what": "cows"}, "what: write one of: assistance"),
         ([PARENT], {"decided": "2026-03-01"}, "decided: the decision cannot come before"),

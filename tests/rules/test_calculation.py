@@ -83,7 +83,7 @@ class TestTargetedAssistance:
             "Monthly income per person | 33 333.33… | 300 000 ÷ 3 ÷ 3 | article 127, paragraph 2",
             "Targeted social assistance (February 2026) | 17 668 | 11 180 + 6 488 | article 123, paragraph 3",
             "Ground of refusal: The income per person is above the poverty line | does not apply"
-            " | Monthly income per person 33 333.33… ≤ Poverty line 37 060 | article 128, item 1",
+            " | Members of the family 3 > 0; Monthly income per person 33 333.33… ≤ Poverty line 37 060 | article 128, item 1",
         }
         assert "Среднедушевой доход в месяц | 33 333,33… | 300 000 ÷ 3 ÷ 3 | статья 127, пункт 2" in shown["ru"]
         assert "Отбасы мүшелерінің саны | 3 | саны (Отбасы құрамына кіреді) | 120-бап, 5-тармақ" in shown["kk"]

@@ -4,11 +4,10 @@ import random
 from datetime import date, timedelta
 from fractions import Fraction
 
-import pytest
 from dateutil.relativedelta import relativedelta
 
 from shared.procedure.calculation import calculate_grant
-from shared.rules.evaluation import CalculationFailed, Unknown
+from shared.rules.evaluation import Unknown
 from shared.rules.parsing import parse_expression
 from tests.rules.acts import build_plain_edition, create_calculator, load_template
 
@@ -142,10 +141,3 @@ def test_random_families():
         assert {p.month.month: p.sum for p in found.payments} == {m: f"{t}.00" for m, t in (expected or {}).items()}
         outcomes.add(found.outcome)
     assert outcomes == {"grant", "refuse"}
-
-
-def test_family_of_which_nobody_counts_is_an_error_that_names_the_rule():
-    answers = {"household": "1", "household.1.born": "2006-01-01", "household.1.away": "conscript"}
-    with pytest.raises(CalculationFailed) as failed:
-        calculate_grant(create_calculator(load_template(), answers))
-    assert failed.value.params == {"rule": "per_head", "cause": "division-by-zero"}

@@ -111,6 +111,7 @@ LABEL_BY_FIELD = {
     "participants": "participants",
     "parts": "parties",
     "parts_from": "source of the parties",
+    "past": "not in the future",
     "pause": "break",
     "people": "list of people",
     "per_unit": "one in each settlement",

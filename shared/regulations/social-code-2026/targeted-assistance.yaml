@@ -21,7 +21,7 @@ form:
       paragraph: "article §120.5"
       title: {kk: "Отбасы", ru: "Семья", en: "Family"}
       fields:
-        - {code: born, type: date, title: {kk: "Туған күні", ru: "Дата рождения", en: "Date of birth"}}
+        - {code: born, type: date, past: true, title: {kk: "Туған күні", ru: "Дата рождения", en: "Date of birth"}}
         - code: away
           type: choice
           default: at-home
@@ -51,6 +51,7 @@ form:
       title: {kk: "Еңбекке қабілетті отбасы мүшесі жұмыспен қамту шараларынан бас тартқан", ru: "Трудоспособный член семьи отказался от мер содействия занятости", en: "A member who can work refused employment measures"}
     - code: refused_work_on
       type: date
+      past: true
       when: refused_work
       entered_in: income
       paragraph: "article §128.4)"
@@ -63,6 +64,7 @@ form:
       title: {kk: "Бұрынғы әлеуметтік келісімшарт алушының кінәсінен бұзылған не орындалмаған", ru: "Прежний социальный контракт расторгнут или не исполнен по вине получателя", en: "An earlier social contract was ended or broken through the recipient's fault"}
     - code: broke_contract_on
       type: date
+      past: true
       when: broke_contract
       entered_in: income
       paragraph: "article §128.5)"
@@ -75,6 +77,7 @@ form:
       title: {kk: "Көрінеу жалған мәліметтер не құжаттар берілген", ru: "Представлялись заведомо ложные сведения или документы", en: "Knowingly false data or documents were given"}
     - code: gave_false_data_on
       type: date
+      past: true
       when: gave_false_data
       entered_in: income
       paragraph: "article §128.6)"
@@ -123,7 +126,7 @@ documents:
 
 refusal_grounds:
   - code: above-poverty-line
-    when: "per_head > poverty_line"
+    when: "members > 0 and per_head > poverty_line"
     paragraph: "article §128.1)"
     title: {kk: "Жан басына шаққандағы табыс кедейлік шегінен асады", ru: "Среднедушевой доход выше черты бедности", en: "The income per person is above the poverty line"}
   - code: inspection-refused
@@ -157,6 +160,7 @@ gives:
     - {code: unreliable-data, paragraph: "article §129.4)", title: {kk: "Көмек жалған мәліметтер бойынша тағайындалған", ru: "Помощь назначена по ложным сведениям", en: "False data led to the grant"}}
   what:
     - code: assistance
+      when: "members > 0"
       amount: "ceil(shortfall) + supplement"
       family: true
       every: month

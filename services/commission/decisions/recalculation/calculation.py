@@ -48,7 +48,8 @@ async def recalculate_from_month(
     create_calculator = partial(
         create_recalculator, case, used, entered=entered, is_month_wanted=lambda month: since <= month < until
     )
-    answers = used.answers if written is None else _accept_answers(case.procedure, written, create_calculator)
+    today = case.calendar.to_local_date(work.now)
+    answers = used.answers if written is None else _accept_answers(case.procedure, written, create_calculator, today)
     calculation = calculate_grant(create_calculator(answers), gives.what, used.starts_on)
     if calculation.outcome == "incomplete":
         raise build_answers_missing_error(case.procedure, calculation.missing)
@@ -69,9 +70,11 @@ def list_all_answering_steps(procedure: Procedure) -> set[str | None]:
 
 
 def _accept_answers(
-    procedure: Procedure, written: Mapping[str, str], create_calculator: CalculatorFactory
+    procedure: Procedure, written: Mapping[str, str], create_calculator: CalculatorFactory, today: date
 ) -> dict[str, str]:
-    checked = check_answers(procedure, written, create_calculator, steps=list_all_answering_steps(procedure))
+    checked = check_answers(
+        procedure, written, create_calculator, steps=list_all_answering_steps(procedure), today=today
+    )
     if checked.faults:
         raise AnswersNotValid.from_faults("/answers", checked.faults)
     require_answers_fit_event(checked.answers)

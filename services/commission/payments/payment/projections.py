@@ -11,7 +11,10 @@ from uuid import UUID
 
 from pydantic_core import from_json
 
-from services.commission.benefits.entitlement.returned_accounts import JOIN_GRANT_AND_REGISTRATION_SQL, PAYEE_PSEUDONYM_SQL
+from services.commission.benefits.entitlement.returned_accounts import (
+    JOIN_GRANT_AND_REGISTRATION_SQL,
+    PAYEE_PSEUDONYM_SQL,
+)
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.case import Case
 from shared.case.disputes.complaints import is_overpayment_debt_disputed
