@@ -1,10 +1,14 @@
 """Tests of the commands available at the counter: their forms, and the messages for invalid fields."""
 
+import json
 from typing import Any
 
 import pytest
 
+from services.intake.main import publish_editions
+from shared.contracts.canonical import canonical
 from shared.identity.roles import AccountRoleGrant, Role
+from shared.procedure.editions import load_all_editions, parse_edition
 from tests.intake.intake_client import BIN, IDEAS_PROCEDURE, OTHER_IIN, PROVIDER, SAMPLE_PDF, IntakeClient, package_body
 
 EXECUTOR_GRANT = AccountRoleGrant(role=Role.EXECUTOR, provider=PROVIDER)
@@ -20,6 +24,15 @@ async def get_available_commands(
 
 
 class TestRegistrationForm:
+    async def test_procedure_without_required_documents_is_offered(self, counter: IntakeClient) -> None:
+        edition = json.loads(load_all_editions()[IDEAS_PROCEDURE].text)
+        edition["act"]["code"] = "no-documents"
+        for document in edition["procedure"]["documents"]:
+            document["required"] = False
+        await publish_editions(counter.node, [published := parse_edition(canonical(edition))])
+        commands = await get_available_commands(counter, f"/procedures/{published.edition.code}")
+        assert commands["register"]["blocked"] is None
+
     async def test_registration_form_has_titles_formats_and_defaults(self, counter: IntakeClient) -> None:
         command = (await get_available_commands(counter, f"/procedures/{IDEAS_PROCEDURE}"))["register"]
         form = command["form"]["properties"]
