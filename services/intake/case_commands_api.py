@@ -7,8 +7,10 @@ from fastapi import APIRouter, Depends, Request
 from services.intake.access import INTAKE_API_PREFIX, AnyCaller
 from services.intake.agencies.question.available_commands import list_commands_to_ask_agencies
 from services.intake.cases.application.available_commands import list_available_commands
+from services.intake.cases.application.domain import Application
 from services.intake.cases.application.sum_ceiling import add_maximum_sum_hint_to_forms
 from services.intake.cases.conversation.available_commands import list_conversation_commands
+from services.intake.cases.conversation.domain import Conversation
 from services.intake.cases.mistake.available_commands import list_commands_that_undo_mistakes
 from services.intake.cases.takeover.available_commands import list_takeover_commands
 from services.intake.disputes.complaint.available_commands import list_complaint_commands
@@ -49,6 +51,10 @@ async def list_application_commands(
     request: Request, application: UUID, caller: AnyCaller, language: RequestLanguage, selection: SelectedCommands
 ) -> list[AvailableCommandResponse]:
     work = await get_service_node(request).begin_unit_of_work()
+    # The dry runs load these aggregates.
+    await work.prefetch_events(
+        [str(application)], [Application.create_id(application), Conversation.create_id(application)]
+    )
     case = await load_case(work, application)
     grounds = await list_usable_ground_titles(work, case, language) if case.get_steps_of_kind("check") else {}
     offers = [

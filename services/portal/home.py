@@ -147,7 +147,9 @@ async def _fetch_sections_beside_queue(visit: PortalRequestContext) -> dict[str,
     read = visit.api.read
     sittings, payers, applications, (counter_requests, imports), switched_off, unanswered = await asyncio.gather(
         # Sittings are listed latest first, so the first page includes the upcoming ones.
-        fetch_if_role_allows(visit, SITTING_READER_ROLES, read("/api/commission/v1/sittings", mine="true")),
+        fetch_if_role_allows(
+            visit, SITTING_READER_ROLES, read("/api/commission/v1/sittings", mine="true", unfinished="true")
+        ),
         fetch_if_role_allows(visit, PAYMENT_READER_ROLES, read("/api/commission/v1/payments", ordered="true")),
         _fetch_own_applications(visit),
         asyncio.gather(

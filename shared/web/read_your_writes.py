@@ -47,6 +47,7 @@ async def wait_for_consistency_token(store: EventStore, projection_name: str | N
         )
         if not was_stored:  # Earlier parts of the request may have read the store before the event arrived.
             scope.forget_events()
+        scope.rows.clear()
     return scope.awaited[token, projection_name]
 
 

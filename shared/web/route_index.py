@@ -25,6 +25,11 @@ class IndexedRoute:
     entry: BaseRoute
 
     @cached_property
+    def fixed_end(self) -> str:
+        """What follows the path's last parameter. Comparing it is much cheaper than trying the pattern."""
+        return str(self.route.path).rpartition("}")[2]
+
+    @cached_property
     def direct(self) -> DirectRoute | None:
         return DirectRoute(self.route) if DirectRoute.supports(self.route) else None
 
@@ -45,15 +50,15 @@ class RouteIndex:
         return [IndexedRoute(route, entry) for entry in self._router.routes for route in iter_route_contexts([entry])]
 
     def iter_matches(self, method: str, path: str) -> Iterator[tuple[IndexedRoute, re.Match[str]]]:
-        for pattern, indexed in self._list_candidates(method, tuple(path.split("/", FIXED_SEGMENTS)[:FIXED_SEGMENTS])):
-            if found := pattern.match(path):
+        for indexed in self._list_candidates(method, tuple(path.split("/", FIXED_SEGMENTS)[:FIXED_SEGMENTS])):
+            if path.endswith(indexed.fixed_end) and (found := indexed.route.path_regex.match(path)):
                 yield indexed, found
 
-    def _find_candidates(self, method: str, start: tuple[str, ...]) -> list[tuple[re.Pattern[str], IndexedRoute]]:
+    def _find_candidates(self, method: str, start: tuple[str, ...]) -> list[IndexedRoute]:
         """Return the routes that may match a path with these first segments."""
         begun = "/".join(start)
         return [
-            (indexed.route.path_regex, indexed)
+            indexed
             for indexed in self._routes
             if method in (indexed.route.methods or ())
             and begun.startswith(str(indexed.route.path).partition("{")[0][: len(begun)])

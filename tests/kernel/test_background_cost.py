@@ -12,6 +12,7 @@ from shared.kernel.store.event_store import (
     START_POSITION,
     EventStore,
 )
+from shared.kernel.store.read_scope import fetch_once_per_scope, leave_read_scope, open_read_scope
 from shared.kernel.store.read_your_writes import has_reached_stream_version
 from shared.kernel.store.vault import KeyVault
 from shared.kernel.subscriptions import pacing, subscription
@@ -86,6 +87,21 @@ async def test_commit_ends_an_idle_sleep(store: EventStore) -> None:
     assert not sleeping.done()
     await append_rows(store, build_row("loan:abai", 1))
     await asyncio.wait_for(sleeping, TEST_TIMEOUT_SECONDS)
+
+
+async def test_scope_repeats_a_query_only_after_a_command(store: EventStore) -> None:
+    async def count_events() -> int:
+        return (await fetch_once_per_scope(store, "select count(*) from events"))[0][0]
+
+    with open_read_scope():
+        assert await count_events() == 0
+        await append_rows(store, build_row("loan:abai", 1))
+        assert await count_events() == 0
+        with leave_read_scope():
+            await append_rows(store, build_row("loan:abai", 2))
+        assert await count_events() == 2
+    await append_rows(store, build_row("loan:abai", 3))
+    assert await count_events() == 3
 
 
 class TestPacing:

@@ -23,6 +23,7 @@ from shared.contracts.counter_scope import CounterScope
 from shared.identity.tokens import Caller
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.store.event_store import EventRow, EventStore, EventStorePosition
+from shared.kernel.store.read_scope import fetch_once_per_scope
 from shared.procedure.display_names import compute_display_names_digest
 from shared.procedure.editions import PublishedEdition
 from shared.texts.languages import Language
@@ -191,8 +192,8 @@ APPLICATION_STATE_PROJECTION = Projection(
 
 
 async def find_application(store: EventStore, application: UUID) -> ApplicationStateRow | None:
-    row = await store.pool.fetchrow(SELECT_APPLICATION_SQL, str(application))
-    return (await _to_application_state_rows(store, [row]))[0] if row else None
+    rows = await fetch_once_per_scope(store, SELECT_APPLICATION_SQL, str(application))
+    return (await _to_application_state_rows(store, rows))[0] if rows else None
 
 
 async def list_applications_for_account(

@@ -11,6 +11,7 @@ import asyncpg
 from pydantic_core import from_json
 
 from shared.kernel.postgres.pool import DatabaseConnectionPool
+from shared.kernel.store.read_batching import ReadBatcher
 
 CREATE_TABLES_SQL = """
     create table if not exists clock (
@@ -80,6 +81,7 @@ class DemonstrationClock:
         self.pool = pool
         self._next_heartbeat_at = 0.0
         self._periods: list[ClockPeriod] = []
+        self._offsets = ReadBatcher[None, list[asyncpg.Record]](lambda _: self.pool.fetch(SELECT_OFFSETS_SQL))
 
     async def initialize(self, start_time: datetime) -> None:
         """Create the clock at `start_time` if it does not exist. Otherwise resume it from where it stopped."""
@@ -147,7 +149,7 @@ class DemonstrationClock:
 
     async def _read_offsets(self) -> timedelta:
         """Refresh the periods, and return the offset of the shared time."""
-        rows = await self.pool.fetch(SELECT_OFFSETS_SQL)
+        rows = await self._offsets.read(None)
         self._periods = [ClockPeriod(*row[1:]) for row in rows if row["starts"]]
         offset: timedelta = rows[0][0]
         return offset

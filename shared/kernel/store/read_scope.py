@@ -5,7 +5,7 @@ The scope ends with the request, so the next request notices new events and eras
 Why: docs/decisions/0043-share-one-load-among-a-pages-reads.md
 """
 
-from collections.abc import Iterator
+from collections.abc import Hashable, Iterator, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, field
@@ -13,7 +13,7 @@ from datetime import datetime
 from typing import Any
 from uuid import UUID
 
-from shared.kernel.store.event_store import EventRow
+from shared.kernel.store.event_store import EventRow, EventStore
 from shared.kernel.store.vault import KeyRing
 
 
@@ -34,6 +34,7 @@ class ReadScope:
     - `subjects`: the integration events about each subject.
     - `streams`: each aggregate's events, as read, and the snapshot that they continue, if any.
     - `built`: objects built from `subjects`, such as cases. A unit of work takes a copy.
+    - `rows`: the results of `fetch_once_per_scope`.
     - `awaited`: the results of waiting for read-your-writes tokens, by token and read model.
     - `wait_until`: the event loop's time at which all such waits end.
     - `accesses`: what must be written to the access log before the response is sent.
@@ -43,6 +44,7 @@ class ReadScope:
     subjects: dict[str, list[EventRow]] = field(default_factory=dict)
     streams: dict[str, tuple[list[EventRow], Any]] = field(default_factory=dict)
     built: dict[str, Any] = field(default_factory=dict)
+    rows: dict[tuple[Hashable, ...], list[EventRow]] = field(default_factory=dict)
     keys: KeyRing = field(default_factory=lambda: KeyRing({}))
     awaited: dict[tuple[str, str | None], bool] = field(default_factory=dict)
     wait_until: float | None = None
@@ -54,6 +56,7 @@ class ReadScope:
         self.subjects.clear()
         self.streams.clear()
         self.built.clear()
+        self.rows.clear()
 
 
 _current_scope: ContextVar[ReadScope | None] = ContextVar("read_scope", default=None)
@@ -63,6 +66,15 @@ def get_read_scope() -> ReadScope | None:
     """Return the current scope. A task that inherited it gets None once the request has ended."""
     scope = _current_scope.get()
     return scope if scope and scope.is_open else None
+
+
+async def fetch_once_per_scope(store: EventStore, statement: str, *values: Hashable) -> Sequence[EventRow]:
+    """Run a query that several parts of one page need. Outside a scope, it runs every time."""
+    if (scope := get_read_scope()) is None:
+        return await store.pool.fetch(statement, *values)
+    if (key := (store.service, statement, *values)) not in scope.rows:
+        scope.rows[key] = await store.pool.fetch(statement, *values)
+    return scope.rows[key]
 
 
 @contextmanager

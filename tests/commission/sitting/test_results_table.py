@@ -9,7 +9,7 @@ from shared.contracts.intake import Representative, RepresentativeNamed
 from shared.contracts.personal import Personal
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
-from tests.commission.office import ASEL, BOLAT, CHINGIZ, FARIDA, HEAD, MEMBERS, STARTS_AT, CommissionDriver
+from tests.commission.office import ASEL, BOLAT, CHINGIZ, EXECUTOR, FARIDA, HEAD, MEMBERS, STARTS_AT, CommissionDriver
 from tests.commission.regions import Region
 
 
@@ -98,3 +98,15 @@ async def test_own_sittings_are_those_that_the_caller_may_open(office: Commissio
         [],
     ]
     assert await list_sittings(village_clerk, "") == [sitting]
+
+
+@pytest.mark.usefixtures("own_body")
+async def test_list_of_unfinished_sittings_keeps_one_that_is_over(office: CommissionDriver) -> None:
+    application = await office.create_admitted_application()
+    for _ in range(2):
+        cancelled = await office.convene_sitting(application)
+        await office.post_ok(EXECUTOR, f"/sittings/{cancelled}/cancellation", reason="Кворум жоқ.")
+    await office.convene_sitting(application)
+    await office.wait_until_processed()
+    listed = await office.get_json(HEAD, f"/sittings?body={office.body}&unfinished=true")
+    assert sorted(row["state"] for row in listed["items"]) == ["cancelled", "scheduled"]

@@ -6,6 +6,7 @@ from services.intake.agencies.agency.domain import Agency
 from services.intake.agencies.agency.refusals import UnknownAgency
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.access_log import AgencyReadingPersonalData
+from shared.kernel.store.read_scope import fetch_once_per_scope
 
 AGENCY_NAME_PATTERN = re.compile(r"[a-z][a-z0-9-]{0,62}")
 """Matches a valid agency name. It is strict, because the name is also a Kafka user name and part of a topic's name."""
@@ -26,7 +27,7 @@ async def load_agency(work: UnitOfWork, name: str) -> Agency:
 
 async def list_agencies(work: UnitOfWork, *, include_ended: bool = False) -> list[Agency]:
     """Return the agencies in the order of their names."""
-    streams = [row["stream"] for row in await work.store.pool.fetch(SELECT_AGENCY_STREAMS_SQL)]
+    streams = [row["stream"] for row in await fetch_once_per_scope(work.store, SELECT_AGENCY_STREAMS_SQL)]
     await work.prefetch_events([], streams)
     agencies = [await work.load_aggregate(Agency, stream) for stream in streams]
     return [agency for agency in agencies if include_ended or not agency.is_ended]

@@ -25,6 +25,7 @@ from shared.case.people.assignees import find_assigned_or_last_executor, get_inv
 from shared.case.projections import ProjectionContext, is_case_event
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.store.event_store import EventRow, EventStore
+from shared.kernel.store.read_scope import fetch_once_per_scope
 from shared.web.codes import CASE_IN_PROGRESS_CODE, CASE_RUNNING_CODE
 
 CREATE_TABLE_SQL = """create table {table}(
@@ -274,4 +275,4 @@ async def search_application_rows(
 
 async def list_providers(store: EventStore) -> list[str]:
     """Return all providers that have received an application."""
-    return [row["provider"] for row in await store.pool.fetch(DISTINCT_PROVIDERS_SQL)]
+    return [row["provider"] for row in await fetch_once_per_scope(store, DISTINCT_PROVIDERS_SQL)]
