@@ -6,8 +6,8 @@ from uuid import uuid4
 import asyncpg
 import pytest
 
+from shared.kernel.runtime.read_batching import ReadBatcher
 from shared.kernel.store.event_store import EventAppendBatch, EventStoreReadRequest, IdempotencyRecord
-from shared.kernel.store.read_batching import ReadBatcher
 from tests.kernel.samples import append_rows, build_foreign_event, build_row
 
 

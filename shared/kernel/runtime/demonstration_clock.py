@@ -11,7 +11,7 @@ import asyncpg
 from pydantic_core import from_json
 
 from shared.kernel.postgres.pool import DatabaseConnectionPool
-from shared.kernel.store.read_batching import ReadBatcher
+from shared.kernel.runtime.read_batching import ReadBatcher
 
 CREATE_TABLES_SQL = """
     create table if not exists clock (

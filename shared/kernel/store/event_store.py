@@ -19,11 +19,11 @@ import asyncpg
 from shared.kernel.postgres.connections import open_pool
 from shared.kernel.postgres.pool import DbPoolOrConnection
 from shared.kernel.runtime import failpoints
+from shared.kernel.runtime.read_batching import ReadBatcher
 from shared.kernel.store.append_sql import build_append_query
 from shared.kernel.store.awaited_versions import AwaitedVersion, find_reached_versions
 from shared.kernel.store.group_commit import GroupCommit
 from shared.kernel.store.prefetch import PrefetchHints
-from shared.kernel.store.read_batching import ReadBatcher
 from shared.kernel.store.read_sql import READ_EVENTS_BY_SUBJECT_SQL, SELECT_EVENTS_SQL, build_read_query
 from shared.kernel.store.security_log import SecurityEntry
 from shared.kernel.store.stream_locks import (

@@ -19,7 +19,7 @@ from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
 from shared.contracts.personal import NoKeys
 from shared.kernel.postgres.pool import DatabaseConnectionPool
-from shared.kernel.store.read_batching import ReadBatcher
+from shared.kernel.runtime.read_batching import ReadBatcher
 from shared.kernel.store.revocations import RevocationList
 from shared.refusal import DatabaseUnavailable
 
