@@ -50,7 +50,7 @@ async def _take_over_benefit(work: UnitOfWork, case: Case, takeover: Takeover, g
     work.record_integration_event(
         case.subject, BenefitTakenOver(happened_at=decided_at, gives=gives, standing=entitlement.payment_status)
     )
-    if recipient := await link_application_to_beneficiaries(work, case, rules.get_benefit(gives.what)):
+    if recipient := await link_application_to_beneficiaries(work, case, entitlement):
         await apply_reasons_to_stop_benefit(work, case, entitlement, recipient.circumstances)
 
 

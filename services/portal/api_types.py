@@ -666,6 +666,7 @@ class CalculatedPayment(TypedDict):
     sum: str
     provisional: bool
     stated: bool
+    kept: bool
 
 
 @final

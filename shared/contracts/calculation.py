@@ -24,13 +24,15 @@ class FigureUsed(Contract):
 class CalculatedPayment(Contract):
     """The sum in tenge for a month, which is given by its first day. It is `provisional` if one of its figures is.
 
-    It is `stated` if the head set it in place of the calculated sum.
+    It is `stated` if the head set it in place of the calculated sum. It is `kept` if a successor pays the sum of the
+    cancelled decision, because its own would be lower.
     """
 
     month: date
     sum: str
     provisional: bool = False
     stated: bool = Field(default=False, exclude_if=lambda stated: not stated)
+    kept: bool = Field(default=False, exclude_if=lambda kept: not kept)
 
 
 class ExplanationLine(Contract):

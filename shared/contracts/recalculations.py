@@ -10,6 +10,7 @@ from shared.contracts.calculation import Calculation
 from shared.contracts.commission import Giving
 from shared.contracts.common import CaseFact, Instant
 from shared.contracts.hearing import ObjectionAnswer
+from shared.contracts.intake import Relative
 from shared.contracts.money import BenefitEvent
 from shared.contracts.personal import PaperCodes, Personal
 from shared.contracts.sensitive import Sensitive, SensitiveModel
@@ -18,6 +19,7 @@ from shared.contracts.sensitive import Sensitive, SensitiveModel
 class BenefitRecalculated(BenefitEvent):
     """The payments of a calculated benefit changed from the month `since`. `gives` replaces the whole benefit.
 
+    - `household`: the people other than the applicant whom the new payments are for. Null means those of the application.
     - `is_indexation`: a figure that provisional months had waited for was entered. Otherwise an official decided.
     - `announcement`: the id of the ReductionIntended event whose hearing this decision ends.
     - `answers`: the official's answers to the objections in that hearing.
@@ -26,6 +28,7 @@ class BenefitRecalculated(BenefitEvent):
     since: Annotated[date | None, Sensitive(None)] = None
     gives: Annotated[Giving | None, Sensitive(None)] = None
     calculation: Annotated[Calculation | None, Sensitive(None)] = None
+    household: Annotated[tuple[Relative, ...] | None, Sensitive(None)] = None
     is_indexation: bool = False
     reasons: Personal | None = None
     announcement: UUID | None = None
@@ -47,6 +50,7 @@ class ReductionIntended(CaseFact, SensitiveModel):
     since: Annotated[date | None, Sensitive(None)] = None
     gives: Annotated[Giving | None, Sensitive(None)] = None
     calculation: Annotated[Calculation | None, Sensitive(None)] = None
+    household: Annotated[tuple[Relative, ...] | None, Sensitive(None)] = None
     reasons: Personal
     told_at: Instant
     object_until: Instant

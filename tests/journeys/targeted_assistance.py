@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from reglament.demo.people import make_valid_iin_or_bin
 from shared.contracts.canonical import canonical
 from shared.procedure.editions import parse_edition
 from tests.journeys.installation import Installation
@@ -14,6 +15,7 @@ FAMILY = [
     {"born": "2019-02-20"},
     {"born": "2006-09-09", "away": "conscript"},
 ]
+NEWBORN = {"number": make_valid_iin_or_bin("26021150001"), "name": "Әлихан Маратұлы"}
 INCOMES = {"conditional": True, "household": [{"income": "300000"}, {"income": "0"}, {"income": "0"}, {}]}
 ACTS: tuple[dict[str, Any], ...] = (
     {"do": "register", "receipt": "2026-02-10 10:00", "at": "2026-02-10 10:10", "answers": {"household": FAMILY}},

@@ -7,7 +7,7 @@ from random import Random
 from typing import Any
 
 from tests.simulation.office import Json
-from tests.simulation.typed_fields import choose_typed_answers, fill_typed_fields, has_typed_fields
+from tests.simulation.typed_fields import add_relatives, choose_typed_answers, fill_typed_fields, has_typed_fields
 
 PEOPLE = ("person-1", "person-2", "person-3")
 SUMS = ("1000", "20000", "200000", "600000", "1000000")
@@ -43,11 +43,12 @@ def fill_plainly(schema: Json, enter: Json, path: str = "") -> Any:
     if has_typed_fields(schema):
         return fill_typed_fields(schema, enter, path)
     if "properties" in schema:
-        return {
+        filled = {
             name: fill_plainly(inner, enter, inner_path)
             for name, inner, inner_path in _iter_fields(schema, path)
             if _is_required(schema, name) or any(f"{given}.".startswith(f"{inner_path}.") for given in enter)
         }
+        return add_relatives(filled)
     if schema.get("type") == "array":
         return _fill_list(schema, path)
     return PLAIN_VALUE_BY_FIELD.get(path) or _fill_single_value(schema, path.rpartition(".")[2])

@@ -3,10 +3,13 @@
 from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import date, datetime
 from decimal import Decimal
+from itertools import product
 from operator import le, lt
 
+from services.commission.benefits.entitlement.paid_for import list_paid_periods
+from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.intake.agencies.feed.projections import FEED_NAME
 from shared.case.annulment import is_annulled
 from shared.case.case import Case
@@ -68,6 +71,7 @@ async def audit(player: Player) -> list[Chain]:
     await _check_register(world, chains)
     await _check_work_is_queued(world, cases)
     await _check_due_benefits_are_listed(world, cases)
+    await _check_nobody_is_in_two_families(world, cases)
     for audited in cases:
         await _check_sitting_agrees(world, audited)
         _check_cabinet_agrees(audited)
@@ -127,6 +131,18 @@ async def _check_due_benefits_are_listed(world: World, cases: list[AuditedCase])
         }
     for known in due:
         require(known.id in listed, "nobodys-payment", f"{known.name} is due, but not on the payments page")
+
+
+async def _check_nobody_is_in_two_families(world: World, cases: list[AuditedCase]) -> None:
+    payers: dict[tuple[str | None, date], str] = {}
+    for audited in (one for one in cases if one.benefit and one.case.procedure.form.household_rows):
+        name, work = audited.known.name, await world.office.system.nodes["commission"].begin_unit_of_work()
+        case, entitlement = await load_entitlement_with_case(work, audited.case.application)
+        for period in [] if entitlement.replaced_by else await list_paid_periods(work, case, entitlement):
+            marks = (case.registered.applicant.mark, *(member.mark for member in period.household))
+            for mark, month in product(marks, period.months):
+                payer = payers.setdefault((mark, month), name)
+                require(payer == name, "paid-for-twice", f"{payer} and {name} pay for one person in {month:%Y-%m}")
 
 
 async def _check_sitting_agrees(world: World, audited: AuditedCase) -> None:

@@ -8,6 +8,7 @@ from typing import TypeGuard
 from shared.case.case import Case
 from shared.contracts.calculation import Calculation
 from shared.contracts.commission import ApplicationDetermined, Giving
+from shared.contracts.intake import Relative
 from shared.contracts.recalculations import BenefitRecalculated
 from shared.texts.languages import Language
 from shared.texts.texts import format_month
@@ -46,6 +47,19 @@ def list_calculations_in_force(case: Case) -> dict[date, Calculation]:
         if change.calculation and change.since:
             in_force[change.since] = change.calculation
     return dict(sorted(in_force.items()))
+
+
+def list_period_starts(case: Case) -> list[date]:
+    """Return the months from which the answers differ, in order. The application's period starts with `date.min`."""
+    return sorted({date.min, *list_calculations_in_force(case)})
+
+
+def find_household_of_month(case: Case, month: date) -> tuple[Relative, ...]:
+    """Return the people other than the applicant whom this month's sum was calculated for."""
+    changes = {one.since: one for one in filter(is_recalculation_by_official, list_recalculations(case)) if one.since}
+    since = max((since for since in changes if since <= month), default=None)
+    listed = changes[since].household if since else None
+    return case.household if listed is None else listed
 
 
 def find_calculation_of_month(case: Case, month: date) -> Calculation:

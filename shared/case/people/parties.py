@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from uuid import UUID
 
 from shared.case.case import Case
+from shared.case.money.recalculations import list_recalculations
 from shared.case.people.officials import load_iins_of_officials
 from shared.case.people.representation import list_representatives
 from shared.case.refusals import OfficialIsPartyToCase
@@ -54,6 +55,8 @@ def get_applicant_and_representative_accounts(case: Case) -> set[UUID]:
 def get_iins_of_parties_without_linked_account(case: Case) -> set[str]:
     """Return the IINs of the parties whose accounts the case does not name, such as the members of the household."""
     numbers = {member.number.text for member in case.household}
+    if case.procedure.is_calculated:
+        numbers |= {member.number.text for change in list_recalculations(case) for member in change.household or ()}
     numbers |= {r.number.text for r in list_representatives(case) if r and not r.account}
     return {number for number in numbers if number}
 

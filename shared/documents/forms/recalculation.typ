@@ -13,6 +13,7 @@
 #values(
   (both([Көмек түрі], [Вид помощи]), pair(said.gives.what)),
   (both([Қай айдан бастап], [С какого месяца]), pair(said.since)),
+  ..(if "household" in said { ((both([Отбасының басқа мүшелері], [Другие члены семьи]), said.household.join(linebreak())),) }),
   (both([Мөлшері], [Размер]), pair(said.gives.sum)))
 
 #caption([Себептері], [Причины])

@@ -36,6 +36,17 @@ problems:
   month-outside-benefit:
     title: {kk: "Бұл айда көмек төленбейді", ru: "В этом месяце помощь не выплачивается", en: "The benefit has no payment in this month"}
     fix: {kk: "Төлем айларының бірін таңдаңыз.", ru: "Выберите один из месяцев выплаты.", en: "Choose one of its months."}
+  household-differs-from-rows:
+    title: {kk: "Отбасының әр мүшесіне ЖСН мен аты-жөні керек", ru: "Для каждого члена семьи нужны ИИН и ФИО", en: "Each member of the household needs an IIN and a name"}
+    detail: {kk: "Өтініш берушіні қоса жауаптардағы адам саны: {rows}. Аталған басқа мүшелер: {members}.", ru: "Человек в ответах вместе с заявителем: {rows}. Названо других членов семьи: {members}.", en: "People in the answers, with the applicant: {rows}. Other members listed: {members}."}
+    fix: {kk: "Өтініш берушіден басқа барлық мүшені жолдардың ретімен атаңыз.", ru: "Назовите всех, кроме заявителя, в порядке строк.", en: "List everyone except the applicant, in the order of the rows."}
+  member-already-paid-for:
+    title: {kk: "Бұл адам үшін көмек басқа отбасында тағайындалған", ru: "На этого человека помощь уже назначена в другой семье", en: "This person is already paid for in another family"}
+    detail: {kk: "Өтініш нөмірі: {number}.", ru: "Номер заявления: {number}.", en: "In application {number}."}
+    fix:
+      kk: "Кейінгі айды таңдаңыз немесе алдымен сол көмекті бұл адамсыз қайта есептеңіз."
+      ru: "Выберите более поздний месяц или сначала пересчитайте ту помощь без этого человека."
+      en: "Choose a later month, or first recalculate that benefit without this person."
   recalculation-changes-nothing:
     title: {kk: "Жауаптар да, төлемдер де өзгермейді", ru: "Ни ответы, ни выплаты не меняются", en: "Neither the answers nor the payments change"}
     fix: {kk: "Өзгерген жауаптарды енгізіңіз.", ru: "Внесите изменившиеся ответы.", en: "Enter the answers that have changed."}

@@ -225,6 +225,14 @@ async def test_recalculation_moves_a_value_from_its_month_on(district: District)
     assert await recalculate(district, second, "2016-05-01", "C", "B", rate="2000") is None
 
 
+async def test_successor_holds_the_values_of_the_sums_that_it_keeps(district: District) -> None:
+    old = await apply(district, 0, "A")
+    assert await grant(district, old, "upkeep") is None
+    assert await recalculate(district, old, "2016-05-01", "A", "B", rate="2000") is None
+    await replace_grant(district, old, "upkeep")
+    assert await grant(district, await apply(district, 1, "B", "C"), "upkeep") == "value-already-paid-for"
+
+
 async def test_successor_keeps_what_a_recalculation_had_added(district: District) -> None:
     old = await apply(district, rate="900")
     assert await grant(district, old, "uneven") is None

@@ -3,10 +3,10 @@
 import pytest
 
 from services.intake.cases.application.consent import build_data_consent_checkbox_schema
-from services.intake.cases.application.household import needs_household_data
 from shared.procedure.display_names import get_display_names
 from shared.procedure.editions import load_all_editions
 from shared.texts.languages import LANGUAGES, Language
+from shared.web.household import needs_household_data
 
 EDITIONS = {code: published.edition for code, published in load_all_editions().items()}
 GRANT = EDITIONS["karaganda-2019/new-business-ideas"]

@@ -2,9 +2,8 @@
 
 import pytest
 
-from services.intake.cases.application.commands import HouseholdMemberInput
-from services.intake.cases.application.household import check_household
 from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR, load_editions_from_act_folder
+from shared.web.household import HouseholdMemberInput, check_household
 from tests.intake.intake_client import IIN, OTHER_IIN
 
 BIN = "990140000384"

@@ -10,12 +10,13 @@ from pydantic import TypeAdapter, ValidationError
 from services.intake.cases.application.commands import Phone
 from services.intake.cases.draft.commands import SetDraftFormAnswers
 from services.intake.cases.draft.content import DraftContent, list_documents_to_upload
-from services.intake.identity.account.commands import Email, IinOrBin
+from services.intake.identity.account.commands import Email
 from shared.identity.digests import normalize_one_time_code
 from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR, load_procedure_file
 from shared.tables.iban import parse_iban
 from shared.texts.pasted_numbers import keep_only_case_numbers
 from shared.web.commands import InputDate, PlausibleDate
+from shared.web.person_fields import IinOrBin
 
 INVISIBLE_MARKS = "\u202a\u202c\u200b\u200e\u2066\u2069\ufeff\u00ad\u2060\u061c\ufe0f"
 

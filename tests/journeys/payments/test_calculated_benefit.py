@@ -9,7 +9,7 @@ from openpyxl import load_workbook
 from tests.journeys.erasure import open_path
 from tests.journeys.installation import Installation, Json
 from tests.journeys.successors import COMMISSION, INTAKE, Chain, get_state, read_document, send_as_applicant
-from tests.journeys.targeted_assistance import FAMILY, enter_poverty_line, grant_assistance
+from tests.journeys.targeted_assistance import FAMILY, NEWBORN, enter_poverty_line, grant_assistance
 from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
 from tests.support.law_today import local_time
 
@@ -71,6 +71,8 @@ async def test_reduction_waits_for_the_hearing_and_an_increase_does_not(installa
     )
     assert await draw_pay_list(chain, "2026-03-02") == ["28848.00"]
     born = {"since": "2026-03-01", "answers": build_answers("300000", "2026-02-25"), "reasons": "Бала туды."}
+    assert await chain.send_refused("head", path, **born) == "household-differs-from-rows"
+    born["household"] = [*(await get_recalculation_form(chain))["household"]["default"], NEWBORN]
     assert await chain.send_refused("executor", path, **born) == "not-your-provider"
     assert await chain.send_refused("head", path, **born | {"since": "2026-04-01"}) == "month-outside-benefit"
     assert await chain.send_refused("head", path, **born | {"answers": {"conditional": "?"}}) == "answers-not-valid"
@@ -82,7 +84,7 @@ async def test_reduction_waits_for_the_hearing_and_an_increase_does_not(installa
     assert await chain.send_refused("head", path, **born) == "recalculation-changes-nothing"
     assert await draw_pay_list(chain, "2026-03-03") == ["37060.00"]
     text, shown = await read_document(chain, COMMISSION, "recalculation")
-    assert all(part in text for part in ("Бала туды.", "48 240")), text
+    assert all(part in text for part in ("Бала туды.", NEWBORN["name"], "48 240")), text
     assert len(shown["signed"]) == 1
     review = await open_path(installation, head, f"/payments/{chain.driver.stage.provider_code}/review")
     assert all(part in review.text for part in ("Benefits raised by a recalculation", "Бала туды."))

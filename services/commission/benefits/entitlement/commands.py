@@ -3,10 +3,9 @@
 from decimal import Decimal
 from typing import Annotated
 
-from pydantic import AfterValidator, BeforeValidator, Field
+from pydantic import BeforeValidator, Field
 
 from shared.contracts.schema_names import published_as
-from shared.identity.number import TWELVE_DIGITS_PATTERN, parse_iin
 from shared.texts.amounts import reject_currency_sign
 from shared.web.commands import PARSE_TENGE, Command, NonEmptyInputLine, NonEmptyInputText, PlausibleDate
 from shared.web.printed_text import VisibleText
@@ -29,13 +28,6 @@ class SetBudget(Command):
 
 
 PaymentStopReasonCode = Annotated[str, Field(max_length=64, examples=["moved-away"])]
-IinOrBin = Annotated[
-    str,
-    AfterValidator(parse_iin),
-    Field(description="IIN or BIN", examples=["900101300017"], json_schema_extra={"pattern": TWELVE_DIGITS_PATTERN}),
-]
-
-
 PaymentSentOn = Annotated[
     PlausibleDate | None,
     Field(

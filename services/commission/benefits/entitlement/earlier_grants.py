@@ -17,6 +17,7 @@ from services.commission.benefits.entitlement.once_for import (
     find_claims_of_other_cases,
     select_months_paid_for_all,
 )
+from services.commission.benefits.entitlement.paid_for import find_months_paid_for_people, list_paid_periods
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.recipient import BenefitRecipient
 from services.commission.benefits.entitlement.refusals import MonthsAlreadyCoveredByLaterGrant
@@ -38,6 +39,7 @@ from shared.case.money.payment_status import list_payment_months
 from shared.case.successors import get_ids_of_case_and_predecessors, get_year_that_grant_counts_for
 from shared.contracts.calculation import Calculation
 from shared.contracts.commission import ApplicationDetermined, Giving, Proposed
+from shared.contracts.intake import Relative
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.answers import list_column_answers
 from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS, BenefitDefinition
@@ -53,9 +55,9 @@ class EarlierGrant(NamedTuple):
     covered_months: set[date]
 
 
-def list_beneficiary_pseudonyms(case: Case, definition: BenefitDefinition) -> list[str]:
-    """Return the marks (pseudonymous ids) of the applicant and, for a family benefit, of all household members."""
-    relatives = case.household if definition.family else ()
+def list_beneficiary_pseudonyms(case: Case, definition: BenefitDefinition, household: Iterable[Relative]) -> list[str]:
+    """Return the marks (pseudonymous ids) of the applicant and, for a family benefit, of the household's members."""
+    relatives = household if definition.family else ()
     return [mark for mark in (case.registered.applicant.mark, *(relative.mark for relative in relatives)) if mark]
 
 
@@ -70,7 +72,7 @@ async def load_once_a_year_benefit_grant_records(
     streams = [
         YearlyBenefitClaim.create_id(case.registered.procedure, definition.code, year, mark)
         for year in years
-        for mark in list_beneficiary_pseudonyms(case, definition)
+        for mark in list_beneficiary_pseudonyms(case, definition, case.household)
     ]
     await work.prefetch_events((), streams)
     claims = [await work.find_aggregate(YearlyBenefitClaim, stream) for stream in streams]
@@ -79,17 +81,20 @@ async def load_once_a_year_benefit_grant_records(
 
 
 async def link_application_to_beneficiaries(
-    work: UnitOfWork, case: Case, definition: BenefitDefinition
+    work: UnitOfWork, case: Case, entitlement: Entitlement
 ) -> BenefitRecipient | None:
     """Record the application on the `BenefitRecipient` of each person that the benefit is for.
 
     Return the applicant's `BenefitRecipient`. Two concurrent grants for the same person then write to the same
     aggregate and cause a version conflict. The second grant is retried and sees the first.
     """
-    recipients_by_mark, applicant_mark = (
-        await load_benefit_recipients(work, case.registered.provider, list_beneficiary_pseudonyms(case, definition)),
+    definition, applicant_mark = (
+        get_benefit_definition(case.procedure, entitlement.gives),
         case.registered.applicant.mark,
     )
+    members = {one.mark: one for period in await list_paid_periods(work, case, entitlement) for one in period.household}
+    marks = list_beneficiary_pseudonyms(case, definition, members.values())
+    recipients_by_mark = await load_benefit_recipients(work, case.registered.provider, marks)
     for mark, recipient in recipients_by_mark.items():
         (recipient.add_entitlement if mark == applicant_mark else recipient.include_in_household)(case.application)
         work.save_aggregate(recipient)
@@ -97,23 +102,26 @@ async def link_application_to_beneficiaries(
 
 
 async def find_earlier_grants(
-    work: UnitOfWork, case: Case, definition: BenefitDefinition, answers: Mapping[str, str] | None = None
+    work: UnitOfWork,
+    case: Case,
+    definition: BenefitDefinition,
+    answers: Mapping[str, str] | None = None,
+    household: Iterable[Relative] | None = None,
 ) -> list[EarlierGrant]:
     """Return earlier grants of this benefit to the person or household, excluding this case and the cases that it replaces.
 
-    With `once_for`, return instead the grants for the values in `answers`, which default to the application's.
+    With `once_for`, return instead the grants for the values in `answers`. The answers and the household default to the
+    application's.
     """
     if definition.once_for:
         answers = answers or await load_case_answers(work, case)
         return await _find_grants_for_values(
             work, case, definition, {*list_column_answers(definition.once_for, answers).values()}
         )
-    recipients_by_mark = (
-        await load_benefit_recipients(work, case.registered.provider, list_beneficiary_pseudonyms(case, definition))
-    ).values()
+    marks = list_beneficiary_pseudonyms(case, definition, case.household if household is None else household)
     application_ids = {
         key
-        for recipient in recipients_by_mark
+        for recipient in (await load_benefit_recipients(work, case.registered.provider, marks)).values()
         for key in recipient.applications | (recipient.households if definition.family else set())
     }
     application_ids |= (
@@ -124,15 +132,12 @@ async def find_earlier_grants(
         for key in sorted(application_ids - get_ids_of_case_and_predecessors(case))
     ]
     return [
-        EarlierGrant(
-            earlier_case.registered.number,
-            get_year_that_grant_counts_for(earlier_case, decided.happened_at),
-            entitlement.months_covered_by_benefit,
-        )
-        for earlier_case, entitlement in entitlements
-        if (earlier_case.procedure.code, entitlement.gives.what) == (case.procedure.code, definition.code)
+        EarlierGrant(other.registered.number, get_year_that_grant_counts_for(other, decided.happened_at), months)
+        for other, entitlement in entitlements
+        if (other.procedure.code, entitlement.gives.what) == (case.procedure.code, definition.code)
         and not (entitlement.annulled or entitlement.replaced_by)
-        and (decided := earlier_case.get_latest_event(ApplicationDetermined))
+        and (decided := other.get_latest_event(ApplicationDetermined))
+        and (months := await find_months_paid_for_people(work, other, entitlement, {*marks})) is not None
     ]
 
 
@@ -230,15 +235,16 @@ def _get_benefit_start_date(case: Case, earlier_grants: list[EarlierGrant]) -> d
 async def require_no_overlapping_grant(work: UnitOfWork, case: Case, resumed: Entitlement) -> None:
     """Raise MonthsAlreadyCoveredByLaterGrant if resuming this benefit would pay for months that a later grant covers.
 
-    With `once_for`, raise ValueAlreadyPaidFor instead.
+    With `once_for`, raise ValueAlreadyPaidFor instead. Otherwise link the benefit to the people that it now pays for.
     """
     definition = case.procedure.gives.find_benefit(resumed.gives.what) if case.procedure.gives else None
     if definition and definition.once_for:
         await claim_values(work, case, resumed)
         return
-    if definition is None or resumed.replaced_by or not resumed.months_covered_by_benefit:
+    if definition is None or resumed.replaced_by or not (resumed.months_covered_by_benefit or resumed.gives.schedule):
         return
-    for other in await find_earlier_grants(work, case, definition):
-        if other.covered_months & resumed.months_covered_by_benefit:
-            raise MonthsAlreadyCoveredByLaterGrant(number=other.number)
-    await link_application_to_beneficiaries(work, case, definition)
+    for period in await list_paid_periods(work, case, resumed):
+        for other in await find_earlier_grants(work, case, definition, household=period.household):
+            if other.covered_months & period.months:
+                raise MonthsAlreadyCoveredByLaterGrant(number=other.number)
+    await link_application_to_beneficiaries(work, case, resumed)

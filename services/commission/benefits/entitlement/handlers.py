@@ -108,8 +108,8 @@ async def grant_benefit(
     require_benefit_not_below_cancelled_grant(case, benefit)
     entitlement = await _reserve_and_save_entitlement(work, case, gives, benefit, at)
     if definition.once_for:
-        await claim_values(work, case, entitlement, {date.min: await load_case_answers(work, case)})
-    if applicant := await link_application_to_beneficiaries(work, case, definition):
+        await claim_values(work, case, entitlement, await load_case_answers(work, case))
+    if applicant := await link_application_to_beneficiaries(work, case, entitlement):
         await apply_reasons_to_stop_benefit(work, case, entitlement, applicant.circumstances)
     return entitlement.gives
 

@@ -25,7 +25,7 @@ from shared.case.loading import load_case, load_regulation_edition_contents
 from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.figures import build_subject_id_for_reference_amounts, collect_reference_amounts
 from shared.case.money.held_grant import LessThanBefore
-from shared.case.money.recalculations import list_calculations_in_force
+from shared.case.money.recalculations import find_household_of_month, list_calculations_in_force
 from shared.contracts.calculation import CalculatedPayment, Calculation
 from shared.contracts.recalculations import BenefitRecalculated
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
@@ -128,7 +128,8 @@ async def _index_months(
     calculated = calculate_payments(
         gives, create_recalculator(case, used, used.answers, entered, months.__contains__), used.starts_on
     )
-    covered = collect_covered_months(await find_earlier_grants(work, case, definition, used.answers))
+    household = find_household_of_month(case, min(months, default=date.min))
+    covered = collect_covered_months(await find_earlier_grants(work, case, definition, used.answers, household))
     payable = select_payable_months(case, definition, calculated, covered - entitlement.months_covered_by_benefit)
     known = {payment.month: payment for payment in payable if not payment.provisional}
     kept: list[CalculatedPayment] = [payment for payment in gives.schedule or () if payment.month not in known]

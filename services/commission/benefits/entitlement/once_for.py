@@ -9,6 +9,7 @@ from datetime import date
 from typing import NamedTuple
 
 from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.paid_for import list_paid_periods
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.recipient import BenefitRecipient
 from services.commission.benefits.entitlement.refusals import ValueAlreadyPaidFor
@@ -23,8 +24,6 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.answers import list_column_answers
 from shared.procedure.benefits import BenefitDefinition
 
-AnswersByFirstMonth = Mapping[date, Mapping[str, str]]
-
 
 class ValueClaim(NamedTuple):
     """A value that the case is paid for, at the answer's `path`. A one-time benefit has no `months`."""
@@ -36,16 +35,14 @@ class ValueClaim(NamedTuple):
 
 
 async def claim_values(
-    work: UnitOfWork, case: Case, entitlement: Entitlement, answers: AnswersByFirstMonth | None = None
+    work: UnitOfWork, case: Case, entitlement: Entitlement, answers: Mapping[str, str] | None = None
 ) -> None:
     """Record the values that the entitlement pays for, so that a concurrent grant conflicts. Raises ValueAlreadyPaidFor.
 
-    `answers` defaults to those that the case has stored with its decision and its recalculations.
+    `answers` are those of a decision that is not stored yet.
     """
-    definition, claims = (
-        get_benefit_definition(case.procedure, entitlement.gives),
-        _list_claims(case, entitlement, answers),
-    )
+    definition = get_benefit_definition(case.procedure, entitlement.gives)
+    claims = await _list_claims(work, case, entitlement, answers)
     values = {claim.value for claim in claims}
     others: dict[str, list[ValueClaim]] = {}
     for other in await find_claims_of_other_cases(work, case, definition, values):
@@ -70,7 +67,7 @@ async def find_claims_of_other_cases(
     for application in sorted(applications - get_ids_of_case_and_predecessors(case)):
         other, entitlement = await load_entitlement_with_case(work, application)
         if entitlement.gives.what == definition.code:
-            claims += [claim for claim in _list_claims(other, entitlement) if claim.value in values]
+            claims += [claim for claim in await _list_claims(work, other, entitlement) if claim.value in values]
     return claims
 
 
@@ -82,19 +79,20 @@ def select_months_paid_for_all(values: set[str], claims: Iterable[ValueClaim]) -
     return set.intersection(*months_by_value.values()) if values else set()
 
 
-def _list_claims(case: Case, entitlement: Entitlement, answers: AnswersByFirstMonth | None = None) -> list[ValueClaim]:
+async def _list_claims(
+    work: UnitOfWork, case: Case, entitlement: Entitlement, pending: Mapping[str, str] | None = None
+) -> list[ValueClaim]:
     column = get_benefit_definition(case.procedure, entitlement.gives).once_for
     is_void = entitlement.revocation_stop or not entitlement.cost_to_budget
     if column is None or entitlement.annulled or entitlement.replaced_by or (is_void and not entitlement.gives.every):
         return []
-    answers = answers or {since: one.answers for since, one in list_calculations_in_force(case).items()}
-    covered, claims = entitlement.months_covered_by_benefit, []
-    for since in sorted(answers, reverse=True):
-        months, covered = {m for m in covered if m >= since}, {m for m in covered if m < since}
-        values = list_column_answers(column, answers[since]).items()
-        claims += [ValueClaim(case, value, path, months) for path, value in values]
-        if not entitlement.gives.every:  # Its latest answers are the only ones that it pays for.
-            break
+    claims = []
+    for source, since, months in await list_paid_periods(work, case, entitlement):
+        stored = list_calculations_in_force(source).get(since)
+        answers = pending if pending and source is case else stored.answers if stored else {}
+        claims += [
+            ValueClaim(case, value, path, months) for path, value in list_column_answers(column, answers).items()
+        ]
     return claims
 
 

@@ -129,14 +129,16 @@ def raise_to_cancelled_grant(benefit: Giving, cancelled: Giving, least: Decimal)
     """
     if Decimal(benefit.total) >= least or benefit.what != cancelled.what or not cancelled.schedule:
         return benefit
-    earlier = (payment.model_copy(update={"provisional": False}) for payment in cancelled.schedule)
+    earlier = (payment.model_copy(update={"provisional": False, "kept": True}) for payment in cancelled.schedule)
     if benefit.every is None:
-        kept = CalculatedPayment(month=benefit.first, sum=f"{least:.2f}", stated=cancelled.schedule[0].stated)
-        return replace_schedule(benefit, [kept])
+        return replace_schedule(
+            benefit, [next(earlier).model_copy(update={"month": benefit.first, "sum": f"{least:.2f}"})]
+        )
     highest = {p.month: p for p in sorted((*earlier, *(benefit.schedule or ())), key=lambda p: Decimal(p.sum))}
     if (rest := least - sum(Decimal(payment.sum) for payment in highest.values())) > 0:  # It was indexed down since.
         last = max(highest)
-        highest[last] = CalculatedPayment(month=last, sum=f"{Decimal(highest[last].sum) + rest:.2f}")
+        raised = f"{Decimal(highest[last].sum) + rest:.2f}"
+        highest[last] = CalculatedPayment(month=last, sum=raised, kept=highest[last].kept)
     return replace_schedule(benefit, highest.values())
 
 

@@ -2,10 +2,11 @@
 
 from pydantic import Field
 
-from services.commission.benefits.entitlement.commands import IinOrBin, PaymentSentOn
+from services.commission.benefits.entitlement.commands import PaymentSentOn
 from shared.contracts.people import UnbankedPeopleRule
 from shared.contracts.schema_names import published_as
 from shared.web.commands import BackdatableCommand, Command, NonEmptyInputText
+from shared.web.person_fields import IinOrBin
 
 
 @published_as("PayList")

@@ -4,9 +4,10 @@ from typing import Literal
 
 from pydantic import Field
 
-from services.commission.benefits.entitlement.commands import IinOrBin, PaymentStopReasonCode
+from services.commission.benefits.entitlement.commands import PaymentStopReasonCode
 from shared.contracts.schema_names import published_as
 from shared.web.commands import Command, NonEmptyInputText, PlausibleDate
+from shared.web.person_fields import IinOrBin
 
 
 @published_as("TellCircumstance")

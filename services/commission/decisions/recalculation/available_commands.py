@@ -21,6 +21,7 @@ from shared.case.money.payment_status import get_granted_benefit, list_payment_m
 from shared.case.money.recalculations import (
     describe_recalculated_months,
     find_calculation_of_month,
+    find_household_of_month,
     get_calculation_of_decision,
     list_calculations_in_force,
 )
@@ -28,12 +29,14 @@ from shared.contracts.calculation import Calculation
 from shared.contracts.commission import Giving
 from shared.procedure.calculator import list_months_through
 from shared.procedure.field_conditions import FieldConditions
+from shared.procedure.form_fields import HOUSEHOLD_ROWS_CODE
 from shared.texts.commands import load_command_texts
 from shared.texts.languages import Language
 from shared.texts.texts import format_month, format_month_run
 from shared.web.available_commands.hearing import build_schema_for_answering_objections
 from shared.web.available_commands.offer import CandidateCommand
 from shared.web.available_commands.typed_fields import TypedForm, build_typed_answers_rules
+from shared.web.household import HOUSEHOLD_SCHEMA, needs_household_data
 
 REFUSALS_OF_EXAMPLE = (
     *CALCULATION_OBSTACLES,
@@ -41,6 +44,7 @@ REFUSALS_OF_EXAMPLE = (
     *(benefit_refusals.InsufficientBudget, benefit_refusals.NoPaymentLeft, benefit_refusals.RaisedMonthAlreadyRepaid),
     *(benefit_refusals.ValueAlreadyPaidFor, benefit_refusals.MonthsAlreadyCoveredByLaterGrant),
     *(LessThanBefore, ObjectionNotAnswered, refusals.MonthOutsideBenefit, refusals.StatedSumWouldBeReplaced),
+    *(refusals.HouseholdDiffersFromRows, refusals.MemberAlreadyPaidFor),
 )
 """Each depends on the answers or the month, so other input may pass."""
 
@@ -72,7 +76,7 @@ def offer_recalculation(case: Case, today: date, language: Language) -> list[Can
 def _offer_period(
     case: Case, gives: Giving, hearing: ReductionHearing | None, language: Language, months: list[date], since: date
 ) -> CandidateCommand:
-    used = find_calculation_of_month(case, since)
+    used, household = find_calculation_of_month(case, since), find_household_of_month(case, since)
     present: dict[str, Any] = {"since": since.isoformat(), "answers": used.answers}
     summary: dict[str, object] = {}
     if recalculated := describe_recalculated_months(case, language):
@@ -80,11 +84,12 @@ def _offer_period(
     if hearing and (intent := hearing.intent).gives and intent.calculation:
         summary["announced"] = describe_benefit(case.procedure, intent.gives)["sum"][language]
         if intent.since in months:
-            answers = intent.calculation.answers
+            answers, household = intent.calculation.answers, household if intent.household is None else intent.household
             present = {"since": str(intent.since), "answers": answers, "reasons": intent.reasons.text}
+    present["household"] = [{"number": member.number.text, "name": member.name.text} for member in household]
     schema = _build_fields(case, hearing, used, language)
     is_stated = any(payment.stated and payment.month in months for payment in gives.schedule or ())
-    omitted = [name for name in ("answers", "replies") if name not in schema]
+    omitted = [name for name in ("answers", "household", "replies") if name not in schema]
     return CandidateCommand(
         "recalculate-benefit",
         recalculate_benefit,
@@ -95,7 +100,7 @@ def _offer_period(
         body_rules={"properties": {"answers": build_typed_answers_rules(schema["answers"])}}
         if "answers" in schema
         else {},
-        example={"answers": None, "replies": {}},
+        example={"answers": None, "household": None, "replies": {}},
         example_refusals=REFUSALS_OF_EXAMPLE,
         present_values=present,
         summary_values=summary,
@@ -121,10 +126,13 @@ def _build_fields(
     """Each checkbox appears only with the error that tells the official the new total."""
     conditions = FieldConditions(case.edition, list_all_answering_steps(case.procedure), {}, used.received)
     answers = TypedForm(conditions, language).build_group("heading-of-recalculation")
+    if rows := answers["properties"].get(HOUSEHOLD_ROWS_CODE):
+        rows["people"] = "household"
     replies = build_schema_for_answering_objections(case, hearing, language, is_required=True) if hearing else {}
     checkbox = {"type": "boolean", "required": []}
     return {
         **({"answers": answers} if answers["properties"] else {}),
+        **({"household": HOUSEHOLD_SCHEMA} if needs_household_data(case.procedure) else {}),
         **({"replies": replies["answers"]} if replies else {}),
         "announce": checkbox | {"shown_after": refusals.ReductionNotAnnounced.code()},
         "total_confirmed": checkbox | {"shown_after": refusals.NewTotalNotConfirmed.code()},

@@ -13,6 +13,7 @@ from services.commission.benefits.entitlement.schedule import (
     replace_schedule,
     select_payable_months,
 )
+from services.commission.decisions.recalculation.household import require_person_in_each_row
 from services.commission.decisions.recalculation.refusals import MonthOutsideBenefit
 from shared.case.case import Case
 from shared.case.entered_answers import AnswersNotValid, require_answers_fit_event
@@ -26,6 +27,7 @@ from shared.case.money.recalculations import (
 )
 from shared.contracts.calculation import Calculation
 from shared.contracts.commission import Giving
+from shared.contracts.intake import Relative
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.answers import CalculatorFactory, check_answers
 from shared.procedure.calculation import calculate_grant
@@ -34,12 +36,17 @@ from shared.rules.evaluation import Unknown
 
 
 async def recalculate_from_month(
-    work: UnitOfWork, case: Case, entitlement: Entitlement, since: date, written: Mapping[str, str] | None
+    work: UnitOfWork,
+    case: Case,
+    entitlement: Entitlement,
+    since: date,
+    written: Mapping[str, str] | None,
+    household: tuple[Relative, ...],
 ) -> tuple[Giving, Calculation]:
     """Return the whole benefit with its new payments, and their calculation.
 
     A ground of refusal that has come to hold ends those payments. One that the decision had departed from does not.
-    Raises AnswersNotValid, MonthOutsideBenefit or one of `CALCULATION_OBSTACLES`.
+    Raises AnswersNotValid, HouseholdDiffersFromRows, MonthOutsideBenefit or one of `CALCULATION_OBSTACLES`.
     """
     gives, definition = entitlement.gives, get_benefit_definition(case.procedure, entitlement.gives)
     used, decided = find_calculation_of_month(case, since), get_calculation_of_decision(case)
@@ -50,16 +57,17 @@ async def recalculate_from_month(
     )
     today = case.calendar.to_local_date(work.now)
     answers = used.answers if written is None else _accept_answers(case.procedure, written, create_calculator, today)
-    calculation = calculate_grant(create_calculator(answers), gives.what, used.starts_on)
+    require_person_in_each_row(answers, household)
+    calculator = create_calculator(answers)
+    calculation = calculate_grant(calculator, gives.what, used.starts_on)
     if calculation.outcome == "incomplete":
         raise build_answers_missing_error(case.procedure, calculation.missing)
     has_ended = set(calculation.grounds) - set(decided.grounds) or (decided.what and not calculation.what)
-    calculator = create_calculator(answers)
     payments = [] if has_ended else calculate_payments(gives, calculator, used.starts_on, calculation)
     months = [] if has_ended else calculator.list_payment_months(definition, used.starts_on)
     if since not in list_payment_months(gives) and (isinstance(months, Unknown) or since not in months):
         raise MonthOutsideBenefit
-    covered = collect_covered_months(await find_earlier_grants(work, case, definition, answers))
+    covered = collect_covered_months(await find_earlier_grants(work, case, definition, answers, household))
     payable = select_payable_months(case, definition, payments, covered - entitlement.months_covered_by_benefit)
     kept = (payment for payment in gives.schedule or () if not since <= payment.month < until)
     return replace_schedule(gives, [*kept, *payable]), calculation

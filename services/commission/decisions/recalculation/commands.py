@@ -5,6 +5,7 @@ from pydantic import Field
 from shared.case.entered_answers import AnswersByPath
 from shared.web.commands import Command, PlausibleDate, Signature
 from shared.web.hearing_routes import ObjectionAnswers
+from shared.web.household import HouseholdInput
 from shared.web.printed_text import PrintedText
 
 
@@ -15,6 +16,8 @@ class RecalculateBenefit(Command):
 
     - `answers`: all answers that apply from that month, the applicant's and the officials', by path. Leave it out to keep
       those of that month, for example after a figure was corrected.
+    - `household`: all members from that month, without the applicant, in the order of the household's rows. Leave it out
+      to keep those of that month.
     - `replace_stated`: the head lets the formula replace the sums that a departure had stated for these months.
     - `announce`: if a payment falls, announce that to the applicant and change nothing yet. Send the command again
       without it after the hearing.
@@ -24,6 +27,7 @@ class RecalculateBenefit(Command):
 
     since: PlausibleDate = Field(examples=["2026-03-01"])
     answers: AnswersByPath | None = None
+    household: HouseholdInput | None = None
     reasons: PrintedText
     replies: ObjectionAnswers = Field(default_factory=dict)
     replace_stated: bool = False

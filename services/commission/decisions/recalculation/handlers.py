@@ -18,6 +18,7 @@ from services.commission.decisions.recalculation import refusals
 from services.commission.decisions.recalculation.calculation import recalculate_from_month
 from services.commission.decisions.recalculation.commands import RecalculateBenefit
 from services.commission.decisions.recalculation.documents import sign_recalculation
+from services.commission.decisions.recalculation.household import accept_household, require_members_not_paid_for
 from services.commission.duties import require_not_barred_from_deciding_case
 from shared.case.case import Case
 from shared.case.disputes.hearing_guard import collect_answers
@@ -26,7 +27,11 @@ from shared.case.disputes.reduction import ReductionHearing, find_open_reduction
 from shared.case.disputes.revocation import find_open_revocation_hearing, is_grant_revoked
 from shared.case.loading import load_case
 from shared.case.money.payment_status import get_granted_benefit, get_granted_sum_by_month
-from shared.case.money.recalculations import find_calculation_of_month, list_calculations_in_force
+from shared.case.money.recalculations import (
+    find_calculation_of_month,
+    find_household_of_month,
+    list_calculations_in_force,
+)
 from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.commission import Giving
 from shared.contracts.personal import Personal
@@ -49,13 +54,16 @@ async def recalculate_benefit(
     case, entitlement = await _load_benefit_as_deciding_official(work, acting, application)
     indexation = await load_indexation_queue(work, case.edition.act.code)
     before, since, hearing = entitlement.gives, command.since.replace(day=1), find_open_reduction_hearing(case)
-    gives, calculation = await recalculate_from_month(work, case, entitlement, since, command.answers)
-    if gives == before and calculation.answers == find_calculation_of_month(case, since).answers:
+    household = accept_household(acting, case, command, since)
+    gives, calculation = await recalculate_from_month(work, case, entitlement, since, command.answers, household)
+    present = (before, find_calculation_of_month(case, since).answers, find_household_of_month(case, since))
+    if (gives, calculation.answers, household) == present:
         raise refusals.RecalculationChangesNothing
+    await require_members_not_paid_for(work, case, gives, since, household)
     _require_stated_sums_kept(acting, case, command, gives, before)
     reasons = Personal(person=case.person, text=command.reasons)
     change = BenefitRecalculated(
-        happened_at=work.now, since=since, gives=gives, calculation=calculation, reasons=reasons
+        happened_at=work.now, since=since, gives=gives, calculation=calculation, household=household, reasons=reasons
     )
     rule = find_hearing_time_limits(case.calendar.to_local_date(work.now))
     if rule and _lowers_a_payment(gives, before) and not _was_reduction_heard(case, hearing, gives, before, work.now):
@@ -139,6 +147,7 @@ def _build_announcement(
         since=change.since,
         gives=change.gives,
         calculation=change.calculation,
+        household=change.household,
         reasons=reasons,
         told_at=change.happened_at,
         object_until=periods.object_until,
@@ -147,6 +156,6 @@ def _build_announcement(
 
 
 async def _update_claims(work: UnitOfWork, case: Case, entitlement: Entitlement) -> None:
-    """Claim the new rows and months, and stop a sum that has become due to a person who has died meanwhile."""
+    """Claim the new rows, people and months, and stop a sum that has become due to a person who has died meanwhile."""
     await require_no_overlapping_grant(work, case, entitlement)
     await reapply_reasons_to_stop_benefit(work, case, entitlement)

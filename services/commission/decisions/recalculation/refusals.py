@@ -14,8 +14,23 @@ class MonthOutsideBenefit(Refused):
     field = "/since"
 
 
+class HouseholdDiffersFromRows(Refused):
+    """The answers describe `rows` people, the applicant included, but `members` others are listed."""
+
+    status = 422
+    field = "/household"
+    param_names = ("rows", "members")
+
+
+class MemberAlreadyPaidFor(Refused):
+    """The application `number` already gives this benefit for a member of the household, in the same months or year."""
+
+    field = "/household"
+    param_names = ("number",)
+
+
 class RecalculationChangesNothing(Refused):
-    """The answers and the payments would stay as they are."""
+    """The answers, the household and the payments would stay as they are."""
 
 
 class NewTotalNotConfirmed(Refused):

@@ -13,6 +13,7 @@ from pydantic import BaseModel, Field
 from services.commission.benefits.entitlement.budget import YearlyBudget
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.eligibility import calculate_advice, list_possible_benefits
+from services.commission.benefits.entitlement.paid_for import find_months_paid_for_people
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.recipient import BenefitRecipient
 from services.commission.benefits.entitlement.updates import load_benefit_recipients
@@ -174,11 +175,8 @@ async def _list_benefits_granted_in_year(
 ) -> list[HelpGivenThisYear]:
     """Return the benefits already granted in this year to the applicant, or to their family as a whole."""
     applicant = recipients.get(case.registered.applicant.mark or "")
-    keys = {
-        key
-        for mark in _list_household_pseudonyms(case)
-        for key in recipients[mark].applications | recipients[mark].households
-    }
+    marks = set(_list_household_pseudonyms(case))
+    keys = {key for mark in marks for key in recipients[mark].applications | recipients[mark].households}
     found = []
     for key in keys - get_ids_of_case_and_predecessors(case):
         earlier, entitlement = await load_entitlement_with_case(work, key)
@@ -189,6 +187,8 @@ async def _list_benefits_granted_in_year(
             else None
         )
         if not (benefit and decided and (benefit.family or (applicant and key in applicant.applications))):
+            continue
+        if await find_months_paid_for_people(work, earlier, entitlement, marks) is None:
             continue
         day, rules = earlier.calendar.to_local_date(decided.happened_at), case.procedure.gives
         is_barred = rules and rules.once_a_year and earlier.procedure.code == case.procedure.code

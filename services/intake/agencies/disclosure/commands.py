@@ -2,8 +2,8 @@
 
 from pydantic import Field
 
-from services.intake.identity.account.commands import IinOrBin
 from shared.web.commands import Command
+from shared.web.person_fields import IinOrBin
 
 
 class LookUpPerson(Command):

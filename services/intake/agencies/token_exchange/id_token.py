@@ -12,8 +12,8 @@ from pydantic import BaseModel, ValidationError, field_validator
 from services.intake.agencies.agency.domain import AgencySettings
 from services.intake.agencies.agency.oauth import OAuthError
 from services.intake.agencies.agency.portal_keys import parse_public_key
-from services.intake.identity.account.commands import IinOrBin, NameText
 from shared.identity.number import is_bin
+from shared.web.person_fields import IinOrBin, NameText
 
 ALGORITHMS_BY_KEY_TYPE = {
     "RSA": ("RS256", "RS384", "RS512", "PS256", "PS384", "PS512"),

@@ -6,9 +6,8 @@ from datetime import datetime
 
 from pydantic_core import to_json
 
-from services.intake.cases.application.commands import CorrectRegistration, HouseholdMemberInput
+from services.intake.cases.application.commands import CorrectRegistration
 from services.intake.cases.application.domain import Application
-from services.intake.cases.application.household import check_household
 from services.intake.cases.application.refusals import (
     AnswersLockedAfterDecision,
     CorrectionChangesSteps,
@@ -24,6 +23,7 @@ from shared.identity.digests import compute_person_pseudonym
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.form_fields import HOUSEHOLD_ROWS_CODE
 from shared.refusal import raise_combined_request_errors
+from shared.web.household import HouseholdMemberInput, check_household
 
 MAX_ANSWERS_PER_EVENT = 1000
 """An event has the old and the new texts, so a correction of very many answers takes several events."""

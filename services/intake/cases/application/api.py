@@ -10,7 +10,7 @@ from services.intake.cases.application import (
     uploads,
 )
 from services.intake.cases.application.uploads import ScanUploadedResponse
-from services.intake.identity.account.commands import IinOrBin, IssuePasswordCodeAtCounter
+from services.intake.identity.account.commands import IssuePasswordCodeAtCounter
 from services.intake.identity.account.counter import issue_password_code_at_counter
 from services.intake.identity.account.login import get_installation_secret
 from shared.documents.scans import SCAN_FILE_DESCRIPTION, require_readable_scan
@@ -19,6 +19,7 @@ from shared.upload_limits import MAX_DOCUMENT_MEGABYTES
 from shared.web.body_limit import declare_upload_size_limit
 from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import CommandRequest, command_request_without_dry_run
+from shared.web.person_fields import IinOrBin
 
 ScanUploadCommandRequest = Annotated[CommandRequest, command_request_without_dry_run(*OFFICIAL_ROLES, Role.APPLICANT)]
 CaseScanUploadCommandRequest = Annotated[

@@ -27,7 +27,6 @@ from services.intake.cases.application.counter import (
 )
 from services.intake.cases.application.details import ADDRESS_FORM_SCHEMA, EXAMPLE_PAYMENT, PAYMENT_FORM_SCHEMA
 from services.intake.cases.application.fee import build_warning_if_fee_payment_unconfirmed
-from services.intake.cases.application.household import needs_household_data
 from services.intake.cases.application.refusals import SameDocumentsAlreadyFiled
 from services.intake.cases.application.schemas import get_corrected_form_answers, get_corrected_registration_fields
 from services.intake.cases.recipient_list.available_commands import list_commands_for_benefit_recipients
@@ -54,6 +53,7 @@ from shared.texts.texts import get_display_name_for_code
 from shared.web.available_commands.offer import CandidateCommand, preset_fields_to_stop_applicant_backdating
 from shared.web.available_commands.time_limits import list_suspend_resume_extend_commands
 from shared.web.available_commands.typed_fields import TypedForm, add_answers_of_step
+from shared.web.household import HOUSEHOLD_SCHEMA, needs_household_data
 
 POWER_OF_ATTORNEY_DOCUMENT_CODE = "power-of-attorney"
 EXAMPLE_REPRESENTATIVE = {
@@ -61,7 +61,6 @@ EXAMPLE_REPRESENTATIVE = {
     "documents": [{"code": POWER_OF_ATTORNEY_DOCUMENT_CODE, "sheets": 1}],
 }
 """An example request body with a representative who is not the applicant. The IIN belongs to no real person."""
-HOUSEHOLD_SCHEMA = {"type": "array", "format": "people", "items": {"type": "object"}}
 
 
 def list_available_commands(

@@ -19,7 +19,7 @@ from pydantic_core import PydanticCustomError
 
 from services.intake.cases.application.form_answers import normalize_form_answers
 from services.intake.cases.application.refusals import EitherScanOrPageCountRequired
-from services.intake.identity.account.commands import Email, IinOrBin, NameText
+from services.intake.identity.account.commands import Email
 from shared.case.entered_answers import AnswersByPath
 from shared.contracts.common import Digest
 from shared.contracts.schema_names import published_as
@@ -37,6 +37,8 @@ from shared.web.commands import (
     Signature,
 )
 from shared.web.hearing_routes import ObjectionAnswers
+from shared.web.household import HouseholdInput
+from shared.web.person_fields import IinOrBin, NameText
 from shared.web.printed_text import PRINTABLE_TEXT_VALIDATOR
 
 
@@ -132,14 +134,6 @@ class RepresentativeInput(Command):
     signs: bool = Field(False, description="Whether they may sign or decline the contract")
 
 
-@published_as("RelativeGiven")
-class HouseholdMemberInput(Command):
-    """A member of the applicant's household."""
-
-    number: IinOrBin
-    name: NameText
-
-
 class PaymentInput(Command):
     """How the applicant is to be paid: give either `iban` or `"cash": true`."""
 
@@ -203,9 +197,7 @@ class RegisterApplication(Command):
     what: ProcedureDefinedCode | None = Field(
         None, description="For a list of people: code of the benefit they will receive"
     )
-    household: tuple[HouseholdMemberInput, ...] = Field(
-        (), max_length=30, description="Household members, if the procedure needs them"
-    )
+    household: HouseholdInput = Field((), description="Household members, if the procedure needs them")
     payment: PaymentInput | None = Field(None, description="Without it, granted money stays due until it is entered")
     address: AddressText | None = Field(None, description="Where the applicant lives; a site commission goes there")
     same_person: NameConfirmation = None
@@ -224,7 +216,7 @@ class CorrectRegistration(Command):
     language: Language | None = None
     representative_name: NameText | None = None
     project: FormAnswers | None = Field(None, examples=[{"title": "Наубайхана мен дүкен"}])
-    household: Annotated[tuple[HouseholdMemberInput, ...], Field(max_length=30)] | None = Field(
+    household: HouseholdInput | None = Field(
         None, description="All members of the household, if the procedure's form has the rows `household`"
     )
     payment: PaymentInput | None = None

@@ -2,12 +2,12 @@
 
 from typing import Any
 
-from services.intake.cases.application.household import needs_household_data
 from services.intake.identity.account.erasure import get_case_retention_years
 from shared.procedure.act import RegulationEdition
 from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
 from shared.texts.texts import load_display_names
+from shared.web.household import needs_household_data
 
 
 def build_data_consent_checkbox_schema(

@@ -111,29 +111,6 @@ class RequestedBenefitNotSpecified(Refused, code="what-missing"):
     field = "/what"
 
 
-class HouseholdDataNotAccepted(Refused, code="household-not-asked"):
-    """The procedure does not consider the applicant's household, so household data is not accepted."""
-
-    status = 422
-    field = "/household"
-
-
-class HouseholdMemberIsOrganisation(Refused, code="not-of-the-household"):
-    """A household member has a BIN (organisation number) instead of an IIN. Counting it would wrongly lower the income
-    per person.
-    """
-
-    status = 422
-    field = "/household"
-
-
-class DuplicateHouseholdMember(Refused, code="named-twice"):
-    """The same person is named more than once in a household."""
-
-    status = 422
-    field = "/household"
-
-
 class PowerOfAttorneyMissing(Refused):
     """The application names a representative, but its documents include no power of attorney."""
 

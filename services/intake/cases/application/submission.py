@@ -5,7 +5,7 @@ from datetime import datetime
 from typing import Literal
 from uuid import UUID
 
-from services.intake.cases.application import counter, details, household, list_benefit
+from services.intake.cases.application import counter, details, list_benefit
 from services.intake.cases.application.commands import (
     ApplicantInput,
     RegisterApplication,
@@ -49,6 +49,7 @@ from shared.procedure.display_names import get_display_names
 from shared.procedure.editions import PublishedEdition
 from shared.procedure.format import Procedure
 from shared.refusal import Refused, raise_combined_request_errors
+from shared.web.household import check_household
 
 SubmissionChannel = Literal["paper", "portal"]
 PAPER_CHANNEL: SubmissionChannel = "paper"
@@ -84,7 +85,7 @@ def _iter_submission_errors(
             codes=get_document_titles((c for c in not_compared if c in get_display_names(edition).documents), edition)
         )
     yield from counter.check_applicant_settlement(command.unit, edition)
-    yield from household.check_household(command.household, command.applicant.number, procedure)
+    yield from check_household(command.household, command.applicant.number, procedure)
     yield from details.check_payment_details(command.payment)
     yield from list_benefit.check_recipient_list_specifies_benefit(command, procedure)
     yield from [*check_applicant_answers(answers)] or check_life_event_date(

@@ -5,7 +5,6 @@ from typing import Any
 
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.application.available_commands import (
-    HOUSEHOLD_SCHEMA,
     POWER_OF_ATTORNEY_DOCUMENT_CODE,
     build_application_form_schema,
     build_documents_form_schema,
@@ -19,7 +18,6 @@ from services.intake.cases.application.body_rules import (
 )
 from services.intake.cases.application.consent import build_data_consent_checkbox_schema
 from services.intake.cases.application.details import ADDRESS_FORM_SCHEMA, EXAMPLE_PAYMENT, PAYMENT_FORM_SCHEMA
-from services.intake.cases.application.household import needs_household_data
 from services.intake.cases.application.submission import PORTAL_CHANNEL
 from services.intake.cases.draft import api, handlers
 from services.intake.cases.draft.content import list_documents_to_upload
@@ -34,6 +32,7 @@ from shared.texts.commands import get_choice_titles
 from shared.texts.languages import Language
 from shared.web.available_commands.form import get_request_body_schema, prefill_schema_defaults
 from shared.web.available_commands.offer import CandidateCommand
+from shared.web.household import HOUSEHOLD_SCHEMA, needs_household_data
 
 
 def list_start_application_commands(edition: RegulationEdition) -> Iterator[CandidateCommand]:

@@ -12,7 +12,6 @@ from pydantic import Field
 from services.intake.cases.application.commands import (
     AddressText,
     FormAnswers,
-    HouseholdMemberInput,
     MoreScanDigests,
     PaymentInput,
     Phone,
@@ -20,10 +19,12 @@ from services.intake.cases.application.commands import (
     RepresentativeInput,
     ScanDigest,
 )
-from services.intake.identity.account.commands import Email, NameText
+from services.intake.identity.account.commands import Email
 from shared.contracts.schema_names import published_as
 from shared.texts.languages import Language
 from shared.web.commands import Command, Sha256HexDigest, Signature
+from shared.web.household import HouseholdInput
+from shared.web.person_fields import NameText
 
 ExpectedDraftDigest = Sha256HexDigest | None
 
@@ -72,7 +73,7 @@ class SetDraftApplicantDetails(Command):
     email: Email
     language: Language
     unit: ProcedureDefinedCode | None = None
-    household: tuple[HouseholdMemberInput, ...] = Field((), max_length=30)
+    household: HouseholdInput = ()
     payment: PaymentInput | None = None
     address: AddressText | None = None
 

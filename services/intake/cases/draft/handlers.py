@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 from uuid import UUID
 
 from services.intake.access import INTAKE_API_PREFIX
-from services.intake.cases.application import counter, details, household, submission
+from services.intake.cases.application import counter, details, submission
 from services.intake.cases.application.commands import RegisterApplication
 from services.intake.cases.application.project import check_applicant_answers
 from services.intake.cases.application.refusals import ApplicantNotEligible, SubmissionChannelNotAllowed
@@ -51,6 +51,7 @@ from shared.procedure.format import Document
 from shared.refusal import NotFound, Refused, raise_combined_request_errors
 from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
+from shared.web.household import check_household
 from shared.web.portal_limits import require_portal_may_use_procedure
 
 router = CommandRouter(prefix=f"{INTAKE_API_PREFIX}/drafts", tags=["drafts"])
@@ -214,7 +215,7 @@ async def set_applicant_details(
             for error in check_iin_or_bin_fits_applicant_kind(number, command.kind, procedure)
         )
     errors += counter.check_applicant_settlement(command.unit, current.edition)
-    errors += household.check_household(command.household, current.account.number.text or "", procedure)
+    errors += check_household(command.household, current.account.number.text or "", procedure)
     errors += details.check_payment_details(command.payment)
     raise_combined_request_errors(errors)
     absent = {name for name in ("payment", "address") if getattr(command, name) is None}

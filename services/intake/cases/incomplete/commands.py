@@ -5,9 +5,9 @@ from typing import Annotated
 from pydantic import Field
 
 from services.intake.cases.application.commands import NameConfirmation, ProcedureDefinedCode
-from services.intake.identity.account.commands import IinOrBin, NameText
 from shared.pagination import Cursor
 from shared.web.commands import Command, NonEmptyInputText
+from shared.web.person_fields import IinOrBin, NameText
 from shared.web.printed_text import PRINTABLE_TEXT_VALIDATOR
 
 

@@ -2,9 +2,9 @@
 
 from pydantic import Field
 
-from services.intake.identity.account.commands import IinOrBin
 from shared.contracts.schema_names import published_as
 from shared.web.commands import Command
+from shared.web.person_fields import IinOrBin
 
 
 @published_as("StrikePerson")

@@ -9,7 +9,6 @@ from uuid import UUID
 from services.intake.cases.application.commands import PaymentInput
 from services.intake.cases.application.counter import check_applicant_settlement, has_separate_office_per_settlement
 from services.intake.cases.application.details import check_payment_details
-from services.intake.cases.application.household import check_household
 from services.intake.cases.application.registration import (
     StoredApplicant,
     StoredApplicationRegistration,
@@ -35,6 +34,7 @@ from shared.procedure.display_names import get_display_names
 from shared.procedure.editions import PublishedEdition
 from shared.procedure.format import PROVIDER_OFFICE_CODE
 from shared.refusal import Refused
+from shared.web.household import check_household
 
 DAY_FIELDS_IN_ORDER = ("received_on", "reached_on", "decided_on", "paid_on")
 

@@ -5,10 +5,11 @@ from typing import Annotated, Literal
 
 from pydantic import BaseModel, ConfigDict, Field
 
-from services.intake.cases.application.commands import AddressText, HouseholdMemberInput, Phone, ProcedureDefinedCode
-from services.intake.identity.account.commands import IinOrBin, NameText
+from services.intake.cases.application.commands import AddressText, Phone, ProcedureDefinedCode
 from shared.texts.languages import Language
 from shared.web.commands import PARSE_TENGE, NonEmptyInputLine, PlausibleDate, ShortInputLine
+from shared.web.household import HouseholdInput
+from shared.web.person_fields import IinOrBin, NameText
 
 RowKind = Literal["case", "benefit", "contract", "help", "spending"]
 PositiveTenge = Annotated[Decimal, Field(gt=0, max_digits=14, decimal_places=2, examples=["17300.00"]), PARSE_TENGE]
@@ -34,7 +35,7 @@ class PersonRow(BaseRow):
     address: AddressText | None = None
     unit: ProcedureDefinedCode | None = Field(None, description="The code of the settlement")
     language: Language = "kk"
-    household: tuple[HouseholdMemberInput, ...] = Field((), max_length=30)
+    household: HouseholdInput = ()
     iban: Annotated[str, Field(max_length=64)] | None = None
     cash: bool = False
     title: NonEmptyInputLine | None = Field(None, description="What the application is about")

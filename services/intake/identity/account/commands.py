@@ -8,27 +8,13 @@ from pydantic import AfterValidator, BeforeValidator, Field
 from services.intake.identity.account.password_length import Password
 from shared.contracts.schema_names import published_as
 from shared.identity.contact import trim_invisible_characters_at_ends
-from shared.identity.number import TWELVE_DIGITS_PATTERN, parse_iin
 from shared.identity.roles import AccountRoleGrant
 from shared.texts.languages import Language
 from shared.texts.pasted import remove_separators_from_pasted_number
-from shared.web.commands import NORMALIZE_PASTED_TEXT, STORABLE_TEXT_PATTERN, Command, Signature
+from shared.web.commands import NORMALIZE_PASTED_TEXT, Command, Signature
+from shared.web.person_fields import IinOrBin, NameText
 from shared.web.printed_text import PRINTABLE_TEXT_VALIDATOR
 
-IinOrBin = Annotated[
-    str,
-    AfterValidator(parse_iin),
-    Field(
-        description="IIN or BIN, with a check digit at the end",
-        json_schema_extra={"pattern": TWELVE_DIGITS_PATTERN},
-        examples=["900101300017"],
-    ),
-]
-NameText = Annotated[
-    str,
-    BeforeValidator(trim_invisible_characters_at_ends),
-    Field(min_length=1, max_length=200, pattern=STORABLE_TEXT_PATTERN, examples=["Асқар Бейсенов"]),
-]
 EMAIL_CHARACTER_RANGES = r"0-9A-Za-z_\u00C0-\u1FFF\u3040-\uD7FF"
 """Regex character ranges for the digits and letters, of any alphabet, that an email address may contain.
 

@@ -1,7 +1,7 @@
 """The request that looks up the person at the counter."""
 
-from services.intake.identity.account.commands import IinOrBin
 from shared.web.commands import Command
+from shared.web.person_fields import IinOrBin
 
 
 class SearchApplicant(Command):

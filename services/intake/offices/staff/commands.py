@@ -4,10 +4,10 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.intake.identity.account.commands import NameText
 from shared.contracts.schema_names import published_as
 from shared.identity.roles import AccountRoleGrant
 from shared.web.commands import Command
+from shared.web.person_fields import NameText
 from shared.web.printed_text import PRINTABLE_TEXT_VALIDATOR
 
 

@@ -1,0 +1,85 @@
+"""Accepts the household that a recalculation is for, so that nobody is paid for in two families."""
+
+from collections.abc import Mapping
+from datetime import date
+
+from services.commission.benefits.entitlement.earlier_grants import find_earlier_grants
+from services.commission.decisions.recalculation.commands import RecalculateBenefit
+from services.commission.decisions.recalculation.refusals import HouseholdDiffersFromRows, MemberAlreadyPaidFor
+from shared.calendar.deadline import add_months
+from shared.case.case import Case
+from shared.case.money.benefit_texts import get_benefit_definition
+from shared.case.money.payment_status import list_payment_months
+from shared.case.money.recalculations import find_household_of_month, list_period_starts
+from shared.case.refusals import OfficialIsPartyToCase
+from shared.case.successors import get_year_that_grant_counts_for
+from shared.contracts.commission import ApplicationDetermined, Giving
+from shared.contracts.intake import Relative
+from shared.contracts.personal import Personal
+from shared.identity.digests import compute_person_pseudonym
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
+from shared.procedure.form_fields import HOUSEHOLD_ROWS_CODE
+from shared.refusal import raise_combined_request_errors
+from shared.web.commands import ActorContext
+from shared.web.household import check_household
+
+
+def accept_household(
+    acting: ActorContext, case: Case, command: RecalculateBenefit, since: date
+) -> tuple[Relative, ...]:
+    """Return the listed members, or else those of that month. Raises the errors of `check_household`.
+
+    Raises OfficialIsPartyToCase if the official lists themselves.
+    """
+    if command.household is None:
+        return find_household_of_month(case, since)
+    applicant = case.registered.applicant.number.text or ""
+    raise_combined_request_errors(check_household(command.household, applicant, case.procedure))
+    if any(acting.identity.has_iin(member.number) for member in command.household):
+        raise OfficialIsPartyToCase
+    return tuple(
+        Relative(
+            number=Personal(person=case.person, text=member.number),
+            name=Personal(person=case.person, text=member.name),
+            mark=compute_person_pseudonym(acting.secret, member.number),
+        )
+        for member in command.household
+    )
+
+
+def require_person_in_each_row(answers: Mapping[str, str], household: tuple[Relative, ...]) -> None:
+    """The applicant has the first row, and is not listed."""
+    if (rows := answers.get(HOUSEHOLD_ROWS_CODE)) and int(rows) != len(household) + 1:
+        raise HouseholdDiffersFromRows(rows=int(rows), members=len(household))
+
+
+async def require_members_not_paid_for(
+    work: UnitOfWork, case: Case, gives: Giving, since: date, household: tuple[Relative, ...]
+) -> None:
+    """Raise MemberAlreadyPaidFor if another grant covers a member in the period that begins with `since`.
+
+    A benefit that is given once a year also refuses a new member who got it in that year.
+    """
+    definition = get_benefit_definition(case.procedure, gives)
+    if definition.once_for or not await find_earlier_grants(work, case, definition, household=household):
+        return
+    months, year = _list_months_of_period(case, gives, since), _find_year_of_once_a_year_grant(case)
+    present = {member.mark for member in find_household_of_month(case, since)}
+    for index, member in enumerate(household if definition.family else ()):
+        for grant in await find_earlier_grants(work, case, definition, household=(member,)):
+            if grant.covered_months & months or (grant.year == year and member.mark not in present):
+                raise MemberAlreadyPaidFor(number=grant.number).attach_to_field(f"/household/{index}/number")
+
+
+def _list_months_of_period(case: Case, gives: Giving, since: date) -> set[date]:
+    until = min((start for start in list_period_starts(case) if start > since), default=date.max)
+    span = range(PAYMENT_INTERVAL_MONTHS[gives.every] if gives.every else 0)
+    return {add_months(month, n) for month in list_payment_months(gives) if since <= month < until for n in span}
+
+
+def _find_year_of_once_a_year_grant(case: Case) -> int | None:
+    rules, decision = case.procedure.gives, case.get_latest_event(ApplicationDetermined)
+    if not (rules and rules.once_a_year and decision):
+        return None
+    return get_year_that_grant_counts_for(case, decision.happened_at)

@@ -1,0 +1,127 @@
+"""A family benefit pays 100 tenge for each person from April to July 2016. People move between families."""
+
+from uuid import UUID
+
+import pytest
+
+from shared.case.money.payment_status import get_granted_sum_by_month
+from shared.case.money.recalculations import get_current_benefit
+from shared.case.people.parties import get_iins_of_parties_without_linked_account
+from tests.commission.calculated import MONTHLY, NAMED, require_journal_to_agree
+from tests.commission.district import IINS, District
+from tests.commission.office import HEAD, CommissionDriver
+from tests.commission.successors import TITLE, grant, load_current_case, replace_grant
+
+FIELDS = [{"code": "household", "type": "rows", "fields": [{"code": "share", "type": "tenge", **NAMED}], **NAMED}]
+BENEFITS = [
+    {"code": "monthly", "amount": "sum(household.share)", "family": True, "times": 4, **MONTHLY},
+    {"code": "once", "amount": "sum(household.share)", "family": True, **TITLE},
+]
+CHILD = 9
+
+
+@pytest.fixture
+async def district(shared_office: CommissionDriver) -> District:
+    shared_office.grants.clear()
+    district = await District(shared_office, applicant_kind="citizen").set_up()
+    await district.publish_edition(False, what=BENEFITS, fields=FIELDS, once_a_year=None)
+    return district
+
+
+def build_answers(people: int) -> dict[str, str]:
+    return {f"household.{row}.share": "100.00" for row in range(1, people + 1)}
+
+
+async def grant_family(district: District, *people: int, what: str = "monthly") -> UUID:
+    application = await district.create_application(*people, answers=build_answers(len(people)))
+    assert await grant(district, application, what) is None
+    return application
+
+
+async def move(district: District, application: UUID, month: int, *members: int, **fields: object) -> str | None:
+    """Recalculate for the applicant and these members. Return the error code if that is refused."""
+    household = [{"number": IINS[member], "name": "Әлия"} for member in members]
+    body = {"since": f"2016-{month:02}-01", "answers": build_answers(len(members) + 1), "household": household}
+    path = f"/determinations/{application}/recalculations"
+    response = await district.office.post(HEAD, path, reasons="-", **body | fields)
+    return None if response.is_success else str(response.json()["code"])
+
+
+async def get_sums(district: District, application: UUID) -> dict[int, int]:
+    gives = get_current_benefit(await load_current_case(district, application))
+    assert gives
+    return {month.month: int(amount) for month, amount in get_granted_sum_by_month(gives).items()}
+
+
+async def test_child_is_paid_for_in_one_family_in_each_month(district: District) -> None:
+    first, second = await grant_family(district, 0, CHILD), await grant_family(district, 1)
+    assert await move(district, second, 6, CHILD) == "member-already-paid-for"
+    assert await move(district, first, 6) is None
+    assert await move(district, second, 5, CHILD) == "member-already-paid-for"
+    assert await move(district, second, 6, CHILD) is None
+    assert await move(district, first, 7, CHILD) == "member-already-paid-for"
+    assert await get_sums(district, first) == {4: 200, 5: 200, 6: 100, 7: 100}
+    assert await get_sums(district, second) == {4: 100, 5: 100, 6: 200, 7: 200}
+    await require_journal_to_agree(district)
+
+
+async def test_new_grant_leaves_out_the_months_of_an_added_person(district: District) -> None:
+    family = await grant_family(district, 0)
+    assert await move(district, family, 6, CHILD) is None
+    assert await get_sums(district, await grant_family(district, CHILD)) == {4: 100, 5: 100}
+    assert IINS[CHILD] in get_iins_of_parties_without_linked_account(await load_current_case(district, family))
+
+
+async def test_removed_person_gets_a_grant_of_their_own(district: District) -> None:
+    assert await move(district, await grant_family(district, 0, CHILD), 6) is None
+    assert await get_sums(district, await grant_family(district, CHILD)) == {6: 100, 7: 100, 8: 100, 9: 100}
+
+
+async def test_each_row_needs_a_person_who_is_listed_once(district: District) -> None:
+    family = await grant_family(district, 0, 1)
+    assert await move(district, family, 5, 1, CHILD, household=None) == "household-differs-from-rows"
+    assert await move(district, family, 5, 1, CHILD, answers=None) == "household-differs-from-rows"
+    assert await move(district, family, 5, 1, 0) == "named-twice"
+    assert await move(district, family, 5, CHILD, answers=None) is None
+    assert await move(district, family, 5, CHILD) == "recalculation-changes-nothing"
+    assert (
+        await move(district, family, 6, household=None, answers={"household.1.share": "1", "household.2.share": "1"})
+        is None
+    )
+    assert await move(district, await grant_family(district, 2), 7, CHILD) == "member-already-paid-for"
+
+
+async def test_successor_holds_the_people_of_the_sums_that_it_keeps(district: District) -> None:
+    old, other = await grant_family(district, 0), await grant_family(district, 1)
+    assert await move(district, old, 6, CHILD) is None
+    successor = await replace_grant(district, await replace_grant(district, old, "monthly"), "monthly")
+    assert await get_sums(district, successor) == {4: 100, 5: 100, 6: 200, 7: 200}
+    assert await move(district, other, 7, CHILD) == "member-already-paid-for"
+    assert await move(district, successor, 7) is None
+    assert await move(district, other, 7, CHILD) is None
+
+
+async def test_successor_does_not_pay_again_for_a_person_who_has_moved(district: District) -> None:
+    old, other = await grant_family(district, 0, CHILD), await grant_family(district, 1)
+    assert await move(district, old, 6) is None
+    assert await move(district, other, 6, CHILD) is None
+    assert await get_sums(district, await replace_grant(district, old, "monthly")) == {4: 200, 5: 200, 6: 100, 7: 100}
+    assert await move(district, other, 7, CHILD, 8) is None
+
+
+async def test_stopped_benefit_cannot_resume_for_a_person_who_has_joined_another(district: District) -> None:
+    stopped, other = await grant_family(district, 0), await grant_family(district, 1)
+    assert await move(district, stopped, 6, CHILD) is None
+    await district.record_circumstance(0, "2016-04-15")
+    assert await move(district, other, 7, CHILD) is None
+    assert await district.lift_circumstance(0, "mistaken") == "months-given-anew"
+
+
+async def test_benefit_of_the_year_counts_for_its_latest_people(district: District) -> None:
+    await district.publish_edition(False, what=BENEFITS, fields=FIELDS, once_a_year={"assumed": True})
+    first, second = await grant_family(district, 0, CHILD, what="once"), await grant_family(district, 1, what="once")
+    assert await move(district, second, 4, CHILD) == "member-already-paid-for"
+    assert await move(district, first, 4) is None
+    assert await move(district, second, 4, CHILD) is None
+    own = await district.create_application(CHILD, answers=build_answers(1))
+    assert await grant(district, own, "once") == "given-already"
