@@ -50,6 +50,7 @@ GUIDE_SECTIONS_BY_PATH: dict[str, dict[str, str]] = {
     "/examinations": {ANY_ROLE: "expert#register"},
     "/cases/*/convene": {ANY_ROLE: "executor#convene"},
     "/cases/*/intend-refusal*": {ANY_ROLE: "head#refuse"},
+    "/cases/*/recalculate-benefit": {ANY_ROLE: "head#recalculate"},
     "/cases/*/refuse-service": {ANY_ROLE: "head#refuse"},
     "/cases/*/object": {ANY_ROLE: "applicant#object"},
     "/cases/*/waive-hearing": {ANY_ROLE: "applicant#object"},

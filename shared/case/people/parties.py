@@ -9,12 +9,13 @@ from dataclasses import dataclass, field
 from uuid import UUID
 
 from shared.case.case import Case
-from shared.case.money.recalculations import list_recalculations
+from shared.case.loading import load_case
 from shared.case.people.officials import load_iins_of_officials
 from shared.case.people.representation import list_representatives
 from shared.case.refusals import OfficialIsPartyToCase
 from shared.contracts.intake import ApplicationAdmitted
 from shared.contracts.people import PeopleProposed, part_of
+from shared.contracts.recalculations import BenefitRecalculated, ReductionIntended
 from shared.identity.digests import compute_iin_or_bin_digest
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -56,20 +57,29 @@ def get_iins_of_parties_without_linked_account(case: Case) -> set[str]:
     """Return the IINs of the parties whose accounts the case does not name, such as the members of the household."""
     numbers = {member.number.text for member in case.household}
     if case.procedure.is_calculated:
-        numbers |= {member.number.text for change in list_recalculations(case) for member in change.household or ()}
+        changes = (e.body for e in case.events.values() if isinstance(e.body, BenefitRecalculated | ReductionIntended))
+        numbers |= {member.number.text for change in changes for member in change.household or ()}
     numbers |= {r.number.text for r in list_representatives(case) if r and not r.account}
     return {number for number in numbers if number}
+
+
+async def _load_iins_of_parties(work: UnitOfWork, case: Case) -> set[str]:
+    """A successor's registration lacks the people whom a recalculation had added to its predecessors."""
+    numbers = get_iins_of_parties_without_linked_account(case)
+    for predecessor in case.registered.predecessors if case.procedure.is_calculated else ():
+        numbers |= get_iins_of_parties_without_linked_account(await load_case(work, predecessor.application))
+    return numbers
 
 
 async def is_caller_party_to_case(work: UnitOfWork, identity: CallerIdentity, case: Case) -> bool:
     """Return whether the caller is personally involved in the case, for example as the applicant or a household member.
 
-    Only a case with a list of recipients costs queries.
+    Only a list of recipients and a calculated successor cost queries.
     """
     account = identity.caller.account
     return (
         account in get_applicant_and_representative_accounts(case)
-        or any(map(identity.has_iin, get_iins_of_parties_without_linked_account(case)))
+        or any(map(identity.has_iin, await _load_iins_of_parties(work, case)))
         or bool(await _select_accounts_on_recipient_list(work, case, [account]))
     )
 
@@ -85,7 +95,7 @@ async def select_officials_who_are_parties(work: UnitOfWork, case: Case, officia
     parties = get_applicant_and_representative_accounts(case).intersection(
         officials
     ) | await _select_accounts_on_recipient_list(work, case, officials)
-    if party_numbers := get_iins_of_parties_without_linked_account(case):
+    if party_numbers := await _load_iins_of_parties(work, case):
         numbers = await load_iins_of_officials(work, officials)
         parties |= {account for account, number in numbers.items() if number in party_numbers}
     return parties

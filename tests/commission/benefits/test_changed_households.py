@@ -1,16 +1,22 @@
 """A family benefit pays 100 tenge for each person from April to July 2016. People move between families."""
 
-from uuid import UUID
+from types import SimpleNamespace
+from uuid import UUID, uuid4
 
 import pytest
 
+from shared.case.loading import load_case
 from shared.case.money.payment_status import get_granted_sum_by_month
 from shared.case.money.recalculations import get_current_benefit
-from shared.case.people.parties import get_iins_of_parties_without_linked_account
+from shared.case.people.parties import (
+    CallerIdentity,
+    is_caller_party_to_case,
+)
+from shared.identity.digests import compute_iin_or_bin_digest
 from tests.commission.calculated import MONTHLY, NAMED, require_journal_to_agree
 from tests.commission.district import IINS, District
-from tests.commission.office import HEAD, CommissionDriver
-from tests.commission.successors import TITLE, grant, load_current_case, replace_grant
+from tests.commission.office import HEAD, SECRET, CommissionDriver
+from tests.commission.successors import TITLE, create_successor, grant, load_current_case, replace_grant
 
 FIELDS = [{"code": "household", "type": "rows", "fields": [{"code": "share", "type": "tenge", **NAMED}], **NAMED}]
 BENEFITS = [
@@ -69,7 +75,15 @@ async def test_new_grant_leaves_out_the_months_of_an_added_person(district: Dist
     family = await grant_family(district, 0)
     assert await move(district, family, 6, CHILD) is None
     assert await get_sums(district, await grant_family(district, CHILD)) == {4: 100, 5: 100}
-    assert IINS[CHILD] in get_iins_of_parties_without_linked_account(await load_current_case(district, family))
+
+
+async def test_added_person_is_a_party_to_the_case_and_its_successor(district: District) -> None:
+    family = await grant_family(district, 0)
+    assert await move(district, family, 6, CHILD) is None
+    caller = SimpleNamespace(account=uuid4(), holder=compute_iin_or_bin_digest(SECRET, IINS[CHILD]))
+    for application in (family, await create_successor(district, family)):
+        work = await district.office.node.begin_unit_of_work()
+        assert await is_caller_party_to_case(work, CallerIdentity(caller, SECRET), await load_case(work, application))
 
 
 async def test_removed_person_gets_a_grant_of_their_own(district: District) -> None:
@@ -125,3 +139,43 @@ async def test_benefit_of_the_year_counts_for_its_latest_people(district: Distri
     assert await move(district, second, 4, CHILD) is None
     own = await district.create_application(CHILD, answers=build_answers(1))
     assert await grant(district, own, "once") == "given-already"
+
+
+async def test_stopped_benefit_loses_no_month_to_a_new_member(district: District) -> None:
+    stopped, _ = await grant_family(district, 0), await grant_family(district, 1, CHILD)
+    await district.record_circumstance(0, "2016-04-15")
+    assert await move(district, stopped, 6, CHILD) == "member-already-paid-for"
+
+
+async def test_successor_keeps_its_months_although_a_former_member_is_paid_for_in_them(district: District) -> None:
+    old, other = await grant_family(district, 0, CHILD), await grant_family(district, 1)
+    assert await move(district, old, 4, 7, 8) is None
+    assert await move(district, other, 4, CHILD) is None
+    assert await get_sums(district, await replace_grant(district, old, "monthly")) == dict.fromkeys((4, 5, 6, 7), 300)
+
+
+async def test_successor_of_the_year_cannot_take_back_a_person_who_has_moved(district: District) -> None:
+    await district.publish_edition(False, what=BENEFITS, fields=FIELDS, once_a_year={"assumed": True})
+    old, other = await grant_family(district, 0, CHILD, what="once"), await grant_family(district, 1, what="once")
+    assert await move(district, old, 4, 7, 8) is None
+    successor = await replace_grant(district, old, "once")
+    assert await move(district, other, 4, CHILD) is None
+    assert await move(district, successor, 4, CHILD, 7, 8) == "member-already-paid-for"
+
+
+@pytest.mark.parametrize(
+    ("what", "once_a_year", "code"),
+    [("monthly", None, "months-given-anew"), ("once", {"assumed": True}, "given-already")],
+)
+async def test_correction_restores_no_benefit_for_a_person_who_has_moved(
+    district: District, what: str, once_a_year: object, code: str
+) -> None:
+    benefits = [*BENEFITS, {"code": "large", "amount": "5000", **TITLE}]
+    await district.publish_edition(False, notifies=True, what=benefits, fields=FIELDS, once_a_year=once_a_year)
+    old = await grant_family(district, 0, CHILD, what=what)
+    successor = await replace_grant(district, old, "large")
+    await grant_family(district, CHILD, what=what)
+    response = await district.office.post(
+        HEAD, f"/determinations/{successor}/corrections/grant", what=what, correction="-"
+    )
+    assert response.json()["code"] == code

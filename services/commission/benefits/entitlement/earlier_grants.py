@@ -20,7 +20,10 @@ from services.commission.benefits.entitlement.once_for import (
 from services.commission.benefits.entitlement.paid_for import find_months_paid_for_people, list_paid_periods
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.recipient import BenefitRecipient
-from services.commission.benefits.entitlement.refusals import MonthsAlreadyCoveredByLaterGrant
+from services.commission.benefits.entitlement.refusals import (
+    BenefitAlreadyGrantedThisYear,
+    MonthsAlreadyCoveredByLaterGrant,
+)
 from services.commission.benefits.entitlement.schedule import (
     calculate_scheduled_benefit,
     find_first_free_month,
@@ -195,7 +198,8 @@ async def calculate_benefit_of_case(
     covered = collect_covered_months(earlier_grants)
     if gives.get_benefit(proposal.what).has_schedule:
         calculator = create_case_calculator(case, day, entered)
-        scheduled = calculate_scheduled_benefit(case, proposal, calculator, covered, stated, advice)
+        first = await find_first_calculated_month(work, case, proposal.what, covered)
+        scheduled = calculate_scheduled_benefit(case, proposal, calculator, first, covered, stated, advice)
         return scheduled if stated else await _keep_held_sum(work, case, scheduled)
     starts_on = _get_benefit_start_date(case, earlier_grants)
     ordinary = calculate_benefit(gives, proposal, starts_on, day, people, entered, find_day_of_vote(case))
@@ -208,6 +212,15 @@ async def calculate_benefit_of_case(
         return benefit if len(free) == benefit.payments else ordinary
     payments = sum(month.year <= get_year_that_grant_counts_for(case, work.now) for month in free)
     return benefit.model_copy(update={"payments": payments, "total": f"{Decimal(benefit.sum) * payments:.2f}"})
+
+
+async def find_first_calculated_month(work: UnitOfWork, case: Case, what: str | None, covered: set[date]) -> date:
+    """A successor starts with the benefit that it replaces, although a former member may be paid for elsewhere by now."""
+    earlier = await find_earlier_entitlement(work, case)
+    gives = earlier[1].gives if earlier else None
+    if gives and gives.schedule and gives.what == what:
+        covered = {month for month in covered if month < gives.first}
+    return find_first_free_month(case, covered)
 
 
 async def _keep_held_sum(work: UnitOfWork, case: Case, benefit: Giving) -> Giving:
@@ -248,3 +261,27 @@ async def require_no_overlapping_grant(work: UnitOfWork, case: Case, resumed: En
             if other.covered_months & period.months:
                 raise MonthsAlreadyCoveredByLaterGrant(number=other.number)
     await link_application_to_beneficiaries(work, case, resumed)
+
+
+async def require_restored_benefit_not_granted_since(work: UnitOfWork, case: Case) -> None:
+    """Check the calculated benefit that is in force again, because the decision of its successor `case` was taken back.
+
+    Raises MonthsAlreadyCoveredByLaterGrant, ValueAlreadyPaidFor or BenefitAlreadyGrantedThisYear.
+    """
+    if not ((earlier := await find_earlier_entitlement(work, case)) and earlier[1].gives.schedule):
+        return
+    restored, entitlement = earlier
+    await require_no_overlapping_grant(work, restored, entitlement)
+    definition, year = get_benefit_definition(restored.procedure, entitlement.gives), find_once_a_year_claim(restored)
+    for period in await list_paid_periods(work, restored, entitlement) if year and not definition.once_for else ():
+        for other in await find_earlier_grants(work, restored, definition, household=period.household):
+            if other.year == year:
+                raise BenefitAlreadyGrantedThisYear(number=other.number, what=definition.title)
+
+
+def find_once_a_year_claim(case: Case) -> int | None:
+    """Return the year for which the case's grant counts, if its procedure allows one grant in a year."""
+    rules, decision = case.procedure.gives, case.get_latest_event(ApplicationDetermined)
+    if not (rules and rules.once_a_year and decision):
+        return None
+    return get_year_that_grant_counts_for(case, decision.happened_at)

@@ -3,9 +3,13 @@
 from contextlib import suppress
 from datetime import datetime
 
-from services.commission.benefits.entitlement.earlier_grants import collect_covered_months, find_earlier_grants
+from services.commission.benefits.entitlement.earlier_grants import (
+    collect_covered_months,
+    find_earlier_grants,
+    find_first_calculated_month,
+)
 from services.commission.benefits.entitlement.refusals import BenefitDoesNotApply, GroundApplies
-from services.commission.benefits.entitlement.schedule import build_answers_missing_error, find_first_free_month
+from services.commission.benefits.entitlement.schedule import build_answers_missing_error
 from shared.case.case import Case
 from shared.case.eligibility import load_calculator
 from shared.contracts.calculation import Calculation
@@ -34,7 +38,7 @@ async def calculate_advice(
     if gives and what is None:
         what = next((benefit.code for benefit in await list_possible_benefits(work, case)), None)
     earlier_grants = await find_earlier_grants(work, case, gives.get_benefit(what)) if gives and what else []
-    first = find_first_free_month(case, collect_covered_months(earlier_grants))
+    first = await find_first_calculated_month(work, case, what, collect_covered_months(earlier_grants))
     calculator = await load_calculator(work, case, at)
     with suppress(*CALCULATION_FAILURES if may_fail else ()):
         return calculate_grant(calculator, what, first)

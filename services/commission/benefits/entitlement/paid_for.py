@@ -53,13 +53,12 @@ async def find_months_paid_for_people(
 ) -> set[date] | None:
     """Return the months that the benefit covers for any of these people, whom it was linked to at some time.
 
-    Return None if a recalculation has left it paying for none of them. After an erasure, all its months count.
+    Return None if a recalculation has left it paying for none of them.
     """
     periods = [
         period
         for period in await list_paid_periods(work, case, entitlement)
         if not entitlement.gives.schedule
-        or period.case.is_erased
         or marks & {case.registered.applicant.mark, *(member.mark for member in period.household)}
     ]
     return {month for period in periods for month in period.months} if periods else None

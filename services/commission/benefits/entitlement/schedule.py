@@ -30,6 +30,7 @@ def calculate_scheduled_benefit(
     case: Case,
     proposal: Proposed,
     calculator: Calculator,
+    first: date,
     covered: Set[date],
     stated: Decimal | None = None,
     advice: Calculation | None = None,
@@ -39,7 +40,6 @@ def calculate_scheduled_benefit(
     Raises one of `CALCULATION_OBSTACLES`.
     """
     definition = get_benefit_definition(case.procedure, proposal)
-    first = find_first_free_month(case, covered)
     payments = (
         _state_payments(definition, calculator, first, stated)
         if stated

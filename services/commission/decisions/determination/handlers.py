@@ -10,6 +10,7 @@ from uuid import UUID
 
 from services.commission.benefits.entitlement.calculation import calculate_benefit_as_voted, validate_benefit_proposal
 from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.earlier_grants import require_restored_benefit_not_granted_since
 from services.commission.benefits.entitlement.handlers import grant_benefit, revoke_benefit
 from services.commission.benefits.entitlement.indexation_queue import load_indexation_queue, queue_for_indexation
 from services.commission.benefits.entitlement.refusals import (
@@ -205,6 +206,7 @@ async def _begin_official_decision(
         await withdraw_departure(work, acting, case)
         if mistaken.gives and case.procedure.gives:
             await revoke_benefit(work, case, case.procedure.gives, mistaken.happened_at)
+            await require_restored_benefit_not_granted_since(work, case)
     return at, case, await load_official_name(work, acting.account)
 
 

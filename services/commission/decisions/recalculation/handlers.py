@@ -59,7 +59,7 @@ async def recalculate_benefit(
     present = (before, find_calculation_of_month(case, since).answers, find_household_of_month(case, since))
     if (gives, calculation.answers, household) == present:
         raise refusals.RecalculationChangesNothing
-    await require_members_not_paid_for(work, case, gives, since, household)
+    await require_members_not_paid_for(work, case, entitlement, gives, since, household)
     _require_stated_sums_kept(acting, case, command, gives, before)
     reasons = Personal(person=case.person, text=command.reasons)
     change = BenefitRecalculated(

@@ -3,7 +3,9 @@
 from collections.abc import Mapping
 from datetime import date
 
-from services.commission.benefits.entitlement.earlier_grants import find_earlier_grants
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.earlier_grants import find_earlier_grants, find_once_a_year_claim
+from services.commission.benefits.entitlement.paid_for import list_paid_periods
 from services.commission.decisions.recalculation.commands import RecalculateBenefit
 from services.commission.decisions.recalculation.refusals import HouseholdDiffersFromRows, MemberAlreadyPaidFor
 from shared.calendar.deadline import add_months
@@ -12,8 +14,7 @@ from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.payment_status import list_payment_months
 from shared.case.money.recalculations import find_household_of_month, list_period_starts
 from shared.case.refusals import OfficialIsPartyToCase
-from shared.case.successors import get_year_that_grant_counts_for
-from shared.contracts.commission import ApplicationDetermined, Giving
+from shared.contracts.commission import Giving
 from shared.contracts.intake import Relative
 from shared.contracts.personal import Personal
 from shared.identity.digests import compute_person_pseudonym
@@ -55,20 +56,23 @@ def require_person_in_each_row(answers: Mapping[str, str], household: tuple[Rela
 
 
 async def require_members_not_paid_for(
-    work: UnitOfWork, case: Case, gives: Giving, since: date, household: tuple[Relative, ...]
+    work: UnitOfWork, case: Case, entitlement: Entitlement, gives: Giving, since: date, household: tuple[Relative, ...]
 ) -> None:
-    """Raise MemberAlreadyPaidFor if another grant covers a member in the period that begins with `since`.
+    """Raise MemberAlreadyPaidFor if another grant covers a member in the period of `gives` that begins with `since`.
 
-    A benefit that is given once a year also refuses a new member who got it in that year.
+    A new member must not cost the family a month that it had. A benefit that is given once a year also refuses one who
+    got it in that year.
     """
     definition = get_benefit_definition(case.procedure, gives)
     if definition.once_for or not await find_earlier_grants(work, case, definition, household=household):
         return
-    months, year = _list_months_of_period(case, gives, since), _find_year_of_once_a_year_grant(case)
-    present = {member.mark for member in find_household_of_month(case, since)}
+    months, months_before = (_list_months_of_period(case, one, since) for one in (gives, entitlement.gives))
+    year, listed = find_once_a_year_claim(case), {member.mark for member in find_household_of_month(case, since)}
+    paid_for = {one.mark for period in await list_paid_periods(work, case, entitlement) for one in period.household}
     for index, member in enumerate(household if definition.family else ()):
+        needed = months if member.mark in listed else months | months_before
         for grant in await find_earlier_grants(work, case, definition, household=(member,)):
-            if grant.covered_months & months or (grant.year == year and member.mark not in present):
+            if grant.covered_months & needed or (grant.year == year and member.mark not in paid_for):
                 raise MemberAlreadyPaidFor(number=grant.number).attach_to_field(f"/household/{index}/number")
 
 
@@ -76,10 +80,3 @@ def _list_months_of_period(case: Case, gives: Giving, since: date) -> set[date]:
     until = min((start for start in list_period_starts(case) if start > since), default=date.max)
     span = range(PAYMENT_INTERVAL_MONTHS[gives.every] if gives.every else 0)
     return {add_months(month, n) for month in list_payment_months(gives) if since <= month < until for n in span}
-
-
-def _find_year_of_once_a_year_grant(case: Case) -> int | None:
-    rules, decision = case.procedure.gives, case.get_latest_event(ApplicationDetermined)
-    if not (rules and rules.once_a_year and decision):
-        return None
-    return get_year_that_grant_counts_for(case, decision.happened_at)
