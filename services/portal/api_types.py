@@ -689,6 +689,7 @@ class CaseCalculation(TypedDict):
     row_lines: list[CalculationLine]
     basis: Literal["current", "announcement", "recalculation", "decision"]
     departure: str | None
+    household: list[str]
 
 
 @final

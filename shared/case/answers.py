@@ -1,6 +1,6 @@
 """The current answers of a case to its procedure's typed fields, and a calculator for them."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import date
 from functools import partial
 
@@ -59,6 +59,27 @@ def list_household_row_names(case: Case) -> list[str]:
     """Return the name of the person in each row of the household. The applicant is the first."""
     applicant = case.corrected_fields.get("applicant.name") or case.registered.applicant.name.text
     return [name or "–" for name in (applicant, *(member.name.text for member in case.household))]
+
+
+def move_household_answers(answers: Mapping[str, str], old: Sequence[str], new: Sequence[str]) -> dict[str, str]:
+    """Return the answers with each member's row at the member's new place. `old` and `new` are the members' IINs.
+
+    A member whose IIN alone was replaced keeps their row.
+    """
+    row_by_old_row = {"1": "1"}
+    for index, number in enumerate(old):
+        is_retyped = len(old) == len(new) and new[index] not in old
+        if number in new or is_retyped:
+            row_by_old_row[str(index + 2)] = str((new.index(number) if number in new else index) + 2)
+    moved = {}
+    for path, text in answers.items():
+        rows, _, cell = path.partition(".")
+        row, _, column = cell.partition(".")
+        if rows != HOUSEHOLD_ROWS_CODE:
+            moved[path] = text
+        elif row in row_by_old_row:
+            moved[f"{rows}.{row_by_old_row[row]}.{column}"] = text
+    return moved
 
 
 def create_calculator_factory(case: Case, entered: OperatorEnteredReferenceAmounts) -> CalculatorFactory:

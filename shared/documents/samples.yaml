@@ -123,7 +123,7 @@ recalculation:
   gives:
     what: {kk: Атаулы әлеуметтік көмек, ru: Адресная социальная помощь}
     sum: {kk: 17 668 теңге, ru: 17 668 тенге}
-  household: [Марат Серікұлы, Әлия Марат]
+  household: [2. Марат Серікұлы, 3. Әлия Марат]
   reasons: В семье родился ребёнок.
   explanation:
     - kk: {title: Отбасы мүшелері, value: "4", working: "", source: 120-бап}

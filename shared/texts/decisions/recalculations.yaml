@@ -40,13 +40,16 @@ problems:
     title: {kk: "Отбасының әр мүшесіне ЖСН мен аты-жөні керек", ru: "Для каждого члена семьи нужны ИИН и ФИО", en: "Each member of the household needs an IIN and a name"}
     detail: {kk: "Өтініш берушіні қоса жауаптардағы адам саны: {rows}. Аталған басқа мүшелер: {members}.", ru: "Человек в ответах вместе с заявителем: {rows}. Названо других членов семьи: {members}.", en: "People in the answers, with the applicant: {rows}. Other members listed: {members}."}
     fix: {kk: "Өтініш берушіден басқа барлық мүшені жолдардың ретімен атаңыз.", ru: "Назовите всех, кроме заявителя, в порядке строк.", en: "List everyone except the applicant, in the order of the rows."}
+  official-lists-own-iin:
+    title: {kk: "Бұл – сіздің өз ЖСН-іңіз", ru: "Это ваш собственный ИИН", en: "This is your own IIN"}
+    fix: {kk: "ЖСН-ді түзетіңіз. Осы отбасының мүшесі болсаңыз, қайта есептеуді әріптесіңізге қалдырыңыз.", ru: "Исправьте ИИН. Если вы член этой семьи, оставьте перерасчёт коллеге.", en: "Correct it. If you belong to this family, leave the recalculation to a colleague."}
   member-already-paid-for:
     title: {kk: "Бұл адам үшін көмек басқа отбасында тағайындалған", ru: "На этого человека помощь уже назначена в другой семье", en: "This person is already paid for in another family"}
-    detail: {kk: "Өтініш нөмірі: {number}.", ru: "Номер заявления: {number}.", en: "In application {number}."}
+    detail: {kk: "Өтініш нөмірі: {number}.", ru: "Номер заявления: {number}.", en: "Its application is {number}."}
     fix:
-      kk: "Кейінгі айды таңдаңыз немесе алдымен сол көмекті бұл адамсыз қайта есептеңіз."
-      ru: "Выберите более поздний месяц или сначала пересчитайте ту помощь без этого человека."
-      en: "Choose a later month, or first recalculate that benefit without this person."
+      kk: "Кейінгі айды таңдаңыз немесе алдымен сол көмекті бұл адамсыз қайта есептеп, шешімін күтіңіз."
+      ru: "Выберите более поздний месяц или сначала пересчитайте ту помощь без этого человека и дождитесь решения."
+      en: "Choose a later month, or first recalculate that benefit without this person, and wait until that is decided."
   recalculation-changes-nothing:
     title: {kk: "Жауаптар да, төлемдер де өзгермейді", ru: "Ни ответы, ни выплаты не меняются", en: "Neither the answers nor the payments change"}
     fix: {kk: "Өзгерген жауаптарды енгізіңіз.", ru: "Внесите изменившиеся ответы.", en: "Enter the answers that have changed."}

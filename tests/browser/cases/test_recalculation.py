@@ -16,7 +16,7 @@ async def test_head_adds_a_child_and_confirms_the_new_total(installation: Instal
     await page.press(page.select("p.actions button")[0], child, status=409)
     assert "65 908" in page.read(".errors")
     await page.press(page.select("p.actions button")[0], {"total_confirmed": "yes"})
-    assert "48 240" in page.read("main")
+    assert all(part in page.read("main") for part in ("48 240", f"5. {NEWBORN['name']}"))
     later = await visitors.open_plain("head", f"/cases/{chain.application}/recalculate-benefit")
     assert read_initial_values(later.find("[name='household.3.number']")) == [NEWBORN["number"]]
     earlier = await visitors.open_plain("head", f"/cases/{chain.application}/recalculate-benefit?item=2026-02-01")

@@ -1,5 +1,6 @@
 """A family benefit pays 100 tenge for each person from April to July 2016. People move between families."""
 
+from datetime import date
 from types import SimpleNamespace
 from uuid import UUID, uuid4
 
@@ -7,7 +8,7 @@ import pytest
 
 from shared.case.loading import load_case
 from shared.case.money.payment_status import get_granted_sum_by_month
-from shared.case.money.recalculations import get_current_benefit
+from shared.case.money.recalculations import find_calculation_of_month, get_current_benefit
 from shared.case.people.parties import (
     CallerIdentity,
     is_caller_party_to_case,
@@ -103,6 +104,14 @@ async def test_each_row_needs_a_person_who_is_listed_once(district: District) ->
         is None
     )
     assert await move(district, await grant_family(district, 2), 7, CHILD) == "member-already-paid-for"
+
+
+async def test_answers_move_with_reordered_members(district: District) -> None:
+    family = await grant_family(district, 0, 1, 2)
+    assert await move(district, family, 5, 1, 2, answers=build_answers(3) | {"household.3.share": "7.00"}) is None
+    assert await move(district, family, 5, 2, 1, answers=None) is None
+    answers = find_calculation_of_month(await load_current_case(district, family), date(2016, 5, 1)).answers
+    assert answers == build_answers(3) | {"household": "3", "household.2.share": "7.00"}
 
 
 async def test_successor_holds_the_people_of_the_sums_that_it_keeps(district: District) -> None:

@@ -73,6 +73,8 @@ async def test_reduction_waits_for_the_hearing_and_an_increase_does_not(installa
     born = {"since": "2026-03-01", "answers": build_answers("300000", "2026-02-25"), "reasons": "Бала туды."}
     assert await chain.send_refused("head", path, **born) == "household-differs-from-rows"
     born["household"] = [*(await get_recalculation_form(chain))["household"]["default"], NEWBORN]
+    own = {"number": (await chain.get("head", f"{INTAKE}/accounts/me"))["number"], "name": "Басшы"}
+    assert await chain.send_refused("head", path, **born | {"household": [own]}) == "official-lists-own-iin"
     assert await chain.send_refused("executor", path, **born) == "not-your-provider"
     assert await chain.send_refused("head", path, **born | {"since": "2026-04-01"}) == "month-outside-benefit"
     assert await chain.send_refused("head", path, **born | {"answers": {"conditional": "?"}}) == "answers-not-valid"

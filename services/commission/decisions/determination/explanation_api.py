@@ -1,6 +1,6 @@
 """The route that explains a case's calculation: before the decision, in a hearing and afterwards."""
 
-from typing import Annotated
+from typing import Annotated, NamedTuple
 from uuid import UUID
 
 from fastapi import APIRouter, Query, Request
@@ -17,13 +17,20 @@ from shared.case.money.recalculations import is_recalculation_by_official, list_
 from shared.case.people.representation import can_act_for_applicant
 from shared.contracts.calculation import Calculation, Departure
 from shared.contracts.commission import ApplicationDetermined
-from shared.contracts.intake import ApplicationRefused
+from shared.contracts.intake import ApplicationRefused, Relative
 from shared.procedure.calculation_summary import summarise_calculation
 from shared.texts.languages import Language
 from shared.web.hearing_routes import CallerAllowedToReadDecisions, open_case_to_read_decision
 from shared.web.language import RequestLanguage
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["determinations"])
+
+
+class _Explained(NamedTuple):
+    basis: CalculationBasis
+    calculation: Calculation | None
+    departure: Departure | None = None
+    household: tuple[Relative, ...] | None = None
 
 
 @router.get("/applications/{application}/calculations", summary="How an application was calculated")
@@ -46,31 +53,31 @@ async def list_calculations(
         return stored
     proposed = get_benefit_proposed_by_commission(case)
     advice = await calculate_advice(work, case, proposed.what if proposed else None, work.now, may_fail=True)
-    return [_explain(case, "current", advice, None, language)]
+    return [_explain(case, _Explained("current", advice), language)]
 
 
 def _list_stored(case: Case, language: Language, *, with_decision: bool) -> list[CaseCalculation]:
-    found: list[tuple[CalculationBasis, Calculation | None, Departure | None]] = []
+    found = []
     if reduction := find_open_reduction_hearing(case):
-        found.append(("announcement", reduction.intent.calculation, None))
+        found.append(_Explained("announcement", reduction.intent.calculation, household=reduction.intent.household))
     if (hearing := find_latest_hearing(case)) and (
         hearing.is_open or (hearing.state == "refused" and hearing.intent.sitting)
     ):
-        found.append(("announcement", hearing.intent.calculation, hearing.intent.departure))
+        found.append(_Explained("announcement", hearing.intent.calculation, hearing.intent.departure))
     if with_decision and (decision := case.get_latest_event(ApplicationDetermined)):
         signed = list(filter(is_recalculation_by_official, list_recalculations(case)))
-        found += [("recalculation", change.calculation, None) for change in signed[-1:]]
-        found.append(("decision", decision.calculation, decision.departure))
+        found += [_Explained("recalculation", one.calculation, household=one.household) for one in signed[-1:]]
+        found.append(_Explained("decision", decision.calculation, decision.departure))
     elif with_decision and (refused := case.get_latest_event(ApplicationRefused)):
-        found.append(("decision", refused.calculation, None))
-    return [_explain(case, basis, one, departure, language) for basis, one, departure in found if one]
+        found.append(_Explained("decision", refused.calculation))
+    return [_explain(case, one, language) for one in found if one.calculation]
 
 
-def _explain(
-    case: Case, basis: CalculationBasis, calculation: Calculation, departure: Departure | None, language: Language
-) -> CaseCalculation:
+def _explain(case: Case, one: _Explained, language: Language) -> CaseCalculation:
+    assert one.calculation
     return CaseCalculation(
-        **dict(summarise_calculation(case.procedure, calculation, language)),
-        basis=basis,
-        departure=departure.reasons.text if departure else None,
+        **dict(summarise_calculation(case.procedure, one.calculation, language)),
+        basis=one.basis,
+        departure=one.departure.reasons.text if one.departure else None,
+        household=[member.name.text or "–" for member in one.household or ()],
     )

@@ -14,3 +14,4 @@ class CaseCalculation(CalculationSummary):
 
     basis: CalculationBasis
     departure: str | None = Field(description="The head's reasons for deciding otherwise")
+    household: list[str] = Field(description="In a recalculation or its announcement, the names in the rows from 2 on")

@@ -13,7 +13,7 @@ from services.commission.benefits.entitlement.schedule import (
     replace_schedule,
     select_payable_months,
 )
-from services.commission.decisions.recalculation.household import require_person_in_each_row
+from services.commission.decisions.recalculation.household import carry_answers_over, require_person_in_each_row
 from services.commission.decisions.recalculation.refusals import MonthOutsideBenefit
 from shared.case.case import Case
 from shared.case.entered_answers import AnswersNotValid, require_answers_fit_event
@@ -22,6 +22,7 @@ from shared.case.money.figures import load_entered_reference_amounts
 from shared.case.money.payment_status import list_payment_months
 from shared.case.money.recalculations import (
     find_calculation_of_month,
+    find_household_of_month,
     get_calculation_of_decision,
     list_calculations_in_force,
 )
@@ -56,7 +57,11 @@ async def recalculate_from_month(
         create_recalculator, case, used, entered=entered, is_month_wanted=lambda month: since <= month < until
     )
     today = case.calendar.to_local_date(work.now)
-    answers = used.answers if written is None else _accept_answers(case.procedure, written, create_calculator, today)
+    answers = (
+        carry_answers_over(used.answers, find_household_of_month(case, since), household)
+        if written is None
+        else _accept_answers(case.procedure, written, create_calculator, today)
+    )
     require_person_in_each_row(answers, household)
     calculator = create_calculator(answers)
     calculation = calculate_grant(calculator, gives.what, used.starts_on)

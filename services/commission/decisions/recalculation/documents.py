@@ -69,10 +69,11 @@ def _build_document(case: Case, change: BenefitRecalculated, official: str | Non
     at, reasons = change.happened_at, change.reasons.text if change.reasons else None
     if not (change.gives and change.calculation and change.since):  # after an erasure
         raise NotFound
+    members = [f"{row}. {member.name.text or '–'}" for row, member in enumerate(change.household or (), 2)]
     values = {
         **build_decision_template_values(case, OFFICIAL_DECISION_STEP_KIND, reasons, official, at),
         "since": {"kk": format_month(change.since, "kk"), "ru": format_month(change.since, "ru")},
-        **({"household": [member.name.text or "–" for member in change.household]} if change.household else {}),
+        **({"household": members} if members else {}),
         "gives": describe_benefit(case.procedure, change.gives.model_copy(update={"paid_before": None})),
         "remedies": describe_how_to_complain_in_document(case, at, at) or None,
     }

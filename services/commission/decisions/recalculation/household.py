@@ -7,13 +7,17 @@ from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.earlier_grants import find_earlier_grants, find_once_a_year_claim
 from services.commission.benefits.entitlement.paid_for import list_paid_periods
 from services.commission.decisions.recalculation.commands import RecalculateBenefit
-from services.commission.decisions.recalculation.refusals import HouseholdDiffersFromRows, MemberAlreadyPaidFor
+from services.commission.decisions.recalculation.refusals import (
+    HouseholdDiffersFromRows,
+    MemberAlreadyPaidFor,
+    OfficialListsOwnIin,
+)
 from shared.calendar.deadline import add_months
+from shared.case.answers import move_household_answers
 from shared.case.case import Case
 from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.payment_status import list_payment_months
 from shared.case.money.recalculations import find_household_of_month, list_period_starts
-from shared.case.refusals import OfficialIsPartyToCase
 from shared.contracts.commission import Giving
 from shared.contracts.intake import Relative
 from shared.contracts.personal import Personal
@@ -29,16 +33,14 @@ from shared.web.household import check_household
 def accept_household(
     acting: ActorContext, case: Case, command: RecalculateBenefit, since: date
 ) -> tuple[Relative, ...]:
-    """Return the listed members, or else those of that month. Raises the errors of `check_household`.
-
-    Raises OfficialIsPartyToCase if the official lists themselves.
-    """
+    """Return the listed members, or else those of that month. Raises OfficialListsOwnIin or an error of `check_household`."""
     if command.household is None:
         return find_household_of_month(case, since)
     applicant = case.registered.applicant.number.text or ""
     raise_combined_request_errors(check_household(command.household, applicant, case.procedure))
-    if any(acting.identity.has_iin(member.number) for member in command.household):
-        raise OfficialIsPartyToCase
+    for index, member in enumerate(command.household):
+        if acting.identity.has_iin(member.number):
+            raise OfficialListsOwnIin().attach_to_field(f"/household/{index}/number")
     return tuple(
         Relative(
             number=Personal(person=case.person, text=member.number),
@@ -47,6 +49,14 @@ def accept_household(
         )
         for member in command.household
     )
+
+
+def carry_answers_over(answers: dict[str, str], old: tuple[Relative, ...], new: tuple[Relative, ...]) -> dict[str, str]:
+    """Return the answers with each member's row at the member's new place. The number of rows stays."""
+    if old == new or HOUSEHOLD_ROWS_CODE not in answers:
+        return answers
+    moved = move_household_answers(answers, [member.mark for member in old], [member.mark for member in new])
+    return moved | {HOUSEHOLD_ROWS_CODE: answers[HOUSEHOLD_ROWS_CODE]}
 
 
 def require_person_in_each_row(answers: Mapping[str, str], household: tuple[Relative, ...]) -> None:

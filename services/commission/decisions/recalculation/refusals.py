@@ -22,6 +22,13 @@ class HouseholdDiffersFromRows(Refused):
     param_names = ("rows", "members")
 
 
+class OfficialListsOwnIin(Refused):
+    """An official may not recalculate the benefit of a family that they belong to."""
+
+    status = 422
+    field = "/household"
+
+
 class MemberAlreadyPaidFor(Refused):
     """The application `number` already gives this benefit for a member of the household, in the same months or year."""
 

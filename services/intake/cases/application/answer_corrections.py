@@ -14,8 +14,8 @@ from services.intake.cases.application.refusals import (
     RegistrationFieldNotFound,
     RowsAlreadyExamined,
 )
-from services.intake.cases.application.typed_answers import ApplicantAnswers, move_household_answers
-from shared.case.answers import collect_answers_by_step, is_past_last_decision
+from services.intake.cases.application.typed_answers import ApplicantAnswers
+from shared.case.answers import collect_answers_by_step, is_past_last_decision, move_household_answers
 from shared.case.case import Case
 from shared.case.entered_answers import AnswersNotValid, load_figures_for_answers, require_answers_fit_event
 from shared.contracts.intake import CORRECTED_ANSWERS_FIELD, CORRECTED_HOUSEHOLD_FIELD

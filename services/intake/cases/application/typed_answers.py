@@ -1,6 +1,6 @@
 """The applicant's answers to a procedure's typed fields, and the documents and steps that depend on them."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from functools import cached_property, partial
@@ -62,24 +62,3 @@ class ApplicantAnswers:
     def list_skipped_steps(self) -> tuple[str, ...]:
         steps = self.edition.procedure.steps.items()
         return tuple(code for code, (_, step) in steps if step.when and self._calculator.is_ruled_out(step.when))
-
-
-def move_household_answers(answers: Mapping[str, str], old: Sequence[str], new: Sequence[str]) -> dict[str, str]:
-    """Return the answers with each member's row at the member's new place. `old` and `new` are the members' IINs.
-
-    A member whose IIN alone was replaced keeps their row.
-    """
-    row_by_old_row = {"1": "1"}
-    for index, number in enumerate(old):
-        is_retyped = len(old) == len(new) and new[index] not in old
-        if number in new or is_retyped:
-            row_by_old_row[str(index + 2)] = str((new.index(number) if number in new else index) + 2)
-    moved = {}
-    for path, text in answers.items():
-        rows, _, cell = path.partition(".")
-        row, _, column = cell.partition(".")
-        if rows != HOUSEHOLD_ROWS_CODE:
-            moved[path] = text
-        elif row in row_by_old_row:
-            moved[f"{rows}.{row_by_old_row[row]}.{column}"] = text
-    return moved

@@ -19,7 +19,7 @@ from services.intake.cases.application.scan_files import (
 )
 from services.intake.cases.application.submission import check_iin_or_bin_fits_applicant_kind
 from services.intake.cases.application.sum_ceiling import require_requested_sum_within_ceiling
-from services.intake.cases.application.typed_answers import ApplicantAnswers, move_household_answers
+from services.intake.cases.application.typed_answers import ApplicantAnswers
 from services.intake.cases.application.uploads import store_scan
 from services.intake.cases.draft.commands import (
     DiscardDraft,
@@ -40,6 +40,7 @@ from services.intake.regulations.edition.editions import (
     load_regulation_editions,
     select_current_edition,
 )
+from shared.case.answers import move_household_answers
 from shared.case.entered_answers import load_figures_for_answers
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
