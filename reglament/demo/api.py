@@ -12,12 +12,10 @@ from pydantic import BaseModel, Field
 from reglament.demo import legal_clock
 from reglament.demo.delivered_events import DeliveredEventResponse, fetch_delivered_events
 from reglament.demo.demonstration import DemoSession
-from reglament.demo.filling.example_office import choose_sample_cases_and_competitions
 from reglament.demo.filling.schemas import DemoOfficeResponse, FillingResponse, FillOffice
 from reglament.demo.filling.story_staff import find_story_by_username, load_staff_by_story
 from reglament.demo.login import request_certificate_session, request_demo_session
 from reglament.demo.people import DEMO_USERS
-from reglament.demo.periods import StoryWithOffice
 from reglament.demo.playback import ExampleCasePlayback
 from reglament.demo.request_values import RequestLanguage, ServerUrl
 from reglament.demo.schemas import (
@@ -196,9 +194,7 @@ def _add_sample_case_creation_routes(router: APIRouter, demonstration: DemoSessi
         If the filling has ended, nothing is added, and the legal clock returns to the office's time.
         """
         demonstration.plays.require_no_example_case_playing()
-        stories: list[StoryWithOffice] = ["office"]
-        stories += ["complaint"] if choose_sample_cases_and_competitions(command.cases) else []
-        operator = demonstration.operator_client_for_story(address, language, *stories)
+        operator = demonstration.operator_client_for_filling(address, language, command.cases)
         filling = await demonstration.filler.start_filling(command.cases, operator, command.example_office)
         return FillingResponse.from_filling(filling)
 

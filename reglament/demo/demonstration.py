@@ -2,7 +2,7 @@
 
 import asyncio
 from collections.abc import AsyncIterator, Callable
-from contextlib import asynccontextmanager, suppress
+from contextlib import AbstractAsyncContextManager, asynccontextmanager, suppress
 from dataclasses import dataclass, field
 from functools import cache
 from ssl import SSLContext
@@ -12,6 +12,7 @@ import httpx
 
 from reglament.client.client import Answered, Client
 from reglament.demo.environment import MAX_CACHED_LOGIN_AGE_SECONDS
+from reglament.demo.filling.example_office import choose_sample_cases_and_competitions
 from reglament.demo.filling.jobs import FillingJobs
 from reglament.demo.filling.runner import OfficeFiller
 from reglament.demo.filling.staff import create_office_accounts
@@ -110,6 +111,13 @@ class DemoSession:
         open_client = self.operator_client_with_demo_data if needs_demo_data else self.operator_client
         async with open_client(address, language) as operator:
             yield operator
+
+    def operator_client_for_filling(
+        self, address: str, language: Language, cases: int
+    ) -> AbstractAsyncContextManager[Client]:
+        """A filling with many cases fills the example office too, and so needs its people."""
+        more: list[StoryWithOffice] = ["complaint"] if choose_sample_cases_and_competitions(cases) else []
+        return self.operator_client_for_story(address, language, "office", *more)
 
     async def create_story_accounts(self, address: str, language: Language, story: StoryWithOffice) -> dict[str, str]:
         """Create the story's people once per process, and return their accounts by username."""

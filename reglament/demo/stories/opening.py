@@ -55,7 +55,7 @@ class StoryOpener:
         elif story == "office":
             filling = await self.demo.filler.load_filling_status()
             cases = filling.checkpoint.cases if filling else OFFICE_STORY_CASE_COUNT
-            await self.demo.filler.start_filling(cases, operator)
+            await self.demo.filler.start_filling(cases, self.demo.operator_client_for_filling(address, language, cases))
         else:
             self.demo.jobs.start(story, operator, self._get_filling_work(story, accounts))
 
