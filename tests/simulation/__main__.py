@@ -1,4 +1,4 @@
-"""`make simulate`: play histories from fresh seeds on several processes, and shrink those that break an invariant."""
+"""`make simulate`: play histories from fresh seeds on several processes, and print those that break an invariant."""
 
 import argparse
 import os
@@ -15,10 +15,10 @@ from tests.support.run_files import ensure_run_folder
 FAILURES_FOLDER = Path("build/simulation")
 
 
-def collect_outcomes(seeds: range, worker_count: int) -> list[Outcome]:
+def collect_outcomes(seeds: range, worker_count: int, should_shrink: bool) -> list[Outcome]:
     outcomes = []
     with show_progress(), track_progress("Simulating", len(seeds), "histories", is_logged=True) as progress:
-        for outcome in iter_outcomes(seeds, worker_count):
+        for outcome in iter_outcomes(seeds, worker_count, should_shrink):
             outcomes.append(outcome)
             progress.done += 1
             if outcome.failure:
@@ -45,15 +45,17 @@ def parse_count(text: str) -> int:
 
 
 def main() -> int:
+    workers = 2 * len(os.sched_getaffinity(0))  # Each waits for its database for a part of the time.
     parser = argparse.ArgumentParser(prog="python -m tests.simulation", description=__doc__)
     parser.add_argument("--histories", type=parse_count, default=100, help="how many to play")
     parser.add_argument("--seed", type=int, default=int(time.time()) * 1000, help="the first seed")
-    parser.add_argument("--workers", type=parse_count, default=len(os.sched_getaffinity(0)), help="how many processes")
+    parser.add_argument("--workers", type=parse_count, default=workers, help="how many processes")
+    parser.add_argument("--shrink", action="store_true", help="shorten each failing history, which takes minutes")
     arguments = parser.parse_args()
     seeds = range(arguments.seed, arguments.seed + arguments.histories)
     ensure_run_folder().chmod(0o755)  # PostgreSQL does not run as root, and must reach its folder.
     FAILURES_FOLDER.mkdir(parents=True, exist_ok=True)
-    outcomes = collect_outcomes(seeds, min(arguments.workers, len(seeds)))
+    outcomes = collect_outcomes(seeds, min(arguments.workers, len(seeds)), arguments.shrink)
     print_summary(seeds, outcomes)
     return 0 if sum(not outcome.failure for outcome in outcomes) == len(seeds) else 1
 

@@ -31,38 +31,39 @@ class Outcome:
     failure: str = ""
 
 
-async def play(office: Office, seed: int, shrunk: set[str]) -> Outcome:
-    """Shrink only the first history that breaks each invariant, because that takes minutes."""
+async def play(office: Office, seed: int, should_shrink: bool) -> Outcome:
     history = await play_seed(office, seed)
     outcome = Outcome(seed, Counter(sent.move.do for sent in history.player.sent))
     if history.violation:
-        if history.violation.invariant not in shrunk:
-            shrunk.add(history.violation.invariant)
+        if should_shrink:
             history = await Shrinker(office, history).shrink()
         outcome.failure = f"# {history.violation}\n{format_history(history.moves)}"
     return outcome
 
 
-async def play_seeds(seeds: range, outcomes: Queue) -> None:
+async def play_seeds(seeds: range, outcomes: Queue, should_shrink: bool) -> None:
     async with run_simulated_system(ensure_run_folder() / f"home-{seeds.start}") as system:
-        office, shrunk = await open_office(system), set()
+        office = await open_office(system)
         tune_interpreter_after_startup()
         for seed in seeds:
             try:
-                outcomes.put(await play(office, seed, shrunk))
+                outcomes.put(await play(office, seed, should_shrink))
             except Exception:
                 outcomes.put(Outcome(seed, failure=traceback.format_exc()))
 
 
-def run_worker(seeds: range, outcomes: Queue) -> None:
-    uvloop.run(play_seeds(seeds, outcomes))
+def run_worker(seeds: range, outcomes: Queue, should_shrink: bool) -> None:
+    uvloop.run(play_seeds(seeds, outcomes, should_shrink))
 
 
-def iter_outcomes(seeds: range, worker_count: int) -> Iterator[Outcome]:
+def iter_outcomes(seeds: range, worker_count: int, should_shrink: bool) -> Iterator[Outcome]:
     """Yield the outcomes as they come. Those of a worker that died are missing."""
     context = multiprocessing.get_context("spawn")
     queue = context.Queue()
-    workers = [context.Process(target=run_worker, args=(seeds[n::worker_count], queue)) for n in range(worker_count)]
+    workers = [
+        context.Process(target=run_worker, args=(seeds[n::worker_count], queue, should_shrink))
+        for n in range(worker_count)
+    ]
     for worker in workers:
         worker.start()
     while any(worker.is_alive() for worker in workers) or not queue.empty():
