@@ -60,6 +60,8 @@ def _build_legend_entry(code: str, title: str) -> LegendEntry:
     svg = create_svg(LEGEND_SYMBOL_WIDTH_PX, LEGEND_SYMBOL_HEIGHT_PX)
     svg.set("aria-hidden", "true")
     draw_legend_symbol(svg, code)
+    if svg.find(".//text") is None:  # A page has many symbols inline, and these attributes are a third of each.
+        del svg.attrib["font-family"], svg.attrib["text-rendering"]
     return LegendEntry(code, title, serialise_svg(svg))
 
 

@@ -26,7 +26,7 @@ COMMANDS_BY_CONTRACT_TASK = {
     "withheld": ("record-contract-return",),
     "due": ("set-contract-account",),
 }
-CORRECTIONS = ("refuse-instead",)
+CORRECTIONS = ("refuse-instead", "refuse-departing")
 """These end a hearing about correcting a grant, which blocks the notice."""
 UNBLOCKING_COMMANDS = ("confirm-sent-back", "hand-over", "name-account")
 
