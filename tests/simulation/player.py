@@ -143,7 +143,10 @@ class Player:
         code = "/".join([problem["code"], *(error.get("code", "") for error in problem.get("errors") or ())])
         self.refusals[move.do, code] += 1
         needs_backdating = any(error.get("pointer") in ("/at", "/told_at") for error in problem.get("errors") or ())
-        must_fit = was_settled and not needs_backdating and move.do not in COMMANDS_FOR_WHICH_NO_INPUT_MAY_FIT
+        needs_hearing = problem["code"] == "lower-sum-not-announced"  # The budget may allow no higher sum.
+        must_fit = was_settled and not (
+            needs_backdating or needs_hearing or move.do in COMMANDS_FOR_WHICH_NO_INPUT_MAY_FIT
+        )
         if (
             must_fit
             and move.do not in COMMANDS_THAT_CHOOSE_A_BENEFIT
