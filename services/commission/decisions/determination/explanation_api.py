@@ -1,6 +1,7 @@
 """The route that explains a case's calculation: before the decision, in a hearing and afterwards."""
 
-from typing import Annotated, NamedTuple
+from functools import partial
+from typing import Annotated
 from uuid import UUID
 
 from fastapi import APIRouter, Query, Request
@@ -26,13 +27,6 @@ from shared.web.language import RequestLanguage
 router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["determinations"])
 
 
-class _Explained(NamedTuple):
-    basis: CalculationBasis
-    calculation: Calculation | None
-    departure: Departure | None = None
-    household: tuple[Relative, ...] | None = None
-
-
 @router.get("/applications/{application}/calculations", summary="How an application was calculated")
 async def list_calculations(
     application: UUID,
@@ -53,31 +47,41 @@ async def list_calculations(
         return stored
     proposed = get_benefit_proposed_by_commission(case)
     advice = await calculate_advice(work, case, proposed.what if proposed else None, work.now, may_fail=True)
-    return [_explain(case, _Explained("current", advice), language)]
+    return _explain(case, language, "current", advice)
 
 
 def _list_stored(case: Case, language: Language, *, with_decision: bool) -> list[CaseCalculation]:
-    found = []
+    found, explain = list[CaseCalculation](), partial(_explain, case, language)
     if reduction := find_open_reduction_hearing(case):
-        found.append(_Explained("announcement", reduction.intent.calculation, household=reduction.intent.household))
+        found += explain("announcement", reduction.intent.calculation, household=reduction.intent.household)
     if (hearing := find_latest_hearing(case)) and (
         hearing.is_open or (hearing.state == "refused" and hearing.intent.sitting)
     ):
-        found.append(_Explained("announcement", hearing.intent.calculation, hearing.intent.departure))
+        found += explain("announcement", hearing.intent.calculation, hearing.intent.departure)
     if with_decision and (decision := case.get_latest_event(ApplicationDetermined)):
-        signed = list(filter(is_recalculation_by_official, list_recalculations(case)))
-        found += [_Explained("recalculation", one.calculation, household=one.household) for one in signed[-1:]]
-        found.append(_Explained("decision", decision.calculation, decision.departure))
+        for latest in list(filter(is_recalculation_by_official, list_recalculations(case)))[-1:]:
+            found += explain("recalculation", latest.calculation, household=latest.household)
+        found += explain("decision", decision.calculation, decision.departure)
     elif with_decision and (refused := case.get_latest_event(ApplicationRefused)):
-        found.append(_Explained("decision", refused.calculation))
-    return [_explain(case, one, language) for one in found if one.calculation]
+        found += explain("decision", refused.calculation)
+    return found
 
 
-def _explain(case: Case, one: _Explained, language: Language) -> CaseCalculation:
-    assert one.calculation
-    return CaseCalculation(
-        **dict(summarise_calculation(case.procedure, one.calculation, language)),
-        basis=one.basis,
-        departure=one.departure.reasons.text if one.departure else None,
-        household=[member.name.text or "–" for member in one.household or ()],
+def _explain(
+    case: Case,
+    language: Language,
+    basis: CalculationBasis,
+    calculation: Calculation | None,
+    departure: Departure | None = None,
+    household: tuple[Relative, ...] | None = None,
+) -> list[CaseCalculation]:
+    """Return nothing for an event without a calculation."""
+    if calculation is None:
+        return []
+    explained = CaseCalculation(
+        **dict(summarise_calculation(case.procedure, calculation, language)),
+        basis=basis,
+        departure=departure.reasons.text if departure else None,
+        household=[member.name.text or "–" for member in household or ()],
     )
+    return [explained]
