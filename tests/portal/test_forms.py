@@ -211,11 +211,13 @@ async def test_spaces_reach_the_api_as_an_empty_text_where_only_the_form_require
     assert build_request_body(schema, fields, {"members": [" \r\n"], "note": [" "]}, None) == {"members": ""}
 
 
-@pytest.mark.parametrize(("schema", "index"), [({}, 1), ({"part_of": "project.household"}, 2)])
-def test_error_in_a_list_of_people_names_the_person(schema, index):
+@pytest.mark.parametrize(
+    ("schema", "index", "target"), [({}, 1, "household"), ({"part_of": "project.household"}, 2, "household.2.number")]
+)
+def test_error_in_a_list_of_people_names_the_person(schema, index, target):
     people = FormField("household", "people", "Family", None, False, schema, value={"0.name": "Asan", "2.name": "Dana"})
     problem = {"errors": [{"pointer": f"/household/{index}/number", "what": "The IIN is wrong"}]}
-    assert attach_errors_to_fields([people], problem) == [("household", "Family: Dana. The IIN is wrong.")]
+    assert attach_errors_to_fields([people], problem) == [(target, "Family: Dana. The IIN is wrong.")]
 
 
 def test_error_in_a_typed_number_gives_the_limit():

@@ -13,6 +13,8 @@ async def test_head_adds_a_child_and_confirms_the_new_total(installation: Instal
     await page.submit({"since": "2026-03-01", "reasons": "Бала туды."}, "Add a family member")
     child = {"answers.household.5.born": "2026-02-11", "answers.household.5.income": "0"}
     child |= {"household.3.number": NEWBORN["number"], "household.3.name": NEWBORN["name"]}
+    await page.press(page.select("p.actions button")[0], child | {"household.3.number": "123"}, status=422)
+    assert page.find(".errors a").get("href") == "#household.3.number"
     await page.press(page.select("p.actions button")[0], child, status=409)
     assert "65 908" in page.read(".errors")
     await page.press(page.select("p.actions button")[0], {"total_confirmed": "yes"})
