@@ -17,6 +17,7 @@ from openpyxl import load_workbook
 
 from reglament.demo.environment import make_fictional_iban
 from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.decisions.determination import handlers as determinations
 from services.commission.payments.contract.money import load_contract_money, save_contract_money
 from services.commission.payments.journal import fold
 from services.commission.payments.journal.subscription import get_journal
@@ -185,7 +186,15 @@ class TestBenefits:
         assert await get_total(district) == {"committed": 1000, "sent": 1000, "returned": 1000, "due": 1000}
         assert await get_total(district, 2017) == {"committed": 500, "due": 500}
 
-    async def test_corrected_decision_is_reversed_on_the_local_day(self, district: District) -> None:
+    async def test_corrected_decision_is_reversed_on_the_local_day(
+        self, district: District, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        """The correction is slow after its reversal, which is therefore stored closer to the first decision."""
+
+        async def wait(*_: object) -> None:
+            await asyncio.sleep(0.5)
+
+        monkeypatch.setattr(determinations, "require_restored_benefit_not_granted_since", wait)
         await district.publish_edition(False, what=BENEFITS, once_a_year=None, notifies=True)
         grant = await district.create_grant(0, "once", count="1000")
         district.office.clock.at = datetime(2016, 4, 20, 19, tzinfo=UTC)

@@ -97,8 +97,8 @@ class Sources:
     def find_day(self, subject: str, row: EventRow, case: Case) -> date:
         """Return the day that an event states, such as the bank's, or else the local day of its legal time.
 
-        An event without a time takes that of the chain's event that was stored closest to it. Later commits are left
-        out, so that the day never changes.
+        An event without a time takes that of the chain's event that was stored closest to it, in its own commit if
+        there is one. Later commits are left out, so that the day never changes.
         """
         data = from_json(row.data)
         if stated := data.get("on") or (data.get("report") or {}).get("on"):
@@ -106,7 +106,7 @@ class Sources:
         if "at" in data:
             return case.calendar.to_local_date(datetime.fromisoformat(data["at"]))
         earlier = (r for one in self.applications[subject] for r in self.case_rows.get(one, ()) if r.tx <= row.tx)
-        closest = min(earlier, key=lambda other: (abs(other.at - row.at), other.position))
+        closest = min(earlier, key=lambda other: (other.tx != row.tx, abs(other.at - row.at), other.position))
         return case.calendar.to_local_date(datetime.fromisoformat(from_json(closest.data)["happened_at"]))
 
 
