@@ -5,7 +5,8 @@ from contextlib import suppress
 from datetime import date
 from decimal import Decimal
 
-from services.commission.benefits.entitlement.earlier_grants import calculate_benefit_of_case, find_earlier_grants
+from services.commission.benefits.entitlement.case_benefit import calculate_benefit_of_case
+from services.commission.benefits.entitlement.earlier_grants import find_earlier_grants
 from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTACLES
 from services.commission.sitting.model.state import AgendaItem
 from shared.case.case import Case

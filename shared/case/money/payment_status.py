@@ -45,6 +45,12 @@ def list_payment_months(gives: Giving) -> list[date]:
     return list(get_granted_sum_by_month(gives))
 
 
+def list_covered_months(gives: Giving, payment_months: Iterable[date]) -> set[date]:
+    """Return the months that these payments cover: three for a quarterly payment, and none for a one-time sum."""
+    span = range(PAYMENT_INTERVAL_MONTHS[gives.every] if gives.every else 0)
+    return {add_months(month, later) for month in payment_months for later in span}
+
+
 def find_last_covered_day(gives: Giving) -> date:
     """Return a right's last day, or the last day that the payments cover. A quarterly payment covers three months."""
     if gives.last or not gives.payments:

@@ -12,10 +12,9 @@ from services.commission.benefits.entitlement.values import (
     Repayment,
     SentPayment,
 )
-from shared.calendar.deadline import add_months
+from shared.case.money.payment_status import list_covered_months
 from shared.contracts.commission import Giving
 from shared.contracts.money import Standing
-from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
 
 
 def spread_received_sums_over_months(
@@ -249,10 +248,9 @@ class EntitlementBalance:
 
     @property
     def months_covered_by_benefit(self) -> set[date]:
-        """The months that past and future payments cover. A quarterly payment covers three months."""
-        span = range(PAYMENT_INTERVAL_MONTHS[self.gives.every] if self.gives.every else 0)
+        """The months that past and future payments cover."""
         months = (*self.paid_months, *self.earlier_sums, *self.get_months_due_for_payment(date.max))
-        return {add_months(month, later) for month in months for later in span}
+        return list_covered_months(self.gives, months)
 
     @property
     def cost_to_budget(self) -> Decimal:

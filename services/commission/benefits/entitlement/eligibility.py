@@ -3,11 +3,8 @@
 from contextlib import suppress
 from datetime import datetime
 
-from services.commission.benefits.entitlement.earlier_grants import (
-    collect_covered_months,
-    find_earlier_grants,
-    find_first_calculated_month,
-)
+from services.commission.benefits.entitlement.case_benefit import find_first_calculated_month
+from services.commission.benefits.entitlement.earlier_grants import collect_covered_months, find_earlier_grants
 from services.commission.benefits.entitlement.refusals import BenefitDoesNotApply, GroundApplies
 from services.commission.benefits.entitlement.schedule import build_answers_missing_error
 from shared.case.case import Case

@@ -12,11 +12,11 @@ from fastapi import Path
 
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.entitlement.budget import YearlyBudget
+from services.commission.benefits.entitlement.case_benefit import calculate_benefit_of_case
 from services.commission.benefits.entitlement.commands import SetBudget
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.earlier_grants import (
     EarlierGrant,
-    calculate_benefit_of_case,
     find_earlier_grants,
     link_application_to_beneficiaries,
     load_case_answers,

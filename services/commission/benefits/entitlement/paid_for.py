@@ -26,9 +26,10 @@ class PaidPeriod(NamedTuple):
 
 
 async def list_paid_periods(work: UnitOfWork, case: Case, entitlement: Entitlement) -> list[PaidPeriod]:
-    """A period whose payments were all stopped has no months. Nor has the only period of a one-time benefit.
+    """Group the months that the benefit covers by the answers that their sums rest on.
 
-    A payment that a successor has kept belongs to a period of the case whose decision was cancelled.
+    A period whose payments were all stopped has no months. Nor has the only period of a one-time benefit. A payment that
+    a successor has kept belongs to a period of the case whose decision was cancelled.
     """
     gives, covered = entitlement.gives, entitlement.months_covered_by_benefit
     if not gives.schedule:
@@ -53,7 +54,8 @@ async def find_months_paid_for_people(
 ) -> set[date] | None:
     """Return the months that the benefit covers for any of these people, whom it was linked to at some time.
 
-    Return None if a recalculation has left it paying for none of them.
+    Return None if a recalculation has left it paying for none of them. An empty set still counts as a grant to them,
+    for example a one-time sum.
     """
     periods = [
         period

@@ -4,7 +4,8 @@ from contextlib import suppress
 from decimal import Decimal
 
 from services.commission.benefits.entitlement.calculation import calculate_benefit_as_voted
-from services.commission.benefits.entitlement.earlier_grants import calculate_benefit_of_case, find_earlier_grants
+from services.commission.benefits.entitlement.case_benefit import calculate_benefit_of_case
+from services.commission.benefits.entitlement.earlier_grants import find_earlier_grants
 from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTACLES
 from services.commission.benefits.grant_budget.schemas import VerdictResponse
 from shared.case.award import find_day_of_vote, is_sitting_protocol_final

@@ -15,7 +15,8 @@ from services.commission.benefits.entitlement.calculation import (
     find_missed_application_deadline,
     validate_benefit_proposal,
 )
-from services.commission.benefits.entitlement.earlier_grants import calculate_benefit_of_case, find_earlier_grants
+from services.commission.benefits.entitlement.case_benefit import calculate_benefit_of_case
+from services.commission.benefits.entitlement.earlier_grants import find_earlier_grants
 from services.commission.benefits.entitlement.eligibility import list_possible_benefits
 from services.commission.benefits.entitlement.handlers import get_yearly_budget_stream_id, set_budget
 from services.commission.benefits.entitlement.renewal import RenewableNonCashBenefit, find_renewable_non_cash_benefits

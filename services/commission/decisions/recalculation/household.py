@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from datetime import date
 
 from services.commission.benefits.entitlement.domain import Entitlement
-from services.commission.benefits.entitlement.earlier_grants import find_earlier_grants, find_once_a_year_claim
+from services.commission.benefits.entitlement.earlier_grants import find_earlier_grants, find_year_of_once_a_year_grant
 from services.commission.benefits.entitlement.paid_for import list_paid_periods
 from services.commission.decisions.recalculation.commands import RecalculateBenefit
 from services.commission.decisions.recalculation.refusals import (
@@ -12,18 +12,16 @@ from services.commission.decisions.recalculation.refusals import (
     MemberAlreadyPaidFor,
     OfficialListsOwnIin,
 )
-from shared.calendar.deadline import add_months
 from shared.case.answers import move_household_answers
 from shared.case.case import Case
 from shared.case.money.benefit_texts import get_benefit_definition
-from shared.case.money.payment_status import list_payment_months
+from shared.case.money.payment_status import list_covered_months, list_payment_months
 from shared.case.money.recalculations import find_household_of_month, list_period_starts
 from shared.contracts.commission import Giving
 from shared.contracts.intake import Relative
 from shared.contracts.personal import Personal
 from shared.identity.digests import compute_person_pseudonym
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
 from shared.procedure.form_fields import HOUSEHOLD_ROWS_CODE
 from shared.refusal import raise_combined_request_errors
 from shared.web.commands import ActorContext
@@ -60,7 +58,7 @@ def carry_answers_over(answers: dict[str, str], old: tuple[Relative, ...], new: 
 
 
 def require_person_in_each_row(answers: Mapping[str, str], household: tuple[Relative, ...]) -> None:
-    """The applicant has the first row, and is not listed."""
+    """Raise HouseholdDiffersFromRows unless the answers have one row for the applicant and one for each member."""
     if (rows := answers.get(HOUSEHOLD_ROWS_CODE)) and int(rows) != len(household) + 1:
         raise HouseholdDiffersFromRows(rows=int(rows), members=len(household))
 
@@ -77,7 +75,8 @@ async def require_members_not_paid_for(
     if definition.once_for or not await find_earlier_grants(work, case, definition, household=household):
         return
     months, months_before = (_list_months_of_period(case, one, since) for one in (gives, entitlement.gives))
-    year, listed = find_once_a_year_claim(case), {member.mark for member in find_household_of_month(case, since)}
+    year = find_year_of_once_a_year_grant(case)
+    listed = {member.mark for member in find_household_of_month(case, since)}
     paid_for = {one.mark for period in await list_paid_periods(work, case, entitlement) for one in period.household}
     for index, member in enumerate(household if definition.family else ()):
         needed = months if member.mark in listed else months | months_before
@@ -88,5 +87,4 @@ async def require_members_not_paid_for(
 
 def _list_months_of_period(case: Case, gives: Giving, since: date) -> set[date]:
     until = min((start for start in list_period_starts(case) if start > since), default=date.max)
-    span = range(PAYMENT_INTERVAL_MONTHS[gives.every] if gives.every else 0)
-    return {add_months(month, n) for month in list_payment_months(gives) if since <= month < until for n in span}
+    return list_covered_months(gives, (month for month in list_payment_months(gives) if since <= month < until))

@@ -5,15 +5,13 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from services.intake.cases.takeover.keys import normalise_old_number
-from shared.calendar.deadline import add_months
 from shared.case.annulment import is_annulled
 from shared.case.case import Case
 from shared.case.money.granted_sum import has_ended_with_grant
-from shared.case.money.payment_status import calculate_payment_status, list_payment_months
+from shared.case.money.payment_status import calculate_payment_status, list_covered_months, list_payment_months
 from shared.case.successors import find_grant_replaced_event, get_year_that_grant_counts_for
 from shared.case.takeover import get_old_grant
 from shared.contracts.commission import ApplicationDetermined, ContractSigned, Giving
-from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
 
 
 class HeldContract(NamedTuple):
@@ -93,6 +91,5 @@ def _find_contract(case: Case) -> HeldContract | None:
 
 def _list_covered_months(case: Case, gives: Giving) -> frozenset[date]:
     stopped_since = calculate_payment_status(case, gives).since or date.max
-    span = range(PAYMENT_INTERVAL_MONTHS[gives.every] if gives.every else 0)
     months = (month for month in list_payment_months(gives) if month < stopped_since)
-    return frozenset(add_months(month, later) for month in months for later in span)
+    return frozenset(list_covered_months(gives, months))

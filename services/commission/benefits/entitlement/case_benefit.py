@@ -1,0 +1,91 @@
+"""Calculates the sums and months of a case's benefit, leaving out what earlier grants cover."""
+
+from datetime import date
+from decimal import Decimal
+from itertools import takewhile
+
+from services.commission.benefits.entitlement.earlier_grants import EarlierGrant, collect_covered_months
+from services.commission.benefits.entitlement.schedule import (
+    calculate_scheduled_benefit,
+    find_first_free_month,
+    raise_to_cancelled_grant,
+)
+from services.commission.benefits.entitlement.succession import find_earlier_entitlement
+from shared.calendar.deadline import add_months
+from shared.case.answers import create_case_calculator
+from shared.case.award import find_day_of_vote
+from shared.case.case import Case
+from shared.case.money.benefit_calculation import calculate_benefit
+from shared.case.money.benefit_texts import get_benefit_definition
+from shared.case.money.figures import load_entered_reference_amounts
+from shared.case.money.payment_status import list_covered_months, list_payment_months
+from shared.case.successors import get_year_that_grant_counts_for
+from shared.contracts.calculation import Calculation
+from shared.contracts.commission import Giving, Proposed
+from shared.kernel.commands.unit_of_work import UnitOfWork
+
+
+async def calculate_benefit_of_case(
+    work: UnitOfWork,
+    case: Case,
+    proposal: Proposed,
+    earlier_grants: list[EarlierGrant],
+    day: date,
+    people: int | None = None,
+    stated: Decimal | None = None,
+    advice: Calculation | None = None,
+) -> Giving:
+    """Calculate the sums and months of the case's benefit, for a decision made on `day`.
+
+    Months that another grant of the same benefit covers are left out.
+
+    A successor case, which makes a cancelled decision again, pays what the first decision should have paid. Its
+    payments start in the month of the application. They end with the first decision's year, or where a grant made in
+    the meantime begins. Raises one of `CALCULATION_OBSTACLES`.
+    """
+    gives, entered = case.procedure.gives, await load_entered_reference_amounts(work, case.edition.act.code)
+    assert gives
+    covered = collect_covered_months(earlier_grants)
+    if gives.get_benefit(proposal.what).has_schedule:
+        calculator = create_case_calculator(case, day, entered)
+        first = await find_first_calculated_month(work, case, proposal.what, covered)
+        scheduled = calculate_scheduled_benefit(case, proposal, calculator, first, covered, stated, advice)
+        return scheduled if stated else await _keep_held_sum(work, case, scheduled)
+    starts_on = _get_benefit_start_date(case, earlier_grants)
+    ordinary = calculate_benefit(gives, proposal, starts_on, day, people, entered, find_day_of_vote(case))
+    if not (case.registered.anew_of and ordinary.every):
+        return ordinary
+    benefit = calculate_benefit(gives, proposal, find_first_free_month(case, covered), day, people, entered)
+    months = list_payment_months(benefit)
+    free = list(takewhile(lambda month: covered.isdisjoint(list_covered_months(ordinary, [month])), months))
+    if gives.get_benefit(proposal.what).times:
+        return benefit if len(free) == benefit.payments else ordinary
+    payments = sum(month.year <= get_year_that_grant_counts_for(case, work.now) for month in free)
+    return benefit.model_copy(update={"payments": payments, "total": f"{Decimal(benefit.sum) * payments:.2f}"})
+
+
+async def find_first_calculated_month(work: UnitOfWork, case: Case, what: str | None, covered: set[date]) -> date:
+    """A successor starts with the benefit that it replaces, although a former member may be paid for elsewhere by now."""
+    earlier = await find_earlier_entitlement(work, case)
+    gives = earlier[1].gives if earlier else None
+    if gives and gives.schedule and gives.what == what:
+        covered = {month for month in covered if month < gives.first}
+    return find_first_free_month(case, covered)
+
+
+async def _keep_held_sum(work: UnitOfWork, case: Case, benefit: Giving) -> Giving:
+    """With `up_to`, the official must enter a sum that is high enough instead."""
+    held, definition = case.registered.held, get_benefit_definition(case.procedure, benefit)
+    if not (held and held.sum) or definition.up_to or not (earlier := await find_earlier_entitlement(work, case)):
+        return benefit
+    return raise_to_cancelled_grant(benefit, earlier[1].gives, Decimal(held.sum))
+
+
+def _get_benefit_start_date(case: Case, earlier_grants: list[EarlierGrant]) -> date:
+    """Return the day from which a new grant of the benefit starts, normally the day of the application.
+
+    A person may apply while an earlier grant is still running. The new grant then starts on the first day of the month
+    after the earlier grant ends.
+    """
+    ends = [add_months(month, 1) for grant in earlier_grants for month in grant.covered_months]
+    return max([case.calendar.to_local_date(case.applied_at), *ends])
