@@ -43,6 +43,8 @@ def _build_edition(provider: str, for_lists: bool, notifies: bool, **gives: Any)
     definition["provider"]["code"] = provider
     definition["form"] |= {"fields": gives.pop("fields")} if "fields" in gives else {}
     definition |= {"refusal_grounds": gives.pop("grounds")} if "grounds" in gives else {}
+    for step in (step for action in definition["actions"] for step in action["steps"] if step["kind"] == "determine"):
+        step["role"] = gives.pop("decider", step["role"])
     definition["gives"] |= gives
     if not for_lists:
         what = {"title": definition["title"], "assumed": True}

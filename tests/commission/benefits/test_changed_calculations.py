@@ -10,6 +10,7 @@ from shared.case.disputes.hearing import find_latest_hearing
 from shared.case.money.recalculations import get_current_benefit
 from shared.contracts.hearing import ApplicantObjected
 from shared.contracts.personal import Personal
+from shared.identity.roles import AccountRoleGrant, Role
 from tests.commission.calculated import FIELDS, MONTHLY, apply, get_decision, recalculate, require_journal_to_agree
 from tests.commission.confirmations import get_waiting_paths, set_policy
 from tests.commission.district import District
@@ -169,6 +170,18 @@ async def test_recalculation_applies_until_the_next_one(district: District) -> N
     gives = get_current_benefit(await load_current_case(district, application))
     assert gives
     assert [payment.sum for payment in gives.schedule or ()] == ["800.00", "800.00", "100.00", "100.00"]
+
+
+async def test_only_a_head_replaces_a_stated_sum(district: District) -> None:
+    await district.publish_edition(False, what=BENEFITS, fields=FIELDS, once_a_year=None, decider="executor")
+    for official in (EXECUTOR, HEAD):
+        district.office.grants[official] += (AccountRoleGrant(role=Role.EXECUTOR, provider="akimat"),)
+    application = await apply(district, rate="100")
+    assert await grant(district, application, "plain", departure_sum="700", departure="-") is None
+    path, change = f"/determinations/{application}/recalculations", {"answers": {"rate": "800"}, "reasons": "-"}
+    assert await send(district, path, since="2016-06-01", **change) == "stated-sum-would-be-replaced"
+    assert await send(district, path, since="2016-06-01", replace_stated=True, **change) == "not-your-provider"
+    assert await recalculate(district, application, "2016-06-01", rate="800", replace_stated=True) is None
 
 
 async def test_stated_sum_is_replaced_only_on_request(district: District) -> None:

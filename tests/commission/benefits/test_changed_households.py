@@ -17,6 +17,7 @@ from shared.identity.digests import compute_iin_or_bin_digest
 from tests.commission.calculated import MONTHLY, NAMED, require_journal_to_agree
 from tests.commission.district import IINS, District
 from tests.commission.office import HEAD, SECRET, CommissionDriver
+from tests.commission.races import run_with_concurrent_commit
 from tests.commission.successors import TITLE, create_successor, grant, load_current_case, replace_grant
 
 FIELDS = [{"code": "household", "type": "rows", "fields": [{"code": "share", "type": "tenge", **NAMED}], **NAMED}]
@@ -54,6 +55,11 @@ async def move(district: District, application: UUID, month: int, *members: int,
     return None if response.is_success else str(response.json()["code"])
 
 
+async def remove_budget(district: District) -> None:
+    """Concurrent commands would conflict on a shared budget, whether or not they conflict on the person."""
+    await district.publish_edition(False, what=BENEFITS, fields=FIELDS, once_a_year=None, budget=None)
+
+
 async def get_sums(district: District, application: UUID) -> dict[int, int]:
     gives = get_current_benefit(await load_current_case(district, application))
     assert gives
@@ -70,6 +76,22 @@ async def test_child_is_paid_for_in_one_family_in_each_month(district: District)
     assert await get_sums(district, first) == {4: 200, 5: 200, 6: 100, 7: 100}
     assert await get_sums(district, second) == {4: 100, 5: 100, 6: 200, 7: 200}
     await require_journal_to_agree(district)
+
+
+async def test_only_one_of_two_concurrent_recalculations_adds_a_person(district: District) -> None:
+    await remove_budget(district)
+    slow, quick = await grant_family(district, 0), await grant_family(district, 1)
+    refusals = await run_with_concurrent_commit(move(district, slow, 6, CHILD), lambda: move(district, quick, 7, CHILD))
+    assert refusals == ("member-already-paid-for", None)
+
+
+async def test_grant_sees_a_concurrent_recalculation_that_adds_its_applicant(district: District) -> None:
+    await remove_budget(district)
+    family, own = await grant_family(district, 0), await district.create_application(CHILD, answers=build_answers(1))
+    refusals = await run_with_concurrent_commit(
+        grant(district, own, "monthly"), lambda: move(district, family, 6, CHILD)
+    )
+    assert (refusals, await get_sums(district, own)) == ((None, None), {4: 100, 5: 100})
 
 
 async def test_new_grant_leaves_out_the_months_of_an_added_person(district: District) -> None:

@@ -3,7 +3,6 @@
 April to December is nine months: 9,000 tenge.
 """
 
-import asyncio
 from collections.abc import Awaitable, Callable
 from datetime import UTC, datetime
 from random import Random
@@ -17,10 +16,10 @@ from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.entitlement.claim import YearlyBenefitClaim
 from services.commission.benefits.entitlement.recipient import BenefitRecipient
 from shared.identity.roles import AccountRoleGrant, Role
-from shared.kernel.commands.unit_of_work import UnitOfWork
 from tests.commission.district import IINS, District, wait_for_last_batch
 from tests.commission.lists import RECEIVED_AT
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
+from tests.commission.races import run_with_concurrent_commit
 
 IBAN = "KZ86125KZT5004100100"
 
@@ -543,20 +542,6 @@ async def test_blank_or_dash_is_refused_as_a_bank_account(shared_office: Commiss
     path = f"/entitlements/{await district.create_grant(0)}/account"
     codes = [(await shared_office.put(EXECUTOR, path, iban=iban)).json().get("code") for iban in (IBAN, " ", "-")]
     assert codes == [None, "no-bank-account", "no-bank-account"]
-
-
-async def run_with_concurrent_commit(slow: Awaitable[Any], quick: Callable[[], Awaitable[Any]]) -> tuple[Any, Any]:
-    """Run `slow`, and let `quick` commit after `slow` has decided but before it writes. Return both results."""
-    commit, quick_results = UnitOfWork.commit, []
-    with pytest.MonkeyPatch.context() as patch:
-
-        async def commit_after_quick(work: UnitOfWork, *answer: Any) -> None:
-            patch.undo()
-            quick_results.append(await asyncio.ensure_future(quick()))
-            await commit(work, *answer)
-
-        patch.setattr(UnitOfWork, "commit", commit_after_quick)
-        return await slow, quick_results[0]
 
 
 @pytest.mark.parametrize(("by_list", "sum_"), [(False, "1000.00"), (True, "10605.00")])
