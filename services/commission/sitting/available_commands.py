@@ -4,6 +4,7 @@ from collections.abc import Container, Iterable, Iterator, Mapping
 from uuid import UUID
 
 from services.commission.access import COMMISSION_API_PREFIX
+from services.commission.benefits.entitlement.available_commands import DRY_RUN_BENEFIT_PLACEHOLDERS
 from services.commission.contract.available_commands import PAPER_SIGNATURE_SCHEMA
 from services.commission.sitting import api, handlers
 from services.commission.sitting.model.domain import Sitting
@@ -223,6 +224,7 @@ def _offer_discuss_and_close_vote_commands(
                 preset_fields={"sum": None},
                 choices={"what": benefit_choices},
                 schema={"what": {"type": "string"}},
+                example=DRY_RUN_BENEFIT_PLACEHOLDERS if len(benefit_choices) > 1 else {},
                 step_kind="decide",
                 item=item_id,
             )

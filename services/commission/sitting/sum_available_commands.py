@@ -7,6 +7,7 @@ from services.commission.sitting import handlers
 from services.commission.sitting.access import load_cases
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.model.state import AgendaItem
+from shared.case.money.held_grant import LessThanBefore
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.available_commands.offer import CandidateCommand
 
@@ -36,6 +37,7 @@ async def offer_commands_to_propose_grant_sum(
                 preset_fields={"what": None, "count": None},
                 schema={"sum": {"type": "string", "default": item.sum or case.requested_amount}},
                 example={"sum": "1"},
+                example_refusals=(LessThanBefore,),
                 item=str(item.application),
                 summary_values={"requested": case.requested_amount, **available},
             )

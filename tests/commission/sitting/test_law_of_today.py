@@ -67,6 +67,8 @@ async def test_successor_of_a_signed_contract_covers_only_the_difference(call: C
     sitting = await call.begin_sitting(successor)
     proposal = f"/sittings/{sitting}/items/{successor}/proposal"
     assert await office.post_refused(FARIDA, proposal, sum="899999") == "less-than-before"
+    await office.post_ok(FARIDA, f"/sittings/{sitting}/items/{successor}/note", note="-")
+    assert "propose-sum" in {offer["name"] for offer in await office.get_json(FARIDA, f"/sittings/{sitting}/commands")}
     await grant_and_sign_contract(call, sitting, successor)
 
     case = await office.load_case(successor)

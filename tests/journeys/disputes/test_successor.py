@@ -73,6 +73,8 @@ async def test_successor_of_too_small_a_grant_pays_the_difference(installation: 
     await chain.play(*acts[:-3])
     proposal = f"{chain.driver.sittings.agenda_item_api_path}/proposal"
     assert await chain.send_refused("secretary", proposal, what="living-alone", count="50") == "less-than-before"
+    offers = await chain.get("secretary", f"{proposal.partition('/items/')[0]}/commands")
+    assert [offer["blocked"] for offer in offers if offer["name"] == "propose-help"] == [None]
     await chain.play(*acts[-3:])
     refusal = {"ground": "unreliable-data", "reasons": "-"}
     assert (

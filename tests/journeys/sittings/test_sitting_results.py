@@ -151,6 +151,17 @@ async def test_withdrawal_after_the_vote_is_accepted_once_the_protocol_is_signed
     assert (await sitting.get_state(case))["status"]["code"] == "withdrawn"
 
 
+async def test_proposal_of_the_first_benefit_in_the_list_can_be_changed(installation: Installation) -> None:
+    sitting = await convene_unexamined_sitting(installation, 1)
+    item, commands = f"{sitting.path}/items/{sitting.cases[0].application}", f"{sitting.path}/commands"
+    await sitting.send("secretary", f"{sitting.path}/roll-call", {"present": sitting.members})
+    await sitting.send("secretary", f"{item}/note", {"note": "-"})
+    [proposal] = [offer for offer in await sitting.get("secretary", commands) if offer["name"] == "propose-help"]
+    first = proposal["form"]["properties"]["what"]["oneOf"][0]["const"]
+    await sitting.send("secretary", f"{item}/proposal", {"what": first})
+    assert proposal in await sitting.get("secretary", commands)
+
+
 async def test_refusal_needs_no_proposal_but_cannot_be_corrected_to_a_grant(installation: Installation) -> None:
     """The application would be granted without a benefit to give."""
     sitting = await convene_unexamined_sitting(installation, 1)

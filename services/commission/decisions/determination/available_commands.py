@@ -8,7 +8,10 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from services.commission.benefits.entitlement.available_commands import EXAMPLE_BUDGET_FOR_DRY_RUN
+from services.commission.benefits.entitlement.available_commands import (
+    DRY_RUN_BENEFIT_PLACEHOLDERS,
+    EXAMPLE_BUDGET_FOR_DRY_RUN,
+)
 from services.commission.benefits.entitlement.budget import YearlyBudget
 from services.commission.benefits.entitlement.calculation import (
     calculate_benefit_as_voted,
@@ -60,13 +63,6 @@ from shared.texts.texts import get_display_name_for_code
 from shared.web.available_commands.form import get_request_body_schema
 from shared.web.available_commands.hearing import RefusalAnnouncementCommands
 from shared.web.available_commands.offer import CandidateCommand
-
-DRY_RUN_BENEFIT_PLACEHOLDERS = {"what": "-", "count": "1"}
-"""Placeholder values for the dry run that tests whether the grant command is available.
-
-They match no real benefit on purpose. A real benefit could be already granted or over budget, and the failed dry run
-would then hide the command for all other benefits.
-"""
 
 
 async def offer_grant_or_refuse_commands(work: UnitOfWork, case: Case, language: Language) -> list[CandidateCommand]:
