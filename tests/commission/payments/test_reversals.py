@@ -102,6 +102,18 @@ class TestReturnNamesItsPayment:
         [choice] = form["properties"]["payment"]["oneOf"]  # both were sent on one day
         assert await record_return(district, paid, payment=choice["const"]) is None
 
+    async def test_repeated_return_does_not_name_the_payment_that_replaced_it(
+        self, district: District, paid: UUID
+    ) -> None:
+        """The bank sends the money two days after its record and returns it at once. It is sent again on that day."""
+        district.set_date(4, 22)
+        assert await record_return(district, paid, sent_on="2016-04-22") is None
+        await pay_again(district, paid)
+        assert await record_return(district, paid, sent_on="2016-04-22") == "returned-payment-unclear"
+        form = (await get_offers(district, paid))["record-sent-back"]["form"]
+        [choice] = form["properties"]["payment"]["oneOf"]
+        assert await record_return(district, paid, payment=choice["const"]) is None
+
     async def test_return_with_impossible_days_is_refused(self, district: District, paid: UUID) -> None:
         await record_return(district, paid)
         district.set_date(4, 22)

@@ -296,6 +296,7 @@ class Entitlement(EntitlementBalance, Aggregate):
         self.payment_references: dict[int, str] = {}
         self.last_returned_sum = Decimal(0)
         self.return_times: dict[SentPayment, datetime] = {}
+        self.stated_sending_days: dict[SentPayment, date | None] = {}
         self.returns_blocking_account: set[SentPayment] = set()
         self.contradicted_returns: dict[int, BankReport] = {}
         self.last_settled_contradiction: BankReport | None = None
@@ -593,6 +594,7 @@ class Entitlement(EntitlementBalance, Aggregate):
         self.unreturned_payments = [payment for payment in self.unreturned_payments if payment is not sent]
         if sent:
             self.return_times[sent] = at
+            self.stated_sending_days[sent] = report.sent_on if report else None
             if not details_changed:
                 self.returns_blocking_account.add(sent)
 

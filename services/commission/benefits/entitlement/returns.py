@@ -53,6 +53,7 @@ async def record_payment_returned_by_bank(
     report = BankReport(
         on=resolve_day_money_came(work, case, command.on),
         reference=wrap_reference(case, entitlement, command.reference),
+        sent_on=command.sent_on,
     )
     await make_returned_payments_due_again(work, case, entitlement, [sent], command.reason, acting.account, report)
     return str(key)
@@ -74,7 +75,8 @@ async def identify_returned_payment(
         sent, is_unclear = _get_numbered_payment(case, entitlement, of_month, command), False
     elif command.sent_on:
         sent = entitlement.find_payment_sent_on(month, command.sent_on, zone)
-        is_unclear = sent is not None and entitlement.was_sent_twice_in_one_day(sent, zone)
+        may_be_repeated = entitlement.has_return_sent_on(month, command.sent_on)
+        is_unclear = sent is not None and (may_be_repeated or entitlement.was_sent_twice_in_one_day(sent, zone))
     else:
         sent = entitlement.find_payment_not_returned_by_bank(month)
         earlier_returns = [earlier.return_times async for _, earlier in iter_earlier_entitlements(work, case)]

@@ -66,7 +66,8 @@ class SentPayment(NamedTuple):
 class BankReport(BaseModel):
     """The day and the reference of what a bank says about one payment.
 
-    `order` and `line` are set if the treasury reported it. Otherwise an executor copied it from a paper.
+    `order` and `line` are set if the treasury reported it. Otherwise an executor copied it from a paper, and may have
+    given `sent_on`, the day on which a returned payment was sent.
     """
 
     model_config = ConfigDict(frozen=True)
@@ -75,6 +76,7 @@ class BankReport(BaseModel):
     reference: Personal | None = None
     order: str | None = None
     line: int | None = None
+    sent_on: date | None = None
 
 
 class Repayment(NamedTuple):

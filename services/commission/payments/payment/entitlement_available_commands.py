@@ -76,7 +76,11 @@ def _offer_to_record_returned_payment(
     payments.
     """
     months = [payment.month for payment in entitlement.sent_payments]
-    needs_number = any(entitlement.was_sent_twice_in_one_day(payment, case.calendar.zone) for payment in returnable)
+    needs_number = any(
+        entitlement.was_sent_twice_in_one_day(payment, case.calendar.zone)
+        or entitlement.has_return_sent_on(payment.month, case.calendar.to_local_date(payment.at))
+        for payment in returnable
+    )
     is_repeated = bool(case.registered.held) or any(months.count(payment.month) > 1 for payment in returnable)
     needs_day = is_repeated and not needs_number
     schema = {"sent_on": {"type": "string", "format": "date", "send_blank": True}} if needs_day else {}
