@@ -15,7 +15,7 @@ from services.intake.main import publish_editions
 from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.simulation.acts import PROVIDER, build_amended_edition
 from tests.simulation.bank import Bank
-from tests.simulation.forms import PEOPLE, Variations, fill_plainly
+from tests.simulation.forms import PEOPLE, SMALLEST_SUM, Variations, fill_plainly
 from tests.simulation.moves import Move
 from tests.simulation.office import INTAKE, Json
 from tests.simulation.takeover import decide_waiting_reversals, import_rows, reverse_spending
@@ -143,17 +143,22 @@ class Player:
         code = "/".join([problem["code"], *(error.get("code", "") for error in problem.get("errors") or ())])
         self.refusals[move.do, code] += 1
         needs_backdating = any(error.get("pointer") in ("/at", "/told_at") for error in problem.get("errors") or ())
-        needs_hearing = problem["code"] == "lower-sum-not-announced"  # The budget may allow no higher sum.
-        must_fit = was_settled and not (
-            needs_backdating or needs_hearing or move.do in COMMANDS_FOR_WHICH_NO_INPUT_MAY_FIT
-        )
+        must_fit = was_settled and not (needs_backdating or move.do in COMMANDS_FOR_WHICH_NO_INPUT_MAY_FIT)
         if (
             must_fit
             and move.do not in COMMANDS_THAT_CHOOSE_A_BENEFIT
             and await self.find_accepted_input(move, offer) is None
+            and not await self._is_lower_sum_possible_after_hearing(move, offer, body)
         ):
             raise Violation(f"offered-but-impossible {move.do}", f"{code}: {problem.get('errors') or problem['title']}")
         return False
+
+    async def _is_lower_sum_possible_after_hearing(self, move: Move, offer: Json, body: Json) -> bool:
+        """The budget may allow only a sum below the calculation, which must be announced first."""
+        if "departure_sum" not in offer["form"]["properties"]:
+            return False
+        response = await self._send(move, offer, body | {"departure_sum": SMALLEST_SUM}, is_dry_run=True)
+        return response.is_error and response.json()["code"] == "lower-sum-not-announced"
 
     async def _send(self, move: Move, offer: Json, body: Json, is_dry_run: bool = False) -> httpx.Response:
         """Send the command. Raises Violation if it is accepted although its offered schema refuses the body."""
