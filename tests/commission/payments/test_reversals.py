@@ -146,10 +146,12 @@ class TestReturnNamesItsPayment:
     async def test_old_return_cannot_be_repeated_in_the_successor(self, district: District) -> None:
         old = await district.create_grant(0, "monthly", count="100")
         await district.issue_pay_list()
-        await record_return(district, old)
+        await record_return(district, old, sent_on="2016-04-20")
         new = await replace_grant(district, old, "monthly", count="200")
         await pay_again(district, new)
         assert await record_return(district, new) == "returned-payment-unclear"
+        assert await record_return(district, new, sent_on="2016-04-20") == "returned-payment-unclear"
+        assert "payment" in (await get_offers(district, new))["record-sent-back"]["form"]["properties"]
 
     async def test_line_of_an_earlier_release_finds_its_payment(
         self, district: District, treasury: Treasury, paid: UUID, monkeypatch: pytest.MonkeyPatch

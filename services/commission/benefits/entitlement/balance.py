@@ -46,7 +46,6 @@ class EntitlementBalance:
     - `granted_sums`: the sum that was granted for each month.
     - `sent_payments`: every payment that was sent.
     - `unreturned_payments`: the sent payments that the bank has not returned.
-    - `stated_sending_days`: the day of sending that the latest return of a payment gave, if any.
     - `spared_payments`: for each stop of the benefit, the ordinals of the payments that the recipient may keep.
     - `revocation_stop`: the stop that carries out the head's revocation of the grant, if there is one.
     - `recorded_repayments`: the repayments that were not cancelled.
@@ -64,7 +63,6 @@ class EntitlementBalance:
     paid_at: datetime | None
     sent_payments: list[SentPayment]
     unreturned_payments: list[SentPayment]
-    stated_sending_days: dict[SentPayment, date | None]
     stops: list[PaymentStop]
     spared_payments: dict[PaymentStop, tuple[int, ...]]
     revocation_stop: PaymentStop | None
@@ -212,10 +210,6 @@ class EntitlementBalance:
         """Return whether another payment has the same month and day of sending, so that only its ordinal identifies it."""
         days = [other.at.astimezone(zone).date() for other in self.sent_payments if other.month == payment.month]
         return days.count(payment.at.astimezone(zone).date()) > 1
-
-    def has_return_sent_on(self, month: date, day: date) -> bool:
-        """Return whether a recorded return gave this day of sending, on which the month may have been sent again."""
-        return any(p.month == month and self.stated_sending_days.get(p) == day for p in self.returned_payments)
 
     @property
     def overpaid_amount(self) -> Decimal:

@@ -76,6 +76,14 @@ class BenefitChain:
         later = self.entitlements[self.entitlements.index(entitlement) + 1 :] if entitlement.replaced_by else []
         return [payment for payment in entitlement.unreturned_payments if entitlement.can_be_returned(payment, later)]
 
+    def has_return_sent_on(self, month: date, day: date) -> bool:
+        """Return whether a recorded return gave this day of sending, on which the month may have been sent again."""
+        return any(
+            payment.month == month and entitlement.stated_sending_days.get(payment) == day
+            for entitlement in self.entitlements
+            for payment in entitlement.returned_payments
+        )
+
     def lags_behind(self, case: Case, entitlement: Entitlement) -> bool:
         """Return whether an entitlement lacks one of the chain's stops, or its latest account."""
         return any(self._iter_missing_stops(entitlement)) or self.find_newer_details(case, entitlement) is not None

@@ -39,7 +39,7 @@ def offer_entitlement_commands(
         yield CandidateCommand("choose-cash", api.choose_cash_payment, path_params)
     returnable = chain.list_returnable_payments(entitlement)
     if returnable and not is_granted_in_kind(case):
-        yield _offer_to_record_returned_payment(case, entitlement, returnable, today)
+        yield _offer_to_record_returned_payment(chain, entitlement, returnable, today)
     yield from _offer_to_settle_returns(case, entitlement)
     yield from _offer_stop_commands(entitlement, grounds, today)
     yield from _offer_repayment_commands(case, entitlement)
@@ -67,7 +67,7 @@ def _offer_stop_commands(entitlement: Entitlement, grounds: dict[str, str], toda
 
 
 def _offer_to_record_returned_payment(
-    case: Case, entitlement: Entitlement, returnable: list[SentPayment], today: date
+    chain: BenefitChain, entitlement: Entitlement, returnable: list[SentPayment], today: date
 ) -> CandidateCommand:
     """Return the command that records a payment as returned by the bank.
 
@@ -75,10 +75,10 @@ def _offer_to_record_returned_payment(
     paid more than once, or if payments were made under a cancelled decision. If even the date does not, it lists the
     payments.
     """
-    months = [payment.month for payment in entitlement.sent_payments]
+    case, months = chain.case, [payment.month for payment in entitlement.sent_payments]
     needs_number = any(
         entitlement.was_sent_twice_in_one_day(payment, case.calendar.zone)
-        or entitlement.has_return_sent_on(payment.month, case.calendar.to_local_date(payment.at))
+        or chain.has_return_sent_on(payment.month, case.calendar.to_local_date(payment.at))
         for payment in returnable
     )
     is_repeated = bool(case.registered.held) or any(months.count(payment.month) > 1 for payment in returnable)
