@@ -225,7 +225,7 @@ def _offer_discuss_and_close_vote_commands(
                 choices={"what": benefit_choices},
                 schema={"what": {"type": "string"}},
                 example=DRY_RUN_BENEFIT_PLACEHOLDERS if len(benefit_choices) > 1 else {},
-                step_kind="decide",
+                step_kind=None if item.proposed else "decide",  # once there is a proposal, the next step is to vote
                 item=item_id,
             )
         silent = {str(m): names[m] for m in sitting.list_voters(item) if m not in item.votes}

@@ -159,7 +159,9 @@ async def test_proposal_of_the_first_benefit_in_the_list_can_be_changed(installa
     [proposal] = [offer for offer in await sitting.get("secretary", commands) if offer["name"] == "propose-help"]
     first = proposal["form"]["properties"]["what"]["oneOf"][0]["const"]
     await sitting.send("secretary", f"{item}/proposal", {"what": first})
-    assert proposal in await sitting.get("secretary", commands)
+    [change] = [offer for offer in await sitting.get("secretary", commands) if offer["name"] == "propose-help"]
+    assert proposal["step"]
+    assert (change["form"], change["step"]) == (proposal["form"], None)
 
 
 async def test_refusal_needs_no_proposal_but_cannot_be_corrected_to_a_grant(installation: Installation) -> None:
