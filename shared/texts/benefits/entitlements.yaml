@@ -259,7 +259,7 @@ problems:
       en: If the bank has returned the later payment too, record that on the recipient's page with its date. If both were sent on one day, choose the payment by its number.
   returned-payment-unclear:
     title: {kk: "Қай төлемнің қайтқаны белгісіз", ru: "Неясно, какая выплата вернулась", en: "It is unclear which payment came back"}
-    fix: {kk: "Қайтқан төлем жіберілген күнді көрсетіңіз. Ол күні екі төлем жіберілсе, алушының бетінде төлемді таңдаңыз.", ru: "Укажите день отправки вернувшейся выплаты. Если в тот день отправили две, выберите выплату на странице получателя.", en: "Add the day on which it was sent. If two were sent on that day, choose the payment on the recipient's page."}
+    fix: {kk: "Қайтқан төлем жіберілген күнді көрсетіңіз. Ол күні екі төлем жіберілсе немесе бұл күн бұрынғы қайтаруда көрсетілсе, алушының бетінде төлемді таңдаңыз.", ru: "Укажите день отправки вернувшейся выплаты. Если в тот день отправили две или он уже указан в другом возврате, выберите выплату на странице получателя.", en: "Add the day on which it was sent. If two were sent on that day, or an earlier return gave that day, choose the payment on the recipient's page."}
   no-return-to-cancel:
     title: {kk: "Бұл төлем қайтты деп жазылмаған", ru: "Возврат этой выплаты не записан", en: "No return is recorded for this payment"}
     fix: {kk: "Төлемді және айды тексеріңіз.", ru: "Проверьте выплату и месяц.", en: "Check the payment and the month."}

@@ -65,7 +65,10 @@ async def calculate_benefit_of_case(
 
 
 async def find_first_calculated_month(work: UnitOfWork, case: Case, what: str | None, covered: set[date]) -> date:
-    """A successor starts with the benefit that it replaces, although a former member may be paid for elsewhere by now."""
+    """Return the first month of a calculated benefit: the first one that no other grant covers.
+
+    A successor starts with the benefit that it replaces, although a former member may be paid for elsewhere by now.
+    """
     earlier = await find_earlier_entitlement(work, case)
     gives = earlier[1].gives if earlier else None
     if gives and gives.schedule and gives.what == what:
@@ -74,7 +77,10 @@ async def find_first_calculated_month(work: UnitOfWork, case: Case, what: str | 
 
 
 async def _keep_held_sum(work: UnitOfWork, case: Case, benefit: Giving) -> Giving:
-    """With `up_to`, the official must enter a sum that is high enough instead."""
+    """Raise a successor's benefit to the total of the cancelled grant, which a complaint must not lower.
+
+    With `up_to`, the official must enter a sum that is high enough instead.
+    """
     held, definition = case.registered.held, get_benefit_definition(case.procedure, benefit)
     if not (held and held.sum) or definition.up_to or not (earlier := await find_earlier_entitlement(work, case)):
         return benefit

@@ -76,12 +76,15 @@ class BenefitChain:
         later = self.entitlements[self.entitlements.index(entitlement) + 1 :] if entitlement.replaced_by else []
         return [payment for payment in entitlement.unreturned_payments if entitlement.can_be_returned(payment, later)]
 
-    def has_return_sent_on(self, month: date, day: date) -> bool:
-        """Return whether a recorded return gave this day of sending, on which the month may have been sent again."""
-        return any(
-            payment.month == month and entitlement.stated_sending_days.get(payment) == day
-            for entitlement in self.entitlements
-            for payment in entitlement.returned_payments
+    def is_sending_day_ambiguous(self, entitlement: Entitlement, payment: SentPayment, day: date) -> bool:
+        """Return whether a return that gives `day` as the day of sending could mean another payment of the same month.
+
+        The month may have been sent twice in one day, or sent again on the day that an earlier return gave.
+        """
+        return entitlement.was_sent_twice_in_one_day(payment, self.case.calendar.zone) or any(
+            returned.month == payment.month and link.stated_sending_days.get(returned) == day
+            for link in self.entitlements
+            for returned in link.returned_payments
         )
 
     def lags_behind(self, case: Case, entitlement: Entitlement) -> bool:

@@ -146,7 +146,7 @@ class ReturnAlreadyRecorded(Refused):
 
 
 class ReturnedPaymentUnclear(Refused):
-    """The return could mean several payments. Add `sent_on`, or `payment` if two were sent on that day."""
+    """The return could mean several payments. Add `sent_on`, or `payment` if that day could mean several too."""
 
     status = 422
     field = "/sent_on"

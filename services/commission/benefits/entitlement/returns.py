@@ -75,8 +75,8 @@ async def identify_returned_payment(
         sent, is_unclear = _get_numbered_payment(case, entitlement, of_month, command), False
     elif command.sent_on:
         sent = entitlement.find_payment_sent_on(month, command.sent_on, zone)
-        may_be_repeated = (await load_chain(work, case, entitlement)).has_return_sent_on(month, command.sent_on)
-        is_unclear = sent is not None and (may_be_repeated or entitlement.was_sent_twice_in_one_day(sent, zone))
+        chain = await load_chain(work, case, entitlement)
+        is_unclear = sent is not None and chain.is_sending_day_ambiguous(entitlement, sent, command.sent_on)
     else:
         sent = entitlement.find_payment_not_returned_by_bank(month)
         earlier_returns = [earlier.return_times async for _, earlier in iter_earlier_entitlements(work, case)]

@@ -77,8 +77,7 @@ def _offer_to_record_returned_payment(
     """
     case, months = chain.case, [payment.month for payment in entitlement.sent_payments]
     needs_number = any(
-        entitlement.was_sent_twice_in_one_day(payment, case.calendar.zone)
-        or chain.has_return_sent_on(payment.month, case.calendar.to_local_date(payment.at))
+        chain.is_sending_day_ambiguous(entitlement, payment, case.calendar.to_local_date(payment.at))
         for payment in returnable
     )
     is_repeated = bool(case.registered.held) or any(months.count(payment.month) > 1 for payment in returnable)
