@@ -22,7 +22,7 @@ from shared.case.disputes.complaints import (
 from shared.case.events import CaseEvent
 from shared.case.money.payment_status import get_granted_benefit
 from shared.contracts.commission import GrantStopped
-from shared.contracts.money import GrantResumed
+from shared.contracts.money import GrantResumed, PaymentReturnCancelled
 from shared.contracts.topics import SERVICES
 from tests.simulation.office import COMMISSION, EXPERTS, INTAKE, Json
 from tests.simulation.player import Player, SentCommand
@@ -71,7 +71,7 @@ async def audit(player: Player) -> list[Chain]:
     await _check_register(world, chains)
     await _check_work_is_queued(world, cases)
     await _check_due_benefits_are_listed(world, cases)
-    await _check_nobody_is_in_two_families(world, cases)
+    await _check_nobody_is_in_two_families(world, chains)
     for audited in cases:
         await _check_sitting_agrees(world, audited)
         _check_cabinet_agrees(audited)
@@ -133,16 +133,26 @@ async def _check_due_benefits_are_listed(world: World, cases: list[AuditedCase])
         require(known.id in listed, "nobodys-payment", f"{known.name} is due, but not on the payments page")
 
 
-async def _check_nobody_is_in_two_families(world: World, cases: list[AuditedCase]) -> None:
+async def _check_nobody_is_in_two_families(world: World, chains: list[Chain]) -> None:
     payers: dict[tuple[str | None, date], str] = {}
-    for audited in (one for one in cases if one.benefit and one.case.procedure.form.household_rows):
-        name, work = audited.known.name, await world.office.system.nodes["commission"].begin_unit_of_work()
-        case, entitlement = await load_entitlement_with_case(work, audited.case.application)
-        for period in [] if entitlement.replaced_by else await list_paid_periods(work, case, entitlement):
-            marks = (case.registered.applicant.mark, *(member.mark for member in period.household))
-            for mark, month in product(marks, period.months):
-                payer = payers.setdefault((mark, month), name)
-                require(payer == name, "paid-for-twice", f"{payer} and {name} pay for one person in {month:%Y-%m}")
+    for chain in chains:
+        for audited in (one for one in chain if one.benefit and one.case.procedure.form.household_rows):
+            name, work = audited.known.name, await world.office.system.nodes["commission"].begin_unit_of_work()
+            case, entitlement = await load_entitlement_with_case(work, audited.case.application)
+            owed = _list_months_owed_after_mistaken_returns(chain, entitlement.benefit_stopped_since)
+            for period in [] if entitlement.replaced_by else await list_paid_periods(work, case, entitlement):
+                marks = (case.registered.applicant.mark, *(member.mark for member in period.household))
+                for mark, month in product(marks, period.months - owed):
+                    payer = payers.setdefault((mark, month), name)
+                    problem = f"{payer} and {name} pay for one person in {month:%Y-%m}"
+                    require(payer == name, "paid-for-twice", problem)
+
+
+def _list_months_owed_after_mistaken_returns(chain: Chain, stopped_since: date | None) -> set[date]:
+    """Another grant may take a stopped month while its payment counts as returned. Undoing the return makes it a debt."""
+    events = (event.body for audited in chain for event in audited.case.events.values())
+    restored = (month for event in events if isinstance(event, PaymentReturnCancelled) for month in event.months)
+    return {month for month in restored if stopped_since and month >= stopped_since}
 
 
 async def _check_sitting_agrees(world: World, audited: AuditedCase) -> None:

@@ -202,6 +202,17 @@ class TestMistakenReturn:
         assert await read_cabinet(district, paid) == ("1000.00", "1000.00", "0.00")
         assert "record-sent-back" not in await get_offers(district, paid)
 
+    async def test_stopped_month_that_another_grant_has_paid_is_owed(self, district: District) -> None:
+        """The second grant pays 100 a month from April to December."""
+        stopped = await district.create_grant(0, "monthly", count="100")
+        await district.issue_pay_list()
+        await send(district, stopped, "stop", ground="moved-away", since="2016-04-15")
+        await record_return(district, stopped)
+        assert await pay_again(district, await district.create_grant(0, "monthly", count="100")) == [(0, "100.00")]
+        assert await undo_return(district, stopped) is None
+        assert await district.get_reserved_and_owed() == ("1000.00", "100.00")
+        assert await send(district, stopped, "resumption", ground="moved-away", reason="-") == "months-given-anew"
+
     async def test_successor_owes_what_it_sent_again(self, district: District, paid: UUID) -> None:
         await record_return(district, paid)
         new = await replace_grant(district, paid, "once", count="1500")
