@@ -179,6 +179,22 @@ async def test_provisional_months_are_indexed_once(district: District, monkeypat
     await require_journal_to_agree(district)
 
 
+async def test_stopped_month_is_indexed_although_another_grant_covers_it(district: District) -> None:
+    """The first grant resumes once the second is stopped, and pays three months of 1,000 and July's 1,250."""
+    await enter_figure(district, date(2016, 4, 1), "1000.00")
+    first, second = await apply(district, rate="0"), await apply(district, rate="0")
+    stop = {"ground": "moved-away", "since": "2016-04-15"}
+    assert await grant(district, first, "indexed") is None
+    await district.office.post_ok(EXECUTOR, f"/entitlements/{first}/stop", **stop)
+    assert await grant(district, second, "indexed") is None
+    await enter_figure(district, date(2016, 7, 1), "1250.00")
+    await district.office.post_ok(EXECUTOR, f"/entitlements/{second}/stop", **stop)
+    await district.office.post_ok(EXECUTOR, f"/entitlements/{first}/resumption", ground="moved-away", reason="-")
+    district.set_date(7, 5)
+    assert await district.issue_pay_list() == [(0, "4250.00")]
+    await require_journal_to_agree(district)
+
+
 async def test_figure_from_a_file_indexes_all_but_a_repaid_month(
     district: District, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:

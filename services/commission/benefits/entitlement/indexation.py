@@ -25,6 +25,7 @@ from shared.case.loading import load_case, load_regulation_edition_contents
 from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.figures import build_subject_id_for_reference_amounts, collect_reference_amounts
 from shared.case.money.held_grant import LessThanBefore
+from shared.case.money.payment_status import list_covered_months
 from shared.case.money.recalculations import find_household_of_month, list_calculations_in_force
 from shared.contracts.calculation import CalculatedPayment, Calculation
 from shared.contracts.recalculations import BenefitRecalculated
@@ -130,7 +131,9 @@ async def _index_months(
     )
     household = find_household_of_month(case, min(months, default=date.min))
     covered = collect_covered_months(await find_earlier_grants(work, case, definition, used.answers, household))
-    payable = select_payable_months(case, definition, calculated, covered - entitlement.months_covered_by_benefit)
+    # A stopped month is indexed even if another grant has taken it, because it may still be resumed.
+    own = entitlement.months_covered_by_benefit | list_covered_months(gives, entitlement.months)
+    payable = select_payable_months(case, definition, calculated, covered - own)
     known = {payment.month: payment for payment in payable if not payment.provisional}
     kept: list[CalculatedPayment] = [payment for payment in gives.schedule or () if payment.month not in known]
     if (indexed := replace_schedule(gives, [*kept, *known.values()])) != gives:
