@@ -366,6 +366,28 @@ async def test_history_approves_a_waiting_reversal(office: Office) -> None:
     assert await read_statement(office) == {}
 
 
+WAITING_COMMANDS = [
+    (CONTRACT, Move("record-contract-return", at="commission A", enter={"reference": "PP-7"})),
+    (CONTRACT, Move("set-contract-account", at="commission A", enter={"iban": "account-2"})),
+    (BENEFIT, Move("name-account", at="benefit A", enter={"iban": "account-2"})),
+    (BENEFIT, Move("record-sent-back", at="benefit A")),
+]
+
+
+@pytest.mark.parametrize(("row", "command"), variations(WAITING_COMMANDS, always=WAITING_COMMANDS[:1]))
+async def test_reversal_outdates_a_waiting_request(office: Office, row: Json, command: Move) -> None:
+    four_eyes = [Move("policy", enter={"four-eyes": is_on}) for is_on in (True, False)]
+    reversal = Move("reverse-takeover", at="intake A")
+    world = await start(office, take_over(row), four_eyes[0], command, four_eyes[1], reversal)
+    [request] = await world.list_waiting_requests()
+    path = f"{COMMISSION}/confirmations/{request['id']}"
+    refused = await office.send(office.tokens["colleague"], "POST", f"{path}/approval", json={"reference": "17"})
+    assert refused.json()["code"] == "confirmation-outdated"
+    await office.command("colleague", f"{path}/rejection", {"reason": "The row was reversed"})
+    assert (await office.find("colleague", path))["state"] == "rejected"
+    assert await read_statement(office) == {}
+
+
 async def test_row_cannot_be_reversed_after_a_payment(office: Office) -> None:
     world = await start(office, take_over(BENEFIT | {"paid_through": "2026-10-01"}))
     await office.command("official", f"{PAYMENTS}/pay-lists", {})

@@ -32,7 +32,8 @@ async def describe_contract_command(
         current = money.account if money else await load_latest_account(work, case)
         new = fields.get("iban") or format_details(PaymentDetails(cash=True), language)
         return {"account": format_details(current, language), "new_account": new}
-    assert money, "these commands are queued only for a contract in force"
+    if money is None:  # The contract's import was reversed after the command was queued.
+        return {}
     reason = {"reason": fields["reason"]} if "reason" in fields else {}
     if "entry" in fields:
         return describe_entry(money.contract.entries[fields["entry"]], language) | reason

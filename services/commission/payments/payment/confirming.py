@@ -37,6 +37,7 @@ from services.commission.payments.contract.four_eyes import (
 from services.commission.payments.outcome.domain import PaymentOutcomes
 from services.commission.payments.payment.commands import ConfirmRequest, RejectRequest
 from services.commission.payments.payment.handlers import load_queued_pay_list_payments, record_payments_on_new_pay_list
+from shared.case.annulment import is_annulled
 from shared.case.loading import load_case
 from shared.case.people.parties import require_caller_not_party_to_case
 from shared.contracts.payment_details import PaymentDetails
@@ -102,6 +103,7 @@ async def confirm_request(
     """
     request = await _load_queued_command_for_official(work, acting, confirmation_id)
     request.require_may_confirm(acting.account)
+    await _require_import_not_reversed(work, request)
     confirming = ConfirmingOfficialContext(acting.caller, None, acting.secret, author=request.requested_by)
     if request.proposal.kind in CONTRACT_COMMAND_TYPE_BY_KIND:
         result = await run_confirmed_contract_command(work, confirming, request, parse_queued_command(request), issuer)
@@ -190,6 +192,17 @@ async def _run_queued_command(work: UnitOfWork, acting: ConfirmingOfficialContex
     if proposal.kind == "sent-back":
         await _require_not_reported_paid_since(work, request, proposal.entitlement, command)
     return await HANDLER_BY_CONFIRMATION_KIND[proposal.kind](work, acting, proposal.entitlement, command)
+
+
+async def _require_import_not_reversed(work: UnitOfWork, request: ConfirmationRequest) -> None:
+    """Raise ConfirmationOutdated if the request's case was imported and has since been reversed.
+
+    Lifting a circumstance stays valid, because it concerns all of the person's benefits.
+    """
+    if request.proposal.application and request.proposal.kind != "lifting":
+        case = await load_case(work, request.proposal.application)
+        if case.registered.takeover and is_annulled(case):
+            raise ConfirmationOutdated
 
 
 async def _require_entitlement_unchanged(work: UnitOfWork, request: ConfirmationRequest) -> None:
