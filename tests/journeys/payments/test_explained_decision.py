@@ -7,7 +7,7 @@ from shared.procedure.editions import parse_edition
 from tests.journeys.erasure import erase_applicant, open_path
 from tests.journeys.installation import Installation, Json
 from tests.journeys.officials import apply_policy
-from tests.journeys.successors import COMMISSION, INTAKE, Chain, get_state, read_document, send_as_applicant
+from tests.journeys.successors import COMMISSION, INTAKE, Chain, read_document, send_as_applicant
 from tests.journeys.targeted_assistance import ACTS, FAMILY, INCOMES, enter_poverty_line
 from tests.support.law_today import HARDSHIP_ACTS, prepare_case, take_over_procedure
 
@@ -28,7 +28,7 @@ async def file_family_of_seven(installation: Installation, name: str) -> Chain:
 
 
 async def read_page(chain: Chain, official: str | None, path: str = "") -> str:
-    await get_state(chain)
+    await chain.installation.wait_until_consistent(chain.application)
     reader = await (chain.driver.stage.get_client(official) if official else chain.driver.get_applicant_client())
     response = await open_path(chain.installation, reader, f"/cases/{chain.application}{path}")
     assert response.status_code == 200
@@ -36,13 +36,13 @@ async def read_page(chain: Chain, official: str | None, path: str = "") -> str:
 
 
 async def list_bases_for_applicant(chain: Chain) -> list[str]:
-    await get_state(chain)
+    await chain.installation.wait_until_consistent(chain.application)
     path = f"{COMMISSION}/applications/{chain.application}/calculations?current=true"
     return [one["basis"] for one in await (await chain.driver.get_applicant_client()).get(path)]
 
 
 async def list_commands(chain: Chain, api: str, official: str) -> dict[str, Json]:
-    await get_state(chain)
+    await chain.installation.wait_until_consistent(chain.application)
     return {one["name"]: one for one in await chain.get(official, f"{api}/applications/{chain.application}/commands")}
 
 
