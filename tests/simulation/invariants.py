@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date, datetime
 from decimal import Decimal
-from itertools import product
+from itertools import combinations, product
 from operator import le, lt
 
 from services.commission.benefits.entitlement.paid_for import list_paid_periods
@@ -21,7 +21,7 @@ from shared.case.disputes.complaints import (
 )
 from shared.case.events import CaseEvent
 from shared.case.money.payment_status import get_granted_benefit
-from shared.contracts.commission import GrantStopped
+from shared.contracts.commission import ApplicationDecided, ApplicationDetermined, GrantStopped
 from shared.contracts.money import GrantResumed, PaymentReturnCancelled
 from shared.contracts.topics import SERVICES
 from tests.simulation.office import COMMISSION, EXPERTS, INTAKE, Json
@@ -59,6 +59,31 @@ class AuditedCase:
 
 
 Chain = list[AuditedCase]
+
+
+@dataclass
+class FamilyBenefit:
+    """`paid_for` pairs a person's mark with a month. `events` are those of the benefit's whole chain."""
+
+    name: str
+    paid_for: set[tuple[str | None, date]]
+    stopped_since: date | None
+    events: list[CaseEvent]
+
+    @property
+    def decided_at(self) -> datetime:
+        """The time of the chain's first decision. An imported benefit has none, and counts from its first event."""
+        decisions = [e for e in self.events if isinstance(e.body, ApplicationDecided | ApplicationDetermined)]
+        return min(event.at for event in decisions or self.events)
+
+    def became_debt_after(self, month: date, time: datetime) -> bool:
+        """Another grant may take a stopped month while its payment counts as returned. Undoing the return makes it a debt."""
+        if self.stopped_since is None or month < self.stopped_since:
+            return False
+        return any(
+            isinstance(event.body, PaymentReturnCancelled) and month in event.body.months and event.at >= time
+            for event in self.events
+        )
 
 
 async def audit(player: Player) -> list[Chain]:
@@ -134,25 +159,27 @@ async def _check_due_benefits_are_listed(world: World, cases: list[AuditedCase])
 
 
 async def _check_nobody_is_in_two_families(world: World, chains: list[Chain]) -> None:
-    payers: dict[tuple[str | None, date], str] = {}
-    for chain in chains:
-        for audited in (one for one in chain if one.benefit and one.case.procedure.form.household_rows):
-            name, work = audited.known.name, await world.office.system.nodes["commission"].begin_unit_of_work()
-            case, entitlement = await load_entitlement_with_case(work, audited.case.application)
-            owed = _list_months_owed_after_mistaken_returns(chain, entitlement.benefit_stopped_since)
-            for period in [] if entitlement.replaced_by else await list_paid_periods(work, case, entitlement):
-                marks = (case.registered.applicant.mark, *(member.mark for member in period.household))
-                for mark, month in product(marks, period.months - owed):
-                    payer = payers.setdefault((mark, month), name)
-                    problem = f"{payer} and {name} pay for one person in {month:%Y-%m}"
-                    require(payer == name, "paid-for-twice", problem)
+    benefits = [
+        await _load_family_benefit(world, chain, audited)
+        for chain in chains
+        for audited in chain
+        if audited.benefit and audited.case.procedure.form.household_rows
+    ]
+    for one, other in combinations(benefits, 2):
+        for _, month in one.paid_for & other.paid_for:
+            is_debt = one.became_debt_after(month, other.decided_at) or other.became_debt_after(month, one.decided_at)
+            require(is_debt, "paid-for-twice", f"{one.name} and {other.name} pay for one person in {month:%Y-%m}")
 
 
-def _list_months_owed_after_mistaken_returns(chain: Chain, stopped_since: date | None) -> set[date]:
-    """Another grant may take a stopped month while its payment counts as returned. Undoing the return makes it a debt."""
-    events = (event.body for audited in chain for event in audited.case.events.values())
-    restored = (month for event in events if isinstance(event, PaymentReturnCancelled) for month in event.months)
-    return {month for month in restored if stopped_since and month >= stopped_since}
+async def _load_family_benefit(world: World, chain: Chain, audited: AuditedCase) -> FamilyBenefit:
+    work = await world.office.system.nodes["commission"].begin_unit_of_work()
+    case, entitlement = await load_entitlement_with_case(work, audited.case.application)
+    paid_for: set[tuple[str | None, date]] = set()
+    for period in [] if entitlement.replaced_by else await list_paid_periods(work, case, entitlement):
+        marks = (case.registered.applicant.mark, *(member.mark for member in period.household))
+        paid_for.update(product(marks, period.months))
+    events = [event for link in chain for event in link.case.events.values()]
+    return FamilyBenefit(audited.known.name, paid_for, entitlement.benefit_stopped_since, events)
 
 
 async def _check_sitting_agrees(world: World, audited: AuditedCase) -> None:
