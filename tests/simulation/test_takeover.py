@@ -388,6 +388,20 @@ async def test_reversal_outdates_a_waiting_request(office: Office, row: Json, co
     assert await read_statement(office) == {}
 
 
+async def test_waiting_lifting_outlasts_a_reversal(office: Office) -> None:
+    """The circumstance stops nothing of the help given in May, so it leaves the row reversible."""
+    circumstance = {"number": "person-1", "ground": "moved-away"}
+    told = Move("tell-circumstance", at="payments", enter=circumstance | {"since": "2026-11-02"})
+    lifted = Move("lift-circumstance", at="payments", enter=circumstance)
+    four_eyes = [Move("policy", enter={"four-eyes": is_on}) for is_on in (True, False)]
+    reversal = Move("reverse-takeover", at="intake A")
+    world = await start(office, take_over(HELP), told, four_eyes[0], lifted, four_eyes[1], reversal)
+    [request] = await world.list_waiting_requests()
+    path = f"{COMMISSION}/confirmations/{request['id']}"
+    await office.command("colleague", f"{path}/approval", {})
+    assert (await office.find("colleague", path))["state"] == "confirmed"
+
+
 async def test_row_cannot_be_reversed_after_a_payment(office: Office) -> None:
     world = await start(office, take_over(BENEFIT | {"paid_through": "2026-10-01"}))
     await office.command("official", f"{PAYMENTS}/pay-lists", {})
