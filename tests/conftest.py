@@ -55,8 +55,6 @@ QUICK_KAFKA_INTERVALS = {
     "shared.transport.cluster.CLUSTER_POLL_SECONDS": 0.1,  # after the module that copies it when it is imported
 }
 
-# With the default handler, asyncio installs its own, and Python 3.11 then builds the repr of every async fixture's value.
-signal.signal(signal.SIGINT, partial(signal.default_int_handler))
 tune_interpreter_for_startup()  # Collecting the tests imports all the code.
 settings.register_profile("untimed", deadline=None)  # a loaded machine may pause for a second
 settings.register_profile("sample", settings.get_profile("untimed"), max_examples=25)
@@ -87,6 +85,15 @@ def pytest_collection_finish() -> None:
     """Run the same after-import step as the product's processes."""
     tune_interpreter_after_startup()
     gc.set_threshold(GC_THRESHOLD_OBJECTS)
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_protocol() -> None:
+    """Wrap the default handler of Ctrl-C before each test, because a command that an earlier one ran may have restored it.
+
+    With the default handler, asyncio installs its own, and Python 3.11 then builds the repr of every async fixture's value.
+    """
+    signal.signal(signal.SIGINT, partial(signal.default_int_handler))
 
 
 @pytest.fixture(scope="session")
