@@ -270,3 +270,22 @@ async def test_stated_sum_below_the_calculation_needs_the_hearing(district: Dist
     assert [one.text and one.text.text for one in (await get_decision(district, application)).answers] == [
         "Ереже қате."
     ]
+
+
+async def test_recalculation_leaves_out_stopped_months_while_another_grant_has_them(district: District) -> None:
+    """The second grant takes June and July, so the first gets two months of 1,200, and later all four."""
+    first, second = await apply(district), await apply(district)
+    assert await grant(district, first, "plain") is None
+    district.set_date(6, 1)
+    assert await send(district, f"/entitlements/{first}/stop", ground="moved-away", since="2016-06-01") is None
+    assert await grant(district, second, "plain") is None
+    assert await recalculate(district, first, "2016-04-01", rate="1200") is None
+    benefit = get_current_benefit(await load_current_case(district, first))
+    assert benefit.total == "2400.00"
+
+    assert await send(district, f"/entitlements/{second}/stop", ground="moved-away", since="2016-06-01") is None
+    assert await send(district, f"/entitlements/{first}/resumption", ground="moved-away", reason="-") is None
+    assert await recalculate(district, first, "2016-04-01", rate="1200") is None
+    district.set_date(7, 5)
+    assert await district.issue_pay_list() == [(0, "4800.00")]
+    await require_journal_to_agree(district)
