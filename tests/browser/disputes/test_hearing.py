@@ -10,8 +10,7 @@ from tests.browser.visitors import Visitors
 from tests.journeys.installation import Installation
 from tests.journeys.officials import hire_official
 from tests.support.hearing import REASONS, HeardCase, prepare_heard_case
-
-pytestmark = pytest.mark.usefixtures("paper_sittings")
+from tests.support.law_today import HARDSHIP_ACTS, build_short_hardship
 
 OBJECTION, ANSWER = "Мен Созақта қырық жыл тұрамын.", "Анықтамада басқа мекенжай көрсетілген."
 
@@ -19,7 +18,7 @@ OBJECTION, ANSWER = "Мен Созақта қырық жыл тұрамын.", "
 @pytest.fixture
 async def case(installation: Installation, visitors: Visitors) -> HeardCase:
     """A case that is due on 13 March 2026, with officials whose queues hold no other provider's cases."""
-    heard = await prepare_heard_case(installation)
+    heard = await prepare_heard_case(installation, build_short_hardship("hearing"), HARDSHIP_ACTS[:1])
     for role in ("head", "executor"):
         visitors.numbers[role] = (await hire_official(installation, [role], [heard.driver.stage.provider_code])).number
     return heard
@@ -80,7 +79,8 @@ async def test_head_answers_an_objection_while_the_queue_shows_each_stage(
 async def test_executor_finds_the_payment_and_its_date_in_the_queue(
     case: HeardCase, visitors: Visitors, layout: LayoutChecker
 ) -> None:
-    await case.driver.perform_action(ScriptedCaseAction(do="determine", at="2026-03-10 12:00", outcome="granted"))
+    grant = ScriptedCaseAction(do="determine", at="2026-03-10 12:00", outcome="granted", what="low-income")
+    await case.driver.perform_action(grant)
     await case.driver.perform_action(ScriptedCaseAction(do="notify", at="2026-03-10 15:00"))
     page = await visitors.open_plain("executor", "/work", "kk")
     assert "17 наурыз, 18:30" in await open_task(page, layout, case, "carry_out")
