@@ -28,8 +28,10 @@ ROWS_SELECTOR = "main tbody tr"
 
 
 def change_act(example: str, do: str, **changes: str | None) -> list[ScriptedCaseAction]:
+    """The vote becomes unanimous too, because it can then be entered from paper in one command."""
+    changes_by_act = {"decide": {"in_favour": 5, "against": 0}, do: changes}
     acts = load_example_case(HARDSHIP, example)[1].acts
-    return [act.model_copy(update=changes if act.do == do else {}) for act in acts]
+    return [act.model_copy(update=changes_by_act.get(act.do)) for act in acts]
 
 
 def list_scripts() -> list[list[ScriptedCaseAction]]:

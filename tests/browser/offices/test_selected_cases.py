@@ -86,7 +86,7 @@ async def hold_signed_sitting(installation: Installation, size: int) -> Hardship
     return sitting
 
 
-@pytest.mark.parametrize("size", [5, pytest.param(29, marks=pytest.mark.exhaustive)])
+@pytest.mark.parametrize("size", [4, pytest.param(29, marks=pytest.mark.exhaustive)])
 async def test_sitting_is_decided_in_one_table_and_its_notices_are_one_pdf(
     installation: Installation, visitors: Visitors, layout: LayoutChecker, size: int
 ) -> None:
