@@ -149,7 +149,7 @@ async def amend_texts(page: PlainPage, layout: LayoutChecker) -> None:
     }
     await page.submit(typed)
     assert len(page.select("#changes li")) == 5
-    await layout.assert_fits_and_is_accessible(page)
+    await layout.assert_variation_fits(page)
     await page.submit()
     await page.goto("/services/aqsuat-2026/hardship")
     assert "И их дети." in page.read()
