@@ -8,7 +8,7 @@ from collections import Counter
 from datetime import datetime
 from functools import partial
 from pathlib import Path
-from typing import Any
+from typing import Any, get_args
 
 import pytest
 
@@ -17,7 +17,7 @@ from reglament.client.verify import Verification
 from reglament.demo import evaluation as demonstration
 from reglament.demo.filling.jobs import FillingJob
 from reglament.demo.stories.evaluation.filling import create_evaluation_accounts, fill_evaluations
-from reglament.demo.stories.evaluation.story import load_evaluation_story
+from reglament.demo.stories.evaluation.story import EvaluationStory, SheetStage, load_evaluation_story
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.journeys.evaluations import (
     CODE,
@@ -31,6 +31,13 @@ from tests.journeys.installation import Installation
 from tests.notification.fake_smtp import FakeSmtpServer
 from tests.support.waiting import TEST_TIMEOUT_SECONDS, eventually
 from tests.support.whole_system import run_installation
+
+AWAITED_IN_WHOLE_STORY = {
+    "facts": 2, "missing-facts": 4, "closing": 5, "sending": 4, "delivery": 4, "body": 6, "answer": 1, "approval": 3,
+    "nothing": 9,
+}  # fmt: skip
+AWAITED_IN_SHORT_STORY = dict.fromkeys(AWAITED_IN_WHOLE_STORY, 1) | {"body": 2, "nothing": 2}
+"""How many sheets of the demo story's last year wait for each step."""
 
 
 async def wait_for_copied_events(installation: Installation, evaluation: str) -> list[dict[str, Any]]:
@@ -97,10 +104,25 @@ async def test_email_to_the_bodys_user_delivers_the_sheet(tmp_path: Path, monkey
     assert "at least until 17 April 2023" in mail.get_content()
 
 
+def shorten_story(story: EvaluationStory) -> EvaluationStory:
+    """Keep three of the ten bodies, and give them every stage. They also have every fault."""
+    stages_by_position = {
+        0: ("objected", "received", "missing", "empty"),
+        2: ("approved", "agreed", "complete", "not-begun"),
+        3: ("on-paper", "undelivered", "computed", "approved"),
+    }
+    bodies = [story.bodies[n].model_copy(update={"stages": stages}) for n, stages in stages_by_position.items()]
+    assert {stage for body in bodies for stage in body.stages} == set(get_args(SheetStage))
+    assert {fault for body in bodies for faults in body.faults.values() for fault in faults} == story.faults.keys()
+    return story.model_copy(update={"bodies": tuple(bodies)})
+
+
 async def test_demo_story_continues_after_an_interruption(
-    installation: Installation, monkeypatch: pytest.MonkeyPatch
+    installation: Installation, monkeypatch: pytest.MonkeyPatch, exhaustive: bool
 ) -> None:
-    """Three commands lose their responses, and the story starts again each time."""
+    """Three commands lose their responses, and the story starts again each time. `make test-all` fills all of it."""
+    story = load_evaluation_story() if exhaustive else shorten_story(load_evaluation_story())
+    monkeypatch.setattr("reglament.demo.stories.evaluation.filling.load_evaluation_story", lambda: story)
     send, sent = Client.command, Counter[str]()
 
     async def send_and_sometimes_fail(client: Client, path: str, *args: Any, **options: Any) -> dict[str, Any]:
@@ -122,13 +144,10 @@ async def test_demo_story_continues_after_an_interruption(
     assert await fill() == datetime.fromisoformat("2024-03-11T10:00+05:00")
     await fill()
     assert set(sent.values()) == {1}
-    story, auditor = load_evaluation_story(), installation.make_client(None, AccountRoleGrant(role=Role.AUDITOR))
+    auditor = installation.make_client(None, AccountRoleGrant(role=Role.AUDITOR))
     bins, steps = set(map(story.make_bin, story.bodies)), {}
     for year in (2022, 2023):
         bodies = (await auditor.get(f"{SCORING}/board", period=year, fresh=True))["bodies"]
         steps[year] = Counter(s["awaits"] for body in bodies if body["bin"] in bins for s in body["sheets"].values())
-    assert steps[2022] == {"nothing": 40}
-    assert steps[2023] == {
-        "facts": 2, "missing-facts": 4, "closing": 5, "sending": 4, "delivery": 4, "body": 6, "answer": 1, "approval": 3,
-        "nothing": 9,
-    }  # fmt: skip
+    assert steps[2022] == {"nothing": 40 if exhaustive else 12}
+    assert steps[2023] == (AWAITED_IN_WHOLE_STORY if exhaustive else AWAITED_IN_SHORT_STORY)
