@@ -10,13 +10,13 @@ from openpyxl import load_workbook
 from services.intake.agencies.disclosure.grants import get_benefit_granted_to_applicant
 from services.intake.offices.history.queries import _build_history_entry_for_application
 from tests.journeys.competitions import Call, replace_call_money
+from tests.journeys.disputes.short_cases import DECISION, begin_chain, begin_unpaid_grant
 from tests.journeys.erasure import open_path
 from tests.journeys.installation import Installation, Json
 from tests.journeys.successors import (
     COMMISSION,
     INTAKE,
     Chain,
-    begin_hardship,
     get_state,
     read_document,
     send_as_applicant,
@@ -136,7 +136,7 @@ async def test_closed_contract_is_restored_by_a_successor(installation: Installa
 
 async def test_late_letter_extends_the_time_to_object(installation: Installation) -> None:
     """The letter arrives on Wednesday 8 April, so the third working day after it is Monday the 13th."""
-    chain = await win_million(installation, "revoked-late")
+    chain = await begin_unpaid_grant(installation)
     path, clock = f"{INTAKE}/applications/{chain.application}", chain.driver.stage.move_demo_clock
     await clock(local_time("2026-04-06 10:00"))
     await chain.send("head", f"{path}/revocation/announcement", reasons=REASONS)
@@ -153,8 +153,8 @@ async def test_late_letter_extends_the_time_to_object(installation: Installation
 
 
 async def test_only_a_complaint_resumes_a_revoked_benefit(installation: Installation) -> None:
-    chain = await begin_hardship(installation, "revoked-benefit", "hardship", "40")
-    await chain.decide("2026-03-11")
+    chain = await begin_chain(installation)
+    await chain.play(DECISION | {"what": "hardship", "count": "40"}, {"do": "notify", "at": "2026-03-11 11:00"})
     assert await chain.pay() == "173000.00"  # 40 × 4,325
     path = f"{INTAKE}/applications/{chain.application}"
     stop = {"ground": "moved-away", "since": "2026-03-10"}

@@ -16,9 +16,9 @@ from tests.journeys.filing import (
     create_registered_application,
     form_separate_body,
 )
+from tests.journeys.hardship_sitting import prepare_unexamined_case
 from tests.journeys.installation import Installation, format_karaganda_time
 from tests.journeys.officials import (
-    HARDSHIP,
     MEMORIAL_DAYS,
     hire_for_case,
     hire_official,
@@ -61,7 +61,7 @@ async def test_one_person_may_check_and_decide_while_the_policy_is_off(installat
 
 @pytest.mark.usefixtures("paper_sittings")
 async def test_voter_does_not_pay_but_the_secretary_who_only_signed_may(installation: Installation) -> None:
-    case = await prepare_example_case(installation, HARDSHIP)
+    case = await prepare_unexamined_case(installation)
     async with separate_duties(installation, SOZAK):
         await play_between(case, "register")
         await installation.wait_until_consistent(case.application)

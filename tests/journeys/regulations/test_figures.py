@@ -4,6 +4,7 @@ import pytest
 
 from services.intake.offices.register.projections import REGISTER_PROJECTION
 from shared.kernel.projections.projection import Projector
+from tests.journeys.hardship_sitting import remove_examination
 from tests.journeys.installation import Installation
 from tests.support.law_today import HARDSHIP_ACTS, build_hardship, prepare_case
 
@@ -33,7 +34,8 @@ async def test_running_case_uses_figures_entered_after_it_began(installation: In
 @pytest.mark.usefixtures("paper_sittings")
 async def test_register_keeps_the_sum_that_was_voted(installation: Installation) -> None:
     """15 MCI of 4 325 is 64 875."""
-    case = await prepare_case(installation, build_hardship("corrected"), HARDSHIP_ACTS)
+    published = remove_examination(build_hardship("corrected"))
+    case = await prepare_case(installation, published, (HARDSHIP_ACTS[0], *HARDSHIP_ACTS[5:]))
     await case.play_all_actions()
     request = {"figure": "mci", "tenge": "4400", "since": "2026-03-03", "source": "an invented law"}
     await installation.operator.command("/api/intake/v1/acts/sozak-corrected/figures", request)
