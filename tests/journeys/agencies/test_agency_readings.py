@@ -23,9 +23,7 @@ from tests.journeys.erasure import erase_applicant, open_path
 from tests.journeys.filing import (
     INTAKE,
     POWER_OF_ATTORNEY_DOCUMENTS,
-    SIGNER_BY_PARTY,
     create_registered_application,
-    take_granted_application,
 )
 from tests.journeys.installation import Installation, Json
 from tests.journeys.outside_agencies import DISCLOSURES_SQL, SOZAK, connect_agency, find_account, read_feed
@@ -227,17 +225,6 @@ async def test_pages_of_a_long_list_cross_its_batches(installation: Installation
     pages = [page["items"] async for page in client.pages(f"{CASES}/{case.application}/people", limit=70)]
     assert [person["number"] for page in pages for person in page] == [number for number, _ in people]
     assert await get_status(client, f"{CASES}/{case.application}/people?cursor=nonsense") == 400
-
-
-async def test_business_grant_is_a_benefit_of_one_day_with_its_sum(installation: Installation) -> None:
-    filing = await take_granted_application(installation)
-    for party in (*SIGNER_BY_PARTY, "applicant"):
-        await filing.sign_contract(party)
-    await installation.wait_until_consistent(filing.id)
-    _, client = await connect_agency(installation, "benefits", "lookup")
-    [given] = (await client.get(f"{CASES}/{filing.id}/benefits"))["items"]
-    assert (given["kind"], given["sum"]) == (None, "3000000.00")
-    assert await look_up(client, filing.number, 2019) == [(given["since"], given["since"], False)]
 
 
 async def test_register_reads_the_name_only_while_its_question_is_open(installation: Installation) -> None:

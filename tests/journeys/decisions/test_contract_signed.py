@@ -5,9 +5,11 @@ from typing import Any
 
 import pytest
 
+from tests.intake.agencies.readings import CASES, look_up
 from tests.journeys.downloads import download
 from tests.journeys.filing import ApplicationDriver, take_granted_application
 from tests.journeys.installation import Installation
+from tests.journeys.outside_agencies import connect_agency
 from tests.journeys.result_mail import (
     build_result_mail_path,
     compose_result_email,
@@ -25,6 +27,15 @@ async def contract_command_refused(
     installation: Installation, caller: Any, filing: ApplicationDriver, act: str, body: Any, code: str, status: int
 ) -> dict[str, Any]:
     return await installation.send_refused(caller, f"{filing.contract_path}/{act}", body, code=code, status=status)
+
+
+async def assert_agency_reads_a_benefit_of_one_day_with_its_sum(
+    installation: Installation, filing: ApplicationDriver
+) -> None:
+    _, client = await connect_agency(installation, "benefits", "lookup")
+    [given] = (await client.get(f"{CASES}/{filing.id}/benefits"))["items"]
+    assert (given["kind"], given["sum"]) == (None, "3000000.00")
+    assert await look_up(client, filing.number, 2019) == [(given["since"], given["since"], False)]
 
 
 @pytest.mark.usefixtures("mail_server")
@@ -62,6 +73,7 @@ class TestContractSigning:
         )
         mail = await compose_result_email(installation, filing.id)
         assert list_attachments(mail) == {"contract": await download(filing.applicant, f"{filing.contract_path}/paper")}
+        await assert_agency_reads_a_benefit_of_one_day_with_its_sum(installation, filing)
 
 
 class TestOverdueContract:
