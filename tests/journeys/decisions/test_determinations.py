@@ -71,10 +71,22 @@ async def test_case_ends_as_in_its_example_case(installation: Installation, code
     assert given in state["given"]["gives"].values() if name == "granted" else state["given"] is None
 
 
-async def test_benefit_choice_shows_its_unit_and_limit(installation: Installation) -> None:
-    form = (
-        await get_available_commands(await play_until_before(installation, GREENHOUSE, "determine"), "head", COMMISSION)
-    )["grant-service"]["form"]
+@pytest.fixture(scope="module")
+async def shared_undecided_case(installation: Installation) -> ExampleCaseDriver:
+    return await play_until_before(installation, GREENHOUSE, "determine")
+
+
+@pytest.fixture
+async def undecided(shared_undecided_case: ExampleCaseDriver) -> ExampleCaseDriver:
+    """An application for a subsidy at the time of its decision. Its tests do not change it."""
+    case = shared_undecided_case
+    at = next(act.at for act in case.example_case.acts if act.do == "determine")
+    await case.stage.move_demo_clock(case.parse_local_time(at))
+    return case
+
+
+async def test_benefit_choice_shows_its_unit_and_limit(undecided: ExampleCaseDriver) -> None:
+    form = (await get_available_commands(undecided, "head", COMMISSION))["grant-service"]["form"]
     assert form["required"] == ["what", "count"]
     [choice] = form["properties"]["what"]["oneOf"]
     assert choice["title"] == "Subsidy for a greenhouse (up to 500\N{NO-BREAK SPACE}000 tenge), every half-year"
@@ -219,6 +231,8 @@ class TestDeterminationCorrection:
     ) -> None:
         """2 × 400 000.50 was reserved but 2 × 40 000 was meant, so 720 001 is released."""
         case = await play_until_before(installation, GREENHOUSE, "notify")
+        stream_of_earlier_releases = f"determination:{case.application}"
+        assert len(await installation.system.nodes["commission"].store.read_stream(stream_of_earlier_releases)) == 1
         remaining_before, old_code = (
             await get_remaining_budget(case),
             await read_verification_code(case, f"{determination_path(case)}/paper"),
@@ -311,15 +325,10 @@ async def test_renewed_permit_starts_when_the_old_one_ends_and_renews_it_once(in
     await installation.send_refused(head, f"{determination_path(third)}/grant", renewing, **unclear)
 
 
-async def test_first_determination_keeps_the_stream_id_of_earlier_releases(installation: Installation) -> None:
-    case = await play_until_before(installation, GREENHOUSE, "notify")
-    assert (
-        len(await installation.system.nodes["commission"].store.read_stream(f"determination:{case.application}")) == 1
-    )
-
-
-async def test_draft_form_requires_the_way_of_payment_and_shows_the_answer(installation: Installation) -> None:
-    case = await play_until_before(installation, GREENHOUSE, "determine")
+async def test_draft_form_requires_the_way_of_payment_and_shows_the_answer(
+    installation: Installation, undecided: ExampleCaseDriver
+) -> None:
+    case = undecided
     applicant = await case.get_applicant_client()
     draft = f"{DRAFTS_PATH}/{await fill_draft_application(applicant, case.applicant, case.stage.published.edition)}"
     [own_data] = [c for c in await applicant.get(f"{draft}/commands") if c["name"] == "give-own-data"]
