@@ -86,7 +86,7 @@ class AccessMatrix:
         expectation = get_expectation(operation)
         for caller in self._select_clients(operation, scene):
             if (operation.is_read or not expectation.allows(caller)) and (str(operation), caller) not in self.settled:
-                answer = await self._call(operation, scene, caller)
+                answer = await self._call_alone_and_batched(operation, scene, caller)
                 self._check_answer(operation, scene, caller, answer, is_refused=answer.is_reasoned_refusal)
 
     async def _call_until_admitted(self, operation: Operation, scene: Scene) -> None:
@@ -105,7 +105,7 @@ class AccessMatrix:
         Those that are safe to repeat refuse it even to a caller without a role, so they are really sent.
         """
         if operation.is_read:
-            return await self._call(operation, scene, caller)
+            return await self._call_alone_and_batched(operation, scene, caller)
         call = partial(call_operation, self.installation.url, operation, scene)
         answer = await call(scene.clients[caller], dry_run=True)
         if answer.code != "not-to-be-tried" or get_expectation(operation).allows(ANONYMOUS):
@@ -113,7 +113,7 @@ class AccessMatrix:
         checks_role_first = (await call(scene.clients[STRANGER], dry_run=True)).denies_access
         return answer if checks_role_first else await call(scene.clients[caller])
 
-    async def _call(self, operation: Operation, scene: Scene, caller: str) -> Answer:
+    async def _call_alone_and_batched(self, operation: Operation, scene: Scene, caller: str) -> Answer:
         """Call an operation. A read must answer and log the same when it is a part of a batch."""
         client = scene.clients[caller]
         call_alone = partial(call_operation, self.installation.url, operation, scene, client)

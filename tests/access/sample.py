@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from reglament.client.client import Client
 from tests.access.callers import ANONYMOUS, CALLER_NAMES, OFFICE_ROLES, OPERATOR_AND_CLERK, OUTSIDE_AGENCY
-from tests.access.calls import Answer, call_operation, list_scene_parameters
+from tests.access.calls import list_scene_parameters
 from tests.access.matrix import Operation, get_expectation
 from tests.access.runner import AccessMatrix
 from tests.access.scenes import Scene
@@ -50,10 +50,6 @@ class LeakSearch(AccessMatrix):
     It also tries the refusals that `AccessSample` seldom picks: of two roles together, an agency, another settlement
     and a portal.
     """
-
-    async def _call(self, operation: Operation, scene: Scene, caller: str) -> Answer:
-        """Send no batch, because `AccessSample` compares every read with one."""
-        return await call_operation(self.installation.url, operation, scene, scene.clients[caller])
 
     def _select_clients(self, operation: Operation, scene: Scene) -> dict[str, Client]:
         expectation = get_expectation(operation)
