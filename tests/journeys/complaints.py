@@ -8,14 +8,9 @@ from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.journeys.filing import CABINET, COMMISSION, INTAKE
 from tests.journeys.installation import Installation, Json
 from tests.journeys.other_procedures import StepwiseDriver
-from tests.support.law_today import HARDSHIP_ACTS, build_hardship, local_time, prepare_case
+from tests.support.law_today import local_time
 
 NOTICE = {"do": "notify", "at": "2026-03-12 10:00"}
-REFUSED_ACTS = (
-    *HARDSHIP_ACTS,
-    {"do": "determine", "at": "2026-03-11 10:00", "outcome": "refused", "ground": "not-resident"},
-    NOTICE,
-)
 
 
 @dataclass
@@ -26,14 +21,6 @@ class ContestedCase:
     clerk: Client
     executor: Client
     head: Client
-
-    @classmethod
-    async def play(
-        cls, installation: Installation, acts: tuple[dict[str, Any], ...], name: str = "today"
-    ) -> "ContestedCase":
-        driver = await prepare_case(installation, build_hardship(name), acts)
-        await driver.play_all_actions()
-        return await cls.of(installation, driver)
 
     @classmethod
     async def of(cls, installation: Installation, driver: StepwiseDriver) -> "ContestedCase":

@@ -11,7 +11,7 @@ from pypdf import PdfReader
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.examples.format import ScriptedCaseAction
 from tests.journeys.installation import Installation, Json
-from tests.support.law_today import HARDSHIP_ACTS, build_hardship, local_time, prepare_case
+from tests.support.law_today import HARDSHIP_ACTS, local_time
 
 INTAKE = "/api/intake/v1"
 COMMISSION = "/api/commission/v1"
@@ -116,13 +116,6 @@ class Chain:
         self.driver.application = (await self.driver.fetch_case_state(""))["succession"]["cancelled"]["successor"]["id"]
         await self.installation.wait_until_consistent(self.application)
         return await self.driver.fetch_case_state("")
-
-
-async def begin_hardship(installation: Installation, name: str, what: str, count: str | None = None) -> Chain:
-    """Take an application of 2 March 2026 to the head's decision, at a provider of its own."""
-    chain = Chain(installation, await prepare_case(installation, build_hardship(name), HARDSHIP_ACTS))
-    await chain.play(HARDSHIP_ACTS[0], *build_hardship_acts("2026-03-03", what, count))
-    return chain
 
 
 async def get_state(chain: Chain) -> Json:

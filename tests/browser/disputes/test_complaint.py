@@ -5,25 +5,17 @@ import re
 from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.browser.page_checks import LayoutChecker
 from tests.browser.visitors import Visitors
-from tests.journeys.complaints import ContestedCase
+from tests.journeys.disputes.short_cases import play_refusal
 from tests.journeys.installation import Installation
-from tests.support.law_today import HARDSHIP_ACTS, build_short_hardship, prepare_case
 
 TEXT, REASONS = "Мен осы ауданда қырық жыл тұрамын.", "Тұрғылықты жері анықтамамен расталды."
 CERTIFICATE = make_sample_scan_pdf("a certificate of residence")
-REFUSED_ACTS = (
-    HARDSHIP_ACTS[0],
-    {"do": "determine", "at": "2026-03-11 10:00", "outcome": "refused", "ground": "not-resident"},
-    {"do": "notify", "at": "2026-03-12 10:00"},
-)
 
 
 async def test_citizen_complains_in_kazakh_and_the_head_satisfies_it(
     installation: Installation, visitors: Visitors, layout: LayoutChecker
 ) -> None:
-    driver = await prepare_case(installation, build_short_hardship(), REFUSED_ACTS)
-    await driver.play_all_actions()
-    case = await ContestedCase.of(installation, driver)
+    case = await play_refusal(installation)
     await case.move_clock("2026-05-04 10:00")
     visitors.numbers["citizen"], url = case.driver.applicant.number, f"/cases/{case.driver.application}"
     citizen = await visitors.open_plain("citizen", url, "kk")
