@@ -120,7 +120,10 @@ class Competition:
             held=find_grant_already_awarded_to_applicant(case),
             moments={"receipt": now, "applied": case.applied_at},
             anew_of=application,
-            predecessors=(Predecessor(application=application, number=self.numbers[application]),),
+            predecessors=(
+                *case.registered.predecessors,
+                Predecessor(application=application, number=self.numbers[application]),
+            ),
             after_complaint=after_complaint,
         )
         cancelled = DecisionCancelled(happened_at=now, successor=successor, number=self.numbers[successor])

@@ -288,8 +288,12 @@ async def test_lot_has_one_contract_whoever_declines_and_complains(competition: 
     assert await competition.get_results(second) == [("15.00", 2, None)]
 
     first = await competition.satisfy_complaint(first)
-    await competition.rank({first: ()})
+    await competition.finish(await competition.rank({first: ()}))
     assert await competition.get_results(first) == [("18.00", 1, "lot-won-by-another")]
+
+    first, second = await competition.satisfy_complaint(first), await competition.satisfy_complaint(second)
+    await competition.finish(await competition.rank({first: (), second: ()}))
+    assert await competition.get_results(first, second) == [("18.00", 1, "lot-won-by-another"), ("15.00", 2, None)]
     await competition.sign_contract(second)
     assert find_payment_order_of_case(await office.load_case(second)) is None
     text = extract_pdf_text((await office.get_ok(HEAD, f"/contracts/{second}/paper")).content)
@@ -349,6 +353,17 @@ async def test_withdrawn_successor_frees_the_sum_that_was_kept_for_it(competitio
     call = await competition.get_call()
     assert (call["free"], [entry["fits"] for entry in call["line"]]) == ("1200000.00", [True])
     assert (await office.get_json(HEAD, f"/budgets/{competition.provider}/2026"))["reserved"] == "0.00"
+
+
+async def test_kept_sum_returns_to_the_closed_case_when_the_successors_sitting_is_void(
+    competition: Competition,
+) -> None:
+    office, [winner] = competition.office, await grant_less_than_asked(competition)
+    sitting = await competition.rank({await competition.satisfy_complaint(winner): ()})
+    assert (await competition.get_call())["free"] == "0.00"
+    await office.post_ok(FARIDA, f"/sittings/{sitting}/corrections/roll-call", present=[ASEL], reason="no quorum")
+    assert (await competition.get_call())["free"] == "200000.00"
+    assert (await office.get_json(HEAD, f"/budgets/{competition.provider}/2026"))["reserved"] == "1000000.00"
 
 
 async def test_head_closes_an_unsigned_contract_and_frees_its_sum_unless_it_is_contested(

@@ -2,7 +2,7 @@
 
 import json
 from datetime import timedelta
-from functools import cache
+from functools import cache, partial
 from typing import Any
 from uuid import uuid4
 
@@ -13,7 +13,8 @@ from shared.case.disputes.hearing import find_latest_hearing
 from shared.case.events import CaseEvent
 from shared.case.questions import build_url_path_for_agency_answer, list_questions_to_agencies
 from shared.contracts.canonical import canonical
-from shared.contracts.hearing import ApplicantObjected
+from shared.contracts.hearing import ApplicantObjected, HearingWaived
+from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import Role
 from shared.procedure.editions import PublishedEdition, parse_edition
 from tests.documents.pdf_text import extract_pdf_text
@@ -115,11 +116,24 @@ async def test_waiver_needs_the_current_announcement(counter: IntakeClient) -> N
     assert await send_waiver(counter, application, announcement=str(first.announcement.id)) == "announcement-replaced"
 
 
-async def test_waiver_at_the_counter_needs_a_scan(counter: IntakeClient) -> None:
+async def test_waiver_at_the_counter_needs_a_scan_and_cannot_precede_the_announcement(counter: IntakeClient) -> None:
     application = await register(counter, "2026-03-05 15:00")
     await send(counter, application, "hearing/announcements")
-    response = await counter.post(f"/applications/{application}/hearing/waiver", provider=PROVIDER)
-    assert response.json()["code"] == "hearing-scan-needed"
+    set_clock(counter, "2026-03-06 10:00")
+    waive = partial(counter.post, f"/applications/{application}/hearing/waiver", provider=PROVIDER)
+    assert (await waive()).json()["code"] == "hearing-scan-needed"
+
+    upload = await counter.client.post(
+        f"/api/intake/v1/applications/{application}/documents",
+        files={"file": ("waiver.pdf", make_sample_scan_pdf("Waiver"), "application/pdf")},
+        headers=counter.auth_headers(Role.CHANCELLERY, PROVIDER) | {"Idempotency-Key": str(uuid4())},
+    )
+    scans, handed_in_at = [upload.json()["id"]], local_time("2026-03-05 17:00")
+    too_early = await waive({"scans": scans, "at": local_time("2026-03-05 14:59").isoformat()})
+    assert too_early.json()["code"] == "before-its-ground"
+    (await waive({"scans": scans, "at": handed_in_at.isoformat()})).raise_for_status()
+    waived = (await read_case(counter, application)).get_latest_event(HearingWaived)
+    assert (waived.happened_at, waived.handed_in_through) == (handed_in_at, "chancellery")
 
 
 async def test_unpaid_fee_is_announced_and_left_to_the_executor(counter: IntakeClient) -> None:
