@@ -1,12 +1,13 @@
 """Tests for the terminal output of a case: timeline order, time zone, indentation and line width."""
 
 from io import StringIO
-from typing import Any
+from typing import Any, ClassVar
 
 from rich.console import Console
 
 from reglament.client import explain, trace
 from reglament.client.timeline import Show, until
+from reglament.demo.printing import ExampleCasePrinter
 from shared.identity.roles import Role
 from shared.texts.texts import get_display_name_for_code
 
@@ -123,3 +124,56 @@ def test_open_step_shows_a_deadline_that_applies_only_to_refusal() -> None:
     refusal = {"title": "a refusal", "due": "2019-11-06T18:30:00+06:00"}
     assert until({"due": None, "by_outcome": [refusal]}) == "a refusal until 06.11.2019 18:30"
     assert until({"due": None, "by_outcome": []}) == "untimed"
+
+
+class TestExampleCasePrinter:
+    STATE: ClassVar[dict[str, Any]] = CASE_STATE | {"id": "1", "timeline": [], "messages": [], "given": None}
+
+    def print_states(self, *states: dict[str, Any]) -> list[str]:
+        output = StringIO()
+        printer = ExampleCasePrinter(Console(file=output, width=200))
+        for state in states:
+            printer(self.STATE | state)
+        printer.print_case_outcome()
+        return [line.strip() for line in output.getvalue().splitlines() if line]
+
+    def test_hearing_complaint_ranking_and_expected_refusal_are_printed_once(self) -> None:
+        hearing = {"object_until": "2026-03-10T18:30:00+05:00", "refuse_from": "2026-03-11T09:00:00+05:00"}
+        complaint = {
+            "number": "C1",
+            "late": True,
+            "complain_by": "2026-06-12",
+            "pass_on_by": "2026-06-18T18:30:00+05:00",
+            "answer_by": "2026-07-14T18:30:00+05:00",
+        }
+        row = {"place": 1, "points": "17.00", "number": "A1", "title": "[b]Bakery", "sum": "900", "outcome": "granted"}
+        script = {
+            "refusals": [{"do": "determine", "at": "2026-03-06T10:00:00+05:00", "says": "Not heard yet"}],
+            "complaint": complaint,
+            "ranking": {"rows": [row | {"ground_title": None}], "left": "100"},
+        }
+        state = {
+            "hearing": hearing,
+            "script": script,
+            "timeline": [make_action_entry("1", "Check", "2026-03-05T10:00Z")],
+        }
+        assert self.print_states(state, state)[4:-1] == [
+            "determine at 06.03.2026 10:00 is refused, as expected: Not heard yet",
+            "Hearing: objections until 10.03.2026 18:30, refusal from 11.03.2026 09:00",
+            "Complaint C1: late (last day 12.06.2026), pass on by 18.06.2026 18:30, answer by 14.07.2026 18:30",
+            "1.  17.00  A1  [b]Bakery, 900: granted",
+            "Left of the call's money: 100",
+        ]
+
+    def test_cancelled_case_is_printed_to_its_end_before_its_successor(self) -> None:
+        notice, cancellation = (make_action_entry(name, name, "2026-03-05T10:00Z") for name in ("Notice", "Cancelled"))
+        cancelled = self.STATE | {"timeline": [notice, cancellation]}
+        successor = {"id": "2", "number": "UST/2024/000002", "script": {"predecessors": [cancelled]}}
+        lines = self.print_states({"timeline": [notice]}, successor)
+        assert [line for line in lines if "UST/" in line or "✓" in line] == [
+            "UST/2024/000001  Grants",
+            "05.03.2026 10:00  ✓ Notice",
+            "05.03.2026 10:00  ✓ Cancelled",
+            "UST/2024/000002  Grants",
+            "UST/2024/000002  In progress",
+        ]

@@ -2,7 +2,7 @@
 
 import asyncio
 from collections import Counter
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Iterator
 from datetime import datetime
 
 import pytest
@@ -12,9 +12,9 @@ from reglament.client.client import Client
 from reglament.demo import playback
 from reglament.demo.clock_reservation import reserve_demo_clock
 from reglament.demo.stories.grant_office import GrantOfficeSender
-from reglament.demo.stories.grant_office_plan import GrantOfficePlan, load_grant_office_plan
 from services.notification.queues.sweep import escalate_overdue_actions
 from shared.telemetry.recording import record_spans
+from tests.browser.demo.sample_stories import SAMPLE_SIZES, WHOLE_SIZES, StorySizes, shorten_stories
 from tests.browser.demo.waiting import follow_refreshes
 from tests.browser.page_checks import LayoutChecker, assert_page_is_small
 from tests.browser.plain_page import PlainPage
@@ -27,8 +27,6 @@ from tests.support.whole_system import run_installation
 pytestmark = pytest.mark.own_installation
 
 DEMONSTRATION = "/api/demonstration/v1"
-SAMPLE_PLACES_BY_ROUND = ((0, 3), (0,), (0,), (0,), (0,), (0, 4), (), (6,), (0,))
-"""The grant office's projects that `make test` files. Together they take every step, and reach every outcome."""
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
@@ -124,26 +122,21 @@ async def test_first_story_shows_the_cabinet_and_the_events_until_the_payment(
     await layout.assert_fits_and_is_accessible(onlooker)
 
 
-def build_sample_plan() -> GrantOfficePlan:
-    plan = load_grant_office_plan()
-    rounds = tuple(
-        round_.model_copy(update={"projects": tuple(round_.projects[place] for place in places)})
-        for round_, places in zip(plan.rounds, SAMPLE_PLACES_BY_ROUND, strict=True)
-        if places
-    )
-    return plan.model_copy(update={"rounds": rounds})
+@pytest.fixture(scope="module")
+def sizes(exhaustive: bool) -> Iterator[StorySizes]:
+    with pytest.MonkeyPatch.context() as patch:
+        if not exhaustive:
+            shorten_stories(patch)
+        yield WHOLE_SIZES if exhaustive else SAMPLE_SIZES
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def grant_office(installation: Installation, module_visitors: Visitors, exhaustive: bool) -> Client:
+async def grant_office(installation: Installation, module_visitors: Visitors, sizes: StorySizes) -> Client:
     """Fill the grant office, with an interruption after its first cases, and return its head."""
-    with pytest.MonkeyPatch.context() as patch:
-        if not exhaustive:
-            patch.setattr("reglament.demo.stories.grant_office.load_grant_office_plan", build_sample_plan)
-        with patch.context() as interruption:
-            interruption.setattr(GrantOfficeSender, "name_experts", fail)
-            assert "The filling has stopped" in (await open_story(module_visitors, "sitting-head")).read("[role=alert]")
-        assert f"{5 if exhaustive else 2} items" in (await open_story(module_visitors, "sitting-secretary")).read()
+    with pytest.MonkeyPatch.context() as interruption:
+        interruption.setattr(GrantOfficeSender, "name_experts", fail)
+        assert "The filling has stopped" in (await open_story(module_visitors, "sitting-head")).read("[role=alert]")
+    assert f"{sizes.agenda_items} items" in (await open_story(module_visitors, "sitting-secretary")).read()
     head = await log_in(installation, "sitting-head")
     for row in await list_register(head):
         await installation.wait_until_consistent(row["id"])
@@ -159,7 +152,7 @@ async def list_register(head: Client, **filters: str) -> list[Json]:
 
 
 async def test_grant_office_has_every_stage_and_keeps_its_time_in_a_later_year(
-    installation: Installation, grant_office: Client, exhaustive: bool
+    installation: Installation, grant_office: Client, sizes: StorySizes
 ) -> None:
     async def count_escalated() -> int:
         pool = installation.system.nodes["notification"].store.pool
@@ -167,8 +160,7 @@ async def test_grant_office_has_every_stage_and_keeps_its_time_in_a_later_year(
 
     rows = await list_register(grant_office)
     report = await grant_office.get(f"{INTAKE}/register/report", provider="shymkent-entrepreneurship")
-    expected = {"running": 24, "granted": 3} if exhaustive else {"running": 6, "granted": 1}
-    assert Counter(row["outcome"] for row in rows) == expected | {"refused": 2, "withdrawn": 1}
+    assert Counter(row["outcome"] for row in rows) == sizes.grants_by_outcome
     assert (report["totals"]["overdue"], report["totals"]["late"]) == (1, 1)
     await eventually(count_escalated)
 
@@ -186,17 +178,15 @@ async def test_grant_office_has_every_stage_and_keeps_its_time_in_a_later_year(
     assert datetime.fromisoformat(told).date().isoformat() == "2020-11-12"
 
 
-@pytest.mark.exhaustive
-async def test_evaluation_story_opens_the_board(module_visitors: Visitors) -> None:
-    assert len((await open_story(module_visitors, "evaluator")).select("ul.year li")) == 10
+async def test_evaluation_story_opens_the_board(module_visitors: Visitors, sizes: StorySizes) -> None:
+    assert len((await open_story(module_visitors, "evaluator")).select("ul.year li")) == sizes.evaluated_bodies
     assert len((await open_story(module_visitors, "evaluated-body")).select("ul.year li")) == 1
 
 
-@pytest.mark.exhaustive
 async def test_complaint_story_fills_without_the_main_office(
-    installation: Installation, module_visitors: Visitors
+    installation: Installation, module_visitors: Visitors, sizes: StorySizes
 ) -> None:
     page = await open_story(module_visitors, "example-head")
     assert page.select("a[href*=/cases/]")
-    assert len(await list_register(await log_in(installation, "example-head"))) == 23
+    assert len(await list_register(await log_in(installation, "example-head"))) == sizes.example_office_applications
     assert (await installation.http.get(f"{DEMONSTRATION}/office")).json()["filling"] is None

@@ -77,12 +77,13 @@ async def test_home_visit_and_income_reports_are_signed(installation: Installati
     assert count_valid_signatures(reports) == {"report": 1, "income": 1}
 
 
-@pytest.mark.exhaustive
-async def test_first_demo_case_signs_with_certificates(installation: Installation) -> None:
+async def test_first_demo_case_signs_with_certificates_and_is_printed_to_its_end(installation: Installation) -> None:
     """This installation accepts no other signatures, so the demo case would be interrupted otherwise."""
     terminal = StringIO()
     await demo_commands._play_initial_example_case(installation.url, installation.home, Console(file=terminal))
-    assert "interrupted" not in terminal.getvalue()
+    printed = terminal.getvalue().strip()
+    assert "06.12.2019 10:00  ✓ " in printed  # the chair approves the protocol
+    assert printed.endswith("The grant contract is concluded")
 
 
 @pytest.mark.exhaustive
