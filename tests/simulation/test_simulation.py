@@ -1,9 +1,11 @@
 """Plays the shrunk histories and a few seeds. `make simulate` plays many more."""
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
+from services.commission.benefits.entitlement import earlier_grants
 from services.commission.benefits.entitlement.chain import BenefitChain
 from tests.simulation.history import History, play_seed, replay
 from tests.simulation.moves import Move, format_history, parse_history
@@ -65,6 +67,18 @@ async def test_fault_is_found_and_shrunk(office: Office, monkeypatch: pytest.Mon
     assert history.violation.invariant == "quashed-stop-is-back"
     if exhaustive:
         assert (await Shrinker(office, history).shrink()).moves == needed
+
+
+async def test_person_who_is_paid_for_twice_is_found(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
+    async def find_no_months(*_: object) -> None:
+        return None
+
+    first = load_history("calculated-benefit-is-indexed-and-reduced")[:4]
+    register, *rest = first
+    second = [replace(register, name="B"), *(replace(move, at=move.at.replace(" A", " B")) for move in rest)]
+    monkeypatch.setattr(earlier_grants, "find_months_paid_for_people", find_no_months)
+    history = await replay(office, [*first, Move("wait", enter={"days": 1}), *second], "moves")
+    assert history.violation.invariant == "paid-for-twice"
 
 
 async def test_shrinking_keeps_only_the_needed_moves(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
