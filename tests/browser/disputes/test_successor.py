@@ -1,16 +1,16 @@
 """The head cancels a refusal, and the applicant follows the application into its successor."""
 
 from tests.browser.visitors import Visitors
+from tests.journeys.disputes.short_cases import begin_chain
 from tests.journeys.installation import Installation
-from tests.journeys.successors import REFUSAL, Chain
-from tests.support.law_today import HARDSHIP_ACTS, build_short_hardship, prepare_case
+from tests.journeys.successors import REFUSAL
 
 REASON = "Табыс екі рет есептелген."
 
 
 async def test_both_cases_link_to_each_other(installation: Installation, visitors: Visitors) -> None:
-    chain = Chain(installation, await prepare_case(installation, build_short_hardship(), HARDSHIP_ACTS[:1]))
-    await chain.play(HARDSHIP_ACTS[0], REFUSAL, {"do": "notify", "at": "2026-03-12 10:00"})
+    chain = await begin_chain(installation)
+    await chain.play(REFUSAL, {"do": "notify", "at": "2026-03-12 10:00"})
     old = f"/cases/{chain.application}"
     visitors.numbers["refused"] = chain.driver.applicant.number
     page = await visitors.open_plain("head", old, "kk")
