@@ -23,11 +23,12 @@ COPIED_EVENTS_FILTER = "origin is not null"
 INTAKE_SAMPLE_TOPICS = ("ApplicationRegistered", "ExecutorAssigned", "ApplicationAdmitted", "WithdrawalRequested")
 
 
-def keep_only_sample_topics(monkeypatch: pytest.MonkeyPatch) -> None:
+def keep_only_sample_topics(monkeypatch: pytest.MonkeyPatch, *further_topics: str) -> None:
     """Create and consume only the topics of the sample events. Each partition costs the broker time until it stops."""
-    topics = tuple(BY_NAME[name] for name in (*INTAKE_SAMPLE_TOPICS, "ApplicationScheduled"))
-    monkeypatch.setattr("shared.contracts.topics.TOPICS", topics)
-    monkeypatch.setattr("shared.transport.cluster.TOPICS", topics)
+    topics = tuple(BY_NAME[name] for name in (*further_topics, *INTAKE_SAMPLE_TOPICS, "ApplicationScheduled"))
+    for module in ("shared.contracts.topics", "shared.transport.cluster", "deploy.kafka.retention"):
+        monkeypatch.setattr(f"{module}.TOPICS", topics)
+    monkeypatch.setattr("deploy.kafka.requirements.BY_NAME", {topic.name: topic for topic in topics})
 
 
 @dataclass(frozen=True)

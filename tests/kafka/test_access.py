@@ -48,7 +48,7 @@ from shared.transport.cluster import KafkaCluster, cluster_id, create_topics
 from shared.transport.dead_letters import DeadLetterCipher, list_dead_letters
 from shared.transport.feed_topic import open_agency_feed_kafka_writer
 from tests.kafka.feed_consumer import run_example_consumer
-from tests.kafka.running import KafkaLink, get_comparable_fields, run_loops, wait_for_copies
+from tests.kafka.running import KafkaLink, get_comparable_fields, keep_only_sample_topics, run_loops, wait_for_copies
 from tests.kafka.sample_events import append_sample_events
 from tests.support.certificates import create_listener_pem
 from tests.support.kafka_access import open_consumer, read_first_record, send, write_files
@@ -61,6 +61,13 @@ PASSWORDS = {user: f"{user}-password" for user in (*SERVICES, *AGENCIES)}
 ALL_ACLS_FILTER = AclBindingFilter("ANY", None, "ANY", None, None, "ANY", "ANY")  # type: ignore[arg-type]
 SCRAM = ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096)
 CASE_EVENTS = ("ApplicationRegistered", "ExecutorAssigned", "ApplicationAdmitted")
+NAMED_TOPICS = (
+    "EditionPublished",
+    "CalendarPublished",
+    "ContractSigned",
+    "ApplicationWithdrawn.commission",
+    "CaseClosed",
+)
 
 
 class TlsBroker(BrokerCluster):
@@ -88,12 +95,18 @@ def brokers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[TlsBroker]:
 
 
 @pytest.fixture(scope="module")
-async def admin(brokers: BrokerCluster) -> KafkaCluster:
-    """Create the installation's topics and ACLs, and return the administrator's connection settings."""
+async def admin(brokers: BrokerCluster, exhaustive: bool) -> AsyncIterator[KafkaCluster]:
+    """Create the installation's topics and ACLs, and yield the administrator's connection settings.
+
+    In `make test`, only `tests/stack` has a secured broker with all topics.
+    """
     cluster = KafkaCluster(brokers.bootstrap_servers, "admin", "admin-password")
-    await create_topics(cluster)
-    await sync_users_and_acls(cluster, PASSWORDS, AGENCIES)
-    return cluster
+    with pytest.MonkeyPatch.context() as patch:
+        if not exhaustive:
+            keep_only_sample_topics(patch, *NAMED_TOPICS)
+        await create_topics(cluster)
+        await sync_users_and_acls(cluster, PASSWORDS, AGENCIES)
+        yield cluster
 
 
 @pytest.fixture
