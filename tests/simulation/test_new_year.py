@@ -89,6 +89,12 @@ class TestBudgetYears:
         assert (await read_years(office, "committed"), await read_years(office, "owed")) == ([8650, 8650], [0, 8650])
         await inspect_installation(history.player.world)
 
+    async def test_confirmed_payment_counts_in_the_year_of_its_month(self, office: Office) -> None:
+        opening = POLICY_ON + DECEMBER + REGISTER + grant("four-months")
+        history = await play(office, opening + PAY + "- {do: wait, enter: {days: 40}}\n" + PAY)
+        await go_on(history, "- {do: bank, nth: 1, enter: {outcome: paid}}")
+        assert (await read_years(office, "sent"), await read_years(office, "paid")) == ([8650, 8650], [0, 8650])
+
     async def test_imported_benefit_follows_the_policy_and_its_reversal_frees_both_years(self, office: Office) -> None:
         row = "of: direct, kind: benefit, benefit: four-months, number: person-1, iban: account-1, sum: '8650'"
         row += ", decided_on: '2026-10-05', paid_through: '2026-10-01'"

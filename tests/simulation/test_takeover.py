@@ -17,7 +17,7 @@ from tests.simulation.inspection import inspect_installation
 from tests.simulation.moves import Move, format_history
 from tests.simulation.office import COMMISSION, INTAKE, Json, Office
 from tests.simulation.system import FAILPOINTS
-from tests.simulation.takeover import IMPORTS, build_body, build_running_case, import_rows
+from tests.simulation.takeover import IMPORTS, build_body, build_running_case, import_rows, reverse_spending
 from tests.simulation.world import PAYMENTS, World
 from tests.support.variations import variations
 
@@ -233,6 +233,17 @@ async def test_spending_with_another_reference_counts_once(office: Office) -> No
     await office.system.settle()
     assert await read_statement(office) == {"committed": 2000000, "sent": 2000000}
     assert list_codes((await check(world, first, unnamed))["problems"]) == [(3, "sum", "spending-may-be-imported")]
+
+
+async def test_spending_that_is_reversed_before_commission_learns_of_it_is_not_counted(office: Office) -> None:
+    world = await start(office)
+    path = await import_rows(office, world.resolve(SPENDING))
+    while busy := [loop for loop in office.system.loops if loop.has_work and loop.name.startswith("intake")]:
+        await busy[0].take_turn()
+    await reverse_spending(office, path)
+    await office.system.settle()
+    assert await read_statement(office) == {}
+    assert Decimal((await office.find("official", f"{COMMISSION}/budgets/{PROVIDER}/2026"))["reserved"]) == 0
 
 
 async def test_implausible_sums_are_noticed_and_charged_to_their_years(office: Office) -> None:

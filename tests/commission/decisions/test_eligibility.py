@@ -71,6 +71,15 @@ async def test_false_ground_is_left_to_a_departure(district: District) -> None:
     assert (shown["basis"], shown["outcome"], shown["departure"]) == ("decision", "grant", WHY["departure"])
 
 
+async def test_correction_of_a_decision_can_depart_too(district: District) -> None:
+    await district.publish_edition(False, notifies=True, what=BENEFITS, fields=FIELDS, grounds=GROUNDS)
+    application = await apply(district, rate="2000")
+    assert await grant(district, application, "plain") is None
+    commands = await district.office.get_json(HEAD, f"/applications/{application}/commands")
+    offered = {c["name"]: c["href"].partition(f"{application}/")[2] for c in commands if "departing" in c["name"]}
+    assert offered == {"grant-departing": "corrections/grant", "refuse-departing": "corrections/refusal"}
+
+
 async def test_benefit_is_granted_only_while_its_condition_holds(district: District) -> None:
     application = await apply(district, rate="500")
     assert (await list_choices(district, application, "what"))["grant-service"] == ["plain", "broken"]

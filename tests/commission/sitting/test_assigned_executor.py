@@ -83,3 +83,10 @@ class TestAssignedExecutor:
         removal = f"/sittings/{sitting}/items/{theirs}/removal"
         assert await office.post_refused(GULNAR, removal) == "assigned-to-another"
         await office.post_ok(GULNAR, f"/sittings/{sitting}/cancellation", reason="no room")
+
+    async def test_agenda_offers_only_the_executors_own_cases(self, office: CommissionDriver) -> None:
+        first, second, theirs = [await create_assigned_application(office, who) for who in (GULNAR, GULNAR, EXECUTOR)]
+        await office.wait_until_processed()
+        commands = await office.get_json(GULNAR, f"/applications/{first}/commands")
+        [agenda] = [c["form"]["properties"]["agenda"]["default"] for c in commands if c["name"] == "convene"]
+        assert (str(second) in agenda, str(theirs) in agenda) == (True, False)

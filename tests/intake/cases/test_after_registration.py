@@ -411,3 +411,10 @@ class TestWhenAPersonIsErased:
     async def _erase(self, counter: IntakeClient, application: str, account: str | None = None) -> Response:
         account = account or (await counter.get_application(application))["applicant"]["account"]
         return await counter.post(f"/persons/{account}/erasure", role=Role.OPERATOR, provider=None)
+
+
+async def test_withdrawn_application_has_no_decision_to_cancel(counter: IntakeClient) -> None:
+    path = f"/applications/{await counter.register_application()}"
+    (await counter.post(f"{path}/withdrawal")).raise_for_status()
+    response = await counter.post(f"{path}/cancellation", {"reason": "-"}, Role.HEAD)
+    assert response.json()["code"] == "no-decision-to-cancel"

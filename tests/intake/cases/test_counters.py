@@ -78,3 +78,9 @@ async def test_case_that_equals_the_dry_runs_example_does_not_hide_the_form(
     assert (await counter.post("/applications", example, provider="sozak-social")).status_code == 201
     commands = (await counter.get(f"/procedures/{HARDSHIP_PROCEDURE}/commands", provider="sozak-social")).json()
     assert "register" in [command["name"] for command in commands]
+
+
+async def test_copies_must_be_compared_with_the_originals(counter: IntakeClient, hardship_body: dict[str, Any]) -> None:
+    hardship_body["documents"][0]["compared"] = False
+    response = await counter.post("/applications", hardship_body | {"counter": "provider"}, provider="sozak-social")
+    assert response.json()["code"] == "originals-not-compared"

@@ -56,6 +56,12 @@ async def test_representative_can_act_on_the_last_day_but_not_after(counter, app
     assert (await withdraw(counter, application, account)).status_code == 200
 
 
+async def test_representative_cannot_be_removed_twice(counter, application):
+    path, removal = f"/applications/{application}/representative", {"representative": None}
+    assert (await counter.post(path, removal)).status_code == 200
+    assert (await counter.post(path, removal)).json()["code"] == "nobody-named"
+
+
 async def test_new_representative_replaces_the_old_one(counter, application):
     old = await get_representative_account(counter, application)
     power = [{"code": "power-of-attorney", "sheets": 1}]

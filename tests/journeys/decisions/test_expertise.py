@@ -176,6 +176,18 @@ class TestMaterialsSent:
         answer = await installation.send(expert, f"{INTAKE}/applications/{sent.application}", method="GET")
         assert answer.status_code == 404
 
+    async def test_institute_head_reads_the_application_only_once_it_is_sent(
+        self, installation: Installation, sent: StepwiseDriver
+    ) -> None:
+        unsent = await prepare_case(installation, INNOVATION_PROCEDURE, INNOVATION_ACTS)
+        await unsent.play_until("register")
+        head = await sent.stage.get_client("institute-head")
+        answers = [
+            await installation.send(head, f"{INTAKE}/applications/{case.application}", method="GET")
+            for case in (sent, unsent)
+        ]
+        assert [answer.status_code for answer in answers] == [200, 404]
+
     async def test_the_institute_grants_a_withdrawal(self, installation: Installation) -> None:
         case = await play_until_materials_sent(installation)
         await installation.send_ok(
@@ -363,6 +375,9 @@ class TestFiledConclusion:
         assert "How innovative the project is 10 / 10" in page.read(".conclusion")
         text = extract_pdf_text(await page.download("a", "The signed conclusion"))
         assert all(words in text for words in (LEAD_NAME, "Рекомендуется поддержать проект", "Лист подписей"))
+        code = re.findall(r"[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{5}", text)[0]
+        by_code = await installation.http.post(f"{EXPERTISE}/papers/codes/downloads", json={"code": code})
+        assert extract_pdf_text(by_code.content) == text
 
     async def test_applicant_cannot_read_the_conclusion_before_the_decision(self, convened: StepwiseDriver) -> None:
         applicant, path = await convened.get_applicant_client(), f"{EXPERTISE}/applications/{convened.application}"

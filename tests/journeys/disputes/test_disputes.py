@@ -5,8 +5,11 @@ from uuid import UUID
 
 from reglament.client.client import Client
 from reglament.examples.format import ScriptedCaseAction
+from services.intake.agencies.feed.disputes import convert_dispute_event_for_agencies
 from services.notification.mail.notices import compose_email_to_applicant
 from services.notification.settings import MailSettings
+from shared.contracts.agency_events import ComplaintDecisionRetractedData
+from shared.contracts.complaints import ComplaintDecisionRetracted
 from shared.contracts.intake import RepresentativeNamed
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.documents.pdf_text import extract_pdf_text
@@ -193,3 +196,6 @@ async def test_clerk_retracts_a_mistaken_dismissal_and_records_the_right_decisio
     [decision] = (await case.applicant.get(f"{case.path}/complaints"))["items"][0]["decisions"]
     assert "Жалоба удовлетворена" in extract_pdf_text((await case.applicant.file(decision["paper"]))[1])
     assert await case.count_events("DecisionCancelled") == 1
+    stored = await installation.load_case("intake", case.driver.application)
+    told_to_agencies = convert_dispute_event_for_agencies(stored, stored.get_latest_event(ComplaintDecisionRetracted))
+    assert told_to_agencies == (ComplaintDecisionRetractedData, {"complaint": state["open_complaint"]["number"]})

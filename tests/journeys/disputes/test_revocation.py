@@ -140,6 +140,8 @@ async def test_late_letter_extends_the_time_to_object(installation: Installation
     path, clock = f"{INTAKE}/applications/{chain.application}", chain.driver.stage.move_demo_clock
     await clock(local_time("2026-04-06 10:00"))
     await chain.send("head", f"{path}/revocation/announcement", reasons=REASONS)
+    repeated = await chain.send_refused("head", f"{path}/revocation/announcement", reasons=REASONS)
+    assert repeated == "revocation-already-announced"
     await clock(local_time("2026-04-10 10:00"))
     assert "record-delivery" in {command["name"] for command in await chain.get("clerk", f"{path}/commands")}
     letter = {"told_at": "2026-04-08T11:00:00+05:00"}

@@ -8,9 +8,12 @@ from typing import Any
 import pytest
 
 from reglament.examples.loading import load_example_case
+from services.intake.agencies.feed.disputes import convert_dispute_event_for_agencies
 from services.intake.cases.application.domain import Application
 from shared.case.loading import load_case
 from shared.case.money.payment_orders import find_payment_order_of_case
+from shared.contracts.agency_events import GrantReinstatedData
+from shared.contracts.successors import GrantReinstated
 from tests.journeys.disputes.short_cases import (
     REGISTRATION,
     begin_chain,
@@ -117,6 +120,9 @@ async def test_successor_annulled_by_an_earlier_release_leaves_the_old_benefit(i
         ("granted", "259500.00")
     ]
     assert await chain.get_budget_left() == "740500.00"
+    old_case = await installation.load_case("intake", old)
+    reinstated = old_case.get_latest_event(GrantReinstated)
+    assert convert_dispute_event_for_agencies(old_case, reinstated) == (GrantReinstatedData, {})
     chain.driver.application = old
     assert await chain.pay() == "259500.00"
 

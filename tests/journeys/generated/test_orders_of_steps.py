@@ -11,8 +11,10 @@ from reglament.demo.environment import DemoEnvironment
 from shared.case import custody
 from shared.case.events import CaseEvent, CaseEventSet
 from shared.kernel.commands.cache import clear_cache
+from shared.procedure.editions import InvalidRegulation
 from shared.procedure.format import Procedure
 from tests.journeys.available_commands import fetch_available_commands
+from tests.journeys.erasure import erase_applicant
 from tests.journeys.generated.player import CasePlayer, publish_act
 from tests.journeys.generated.procedures import SITTING, Data, assumed, build_chain, lint_procedure_data
 from tests.journeys.installation import Installation
@@ -145,3 +147,50 @@ async def test_ground_that_rests_on_a_skipped_step_says_so(installation: Install
     path = f"/api/commission/v1/determinations/{player.application}/refusal"
     clerk, refusal = await player.stage.get_client("clerk"), {"ground": "unsafe", "reasons": "-"}
     await installation.send_refused(clerk, path, refusal, code="refusal-ground-needs-step", status=422)
+    path, report = (
+        f"/api/expertise/v1/applications/{player.application}/reports",
+        {"outcome": "positive", "findings": "-"},
+    )
+    await installation.send_refused(clerk, path, report | {"step": "report"}, code="not-in-this-case", status=409)
+
+
+async def test_nobody_can_send_a_notice_that_the_procedure_sends_itself(
+    installation: Installation, tmp_path: Path
+) -> None:
+    procedure = build_chain("determine", {"kind": "notify", "role": "system", "automatic": True})
+    player = await start_case(installation, tmp_path / "automatic", procedure)
+    await player.play(until="determine")
+    clerk, path = (
+        await player.stage.get_client("clerk"),
+        f"/api/notification/v1/applications/{player.application}/notices",
+    )
+    await installation.send_refused(clerk, path, {"channel": "cabinet"}, code="no-such-step", status=409)
+
+
+async def test_steps_before_a_decision_are_offered_and_missing_documents_are_recorded(
+    installation: Installation, tmp_path: Path
+) -> None:
+    procedure = build_chain("bring", "inquire", "compute-income", "determine", "notify")
+    outcomes = {"bring": "missed", "inquire": "asked", "compute-income": "positive"}
+    player = await start_case(installation, tmp_path / "offered", procedure, **outcomes)
+    case = await player.play(until="determine")
+    assert {done.step.code: done.outcome for done in case.progress.done}.items() >= outcomes.items()
+
+
+async def test_steps_of_a_result_are_offered_and_an_erasure_empties_it(
+    installation: Installation, tmp_path: Path
+) -> None:
+    steps = (*SITTING, "prepare-result", "sign-result", "register-result", "issue")
+    procedure = build_chain(*steps, result="extract", ends={"issue.refused": "refused", "issue.granted": "extract"})
+    player = await start_case(installation, tmp_path / "result", procedure, decide="granted")
+    hold_sittings_on_paper(player)
+    assert (await player.play()).progress.ended.outcome == "extract"
+    head, path = await player.stage.get_client("head"), f"/api/commission/v1/results/{player.application}"
+    assert "Наубайхана" in str(await head.get(path))
+    await erase_applicant(installation, player)
+    assert "Наубайхана" not in str(await head.get(path))
+
+
+def test_official_cannot_decide_before_the_bodys_protocol(tmp_path: Path) -> None:
+    with pytest.raises(InvalidRegulation, match="let an official decide on its protocol"):
+        lint_procedure_data(tmp_path / "early", build_chain("determine", *SITTING, "notify"))

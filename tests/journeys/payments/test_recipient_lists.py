@@ -43,7 +43,9 @@ async def test_person_on_two_lists_is_paid_once_and_the_dead_are_not_paid(instal
     )
     executor = await first.stage.get_client("executor")
     dead = {"number": dana[0], "ground": "death"}
-    await executor.command(f"{INTAKE}/applications/{first.application}/people/struck", dead)
+    struck = f"{INTAKE}/applications/{first.application}/people/struck"
+    await installation.send_refused(executor, struck, dead | {"ground": "rude"}, code="unknown-ground", status=422)
+    await executor.command(struck, dead)
     for case in (first, second):
         await approve_list(case)
     people = [(await pay_list(installation, case))["people"] for case in (first, second)]
