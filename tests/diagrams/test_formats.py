@@ -136,7 +136,7 @@ def test_bpmn_nodes_list_their_sequence_flows(tag: str, end: str) -> None:
     assert listed == {(flow.get(end), flow.get("id")) for flow in bpmn.findall(".//{*}sequenceFlow")}
 
 
-@pytest.mark.parametrize("lanes", variations([1, 8, 14], always=[8]))
+@pytest.mark.parametrize("lanes", variations([1, 8, 14], always=[8, 14]))
 def test_a_large_diagram_continues_on_further_pages_and_loses_nothing(lanes: int) -> None:
     nodes = tuple(Node(f"n{i}", "action", f"l{i // 5 % lanes}", f"Step {i} of all", (f"n{i}",)) for i in range(70))
     diagram = replace(

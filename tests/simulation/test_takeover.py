@@ -385,7 +385,7 @@ WAITING_COMMANDS = [
 ]
 
 
-@pytest.mark.parametrize(("row", "command"), variations(WAITING_COMMANDS, always=WAITING_COMMANDS[:1]))
+@pytest.mark.parametrize(("row", "command"), variations(WAITING_COMMANDS, always=WAITING_COMMANDS[:2]))
 async def test_reversal_outdates_a_waiting_request(office: Office, row: Json, command: Move) -> None:
     four_eyes = [Move("policy", enter={"four-eyes": is_on}) for is_on in (True, False)]
     reversal = Move("reverse-takeover", at="intake A")
@@ -437,7 +437,7 @@ async def test_row_that_a_pay_list_left_out_can_be_reversed(office: Office) -> N
     await inspect_installation(world)
 
 
-@pytest.mark.parametrize("place", variations(REACHABLE_STEPS, always=["benefit determine"]))
+@pytest.mark.parametrize("place", variations(REACHABLE_STEPS, always=["benefit determine", "calculated income"]))
 async def test_running_case_can_be_finished(office: Office, place: str) -> None:
     kind, step = place.split()
     number = "firm-1" if kind in ("competition", "grant") else "person-1"
@@ -449,8 +449,9 @@ async def test_running_case_can_be_finished(office: Office, place: str) -> None:
     assert ended.outcome == "assistance" if step == "determine" else ended.ending_event.step
 
 
-@pytest.mark.exhaustive
-@pytest.mark.parametrize("row", [BENEFIT | {"sum": "4325"}, CONTRACT], ids=lambda row: row["kind"])
+@pytest.mark.parametrize(
+    "row", variations([BENEFIT | {"sum": "4325"}, CONTRACT], always=[CONTRACT]), ids=lambda row: row["kind"]
+)
 async def test_complaint_leads_to_a_successor_that_pays_only_the_rest(office: Office, row: Json) -> None:
     complaint = Move("complain", by="applicant", at="intake A"), Move("satisfy-complaint", at="intake A")
     history = await play(office, take_over(row | {"decided_on": "2026-10-20"}), *complaint, until="inspection")
@@ -463,7 +464,6 @@ async def test_stop_claims_back_months_that_were_paid_before_the_takeover(office
     assert (await read_statement(office))["owed"] == 34600
 
 
-@pytest.mark.exhaustive
 async def test_month_paid_before_the_takeover_can_come_back(office: Office) -> None:
     await play(office, take_over(BENEFIT), Move("record-sent-back", at="benefit A"), until="inspection")
     assert (await read_statement(office))["returned"] >= 17300

@@ -237,6 +237,20 @@ async def test_voting_bodys_call_counts_the_cases_that_were_filed_before_its_mon
     assert await office.post_refused(FARIDA, closing, reasons="-") == "call-money-exceeded"
 
 
+async def test_voting_bodys_call_without_money_limits_no_grant(competition: Competition) -> None:
+    office, procedure = competition.office, competition.edition["procedure"]
+    del procedure["body"]["scores"], procedure["calls"]["announced"][0]["tenge"]
+    await competition.publish(code="summer")
+    applications = [await competition.apply("1200000.00") for _ in range(3)]  # more than the spring call's money
+    sitting = await competition.begin_sitting(*applications)
+    for application in applications:
+        await office.discuss_item(sitting, application)
+        for member in JURY:
+            await office.post_ok(member, f"/sittings/{sitting}/items/{application}/votes", choice="for")
+        await office.post_ok(FARIDA, f"/sittings/{sitting}/items/{application}/decision", reasons="-")
+    assert [(await office.load_case(application)).awarded for application in applications] == ["1200000.00"] * 3
+
+
 async def test_concurrent_sittings_do_not_exceed_the_money(competition: Competition) -> None:
     """Editions with different rules cannot share an agenda, so their sittings can be closed at the same time."""
     await competition.publish(tenge="1500000")

@@ -20,7 +20,6 @@ from shared.kernel.runtime.limited_subprocess import ResourceLimits
 from tests.intake.archives import copy_act, replace_in_file, zip_act, zip_act_like_windows
 from tests.intake.intake_client import PREFIX, IntakeClient
 from tests.intake.regulations.publishing import count_published_events, upload_act
-from tests.support.variations import variations
 
 PROCEDURE_CODE = "tobyl-2021/startups"
 
@@ -192,7 +191,7 @@ BREAKING_EDITS = {
 
 
 class TestInvalidAct:
-    @pytest.mark.parametrize("name", variations(BREAKING_EDITS, always=["no YAML", "a prefix that is taken"]))
+    @pytest.mark.parametrize("name", BREAKING_EDITS)
     async def test_invalid_act_is_refused_with_file_and_line(self, counter: IntakeClient, act: Path, name: str) -> None:
         file, old, new, expected_text = BREAKING_EDITS[name]
         replace_in_file(act / file, old, new)

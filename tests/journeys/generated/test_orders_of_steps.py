@@ -8,6 +8,7 @@ import pytest
 
 from reglament.client.client import Answered
 from reglament.demo.environment import DemoEnvironment
+from reglament.demo.people import DEMO_USERNAME_BY_ROLE
 from shared.case import custody
 from shared.case.events import CaseEvent, CaseEventSet
 from shared.kernel.commands.cache import clear_cache
@@ -167,7 +168,7 @@ async def test_nobody_can_send_a_notice_that_the_procedure_sends_itself(
     await installation.send_refused(clerk, path, {"channel": "cabinet"}, code="no-such-step", status=409)
 
 
-async def test_steps_before_a_decision_are_offered_and_missing_documents_are_recorded(
+async def test_steps_before_a_decision_are_offered_and_inquiries_end_with_it(
     installation: Installation, tmp_path: Path
 ) -> None:
     procedure = build_chain("bring", "inquire", "compute-income", "determine", "notify")
@@ -175,6 +176,12 @@ async def test_steps_before_a_decision_are_offered_and_missing_documents_are_rec
     player = await start_case(installation, tmp_path / "offered", procedure, **outcomes)
     case = await player.play(until="determine")
     assert {done.step.code: done.outcome for done in case.progress.done}.items() >= outcomes.items()
+
+    executor = await player.stage.get_client(DEMO_USERNAME_BY_ROLE[case.get_steps_of_kind("inquire")[0].role])
+    offers = await fetch_available_commands(executor, player.application, "expertise")
+    [letters] = [offer["href"] for offer in offers if offer["name"] == "write-inquiry"]
+    await player.play(until="notify")
+    await installation.send_refused(executor, letters, {"to": "-", "asked": "-"}, code="inquiry-closed", status=409)
 
 
 async def test_steps_of_a_result_are_offered_and_an_erasure_empties_it(

@@ -121,7 +121,9 @@ async def test_demo_story_continues_after_an_interruption(
     installation: Installation, monkeypatch: pytest.MonkeyPatch, exhaustive: bool
 ) -> None:
     """Three commands lose their responses, and the story starts again each time. `make test-all` fills all of it."""
-    story = load_evaluation_story() if exhaustive else shorten_story(load_evaluation_story())
+    story, awaited = load_evaluation_story(), AWAITED_IN_WHOLE_STORY
+    if not exhaustive:
+        story, awaited = shorten_story(story), AWAITED_IN_SHORT_STORY
     monkeypatch.setattr("reglament.demo.stories.evaluation.filling.load_evaluation_story", lambda: story)
     send, sent = Client.command, Counter[str]()
 
@@ -149,5 +151,4 @@ async def test_demo_story_continues_after_an_interruption(
     for year in (2022, 2023):
         bodies = (await auditor.get(f"{SCORING}/board", period=year, fresh=True))["bodies"]
         steps[year] = Counter(s["awaits"] for body in bodies if body["bin"] in bins for s in body["sheets"].values())
-    assert steps[2022] == {"nothing": 40 if exhaustive else 12}
-    assert steps[2023] == (AWAITED_IN_WHOLE_STORY if exhaustive else AWAITED_IN_SHORT_STORY)
+    assert steps == {2022: {"nothing": sum(awaited.values())}, 2023: awaited}
