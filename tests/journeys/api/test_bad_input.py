@@ -12,7 +12,16 @@ from schemathesis.core.result import Ok
 
 from reglament.client.client import Client
 from shared.identity.roles import AccountRoleGrant, Role
-from tests.journeys.filing import CABINET, COMMISSION, INTAKE, NOTIFICATION, create_convened_sitting, form_separate_body
+from tests.access.runner import fetch_operations
+from tests.journeys.filing import (
+    CABINET,
+    COMMISSION,
+    INTAKE,
+    NOTIFICATION,
+    create_convened_sitting,
+    create_registered_application,
+    form_separate_body,
+)
 from tests.journeys.installation import Installation, Json
 from tests.support.agencies import AddedAgency, add_agency
 from tests.support.variations import variations
@@ -35,6 +44,32 @@ class TestEveryRoute:
             if (answer := await _send(installation, case, existing_ids, treasury)).status_code >= 500
         ]
         assert failed == []
+
+
+async def test_unknown_object_is_not_found(installation: Installation) -> None:
+    case, unknown = (await create_registered_application(installation)).id, uuid4()
+    await installation.wait_until_consistent(case)
+    paths = (
+        f"{COMMISSION}/payments/nobody",
+        f"{COMMISSION}/payments/nobody/statement",
+        f"{COMMISSION}/budgets/nobody/commands",
+        f"{COMMISSION}/calls/no-act/no-procedure/spring",
+        f"{COMMISSION}/determinations/{case}/paper",
+        f"{INTAKE}/applications/{case}/complaints/{unknown}/receipt/paper",
+        f"{INTAKE}/procedures/no-act/no-procedure/guide",
+        f"{INTAKE}/procedures/no-act/no-procedure/values",
+        f"{INTAKE}/calendars/no-calendar/years/2026",
+        f"{NOTIFICATION}/applications/{unknown}/papers",
+        f"{NOTIFICATION}/applications/{case}/notices/{unknown}/paper",
+        f"{NOTIFICATION}/calendars/no-calendar/preview",
+    )
+    reads = [operation.pattern for operation in await fetch_operations(installation) if operation.method == "GET"]
+    assert [path for path in paths if not any(read.fullmatch(path) for read in reads)] == []
+
+    providers = (installation.stage.provider_code, "nobody")
+    reader = installation.make_client(None, *(AccountRoleGrant(role=r, provider=p) for r in Role for p in providers))
+    statuses = {path: (await installation.send(reader, path, method="GET")).status_code for path in paths}
+    assert statuses == dict.fromkeys(paths, 404)
 
 
 def _generate_requests(openapi: Json) -> Iterator[Any]:

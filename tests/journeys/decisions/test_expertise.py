@@ -188,6 +188,13 @@ class TestMaterialsSent:
         ]
         assert [answer.status_code for answer in answers] == [200, 404]
 
+    async def test_form_for_naming_experts_shows_their_workloads(
+        self, installation: Installation, sent: StepwiseDriver, examined: StepwiseDriver
+    ) -> None:
+        head = await sent.stage.get_client("institute-head")
+        page = await open_page(installation, head, f"/cases/{sent.application}/name-experts")
+        assert LEAD_NAME in page.read(".expert-loads")
+
     async def test_the_institute_grants_a_withdrawal(self, installation: Installation) -> None:
         case = await play_until_materials_sent(installation)
         await installation.send_ok(

@@ -151,4 +151,4 @@ async def test_demo_story_continues_after_an_interruption(
     for year in (2022, 2023):
         bodies = (await auditor.get(f"{SCORING}/board", period=year, fresh=True))["bodies"]
         steps[year] = Counter(s["awaits"] for body in bodies if body["bin"] in bins for s in body["sheets"].values())
-    assert steps == {2022: {"nothing": sum(awaited.values())}, 2023: awaited}
+    assert steps == {2022: {"nothing": len(story.bodies) * len(story.parts)}, 2023: awaited}

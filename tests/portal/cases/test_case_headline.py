@@ -21,6 +21,8 @@ def step(kind, *missing, role="head"):
         ("registered code-given", {"open": [step("check")]}, None),
         ("corrections-asked", {"corrections_asked": {}}, "corrections-asked"),
         ("corrections-asked", {"open": [step("check")]}, None),
+        ("withdrawal-asked", {"withdrawal": {}}, "withdrawal-asked"),
+        ("withdrawal-asked", {"open": [step("sit")]}, None),
         ("papers-asked", {"open": [step("bring", role="applicant")]}, "papers-asked"),
         ("determine-granted account-changed code-given", {"result": {"outcome": "assistance"}}, "determine-granted"),
     ],
