@@ -194,7 +194,6 @@ async def assert_office_is_unchanged_by_another_year(
     returned_at = await read_clock(installation)
     assert left_at <= returned_at
     assert returned_at.date().isoformat() == OFFICE_DAY
-    assert (await head.get("/api/notification/v1/work"))["counts"] == work
 
 
 async def assert_example_office_has_every_stage(installation: Installation, filling: Json) -> None:

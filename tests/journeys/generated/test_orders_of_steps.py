@@ -140,7 +140,7 @@ async def test_applicants_days_run_from_a_day_off(installation: Installation, tm
     assert due.date() == date(2019, 12, 10)
 
 
-async def test_ground_that_rests_on_a_skipped_step_says_so(installation: Installation, tmp_path: Path) -> None:
+async def test_skipped_step_supports_no_ground_and_cannot_be_done(installation: Installation, tmp_path: Path) -> None:
     procedure = build_chain("inquire", {"kind": "report", "only": ["inquire.asked"]}, "determine", "notify")
     procedure["refusal_grounds"].append(assumed("unsafe", shown_by="report.negative"))
     player = await start_case(installation, tmp_path / "skipped", procedure, inquire="complete")
@@ -148,11 +148,9 @@ async def test_ground_that_rests_on_a_skipped_step_says_so(installation: Install
     path = f"/api/commission/v1/determinations/{player.application}/refusal"
     clerk, refusal = await player.stage.get_client("clerk"), {"ground": "unsafe", "reasons": "-"}
     await installation.send_refused(clerk, path, refusal, code="refusal-ground-needs-step", status=422)
-    path, report = (
-        f"/api/expertise/v1/applications/{player.application}/reports",
-        {"outcome": "positive", "findings": "-"},
-    )
-    await installation.send_refused(clerk, path, report | {"step": "report"}, code="not-in-this-case", status=409)
+    path = f"/api/expertise/v1/applications/{player.application}/reports"
+    report = {"step": "report", "outcome": "positive", "findings": "-"}
+    await installation.send_refused(clerk, path, report, code="not-in-this-case", status=409)
 
 
 async def test_nobody_can_send_a_notice_that_the_procedure_sends_itself(
@@ -161,10 +159,8 @@ async def test_nobody_can_send_a_notice_that_the_procedure_sends_itself(
     procedure = build_chain("determine", {"kind": "notify", "role": "system", "automatic": True})
     player = await start_case(installation, tmp_path / "automatic", procedure)
     await player.play(until="determine")
-    clerk, path = (
-        await player.stage.get_client("clerk"),
-        f"/api/notification/v1/applications/{player.application}/notices",
-    )
+    clerk = await player.stage.get_client("clerk")
+    path = f"/api/notification/v1/applications/{player.application}/notices"
     await installation.send_refused(clerk, path, {"channel": "cabinet"}, code="no-such-step", status=409)
 
 
