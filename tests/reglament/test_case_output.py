@@ -157,7 +157,8 @@ class TestExampleCasePrinter:
             "script": script,
             "timeline": [make_action_entry("1", "Check", "2026-03-05T10:00Z")],
         }
-        assert self.print_states(state, state)[4:-1] == [
+        _title, _provider, _action, _role, *remarks, _outcome = self.print_states(state, state)
+        assert remarks == [
             "determine at 06.03.2026 10:00 is refused, as expected: Not heard yet",
             "Hearing: objections until 10.03.2026 18:30, refusal from 11.03.2026 09:00",
             "Complaint C1: late (last day 12.06.2026), pass on by 18.06.2026 18:30, answer by 14.07.2026 18:30",

@@ -70,6 +70,8 @@ async def test_fault_is_found_and_shrunk(office: Office, monkeypatch: pytest.Mon
 
 
 async def test_person_who_is_paid_for_twice_is_found(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
+    """One person applies twice, and the product is made to overlook the first grant."""
+
     async def find_no_months(*_: object) -> None:
         return None
 

@@ -238,6 +238,7 @@ async def test_spending_with_another_reference_counts_once(office: Office) -> No
 async def test_spending_that_is_reversed_before_commission_learns_of_it_is_not_counted(office: Office) -> None:
     world = await start(office)
     path = await import_rows(office, world.resolve(SPENDING))
+    # Only intake runs, so commission receives the spending together with its reversal.
     while busy := [loop for loop in office.system.loops if loop.has_work and loop.name.startswith("intake")]:
         await busy[0].take_turn()
     await reverse_spending(office, path)

@@ -9,6 +9,7 @@ from reglament.demo.stories.evaluation.story import load_evaluation_story
 from reglament.demo.stories.grant_office_plan import GrantOfficePlan, load_grant_office_plan
 
 GRANT_PROJECT_PLACES_BY_ROUND = ((0, 3), (0,), (0,), (0,), (0,), (0, 4), (), (6,), (0,))
+"""The positions of the projects to keep in each round of `grant_office.yaml`."""
 EXAMPLE_OFFICE_STORY_PLACES = (1, 2, 6, 7, 8)
 """Four disputes, of which one waits for the head, and a call with four projects."""
 

@@ -1,4 +1,4 @@
-"""The shortened stories send every kind of command that the whole ones send."""
+"""The shortened grant office and example office take every kind of step that the whole ones take."""
 
 import pytest
 

@@ -191,6 +191,7 @@ class TestMaterialsSent:
     async def test_form_for_naming_experts_shows_their_workloads(
         self, installation: Installation, sent: StepwiseDriver, examined: StepwiseDriver
     ) -> None:
+        """The `examined` case gives the experts a workload."""
         head = await sent.stage.get_client("institute-head")
         page = await open_page(installation, head, f"/cases/{sent.application}/name-experts")
         assert LEAD_NAME in page.read(".expert-loads")
