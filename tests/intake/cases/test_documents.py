@@ -7,12 +7,11 @@ import pytest
 
 from shared.documents import issuing
 from shared.documents.codes import derive_document_lookup_code
-from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.documents.seal import verify_pdf_system_signature
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.documents.pdf_text import extract_pdf_text
 from tests.intake.cases.sample_requests import REFUSAL_BODY
-from tests.intake.intake_client import OTHER_IIN, PREFIX, PROVIDER, SECRET, IntakeClient
+from tests.intake.intake_client import OTHER_IIN, PREFIX, PROVIDER, SAMPLE_PDF, SECRET, IntakeClient
 
 
 class TestReceiptDocument:
@@ -51,9 +50,7 @@ class TestReceiptDocument:
         assert response.json() == {"found": expected}
 
     async def test_check_says_that_a_scan_has_no_seal(self, counter: IntakeClient) -> None:
-        response = await counter.client.post(
-            f"{PREFIX}/papers/checks", files={"file": ("a.pdf", make_sample_scan_pdf(""))}
-        )
+        response = await counter.client.post(f"{PREFIX}/papers/checks", files={"file": ("a.pdf", SAMPLE_PDF)})
         assert response.json() == {"found": "without-seal"}
 
     async def test_receipt_found_by_verification_code_omits_the_cabinet_code(

@@ -14,12 +14,11 @@ from shared.case.events import CaseEvent
 from shared.case.questions import build_url_path_for_agency_answer, list_questions_to_agencies
 from shared.contracts.canonical import canonical
 from shared.contracts.hearing import ApplicantObjected, HearingWaived
-from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import Role
 from shared.procedure.editions import PublishedEdition, parse_edition
 from tests.documents.pdf_text import extract_pdf_text
 from tests.intake.agencies.registers import add_register, read_case
-from tests.intake.intake_client import IntakeClient, package_body
+from tests.intake.intake_client import SAMPLE_PDF, IntakeClient, package_body
 from tests.support.law_today import build_grant, local_time
 
 PROCEDURE, PROVIDER = "karaganda-today/new-business-ideas", "karaganda-today"
@@ -125,7 +124,7 @@ async def test_waiver_at_the_counter_needs_a_scan_and_cannot_precede_the_announc
 
     upload = await counter.client.post(
         f"/api/intake/v1/applications/{application}/documents",
-        files={"file": ("waiver.pdf", make_sample_scan_pdf("Waiver"), "application/pdf")},
+        files={"file": ("waiver.pdf", SAMPLE_PDF, "application/pdf")},
         headers=counter.auth_headers(Role.CHANCELLERY, PROVIDER) | {"Idempotency-Key": str(uuid4())},
     )
     scans, handed_in_at = [upload.json()["id"]], local_time("2026-03-05 17:00")
