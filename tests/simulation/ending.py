@@ -7,9 +7,9 @@ from decimal import Decimal
 
 from shared.case.money.payment_status import get_granted_benefit
 from tests.simulation.acts import PROVIDER
-from tests.simulation.invariants import Chain, audit, find_granted_sum
+from tests.simulation.invariants import Chain, audit
 from tests.simulation.moves import Move
-from tests.simulation.office import BUDGET_YEARS, COMMISSION
+from tests.simulation.office import BUDGET_YEARS, COMMISSION, POVERTY_LINES
 from tests.simulation.player import Player
 from tests.simulation.progress import FORWARD_COMMANDS, LAST_RESORT_COMMANDS, OFFICIALS, Progress, Step
 from tests.simulation.violations import Violation, require
@@ -44,13 +44,13 @@ class Ending:
             await self.world.office.command("official", f"{COMMISSION}/budgets/{PROVIDER}/{year}", AMPLE_BUDGET, "PUT")
         if any(case.kind == "calculated" for case in self.world.cases.values()):
             for month in range(1, 13, 3):
-                await self.world.office.enter_poverty_line(date(LAST_PAYDAY.year, month, 1))
+                await self.player.enter_poverty_line(date(LAST_PAYDAY.year, month, 1), POVERTY_LINES[0])
             await self.player.settle()
         while unfinished := [case async for case in self._iter_unfinished_cases()]:
             await self._finish_case(unfinished[0])
         await self.player.play(Move("wait", enter={"days": max((LAST_PAYDAY - self.world.today).days, 0)}))
         await self._pay_everybody()
-        await self._check_sums(await audit(self.player))
+        await self._check_sums(await audit(self.player, is_final=True))
 
     async def _iter_unfinished_cases(self) -> AsyncIterator[KnownCase]:
         for case in self.world.cases.values():
@@ -167,14 +167,10 @@ class Ending:
     async def _check_sums(self, chains: list[Chain]) -> None:
         received = self.player.bank.received
         for chain in chains:
-            name, granted = chain[0].known.chain, find_granted_sum(chain)
             for audited in chain:
                 benefit, is_in_force = get_granted_benefit(audited.case), not (audited.benefit or {}).get("replaced_by")
                 is_provisional = benefit and is_in_force and any(one.provisional for one in benefit.schedule or ())
                 require(not is_provisional, "not-indexed", f"{audited.known.name} still has a provisional month")
-            if granted is not None and not any(audited.is_stopped for audited in chain):
-                kept = received[name] - sum(audited.owed for audited in chain)
-                require(kept == granted, "not-paid-in-full", f"{name} got {kept} of {granted}")
         budgets = [
             await self.world.office.find("official", f"{COMMISSION}/budgets/{PROVIDER}/{y}") for y in BUDGET_YEARS
         ]

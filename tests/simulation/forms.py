@@ -7,9 +7,11 @@ from random import Random
 from typing import Any
 
 from tests.simulation.office import Json
-from tests.simulation.typed_fields import add_relatives, choose_typed_answers, fill_typed_fields, has_typed_fields
+from tests.simulation.typed_fields import choose_typed_answers, fill_typed_fields, has_typed_fields
 
 PEOPLE = ("person-1", "person-2", "person-3")
+RELATIVES = ("person-2", "person-3", "person-4")
+"""Families share these members, two of whom also apply."""
 SUMS = ("1000", "20000", "200000", "600000", "1000000")
 SMALLEST_SUM = "0.01"
 COUNTS = ("10", "40", "70", "100")
@@ -32,6 +34,8 @@ def fill_plainly(schema: Json, enter: Json, path: str = "") -> Any:
 
     The result still holds names such as `person-1`, `account-2`, `day-3` or `scan`.
     """
+    if path == "household" and path in enter:
+        return [{"number": person, "name": "Text"} for person in enter[path]]
     if path in enter:
         return _find_choice(schema, enter[path])
     if "const" in schema or "default" in schema:
@@ -43,12 +47,11 @@ def fill_plainly(schema: Json, enter: Json, path: str = "") -> Any:
     if has_typed_fields(schema):
         return fill_typed_fields(schema, enter, path)
     if "properties" in schema:
-        filled = {
+        return {
             name: fill_plainly(inner, enter, inner_path)
             for name, inner, inner_path in _iter_fields(schema, path)
             if _is_required(schema, name) or any(f"{given}.".startswith(f"{inner_path}.") for given in enter)
         }
-        return add_relatives(filled)
     if schema.get("type") == "array":
         return _fill_list(schema, path)
     return PLAIN_VALUE_BY_FIELD.get(path) or _fill_single_value(schema, path.rpartition(".")[2])
@@ -60,7 +63,8 @@ def _iter_fields(schema: Json, path: str) -> Iterator[tuple[str, Json, str]]:
 
 def _is_required(schema: Json, name: str) -> bool:
     is_account = name == "iban" and "cash" in schema["properties"]
-    return name in schema.get("required", ()) or "const" in schema["properties"][name] or is_account
+    is_family = name == "household" and "answers" in schema["properties"]
+    return name in schema.get("required", ()) or "const" in schema["properties"][name] or is_account or is_family
 
 
 def _find_choice(schema: Json, value: Any) -> Any:

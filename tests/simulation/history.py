@@ -6,11 +6,13 @@ from dataclasses import dataclass, field
 from tests.simulation.bank import Bank
 from tests.simulation.ending import Ending
 from tests.simulation.evaluation import EVALUATION_PLACE, check_board_agrees
+from tests.simulation.facts import Reporter
 from tests.simulation.inspection import inspect_installation
-from tests.simulation.invariants import audit
+from tests.simulation.invariants import audit, check_offers
 from tests.simulation.moves import Move
 from tests.simulation.office import Office
 from tests.simulation.player import Player
+from tests.simulation.restoring import check_restored_copy
 from tests.simulation.scheduler import Choice, Scheduler
 from tests.simulation.undoing import play_and_undo
 from tests.simulation.violations import Violation
@@ -19,14 +21,16 @@ from tests.simulation.world import World
 COMMANDS_PER_HISTORY = 40
 MOVES_PER_AUDIT = 10
 SEEDS_PER_INSPECTION = 8
+SEEDS_PER_RESTORE = 50
 MONEY_PLACES = ("benefit", "payments", "request")
+MONEY_MOVES = ("recalculate-benefit", "figure")
 
 
 @dataclass
 class History:
     """`moves` are those that happened, and the one that broke an invariant. The moves of the ending are not among them.
 
-    `stage` is how far the checks got: `moves`, `ending` or `inspection`.
+    `stage` is how far the checks got: `moves`, `ending`, `inspection` or `restore`.
     """
 
     player: Player
@@ -40,9 +44,12 @@ class History:
             if last_stage != "moves":
                 self.stage = "ending"
                 await Ending(self.player).finish()
-            if last_stage == "inspection":
+            if last_stage in ("inspection", "restore"):
                 self.stage = "inspection"
                 await inspect_installation(self.player.world)
+            if last_stage == "restore":
+                self.stage = "restore"
+                await check_restored_copy(self.player.world)
         except Violation as violation:
             self.violation = violation
         return self
@@ -55,9 +62,10 @@ class History:
             elif move.at == EVALUATION_PLACE:
                 if self.player.world.office.system.is_settled:
                     await check_board_agrees(self.player.world)
-            elif move.at.startswith(MONEY_PLACES) or len(self.moves) % MOVES_PER_AUDIT == 0:
+            elif move.at.startswith(MONEY_PLACES) or move.do in MONEY_MOVES or len(self.moves) % MOVES_PER_AUDIT == 0:
                 await self._audit_if_settled()
         await audit(self.player)
+        await check_offers(self.player)
 
     async def _audit_if_settled(self) -> None:
         if self.player.world.office.system.is_settled:
@@ -67,11 +75,14 @@ class History:
 async def _begin_history(office: Office) -> History:
     await office.restore_state()
     world = World(office)
-    return History(Player(world, Bank(world)))
+    return History(Player(world, Bank(world), Reporter(world)))
 
 
 async def play_seed(office: Office, seed: int, commands: int = COMMANDS_PER_HISTORY) -> History:
-    history, last_stage = await _begin_history(office), "ending" if seed % SEEDS_PER_INSPECTION else "inspection"
+    history = await _begin_history(office)
+    last_stage = "ending" if seed % SEEDS_PER_INSPECTION else "inspection"
+    if seed % SEEDS_PER_RESTORE == 0:
+        last_stage = "restore"
     return await history.play(Scheduler(history.player, seed, commands).choose_moves(), last_stage)
 
 

@@ -19,6 +19,10 @@ async def inspect_installation(world: World) -> None:
     for case in world.cases.values():
         await _open_pages_of_case(world, case)
         await _open_documents(world, case)
+    await verify_installation(world)
+
+
+async def verify_installation(world: World) -> None:
     operator = Client(world.office.system.http, world.office.tokens["operator"])
     differences = (await Verification(operator, lambda _: None, patience=0).run())["differences"]
     require(not differences, "verify", str(differences[:1]))

@@ -24,6 +24,8 @@ from shared.case.money.payment_status import get_granted_benefit
 from shared.contracts.commission import ApplicationDecided, ApplicationDetermined, GrantStopped
 from shared.contracts.money import GrantResumed, PaymentReturnCancelled
 from shared.contracts.topics import SERVICES
+from tests.simulation.facts import FACT_BY_COMMAND
+from tests.simulation.model.ledger import Fact
 from tests.simulation.office import COMMISSION, EXPERTS, INTAKE, Json
 from tests.simulation.player import Player, SentCommand
 from tests.simulation.violations import require
@@ -86,8 +88,11 @@ class FamilyBenefit:
         )
 
 
-async def audit(player: Player) -> list[Chain]:
-    """Deliver all events and check the invariants. Return the chains as they were read."""
+async def audit(player: Player, is_final: bool = False) -> list[Chain]:
+    """Deliver all events and check the invariants. Return the chains as they were read.
+
+    `is_final` says that everybody should have been paid by now.
+    """
     await player.settle()
     world = player.world
     await _check_no_dead_letters(world)
@@ -103,8 +108,27 @@ async def audit(player: Player) -> list[Chain]:
     for chain in chains:
         _check_chain_stops_as_a_whole(chain)
         _check_no_quashed_ground_applies(player, chain)
-        _check_bank_agrees(player, chain)
+        await _compare_with_model(player, chain, is_final)
     return chains
+
+
+async def check_offers(player: Player) -> None:
+    """Let the model say whether a grant, a recalculation or a resumption is missing from the officials' commands."""
+    world = player.world
+    for known in world.cases.values():
+        progress = (await world.load(known)).progress
+        is_at_decision = any(opened.step.kind == "determine" for opened in progress.open_steps)
+        has_chain_ended = (await world.load(world.chains[known.chain][-1])).progress.ended
+        is_running = known.is_granted and has_chain_ended
+        for command, place, is_possible in (
+            ("grant-service", "commission", is_at_decision and known.kind in ("direct", "calculated")),
+            ("recalculate-benefit", "commission", is_running and known.kind == "calculated"),
+            ("take-stop-back", "benefit", is_running and known.kind != "list"),
+        ):
+            if is_possible and not player.reporter.is_budget_cut:
+                offers = await world.fetch_offers("substitute", f"{place} {known.name}")
+                if all(offer["name"] != command for offer in offers):
+                    player.reporter.oracle.miss(Fact(FACT_BY_COMMAND[command], world.today, known.name, {}))
 
 
 async def _load(world: World, known: KnownCase) -> AuditedCase:
@@ -259,21 +283,30 @@ def _reports(world: World, sent: SentCommand, ground: str, about: AuditedCase) -
     return named is None or named.kind == "list" or named.applicant == about.known.applicant
 
 
-def _check_bank_agrees(player: Player, chain: Chain) -> None:
-    """By the bank's record, a chain has received at most its grant, apart from its debt and withheld orders."""
-    name = chain[0].known.chain
-    received = player.bank.received[name]
-    require(received >= 0, "more-returned-than-sent", f"{name} has received {received}")
-    if (granted := find_granted_sum(chain)) is not None:
-        orders = [order for audited in chain if audited.contract for order in audited.contract["orders"]]
-        owed = sum(audited.owed for audited in chain) + sum(Decimal(o["sum"]) for o in orders if o["is_withheld"])
-        require(received - owed <= granted, "overpaid", f"{name} got {received} of {granted}, and owes only {owed}")
+async def _compare_with_model(player: Player, chain: Chain, is_final: bool) -> None:
+    first = chain[0].known
+    office = player.world.office
+    received = player.bank.received[first.chain]
+    require(received >= 0, "more-returned-than-sent", f"{first.chain} has received {received}")
+    orders = [order for audited in chain if audited.contract for order in audited.contract["orders"]]
+    shares = [await office.find("official", f"{COMMISSION}/entitlements/{s}") for a in chain for s in a.known.shares]
+    benefits = [audited.benefit for audited in chain if audited.benefit]
+    is_payable = chain[-1].case.progress.ended and not any(benefit["held"] for benefit in benefits)
+    reviews = await office.find("official", f"{PAYMENTS}/benefit-reviews") if first.kind == "calculated" else None
+    shown = {
+        "granted": _find_granted_sum(chain) if chain[-1].case.progress.ended else None,
+        "received": received,
+        "owed": sum(audited.owed for audited in chain) + sum(Decimal(share["owed"]) for share in shares),
+        "due": sum(Decimal(benefit["due"]) for benefit in benefits) if is_payable else None,
+        "withheld": sum(Decimal(order["sum"]) for order in orders if order["is_withheld"]),
+        "is_under_review": any(audited.known.id in str(reviews) for audited in chain),
+        "is_final": is_final,
+    }
+    player.reporter.oracle.compare(Fact(first.kind, player.world.today, first.chain, shown))
 
 
-def find_granted_sum(chain: Chain) -> Decimal | None:
-    """Return the sum of the chain's latest benefit or signed contract. A list's depends on other lists, so it is None."""
-    if chain[0].known.kind == "list":
-        return None
+def _find_granted_sum(chain: Chain) -> Decimal:
+    """Return the sum of the chain's latest benefit or signed contract."""
     for audited in reversed(chain):
         if benefit := get_granted_benefit(audited.case):
             return Decimal(benefit.total)

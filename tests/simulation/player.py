@@ -3,7 +3,7 @@
 import json
 from collections import Counter
 from dataclasses import dataclass, field
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 from decimal import Decimal
 from itertools import chain
 from random import Random
@@ -15,6 +15,7 @@ from services.intake.main import publish_editions
 from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.simulation.acts import PROVIDER, build_amended_edition
 from tests.simulation.bank import Bank
+from tests.simulation.facts import Reporter
 from tests.simulation.forms import PEOPLE, SMALLEST_SUM, Variations, fill_plainly
 from tests.simulation.moves import Move
 from tests.simulation.office import INTAKE, Json
@@ -55,6 +56,7 @@ class Player:
 
     world: World
     bank: Bank
+    reporter: Reporter
     sent: list[SentCommand] = field(default_factory=list)
     refusals: Counter[tuple[str, str]] = field(default_factory=Counter)
     editions: int = 0
@@ -83,6 +85,7 @@ class Player:
         self.world.learn_from_events(new_case_name)
         if system.logged_errors:
             raise Violation("logged-error", system.logged_errors[0])
+        await self.reporter.report_events()
         if system.is_settled:
             await self.bank.pay_new_orders(was_settled)
 
@@ -134,6 +137,7 @@ class Player:
         response = await self._send(move, offer, body)
         if response.is_success:
             self.sent.append(SentCommand(move, offer, body, system.clock.at))
+            await self.reporter.report_command(move, offer, body)
             if is_step and head == await store.get_head_position():
                 raise Violation("command-without-effect", f"{move.do} was accepted and did nothing")
             if move.do == "reverse-takeover":
@@ -142,6 +146,8 @@ class Player:
         problem = response.json()
         code = "/".join([problem["code"], *(error.get("code", "") for error in problem.get("errors") or ())])
         self.refusals[move.do, code] += 1
+        if was_settled:
+            self.reporter.report_refusal(move, offer, body, problem["code"])
         needs_backdating = any(error.get("pointer") in ("/at", "/told_at") for error in problem.get("errors") or ())
         must_fit = was_settled and not (needs_backdating or move.do in COMMANDS_FOR_WHICH_NO_INPUT_MAY_FIT)
         if (
@@ -203,6 +209,7 @@ class Player:
         if not (await self._send(move, offer, body)).is_success:
             return False
         self.sent.append(SentCommand(move, offer, body, self.world.office.system.clock.at))
+        await self.reporter.report_command(move, offer, body)
         await self.settle()
         was_undone = needs_confirmation(offer) or any(sent.move.do == "undo-sent-back" for sent in self.sent)
         if command.startswith("record-") and command.endswith("sent-back") and not was_undone:
@@ -228,15 +235,17 @@ class Player:
                 await office.command(
                     "operator", f"{INTAKE}/providers/{PROVIDER}/policies/{policy}", {"on": is_on}, "PUT"
                 )
+                self.reporter.was_four_eyes_on |= policy == "four-eyes" and is_on
+                self.reporter.tell("switch_policy", is_late=True, **move.enter)
             case "edition":
                 self.editions += 1
+                self.reporter.tell("amend_act", **{move.enter["of"]: self.editions})
                 await publish_editions(
                     office.system.nodes["intake"], [build_amended_edition(move.enter["of"], self.editions)]
                 )
             case "figure":
-                await office.enter_poverty_line(
-                    self.world.today + timedelta(days=move.enter["days"]), move.enter["tenge"]
-                )
+                day = self.world.today + timedelta(days=move.enter["days"])
+                await self.enter_poverty_line(day, move.enter["tenge"])
             case "calendar":
                 await self._move_day(self.world.resolve(move.enter["day"]))
             case "repeat":
@@ -249,10 +258,15 @@ class Player:
                 return await self._import_spending(move)
         return True
 
+    async def enter_poverty_line(self, day: date, tenge: str) -> None:
+        await self.world.office.enter_poverty_line(day, tenge)
+        self.reporter.tell("enter_poverty_line", is_late=True, since=str(day), tenge=tenge)
+
     async def _take_over(self, move: Move) -> bool:
         """Deliver all events in the end, because the case gets its name only once it is registered."""
         office, row = self.world.office, self.world.resolve(move.enter)
         path = await import_rows(office, row, is_rejected=row.pop("is_rejected", False))
+        self.reporter.expect_case("take_over", row)
         for turn in range(TAKEOVER_LAGS if move.lag else 0):
             await office.system.lag(Random(move.lag + turn))
         await office.system.settle()

@@ -12,16 +12,18 @@ from shared.case.disputes.reduction import find_open_reduction_hearing
 from shared.case.disputes.revocation import find_open_revocation_hearing
 from tests.simulation.evaluation import choose_evaluation_moves
 from tests.simulation.forms import MAX_NAMED_EXPERTS, PEOPLE, SUMS
+from tests.simulation.life_events import LifeEvents, choose_household
 from tests.simulation.moves import Move
-from tests.simulation.office import EXPERTS, POVERTY_LINES, Json
+from tests.simulation.office import EXPERTS, Json
 from tests.simulation.player import COMMANDS_THAT_CHOOSE_A_BENEFIT, Player, needs_confirmation
 from tests.simulation.progress import ACTORS_BY_STEP_KIND, FORWARD_COMMANDS, OFFICIALS, Progress
 from tests.simulation.system import FAILPOINTS
 from tests.simulation.takeover import choose_row
+from tests.simulation.typed_fields import choose_typed_answers
 from tests.simulation.undoing import UNDOING_COMMANDS
 from tests.simulation.world import KnownCase
 
-KIND_WEIGHTS = {"direct": 10, "benefit": 1, "list": 2, "competition": 2, "grant": 1}
+KIND_WEIGHTS = {"direct": 10, "benefit": 1, "list": 2, "competition": 3, "grant": 1}
 MOVE_WEIGHTS = {
     "any": 50,
     "forward": 28,
@@ -44,8 +46,11 @@ MOVES_PER_ROUND = 30
 MIN_COMMANDS_PER_ROUND = 4
 SWITCHED_OFF_SHARE = 0.3
 TAKEOVER_CHANCE = 0.3
-CALCULATED_CHANCE = 0.2
-FIGURE_CHANCE = 0.05
+CALCULATED_CHANCE = 0.4
+LIFE_EVENT_CHANCE = 0.2
+PROPOSAL_CHANCE = 0.7
+FIRST_PROPOSALS = ("150000", "150000", "500000")
+LATER_PROPOSALS = ("180000", "550000", "700000")
 UNDO_CHANCE = 0.15
 EVALUATION_CHANCE = 0.25
 DETOUR_CHANCE = 0.6
@@ -102,8 +107,9 @@ class Scheduler:
         enough = len(self.player.sent) // 2 + self.commands
         while (count := len(self.player.sent)) < enough:
             for _ in range(MOVES_PER_ROUND):
-                if len(self.player.sent) < enough and (choice := await self._choose_move()):
-                    yield self._add_faults(choice[0]), choice[1]
+                if len(self.player.sent) < enough:
+                    async for move, offer in self._choose_next_moves():
+                        yield self._add_faults(move), offer
             if len(self.player.sent) - count < MIN_COMMANDS_PER_ROUND and len(self.player.sent) < enough:
                 yield self._register("direct"), None  # Little is left to do in the other cases.
         if self.random.random() < EVALUATION_CHANCE:
@@ -145,10 +151,24 @@ class Scheduler:
         undo = move.do in UNDOING_COMMANDS and self.random.random() < UNDO_CHANCE
         return replace(move, lag=lag, crash=crash, undo=undo)
 
+    async def _choose_next_moves(self) -> AsyncIterator[Choice]:
+        if self.world.cases and self.random.random() < LIFE_EVENT_CHANCE:
+            known = len(self.world.cases)
+            case = self.world.chains[self._choose_case().chain][-1]
+            async for choice in LifeEvents(self.progress, self.random, case, self._register).choose_moves():
+                yield choice
+            for new in list(self.world.cases.values())[known:]:
+                for _ in range(MAX_OPENING_STEPS):
+                    if not (choice := await self._go_forward(new)):
+                        break
+                    count = len(self.player.sent)
+                    yield choice
+                    if choice[1] and len(self.player.sent) == count:
+                        break
+        elif choice := await self._choose_move():
+            yield choice
+
     async def _choose_move(self) -> Choice | None:
-        if "calculated" in self.kinds and self.formulas.random() < FIGURE_CHANCE:
-            figure = {"days": self.formulas.choice((0, 60, 90)), "tenge": self.formulas.choice(POVERTY_LINES)}
-            return Move("figure", enter=figure), None
         [what] = self.random.choices(list(MOVE_WEIGHTS), self.move_weights)
         choose = self.random.choice
         if what == "register" or not self.world.cases:
@@ -192,7 +212,7 @@ class Scheduler:
         if kind in ("direct", "benefit"):
             enter = {"applicant.number": choose(PEOPLE[: count + 1]), "project.happened_on": "printed-today"}
         elif kind == "calculated":
-            enter = {"applicant.number": choose(PEOPLE[: count + 1])}
+            enter = {"applicant.number": choose(PEOPLE[: count + 1])} | choose_typed_answers(self.random, "project")
         elif kind != "list":
             enter |= {"applicant.kind": "legal-entity", "project.amount": choose(SUMS[2:])}
         name = ascii_uppercase[count]
@@ -200,6 +220,8 @@ class Scheduler:
             row = choose_row(kind, enter["applicant.number"], self.takeovers)
             rejection = {"is_rejected": True} if self.takeovers.random() < 0.1 else {}
             return Move("take-over", enter=row | rejection, name=name, lag=self.takeovers.choice((0, self.seed + 1)))
+        if kind in ("direct", "benefit", "calculated"):
+            enter["household"] = choose_household(self.random, enter["applicant.number"])
         return Move("register", at=f"counter {kind}", enter=enter | {"project.title": name}, name=name)
 
     async def _go_forward(self, case: KnownCase) -> Choice | None:
@@ -214,12 +236,35 @@ class Scheduler:
         if find_open_reduction_hearing(loaded):
             step = await self.progress.find_command("official", f"commission {case.name}", ("recalculate-benefit",))
             return step if step and self.formulas.random() < 0.5 else (Move("wait", enter={"days": 7}), None)
+        if proposal := self._propose_sum():
+            return proposal
         if step := await self.progress.find_next_step(case):
-            if step[0].do not in COMMANDS_THAT_CHOOSE_A_BENEFIT:
-                return step
-            return replace(step[0], enter=await self.player.find_accepted_input(*step, self.random) or {}), step[1]
+            return replace(step[0], enter=await self._choose_step_inputs(case, *step)), step[1]
         is_waiting = not loaded.progress.ended and self.world.today < LAST_DAY and self.random.random() < 0.9
         return (Move("wait", enter={"days": 7}), None) if is_waiting else None
+
+    def _propose_sum(self) -> Choice | None:
+        """A sum can be proposed only between the discussion and the first vote, which random moves would seldom meet."""
+        last = self.player.sent[-1].move if self.player.sent else Move("")
+        if (
+            last.do != "discuss"
+            or self.world.cases[last.item].kind == "benefit"
+            or self.random.random() > PROPOSAL_CHANCE
+        ):
+            return None
+        sums = FIRST_PROPOSALS if last.item in self.world.chains else LATER_PROPOSALS
+        return Move("propose-sum", at=last.at, item=last.item, enter={"sum": self.random.choice(sums)}), None
+
+    async def _choose_step_inputs(self, case: KnownCase, move: Move, offer: Json) -> Json:
+        """Relatives often ask for the same benefit. It gets no dry run, so that the model judges a refusal."""
+        if move.do == "file-report" and case.kind == "calculated":
+            return choose_typed_answers(self.random, "answers")
+        if move.do not in COMMANDS_THAT_CHOOSE_A_BENEFIT:
+            return {}
+        earlier = [sent.move.enter for sent in self.player.sent if sent.move.do == move.do]
+        if earlier and self.random.random() < 0.5:
+            return self.random.choice(earlier)
+        return await self.player.find_accepted_input(move, offer, self.random) or {}
 
     async def _choose_any_command(self, case: KnownCase) -> Choice | None:
         actor, place = await self._choose_place(case)

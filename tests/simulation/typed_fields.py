@@ -1,4 +1,4 @@
-"""Fills in a form's typed fields. A move's `enter` names a column without its row, and the number of rows as `rows`."""
+"""Fills in a form's typed fields. A move's `enter` names a column without its row."""
 
 from random import Random
 
@@ -7,10 +7,7 @@ from tests.simulation.office import Json
 VARIATIONS = {
     "income": ("0", "20000", "50000.50", "100000", "400000"),
     "born": ("1984-03-12", "2019-12-20", "2020-01-20", "2025-12-15"),
-    "rows": (1, 2, 3),
 }
-RELATIVES = ("person-4", "person-3")
-"""Every family adds the same people, and the second one also applies."""
 PLAIN_ANSWER_BY_FORMAT = {"date": "1984-03-12", "money": "10000"}
 
 
@@ -30,21 +27,13 @@ def fill_typed_fields(group: Json, enter: Json, path: str) -> Json:
     for code, field in fields.items():
         if field.get("format") == "rows":
             stored = field.get("default", {})
-            count = 1 if "people" in field and path == "project" else entered.get("rows") or int(stored.get("") or 1)
+            count = len(enter["household"]) + 1 if "household" in enter else int(stored.get("") or 1)
             rows = field.get("existing_rows") or [field["columns"]] * count
             for number, row in enumerate(rows, 1):
                 known = {column: stored.get(f"{number}.{column}") for column in row["properties"]}
                 cells = _fill_row(row["properties"], known | (entered if number == len(rows) else {}))
                 answers |= {f"{code}.{number}.{column}": text for column, text in cells.items()}
     return answers
-
-
-def add_relatives(body: Json) -> Json:
-    """Name the people of the household's rows, if the answers are those of a recalculation."""
-    if not ("household" in body and "answers" in body):
-        return body
-    rows = {path.split(".")[1] for path in body["answers"] if path.startswith("household.")}
-    return body | {"household": [{"number": number, "name": "Text"} for number in RELATIVES[: len(rows) - 1]]}
 
 
 def _fill_row(fields: Json, known: Json) -> Json:

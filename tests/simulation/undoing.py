@@ -25,20 +25,20 @@ async def play_and_undo(player: Player, move: Move, offer: Json | None) -> bool:
         offer = None  # The pending events may withdraw it.
     await player.settle()
     is_first = not any(sent.move.do in (*UNDOING_COMMANDS, "send-registry") for sent in player.sent)
-    before = await _read_balances(player.world)
+    before = await read_balances(player.world)
     if not await player.play(replace(move, lag=0), offer):
         return False
     inputs = {name: value for name, value in move.enter.items() if name in SHARED_INPUTS}
     undoing = Move(UNDOING_COMMANDS[move.do], move.by, move.at, enter=inputs)
     is_exact = (is_first or move.do == "record-return") and not needs_confirmation(player.sent[-1].offer)
     if is_exact and await player.play(undoing) and not needs_confirmation(player.sent[-1].offer):
-        after = await _read_balances(player.world)
+        after = await read_balances(player.world)
         changes = {name: (value, after[name]) for name, value in before.items() if value != after[name]}
         require(not changes, f"undoing {move.do}", f"it changed {changes}")
     return True
 
 
-async def _read_balances(world: World) -> Json:
+async def read_balances(world: World) -> Json:
     office = world.office
     balances = {str(y): await office.find("official", f"{COMMISSION}/budgets/{PROVIDER}/{y}") for y in BUDGET_YEARS}
     for case in world.cases.values():

@@ -1,0 +1,191 @@
+"""Tells the model what was entered.
+
+It learns from the product only how the procedure went, such as that a contract was signed or a request waits, and what
+money moved. No sum that the product granted, owes or claims reaches it.
+"""
+
+import json
+from dataclasses import dataclass, field
+from datetime import date, datetime
+from typing import Any
+
+from shared.case.disputes.complaints import list_complaints
+from shared.kernel.store.event_store import EventRow
+from tests.simulation.forms import PEOPLE
+from tests.simulation.model.ledger import Fact
+from tests.simulation.model.oracle import Oracle
+from tests.simulation.moves import Move
+from tests.simulation.office import POVERTY_LINES, Json
+from tests.simulation.world import KnownCase, World
+from tests.support.law_today import ALMATY
+
+FACT_BY_COMMAND = {
+    **dict.fromkeys(("grant-service", "grant-instead", "grant-departing"), "grant"),
+    **dict.fromkeys(("refuse", "refuse-service", "refuse-instead", "refuse-departing"), "refuse"),
+    **dict.fromkeys(("file-report", "correct-report", "correct-registration"), "enter_answers"),
+    **dict.fromkeys(("propose-help", "propose-sum"), "propose"),
+    "recalculate-benefit": "recalculate",
+    "stop-payments": "stop",
+    "take-stop-back": "resume",
+    "tell-circumstance": "report",
+    "lift-circumstance": "lift",
+    "revoke-grant": "revoke",
+}
+FACT_BY_EVENT = {
+    "ApplicationDecided": "vote",
+    "ApplicationUnscheduled": "propose",
+    "ApplicationSentBack": "propose",
+    "ApplicationWithdrawn": "withdraw",
+    "ContractSigned": "sign_contract",
+}
+FACT_BY_MONEY_EVENT = {
+    "PaymentMade": "pay",
+    "PaymentSentBack": "return_payment",
+    "PaymentReturnCancelled": "cancel_return",
+    "MoneyReturned": "repay",
+    "RepaymentCancelled": "cancel_repayment",
+}
+MONEY_FIELDS = ("sum", "payment", "month", "months")
+LIST_EVENTS = ("PeopleListed", "PeopleGranted", "ListPaid", "ShareChanged")
+COMMANDS_THAT_MAY_WAIT = ("take-stop-back", "lift-circumstance", "draw-pay-list", "record-payment")
+JUDGED_FACTS = ("grant", "recalculate", "resume")
+PROCEDURAL_REFUSALS = {
+    "invalid-request", "household-differs-from-rows", "new-total-not-confirmed", "reduction-not-announced",
+    "reduction-not-heard-yet", "stated-sum-would-be-replaced", "lower-sum-not-announced", "sum-changed",
+    "sum-differs-from-vote", "amount-printed", "sum-not-calculated", "recalculation-changes-nothing",
+}  # fmt: skip
+"""These concern the form, the hearing or the official, of which the model knows nothing."""
+
+
+@dataclass
+class Reporter:
+    """`requests` has the fact that each waiting request brings about, if any, and the day on which it was entered."""
+
+    world: World
+    oracle: Oracle = field(default_factory=Oracle)
+    requests: dict[str, Fact] = field(default_factory=dict)
+    is_budget_cut: bool = False
+    was_four_eyes_on: bool = False
+    _registration: tuple[str, Json] = ("", {})
+    _payment_entered_on: date | None = None
+    _has_quashing: bool = False
+    _struck: set[tuple[str, str]] = field(default_factory=set)
+    _number_by_account: dict[str, str] = field(default_factory=dict)
+    _share_by_entitlement: dict[str, str] = field(default_factory=dict)
+    _seen_events: int = 0
+
+    def __post_init__(self) -> None:
+        self.tell("enter_poverty_line", since=str(self.world.today), tenge=POVERTY_LINES[0])
+
+    def tell(self, name: str, case: str = "", /, is_late: bool = False, **body: Any) -> None:
+        (self.oracle.send if is_late else self.oracle.accept)(Fact(name, self.world.today, case, body))
+
+    def expect_case(self, fact: str, body: Json) -> None:
+        """The fact is told once its case has a name."""
+        self._registration = (fact, body)
+
+    def _build_fact(self, move: Move, offer: Json, body: Json) -> Fact:
+        names = {case.id: case.name for case in self.world.cases.values()} | self._share_by_entitlement
+        case = next((names[part] for part in offer["href"].split("/") if part in names), "")
+        return Fact(FACT_BY_COMMAND.get(move.do, ""), self.world.today, case, body)
+
+    def report_refusal(self, move: Move, offer: Json, body: Json, code: str) -> None:
+        fact = self._build_fact(move, offer, body)
+        is_excused = code in PROCEDURAL_REFUSALS or (code == "budget-spent" and self.is_budget_cut)
+        if fact.name in JUDGED_FACTS and not is_excused:
+            self.oracle.refuse(fact, code)
+
+    async def report_command(self, move: Move, offer: Json, body: Json) -> None:
+        fact = self._build_fact(move, offer, body)
+        if move.do in COMMANDS_THAT_MAY_WAIT and self.was_four_eyes_on and await self._note_new_requests(fact):
+            return
+        match move.do:
+            case "register" | "register-again":
+                self.expect_case("register", body)
+            case "set-budget":
+                self.is_budget_cut = True
+            case "strike-person":
+                self._struck.add((fact.case, body["number"]))
+            case "send-registry":
+                for number in self.world.resolve(list(PEOPLE)):
+                    self.tell("report", number=number, ground=body["ground"], since=str(fact.day))
+            case "confirm-request":
+                await self._report_confirmation(offer["href"].removesuffix("/approval"))
+            case "revoke-grant" | "correct-report" | "correct-registration":
+                self.oracle.send(fact)
+            case _ if fact.name:
+                self.oracle.accept(fact)
+
+    async def _note_new_requests(self, fact: Fact) -> bool:
+        now = self.world.office.system.clock.at
+        waiting = await self.world.list_waiting_requests()
+        new = [one["id"] for one in waiting if datetime.fromisoformat(one["at"]) == now and one["kind"] != "raise"]
+        self.requests |= dict.fromkeys(new, fact)
+        return bool(new)
+
+    async def _report_confirmation(self, path: str) -> None:
+        request = await self.world.office.find("official", path)
+        if request["kind"] == "raise":
+            self.tell("confirm_raise", self.world.find_case(request["application"]).name)
+        elif fact := self.requests.pop(request["id"], None):
+            self._payment_entered_on = fact.day
+            if fact.name:
+                self.oracle.accept(fact)
+
+    async def report_events(self) -> None:
+        system = self.world.office.system
+        for row in system.network.published[self._seen_events :]:
+            data = json.loads(row.data)
+            if case := self.world.find_case(data.get("application", row.subject)):
+                await (self._report_list_event if row.type in LIST_EVENTS else self._report_event)(case, row, data)
+        self._seen_events = len(system.network.published)
+        self._payment_entered_on = None
+        if not system.is_settled:
+            self.oracle.deliver_some()
+            return
+        requests = await self.world.list_waiting_requests() if self._has_quashing else []
+        resumptions = [one for one in requests if one["kind"] in ("resumption", "contract-restoration")]
+        waiting = {self.world.find_case(one["application"]).chain for one in resumptions}
+        self._has_quashing = bool(waiting)
+        self.oracle.deliver_all(waiting, may_wait=self.was_four_eyes_on or self.is_budget_cut)
+
+    async def _report_event(self, case: KnownCase, row: EventRow, data: Json) -> None:
+        if row.type == "ApplicationRegistered":
+            if earlier := self.world.find_case(data.get("anew_of")):
+                self.tell("register_successor", case.name, of=earlier.name)
+            else:
+                name, body = self._registration
+                self.tell(name, case.name, **body | {"of": case.kind})
+        elif name := FACT_BY_EVENT.get(row.type):
+            self.tell(name, case.name, is_late=row.source_service != "commission")
+        elif name := FACT_BY_MONEY_EVENT.get(row.type):
+            event = (await self.world.load(case)).events[row.id].body
+            moved = {key: getattr(event, key) for key in MONEY_FIELDS if hasattr(event, key)}
+            self.tell(name, case.name, entered_on=str(self._payment_entered_on or self.world.today), **moved)
+        elif row.type == "ComplaintDecided" and data["outcome"] == "cancelled":
+            await self._report_won_complaint(case, data["complaint"])
+
+    async def _report_won_complaint(self, case: KnownCase, complaint_id: str) -> None:
+        loaded = await self.world.load(case, "intake")
+        [complaint] = [one for one in list_complaints(loaded) if str(one.registered.complaint) == complaint_id]
+        self._has_quashing = True
+        if complaint.about == "revocation":
+            self.tell("quash_revocation", case.name, is_late=True)
+        elif complaint.about == "stop":
+            contested = loaded.events[complaint.registered.contested].body
+            self.tell("quash_stop", case.name, is_late=True, ground=contested.ground, since=str(contested.since))
+
+    async def _report_list_event(self, case: KnownCase, row: EventRow, data: Json) -> None:
+        numbers = self.world.resolve(list(PEOPLE))
+        if row.type == "PeopleListed":
+            self._number_by_account |= dict(zip((person["person"] for person in data["people"]), numbers, strict=True))
+        elif row.type == "PeopleGranted":
+            self.tell("grant_list", case.name, people=[n for n in numbers if (case.name, n) not in self._struck])
+        elif row.type == "ListPaid":
+            for share in {f"{case.name} {number}" for number in numbers} - {*self._share_by_entitlement.values()}:
+                self.tell("pay_share", share, on=self.world.today)
+        else:
+            share = f"{case.name} {self._number_by_account[data['person']]}"
+            self._share_by_entitlement[data["entitlement"]] = share
+            paid_on = data["paid_at"] and datetime.fromisoformat(data["paid_at"]).astimezone(ALMATY).date()
+            self.tell("pay_share", share, on=paid_on)

@@ -1,0 +1,93 @@
+"""Short runs of moves that change what a recipient is entitled to. Single random moves would seldom add up to them."""
+
+from collections.abc import AsyncIterator, Callable, Iterator
+from dataclasses import dataclass, replace
+from random import Random
+
+from tests.simulation.forms import RELATIVES
+from tests.simulation.moves import Move
+from tests.simulation.office import POVERTY_LINES, Json
+from tests.simulation.progress import Progress
+from tests.simulation.typed_fields import choose_typed_answers
+from tests.simulation.world import KnownCase
+
+MAX_APPLICATIONS = 4
+MAX_CASES_PER_CHAIN = 3
+GROUNDS = ("death", "moved-away", "unreliable-data")
+
+
+def choose_household(random: Random, applicant: str = "") -> list[str]:
+    return [person for person in random.sample(RELATIVES, random.choice((0, 1, 1, 2))) if person != applicant]
+
+
+@dataclass
+class LifeEvents:
+    """`case` is the newest of its chain. A move that is not offered is simply left out of the history."""
+
+    progress: Progress
+    random: Random
+    case: KnownCase
+    register: Callable[[str], Move]
+
+    async def choose_moves(self) -> AsyncIterator[tuple[Move, Json | None]]:
+        self.world = self.progress.player.world
+        if not (await self.world.load(self.case, "intake")).progress.ended:
+            return
+        events = [self._win_complaint]
+        if self.case.is_granted and self.case.kind != "list":
+            events += [self._pay, self._stop, self._let_relative_apply]
+        if self.case.is_granted and self.case.kind == "calculated":
+            events += [self._recalculate] * 4 + [self._report_death, self._enter_figure]
+        for move in self.random.choice(events)():
+            yield move, None
+
+    def _win_complaint(self) -> Iterator[Move]:
+        if len(self.world.chains[self.case.chain]) < MAX_CASES_PER_CHAIN:
+            yield Move("complain", "applicant", f"intake {self.case.name}")
+            yield Move("satisfy-complaint", at=f"intake {self.case.name}")
+
+    def _pay(self) -> Iterator[Move]:
+        yield Move("draw-pay-list", at="payments")
+
+    def _stop(self) -> Iterator[Move]:
+        if self.random.random() < 0.5:
+            yield from self._pay()
+        enter = {"ground": self.random.choice(GROUNDS), "since": self.random.choice(("day+0", "day-1"))}
+        yield Move("stop-payments", at=f"benefit {self.case.name}", enter=enter)
+        yield from self._settle_debt()
+        yield from self.random.choice((self._win_complaint, self._let_relative_apply, self._resume))()
+
+    def _resume(self) -> Iterator[Move]:
+        yield Move("take-stop-back", at=f"benefit {self.case.name}")
+
+    def _settle_debt(self) -> Iterator[Move]:
+        if self.random.random() < 0.5:
+            yield Move("record-return", at=f"benefit {self.case.name}")
+
+    def _let_relative_apply(self) -> Iterator[Move]:
+        if len(self.world.chains) < MAX_APPLICATIONS:
+            yield self.register(self.case.kind)
+
+    def _recalculate(self) -> Iterator[Move]:
+        if self.random.random() < 0.5:
+            yield from self._pay()
+        enter = choose_typed_answers(self.random, "answers") | {"announce": True}
+        if self.random.random() < 0.5:
+            enter["since"] = f"day{self.random.choice((-30, 0, 30, 60)):+d}"
+        if self.random.random() < 0.5:
+            enter["household"] = choose_household(self.random)
+        published = self.world.office.system.network.published
+        count = len(published)
+        yield (move := Move("recalculate-benefit", at=f"commission {self.case.name}", enter=enter))
+        if any(row.type == "ReductionIntended" for row in published[count:]):
+            yield Move("waive-hearing", "applicant", f"intake {self.case.name}")
+            yield replace(move, enter=enter | {"announce": False})
+            yield from self._settle_debt()
+
+    def _report_death(self) -> Iterator[Move]:
+        enter = {"number": self.random.choice(RELATIVES), "ground": "death"}
+        yield Move("tell-circumstance", at="payments", enter=enter)
+
+    def _enter_figure(self) -> Iterator[Move]:
+        enter = {"days": self.random.choice((0, 0, 60, 90)), "tenge": self.random.choice(POVERTY_LINES)}
+        yield Move("figure", enter=enter)

@@ -1,0 +1,122 @@
+"""What a grant or a recalculation gives, and what the law has against it."""
+
+from collections import Counter
+from copy import deepcopy
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+from tests.simulation.model import law
+from tests.simulation.model.chain import ONCE, Chain, Decision
+from tests.simulation.model.law import Family, Sums
+
+
+class Objection(Exception):
+    """The command must be refused."""
+
+
+@dataclass
+class Decider:
+    """Decides for one `chain`. `others` are the other chains of its procedure, and `lines` the poverty lines by quarter."""
+
+    chain: Chain
+    others: list[Chain]
+    lines: Sums
+
+    def list_rivals(self, decision: Decision, people: set[str]) -> list[tuple[int, date]]:
+        """Return the year and the slot of everything that other grants of this benefit hold for these people."""
+        return [
+            (rival.year, slot)
+            for other in self.others
+            for rival in other.decisions[-1:]
+            for slot in other.list_held_slots()
+            if rival.what == decision.what and rival.get_people(slot) & people
+        ]
+
+    def is_taken(self, decision: Decision, slot: date) -> bool:
+        is_yearly = self.chain.kind != "calculated"
+        return any(
+            (is_yearly and year == decision.year) or held == slot != ONCE
+            for year, held in self.list_rivals(decision, decision.get_people(slot))
+        )
+
+    def grant(self, decision: Decision, body: dict[str, Any], today: date) -> Decision:
+        """Fill in the sums. Raises Objection."""
+        before = next((one for one in reversed(self.chain.decisions) if one.case != decision.case), None)
+        if decision.what == "assistance":
+            self._grant_assistance(decision, body)
+        else:
+            self._grant_fixed_sum(decision, body, today)
+        if before and sum(decision.sums.values()) < sum(before.sums.values()):
+            if before.what != decision.what or body.get("count") or body.get("departure_sum"):
+                raise Objection("a successor cannot give less")
+            self._keep_higher_sums(decision, before)
+        decision.granted = +Counter(decision.sums)
+        if not decision.granted:
+            raise Objection("no payment is left")
+        return decision
+
+    def _keep_higher_sums(self, decision: Decision, before: Decision) -> None:
+        for slot in Counter(before.sums) - Counter(decision.sums):
+            decision.sums[slot] = before.sums[slot]
+
+    def _grant_fixed_sum(self, decision: Decision, body: dict[str, Any], today: date) -> None:
+        rivals = self.list_rivals(decision, decision.get_people(ONCE))
+        if any(year == decision.year for year, _ in rivals):
+            raise Objection("it is given once a year")
+        slots = [ONCE]
+        if decision.what in law.MONTHLY_BENEFITS:
+            ends = [law.add_months(month, 1) for year, month in rivals if year < decision.year]
+            next_start = min((month for year, month in rivals if year > decision.year), default=date.max)
+            months = law.list_months(decision.what, max([self.chain.received, *ends]), decision.year)
+            slots = [month for month in months if month < next_start]
+        if decision.what in law.MCI_BY_BENEFIT:
+            count = law.MCI_BY_BENEFIT[decision.what] + self.chain.added_mci
+        else:
+            count = body.get("count") or 0
+        decision.sums = dict.fromkeys(slots, Decimal(count) * law.MCI_BY_YEAR[today.year])
+
+    def _grant_assistance(self, decision: Decision, body: dict[str, Any]) -> None:
+        months = law.list_months(decision.what, self.chain.received, decision.year)
+        months = [month for month in months if not self.is_taken(decision, month)]
+        family = decision.get_family(ONCE)
+        decision.waives_poverty_line = family.is_complete and self._is_above_line(family, self.chain.received)
+        if stated := body.get("departure_sum"):
+            decision.sums = dict.fromkeys(months, Decimal(stated))
+        elif not family.is_complete or (decision.waives_poverty_line and not body.get("departure")):
+            raise Objection("the family's income is unknown or above the poverty line")
+        else:
+            self.calculate(decision, months)
+
+    def _is_above_line(self, family: Family, month: date) -> bool:
+        return family.calculate_shortfall(law.find_poverty_line(self.lines, month)) < 0
+
+    def calculate(self, decision: Decision, months: list[date]) -> None:
+        for month in months:
+            line = decision.lines[month] = law.find_poverty_line(self.lines, month)
+            decision.sums[month] = decision.get_family(month).calculate_assistance(month, line, self.chain.added_mci)
+            decision.provisional.discard(month)
+            if law.get_quarter(month) not in self.lines:
+                decision.provisional.add(month)
+
+    def recalculate(self, since: date, family: Family) -> Decision:
+        """Return the decision with this family until the next recalculation's month. Raises Objection."""
+        decision = deepcopy(self.chain.decisions[-1])
+        months = law.list_months(decision.what, self.chain.received, decision.year)
+        if since not in months or not family.is_complete:
+            raise Objection("the month is outside the benefit, or an income is missing")
+        end = min((start for start in decision.families if start > since), default=date.max)
+        months = [month for month in months if since <= month < end]
+        were_taken = [month for month in months if self.is_taken(decision, month)]
+        decision.families[since] = family
+        self.calculate(decision, months)
+        is_refused = self._is_above_line(family, since) and not decision.waives_poverty_line
+        for month in months:
+            is_taken = self.is_taken(decision, month)
+            if is_refused or (is_taken and month in were_taken):
+                del decision.sums[month], decision.lines[month]
+                decision.provisional.discard(month)
+            elif is_taken and decision.sums[month]:
+                raise Objection("another grant covers a member")
+        return decision

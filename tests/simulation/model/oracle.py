@@ -1,0 +1,87 @@
+"""Keeps one ledger for each order in which late events may have arrived. The product must agree with one of them."""
+
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from copy import deepcopy
+from dataclasses import dataclass, field
+
+from tests.simulation.model import checks
+from tests.simulation.model.decisions import Objection
+from tests.simulation.model.ledger import Fact, Ledger, name_chain
+from tests.simulation.violations import Violation
+
+CHECK_BY_KIND = {"list": checks.check_list, "competition": checks.check_contract, "grant": checks.check_contract}
+
+
+@dataclass
+class Oracle:
+    ledgers: list[Ledger] = field(default_factory=lambda: [Ledger()])
+
+    def accept(self, fact: Fact) -> None:
+        self._keep_agreeing(lambda ledger: _apply(ledger, fact))
+
+    def send(self, fact: Fact) -> None:
+        """Take a fact that the paying service learns from another one."""
+        for ledger in self.ledgers:
+            ledger.in_transit.append(fact)
+
+    def refuse(self, fact: Fact, code: str) -> None:
+        self._keep_agreeing(lambda ledger: checks.check_refusal(ledger, fact, code))
+
+    def miss(self, fact: Fact) -> None:
+        """Take the fact of a command that is not offered."""
+        self._keep_agreeing(lambda ledger: checks.check_missing_offer(ledger, fact))
+
+    def compare(self, shown: Fact) -> None:
+        self._keep_agreeing(lambda ledger: CHECK_BY_KIND.get(shown.name, checks.check_benefit)(ledger, shown))
+
+    def deliver_some(self) -> None:
+        self.ledgers = [branch for ledger in self.ledgers for branch in _iter_branches(ledger)]
+        self._keep_agreeing(lambda _: None)
+
+    def deliver_all(self, waiting: set[str], may_wait: bool) -> None:
+        """`waiting` names the chains whose resumption after a complaint is among the confirmations."""
+
+        def deliver(ledger: Ledger) -> None:
+            for fact in list(ledger.in_transit):
+                if not (fact.name.startswith("quash") and name_chain(fact.case) in waiting):
+                    ledger.in_transit.remove(fact)
+                    _apply(ledger, fact)
+                elif not (may_wait or fact.body.get("has_waited")):
+                    checks.check_refusal(ledger, fact, "waits")
+                    fact.body["has_waited"] = True
+
+        self._keep_agreeing(deliver)
+
+    def _keep_agreeing(self, step: Callable[[Ledger], None]) -> None:
+        agreeing = []
+        violations = []
+        for ledger in self.ledgers:
+            try:
+                step(ledger)
+            except Violation as violation:
+                violations.append(violation)
+            else:
+                if ledger not in agreeing:
+                    agreeing.append(ledger)
+        if not agreeing:
+            raise violations[0]
+        self.ledgers = agreeing
+
+
+def _apply(ledger: Ledger, fact: Fact) -> None:
+    try:
+        ledger.apply(fact)
+    except Objection as objection:
+        raise Violation(f"must-not-{fact.name}", f"in {fact.case}, {objection}") from None
+
+
+def _iter_branches(ledger: Ledger) -> Iterator[Ledger]:
+    """Facts of one kind about one case keep their order."""
+    yield ledger
+    topics = [(fact.name, fact.case) for fact in ledger.in_transit]
+    for topic in dict.fromkeys(topics):
+        branch = deepcopy(ledger)
+        with suppress(Objection):
+            branch.apply(branch.in_transit.pop(topics.index(topic)))
+            yield from _iter_branches(branch)
