@@ -1,5 +1,6 @@
 """Backs a history's installation up, restores it on a new server, and checks the copy."""
 
+import os
 from dataclasses import replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -24,7 +25,7 @@ async def check_restored_copy(world: World) -> None:
     system = world.office.system
     before = await _read_money(world)
     with TemporaryDirectory() as temporary:
-        Path(temporary).chmod(0o755)  # PostgreSQL does not run as root, and must reach its folder.
+        os.chmod(temporary, 0o755)  # PostgreSQL does not run as root, and must reach its folder.
         backup = Path(temporary, "backup")
         home = Path(temporary, "home")
         await create_backup(system.postgres.home, backup)

@@ -1,7 +1,7 @@
 """Chooses the moves of one history from a seed."""
 
 from collections import Counter
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from random import Random
@@ -16,7 +16,7 @@ from tests.simulation.life_events import LifeEvents, choose_household
 from tests.simulation.moves import Move
 from tests.simulation.office import EXPERTS, Json
 from tests.simulation.player import COMMANDS_THAT_CHOOSE_A_BENEFIT, Player, needs_confirmation
-from tests.simulation.progress import ACTORS_BY_STEP_KIND, FORWARD_COMMANDS, OFFICIALS, Progress
+from tests.simulation.progress import ACTORS_BY_STEP_KIND, FORWARD_COMMANDS, LAST_RESORT_COMMANDS, OFFICIALS, Progress
 from tests.simulation.system import FAILPOINTS
 from tests.simulation.takeover import choose_row
 from tests.simulation.typed_fields import choose_typed_answers
@@ -42,6 +42,7 @@ LAST_DAY = date(2027, 6, 1)
 EMPHASES = (0.3, 1, 1, 3)
 PLACES = ("intake", "expertise", "commission", "notification", "sitting", "benefit", "payments", "budgets", "request")
 MAX_OPENING_STEPS = 40
+MAX_IDLE_MOVES = 4
 MOVES_PER_ROUND = 30
 MIN_COMMANDS_PER_ROUND = 4
 SWITCHED_OFF_SHARE = 0.3
@@ -50,7 +51,7 @@ CALCULATED_CHANCE = 0.4
 LIFE_EVENT_CHANCE = 0.2
 PROPOSAL_CHANCE = 0.7
 FIRST_PROPOSALS = ("150000", "150000", "500000")
-LATER_PROPOSALS = ("180000", "550000", "700000")
+LATER_PROPOSALS = ("180000", "180000", "180000", "550000")
 UNDO_CHANCE = 0.15
 EVALUATION_CHANCE = 0.25
 DETOUR_CHANCE = 0.6
@@ -126,13 +127,25 @@ class Scheduler:
                 yield step
         last_commands = self.random.sample(FORWARD_COMMANDS, self.random.choice((0, 3, 6)))
         for case in list(self.world.cases.values()):
-            for _ in range(MAX_OPENING_STEPS):
-                if not (choice := await self._go_forward(case)) or choice[0].do in last_commands:
-                    break
+            async for choice in self._take_forward(case, last_commands):
                 yield choice
-                if choice[0].do in ("name-experts", "opine"):
-                    async for detour in self._choose_experts_detours(case):
-                        yield detour
+
+    async def _take_forward(self, case: KnownCase, last_commands: Sequence[str] = ()) -> AsyncIterator[Choice]:
+        """Give up on a case that only waits or is refused, because each search for its next step is costly."""
+        idle_moves = 0
+        for _ in range(MAX_OPENING_STEPS):
+            if (
+                idle_moves > MAX_IDLE_MOVES
+                or not (choice := await self._go_forward(case))
+                or choice[0].do in last_commands
+            ):
+                return
+            count = len(self.player.sent)
+            yield choice
+            idle_moves = idle_moves + 1 if len(self.player.sent) == count else 0
+            if choice[0].do in ("name-experts", "opine"):
+                async for detour in self._choose_experts_detours(case):
+                    yield detour
 
     async def _choose_experts_detours(self, case: KnownCase) -> AsyncIterator[Choice]:
         """An examination is short and rare, so the random moves would seldom meet it."""
@@ -158,13 +171,8 @@ class Scheduler:
             async for choice in LifeEvents(self.progress, self.random, case, self._register).choose_moves():
                 yield choice
             for new in list(self.world.cases.values())[known:]:
-                for _ in range(MAX_OPENING_STEPS):
-                    if not (choice := await self._go_forward(new)):
-                        break
-                    count = len(self.player.sent)
+                async for choice in self._take_forward(new):
                     yield choice
-                    if choice[1] and len(self.player.sent) == count:
-                        break
         elif choice := await self._choose_move():
             yield choice
 
@@ -240,6 +248,8 @@ class Scheduler:
             return proposal
         if step := await self.progress.find_next_step(case):
             return replace(step[0], enter=await self._choose_step_inputs(case, *step)), step[1]
+        if any(opened.step.kind == "determine" for opened in loaded.progress.open_steps):
+            return await self.progress.find_command("official", f"commission {case.name}", LAST_RESORT_COMMANDS)
         is_waiting = not loaded.progress.ended and self.world.today < LAST_DAY and self.random.random() < 0.9
         return (Move("wait", enter={"days": 7}), None) if is_waiting else None
 

@@ -84,6 +84,8 @@ class Decider:
         decision.waives_poverty_line = family.is_complete and self._is_above_line(family, self.chain.received)
         if stated := body.get("departure_sum"):
             decision.sums = dict.fromkeys(months, Decimal(stated))
+        elif law.get_quarter(self.chain.received) not in self.lines:
+            raise Objection("the poverty line is not entered")
         elif not family.is_complete or (decision.waives_poverty_line and not body.get("departure")):
             raise Objection("the family's income is unknown or above the poverty line")
         else:

@@ -1,0 +1,25 @@
+- {do: register, at: counter competition, enter: {applicant.number: firm-1, applicant.kind: legal-entity}, name: A}
+- {do: admit, at: intake A}
+- {do: wait, enter: {days: 7}}
+- {do: convene, at: commission A}
+- {do: call-roll, at: commission A}
+- {do: propose-sum, at: sitting A, item: A, enter: {sum: '150000'}}
+- {do: discuss, at: sitting A, item: A}
+- {do: score, by: chair, at: sitting A, item: A}
+- {do: score, by: deputy, at: sitting A, item: A}
+- {do: score, by: member, at: sitting A, item: A}
+- {do: close-ranking, at: sitting A}
+- {do: draw-protocol, at: commission A}
+- {do: sign-protocol, by: deputy, at: sitting A}
+- {do: sign-protocol, by: member, at: sitting A}
+- {do: approve-protocol, by: chair, at: commission A}
+- {do: notify, at: notification A}
+- {do: sign-contract, by: applicant, at: commission A}
+- {do: sign-contract, at: commission A}
+- {do: complain, by: applicant, at: intake A}
+- {do: satisfy-complaint, at: intake A}
+- {do: admit, at: intake A2}
+- {do: wait, enter: {days: 7}}
+- {do: convene, at: commission A2}
+- {do: call-roll, at: commission A2}
+- {do: propose-sum, at: sitting A2, item: A2, enter: {sum: '180000'}}

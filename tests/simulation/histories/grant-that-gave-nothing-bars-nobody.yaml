@@ -1,0 +1,6 @@
+- {do: register, at: counter direct, enter: {applicant.number: person-1, household: [person-2], project.title: A}, name: A}
+- {do: grant-service, at: commission A, enter: {what: low-income}}
+- {do: notify, at: notification A}
+- {do: stop-payments, at: benefit A, enter: {ground: death}}
+- {do: register, at: counter direct, enter: {applicant.number: person-2, project.title: B}, name: B}
+- {do: grant-service, at: commission B, enter: {what: low-income}}

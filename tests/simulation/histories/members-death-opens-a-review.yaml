@@ -1,0 +1,5 @@
+- {do: register, at: counter calculated, enter: {applicant.number: person-1, household: [person-4]}, name: A}
+- {do: file-report, at: expertise A}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: tell-circumstance, at: payments, enter: {number: person-4, ground: death}}

@@ -1,0 +1,9 @@
+- {do: register, at: counter calculated, enter: {applicant.number: person-1, household: [person-4]}, name: A}
+- {do: file-report, at: expertise A}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: draw-pay-list, at: payments}
+- {do: stop-payments, at: benefit A, enter: {ground: unreliable-data}}
+- {do: record-return, at: benefit A}
+- {do: complain, by: applicant, at: intake A}
+- {do: satisfy-complaint, at: intake A}
