@@ -4,16 +4,18 @@ from uuid import UUID
 
 from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.commands import ResumePayments
-from services.commission.benefits.entitlement.four_eyes import build_entitlement_confirmation_request
+from services.commission.benefits.entitlement.four_eyes import build_entitlement_request
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.updates import save_entitlement_and_budget_on_exit
 from services.commission.benefits.grant_budget.budget import release_money_if_no_longer_granted
+from services.commission.benefits.stop.confirmables import RESUMPTION
 from services.commission.benefits.stop.manual_stops import resume_stopped_benefit
 from services.commission.benefits.stop.rulings import carry_out_or_queue_ruling, was_ruling_handled
 from services.commission.contract.account import load_case_with_predecessors
 from services.commission.contract.domain import GrantContract, contract_stream_id
 from services.commission.payments.contract.commands import RestoreContract
-from services.commission.payments.contract.four_eyes import build_request_to_confirm_command
+from services.commission.payments.contract.confirmables import RESTORATION
+from services.commission.payments.contract.four_eyes import build_contract_request
 from services.commission.payments.contract.handlers import restore_contract
 from services.commission.payments.contract.money import find_contract_money, save_contract_money
 from shared.calendar.deadline import ONE_DAY
@@ -97,7 +99,7 @@ async def _restore_benefit(work: UnitOfWork, case: Case, complaint: str, by: UUI
         await resume_stopped_benefit(within, *await load_entitlement_with_case(within, newest.key), command, by)
         return case.subject
 
-    request = build_entitlement_confirmation_request(work, by, newest_case, newest, command)
+    request = build_entitlement_request(work, RESUMPTION, by, newest_case, newest, command)
     await carry_out_or_queue_ruling(work, resume, [request], cause)
 
 
@@ -114,7 +116,7 @@ async def _restore_contracts(work: UnitOfWork, case: Case, by: UUID, cause: UUID
             await restore_contract(within, one.application, by)
         return case.subject
 
-    if requests := [build_request_to_confirm_command(work, one, RestoreContract(), by) for one in revoked]:
+    if requests := [await build_contract_request(work, RESTORATION, by, one, RestoreContract()) for one in revoked]:
         await carry_out_or_queue_ruling(work, restore, requests, cause)
 
 

@@ -6,11 +6,7 @@ from datetime import datetime
 from uuid import UUID, uuid4
 
 from services.commission.access import COMMISSION_API_PREFIX
-from services.commission.benefits.confirmation.handlers import (
-    close_duplicate_confirmation_requests,
-    is_confirmation_required,
-    queue_for_confirmation,
-)
+from services.commission.benefits.confirmation.handlers import run_or_queue
 from services.commission.benefits.entitlement.values import PaymentDetailsChange
 from services.commission.benefits.grant_budget.budget import release_money_if_no_longer_granted
 from services.commission.contract.access import SIGN_CONTRACT_STEP, is_contract_visible, should_case_get_contract
@@ -147,13 +143,13 @@ async def _change_account_or_queue_for_confirmation(
         return
     change = PaymentDetailsChange(payment=account, by=acting.account, happened_at=work.now)
     request = build_request_to_confirm_account(work, case, change, uuid4())
-    if work.actor.role != Role.APPLICANT and await is_confirmation_required(work, case.registered.provider):
-        await queue_for_confirmation(work, request)
-        return
-    await close_duplicate_confirmation_requests(work, request)
-    for other in await record_account_change(work, case, change):
-        if other is not case:
-            await print_latest_account_if_unsigned(work, other, issuer)
+
+    async def apply(within: UnitOfWork) -> None:
+        for other in await record_account_change(within, case, change):
+            if other is not case:
+                await print_latest_account_if_unsigned(within, other, issuer)
+
+    await run_or_queue(work, apply, request, is_exempt=work.actor.role == Role.APPLICANT, is_checked=True)
 
 
 async def print_latest_account_if_unsigned(work: UnitOfWork, case: Case, issuer: DocumentIssuer) -> None:

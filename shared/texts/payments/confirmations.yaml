@@ -27,6 +27,7 @@ commands:
       bank_paper: {title: {kk: "Құжаттың нөмірі", ru: "Номер документа", en: "Number of the paper"}}
       month: {title: {kk: "Қай айдікі", ru: "За какой месяц", en: "For which month"}}
       ground: {title: {kk: "Тоқтату негізі", ru: "Основание прекращения", en: "Ground for stopping"}}
+      arose_on: {title: {kk: "Мән-жай қай күні туындады", ru: "Когда возникло обстоятельство", en: "When the circumstance arose"}}
       why: {title: {kk: "Не болды", ru: "Что произошло", en: "What happened"}}
       reason: {title: {kk: "Себебі", ru: "Причина", en: "Reason"}}
       decided_total:

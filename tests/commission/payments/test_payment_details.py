@@ -8,7 +8,7 @@ from reglament.demo.environment import make_fictional_iban
 from services.commission.benefits.confirmation.domain import ConfirmationRequest, Proposal
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.recipient_list import pay_list
-from services.commission.payments.payment.confirming import parse_queued_command
+from services.commission.payments.payment.confirmables import get_confirmable
 from shared.contracts.payment_details import ApplicantDetailsGiven
 from shared.contracts.personal import Personal
 from shared.identity.roles import AccountRoleGrant, Role
@@ -153,7 +153,7 @@ def test_queued_repayment_of_an_earlier_release_is_read_as_it_was_stored() -> No
     proposal = Proposal(provider="district", kind="repayment", target="repayment")
     command = Personal(person=person, text='{"sum": "4000.000"}')
     request = ConfirmationRequest(uuid4(), proposal, command, None, person, RECEIVED_AT)
-    assert parse_queued_command(request).sum == 4000
+    assert get_confirmable(request).parse_command(request).sum == 4000
 
 
 async def test_death_can_be_lifted_only_as_a_mistake(district: District) -> None:

@@ -54,8 +54,8 @@ class Proposal(BaseModel):
     data.
 
     - `target`: what the command changes. A newer command that repeats this one has the same target.
-    - `pinned_versions`: the versions of the entitlements that the official saw, if the command's effect depends on them.
-      For a contract, it holds the version of the payment order.
+    - `pinned_versions`: the versions of the entitlements that the official saw. For a contract, it holds the version of
+      the payment order.
     - `is_correction`: the account comes from a correction of the registration, so no entitlement may exist yet.
     """
 
@@ -116,6 +116,16 @@ class ConfirmationRequest(Aggregate):
         self.state: ConfirmationState = "waiting"
         self.note: Personal | None = None
         self.closed_by: UUID | None = None
+
+    @property
+    def application(self) -> UUID:
+        assert self.proposal.application, "a pay list concerns no single case"
+        return self.proposal.application
+
+    @property
+    def entitlement(self) -> UUID:
+        assert self.proposal.entitlement, "the request concerns no single benefit"
+        return self.proposal.entitlement
 
     def get_data_owner(self, event: DomainEvent, get_applicant: ApplicantLookup) -> DataOwner | None:
         """Return the person whom the queued command concerns.

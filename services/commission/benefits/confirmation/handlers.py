@@ -13,6 +13,7 @@ from services.commission.benefits.confirmation.domain import (
 from services.commission.benefits.confirmation.refusals import ConfirmationAlreadyClosed
 from shared.case.policies import Policy, load_policies
 from shared.contracts.personal import Personal
+from shared.documents.issuing import DocumentIssuer
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
 
@@ -26,6 +27,7 @@ class ConfirmingOfficialContext(ActorContext):
     """
 
     author: UUID = field(kw_only=True)
+    issuer: DocumentIssuer = field(kw_only=True)
 
     @property
     def account(self) -> UUID:
@@ -40,18 +42,35 @@ async def is_confirmation_required(work: UnitOfWork, provider: str) -> bool:
     return (await load_policies(work)).is_on(Policy.FOUR_EYES, provider)
 
 
-async def run_command_without_commit(
-    work: UnitOfWork, handler: Callable[[UnitOfWork], Awaitable[str]]
-) -> tuple[str, bool]:
-    """Run a command handler without committing, and return its result and whether it would write any event.
+async def run_or_queue(
+    work: UnitOfWork,
+    run: Callable[[UnitOfWork], Awaitable[object]],
+    *requests: ConfirmationRequest,
+    must_wait: bool = False,
+    is_exempt: bool = False,
+    is_checked: bool = False,
+) -> None:
+    """Run a command now or, under the policy `four-eyes`, queue its requests. Either replaces their waiting duplicates.
 
-    This raises a command's errors before the command is queued, so that its author sees them instead of the second
-    official.
+    `must_wait` and `is_exempt` overrule the policy. A command is rehearsed before it is queued, so that its author sees
+    a refusal, and `run` must therefore load what it changes. With `is_checked`, the caller has already made the checks,
+    and `run` only ever gets `work`.
     """
+    if is_exempt or not (must_wait or await is_confirmation_required(work, requests[0].proposal.provider)):
+        await run(work)
+        for request in requests:
+            await close_duplicate_confirmation_requests(work, request)
+    elif is_checked or await run_command_without_commit(work, run):
+        for request in requests:
+            await queue_for_confirmation(work, request)
+
+
+async def run_command_without_commit(work: UnitOfWork, handler: Callable[[UnitOfWork], Awaitable[object]]) -> bool:
+    """Raise the handler's refusal, or return whether it would write any event."""
     rehearsal = work.begin_rehearsal()
-    result = await handler(rehearsal)
+    await handler(rehearsal)
     work.actor = rehearsal.actor
-    return result, bool(rehearsal.pending_rows)
+    return bool(rehearsal.pending_rows)
 
 
 async def load_confirmation_queue(work: UnitOfWork, provider: str) -> ConfirmationQueue:
@@ -74,11 +93,7 @@ async def queue_for_confirmation(work: UnitOfWork, request: ConfirmationRequest)
 
 
 async def close_duplicate_confirmation_requests(work: UnitOfWork, newer: ConfirmationRequest) -> None:
-    """Close the queued commands that the command `newer` replaces, so that they can no longer be confirmed.
-
-    Call this even for a command that is not queued: older commands stay queued after the policy `four-eyes` is switched
-    off.
-    """
+    """Close the queued commands that the command `newer` replaces, so that they can no longer be confirmed."""
     for older in await list_duplicate_confirmation_requests(work, newer):
         await close_confirmation_request(work, older, "replaced", None, newer.requested_by)
 

@@ -6,7 +6,7 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Path, Request
 
 from services.commission.access import COMMISSION_API_PREFIX
-from services.commission.benefits.entitlement import payment_handlers, returns
+from services.commission.benefits.entitlement import confirmables
 from services.commission.benefits.entitlement.budget import YearlyBudget
 from services.commission.benefits.entitlement.commands import (
     CancelLastRepayment,
@@ -18,7 +18,7 @@ from services.commission.benefits.entitlement.commands import (
     RecordPaymentReturnedByBank,
     SetBankAccount,
 )
-from services.commission.benefits.entitlement.four_eyes import run_or_queue_for_confirmation
+from services.commission.benefits.entitlement.four_eyes import run_or_queue_on_entitlement
 from services.commission.benefits.entitlement.handlers import BudgetYear
 from services.commission.benefits.entitlement.schemas import YearlyBudgetResponse, build_budget_response
 from shared.case.people.read_access import (
@@ -59,7 +59,7 @@ async def get_budget(
 async def record_benefit_payment(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: RecordPayment
 ) -> CommandAcceptedResponse:
-    return await by.execute(run_or_queue_for_confirmation, payment_handlers.record_payment, entitlement, command)
+    return await by.execute(run_or_queue_on_entitlement, confirmables.PAYMENT, entitlement, command)
 
 
 @entitlement_router.post(
@@ -68,16 +68,14 @@ async def record_benefit_payment(
 async def record_payment_returned_by_bank(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: RecordPaymentReturnedByBank
 ) -> CommandAcceptedResponse:
-    return await by.execute(
-        run_or_queue_for_confirmation, returns.record_payment_returned_by_bank, entitlement, command
-    )
+    return await by.execute(run_or_queue_on_entitlement, confirmables.RETURN, entitlement, command)
 
 
 @entitlement_router.post("/sent-back/undone", status_code=201, summary="Undo a return that was recorded by mistake")
 async def cancel_payment_return(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: CancelPaymentReturn
 ) -> CommandAcceptedResponse:
-    return await by.execute(run_or_queue_for_confirmation, returns.cancel_payment_return, entitlement, command)
+    return await by.execute(run_or_queue_on_entitlement, confirmables.CANCELLED_RETURN, entitlement, command)
 
 
 @entitlement_router.post(
@@ -86,14 +84,14 @@ async def cancel_payment_return(
 async def confirm_payment_return(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: ConfirmPaymentReturn
 ) -> CommandAcceptedResponse:
-    return await by.execute(run_or_queue_for_confirmation, returns.confirm_payment_return, entitlement, command)
+    return await by.execute(run_or_queue_on_entitlement, confirmables.UPHELD_RETURN, entitlement, command)
 
 
 @entitlement_router.post("/returns", name="give_back", status_code=201, summary="Record that overpaid money came back")
 async def record_repayment(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: RecordOverpaymentRepayment
 ) -> CommandAcceptedResponse:
-    return await by.execute(run_or_queue_for_confirmation, payment_handlers.record_repayment, entitlement, command)
+    return await by.execute(run_or_queue_on_entitlement, confirmables.REPAYMENT, entitlement, command)
 
 
 @entitlement_router.post(
@@ -102,18 +100,18 @@ async def record_repayment(
 async def cancel_last_repayment(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: CancelLastRepayment
 ) -> CommandAcceptedResponse:
-    return await by.execute(run_or_queue_for_confirmation, payment_handlers.undo_repayment, entitlement, command)
+    return await by.execute(run_or_queue_on_entitlement, confirmables.CANCELLED_REPAYMENT, entitlement, command)
 
 
 @entitlement_router.put("/account", name="name_account", summary="Set the recipient's bank account")
 async def set_bank_account(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: SetBankAccount
 ) -> CommandAcceptedResponse:
-    return await by.execute(run_or_queue_for_confirmation, payment_handlers.set_payment_details, entitlement, command)
+    return await by.execute(run_or_queue_on_entitlement, confirmables.ACCOUNT, entitlement, command)
 
 
 @entitlement_router.put("/cash", summary="Pay the recipient in cash from now on")
 async def choose_cash_payment(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: ChooseCashPayment
 ) -> CommandAcceptedResponse:
-    return await by.execute(run_or_queue_for_confirmation, payment_handlers.set_payment_details, entitlement, command)
+    return await by.execute(run_or_queue_on_entitlement, confirmables.CASH, entitlement, command)

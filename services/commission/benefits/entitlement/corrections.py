@@ -1,19 +1,13 @@
 """Applies a clerk's correction of an applicant's payment details, with the same safeguards as any change of bank account."""
 
+from functools import partial
 from uuid import UUID
 
 from services.commission.benefits.confirmation.domain import ConfirmationRequest, Proposal
-from services.commission.benefits.confirmation.handlers import (
-    close_duplicate_confirmation_requests,
-    is_confirmation_required,
-    queue_for_confirmation,
-)
+from services.commission.benefits.confirmation.handlers import get_confirming_official, run_or_queue
 from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.commands import ChooseCashPayment, SetBankAccount
-from services.commission.benefits.entitlement.four_eyes import (
-    CONFIRMATION_KIND_BY_COMMAND_TYPE,
-    build_queued_command_deduplication_key,
-)
+from services.commission.benefits.entitlement.four_eyes import build_details_target
 from services.commission.benefits.entitlement.payee import get_applicant_name, get_personal_text_or_empty
 from services.commission.benefits.entitlement.updates import change_payment_details
 from services.commission.benefits.entitlement.values import PaymentDetailsChange
@@ -21,11 +15,11 @@ from services.commission.duties import is_account_barred_from_paying_case
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.money.payment_details import pays_money_to_applicant
-from shared.case.successors import get_original_application_id
 from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails, PaymentDetailsChanged
 from shared.contracts.personal import Personal
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
+from shared.web.commands import ActorContext
 
 
 async def when_payment_details_are_corrected_then_change_them(work: UnitOfWork, row: EventRow) -> None:
@@ -43,14 +37,10 @@ async def when_payment_details_are_corrected_then_change_them(work: UnitOfWork, 
     if payment is None or not is_relevant or await _is_correction_applied_or_queued(work, case, row.id):
         return
     request = _build_request_to_confirm_correction(work, case, payment, row.id, clerk)
-    if await is_confirmation_required(work, case.registered.provider) or await is_account_barred_from_paying_case(
-        work, case, clerk
-    ):
-        await queue_for_confirmation(work, request)
-    else:
-        change = PaymentDetailsChange(payment=payment, by=clerk, happened_at=work.now, correction=row.id)
-        await apply_corrected_payment_details(work, case, change)
-        await close_duplicate_confirmation_requests(work, request)
+    change = PaymentDetailsChange(payment=payment, by=clerk, happened_at=work.now, correction=row.id)
+    is_barred = await is_account_barred_from_paying_case(work, case, clerk)
+    apply = partial(_apply_correction, case=case, change=change)
+    await run_or_queue(work, apply, request, must_wait=is_barred, is_checked=True)
 
 
 async def _is_correction_applied_or_queued(work: UnitOfWork, case: Case, correction: UUID) -> bool:
@@ -66,8 +56,8 @@ def _build_request_to_confirm_correction(
     command = ChooseCashPayment() if payment.cash else SetBankAccount(iban=get_personal_text_or_empty(payment.iban))
     proposal = Proposal(
         provider=case.registered.provider,
-        kind=CONFIRMATION_KIND_BY_COMMAND_TYPE[type(command)],
-        target=build_queued_command_deduplication_key(get_original_application_id(case), command),
+        kind="cash" if payment.cash else "account",
+        target=build_details_target(case),
         application=case.application,
         entitlement=case.application,
         is_correction=True,
@@ -76,5 +66,20 @@ def _build_request_to_confirm_correction(
     return ConfirmationRequest(request, proposal, body, name, clerk, work.now)
 
 
-async def apply_corrected_payment_details(work: UnitOfWork, case: Case, change: PaymentDetailsChange) -> None:
+async def apply_confirmed_correction(
+    work: UnitOfWork, acting: ActorContext, request: ConfirmationRequest, iban: str | None
+) -> str:
+    case = await load_case(work, request.application)
+    change = PaymentDetailsChange(
+        payment=PaymentDetails(iban=Personal(person=case.person, text=iban) if iban else None, cash=not iban),
+        by=acting.account,
+        happened_at=work.now,
+        confirmed_by=get_confirming_official(acting),
+        correction=request.request,
+    )
+    await _apply_correction(work, case, change)
+    return case.subject
+
+
+async def _apply_correction(work: UnitOfWork, case: Case, change: PaymentDetailsChange) -> None:
     await change_payment_details(work, await load_chain(work, case), change)

@@ -4,79 +4,59 @@ A command that stops a benefit is never queued. It sends no money anywhere, and 
 """
 
 from collections.abc import Awaitable, Callable
-from typing import Any, TypeVar
+from typing import TypeVar
 from uuid import UUID, uuid4
 
+from services.commission.benefits.confirmation.confirmable import Confirmable
 from services.commission.benefits.confirmation.domain import ConfirmationKind, ConfirmationRequest, Proposal
 from services.commission.benefits.confirmation.handlers import (
-    close_duplicate_confirmation_requests,
-    is_confirmation_required,
     list_duplicate_confirmation_requests,
-    queue_for_confirmation,
-    run_command_without_commit,
+    run_or_queue,
 )
+from services.commission.benefits.confirmation.refusals import ConfirmationOutdated
 from services.commission.benefits.entitlement import commands
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import get_payee
 from services.commission.benefits.entitlement.payment_handlers import (
     load_entitlement_for_executor,
+    load_entitlement_with_case,
     resolve_day_money_came,
 )
 from services.commission.benefits.entitlement.refusals import RepaymentNeedsReference
 from services.commission.benefits.entitlement.returns import identify_returned_payment
+from services.commission.benefits.entitlement.values import get_payment_outcomes_stream_id
 from shared.case.case import Case
 from shared.case.successors import get_original_application_id
+from shared.contracts.people import part_of
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext, Command
 
 CommandT = TypeVar("CommandT", bound=Command)
-EntitlementHandler = Callable[[UnitOfWork, ActorContext, UUID, CommandT], Awaitable[str]]
-CONFIRMATION_KIND_BY_COMMAND_TYPE: dict[type[Any], ConfirmationKind] = {
-    commands.SetBankAccount: "account",
-    commands.ChooseCashPayment: "cash",
-    commands.RecordPaymentReturnedByBank: "sent-back",
-    commands.CancelPaymentReturn: "sent-back-undone",
-    commands.ConfirmPaymentReturn: "sent-back-confirmed",
-    commands.RecordPayment: "payment",
-    commands.RecordOverpaymentRepayment: "repayment",
-    commands.CancelLastRepayment: "repayment-undone",
-    commands.ResumePayments: "resumption",
-}
-COMMAND_KINDS_TIED_TO_BENEFIT_STATE = (
-    "payment",
-    "sent-back-undone",
-    "sent-back-confirmed",
-    "repayment-undone",
-    "resumption",
-)
-"""The kinds of queued command that cannot be confirmed if the entitlement has changed since they were queued.
-
-Their effect, such as the sum paid, depends on the entitlement's state and not on the request body.
-"""
+ORDERS_PAID_SINCE_REQUEST_SQL = """select data::json ->> 'order' as path from events
+  where stream = $1 and type = 'payment-outcomes.reported' and data::json ->> 'outcome' = 'paid'
+    and position > (select position from events where stream = $2 and version = 1)"""
 
 
-async def run_or_queue_for_confirmation(
-    work: UnitOfWork, acting: ActorContext, handler: EntitlementHandler[CommandT], key: UUID, command: CommandT
+async def run_or_queue_on_entitlement(
+    work: UnitOfWork, acting: ActorContext, confirmable: Confirmable[CommandT], key: UUID, command: CommandT
 ) -> str:
     case, entitlement = await load_entitlement_for_executor(work, acting, key)
-    command = await pin_command(work, case, entitlement, command)
-    request = build_entitlement_confirmation_request(work, acting.account, case, entitlement, command)
+    command = await _pin_command(work, case, entitlement, command)
+    request = build_entitlement_request(work, confirmable, acting.account, case, entitlement, command)
     is_bare_repayment = isinstance(command, commands.RecordOverpaymentRepayment) and not command.reference
     if is_bare_repayment and await list_duplicate_confirmation_requests(work, request):
         raise RepaymentNeedsReference
-    if not await is_confirmation_required(work, case.registered.provider):
-        result = await handler(work, acting, key, command)
-        await close_duplicate_confirmation_requests(work, request)
-        return result
-    result, has_effect = await run_command_without_commit(
-        work, lambda rehearsal: handler(rehearsal, acting, key, command)
-    )
-    if has_effect:
-        await queue_for_confirmation(work, request)
-    return result
+    await run_or_queue(work, lambda within: confirmable.run(within, acting, request, command), request)
+    return str(key)
 
 
-async def pin_command(work: UnitOfWork, case: Case, entitlement: Entitlement, command: CommandT) -> CommandT:
+def run_on_entitlement(
+    handler: Callable[[UnitOfWork, ActorContext, UUID, CommandT], Awaitable[str]],
+) -> Callable[[UnitOfWork, ActorContext, ConfirmationRequest, CommandT], Awaitable[str]]:
+    return lambda work, acting, request, command: handler(work, acting, request.entitlement, command)
+
+
+async def _pin_command(work: UnitOfWork, case: Case, entitlement: Entitlement, command: CommandT) -> CommandT:
     """Fill in the day and the payment that a command means now, so that it means the same when it is confirmed."""
     fields: dict[str, object] = {}
     if isinstance(command, commands.RecordPaymentReturnedByBank | commands.RecordOverpaymentRepayment):
@@ -86,32 +66,70 @@ async def pin_command(work: UnitOfWork, case: Case, entitlement: Entitlement, co
     return command.model_copy(update=fields)
 
 
-def build_entitlement_confirmation_request(
-    work: UnitOfWork, author: UUID, case: Case, entitlement: Entitlement, command: Command
+def build_entitlement_request(
+    work: UnitOfWork,
+    confirmable: Confirmable[CommandT],
+    author: UUID,
+    case: Case,
+    entitlement: Entitlement,
+    command: CommandT,
 ) -> ConfirmationRequest:
-    kind, payee = CONFIRMATION_KIND_BY_COMMAND_TYPE[type(command)], get_payee(case, entitlement)
-    is_for_chain = kind in ("account", "cash") and not entitlement.share
-    key = get_original_application_id(case) if is_for_chain else entitlement.key
     proposal = Proposal(
         provider=case.registered.provider,
-        kind=kind,
-        target=build_queued_command_deduplication_key(key, command),
+        kind=confirmable.kind,
+        target=_build_target(confirmable.kind, case, entitlement, command),
         application=case.application,
         entitlement=entitlement.key,
-        pinned_versions={entitlement.key: entitlement.version} if kind in COMMAND_KINDS_TIED_TO_BENEFIT_STATE else {},
+        pinned_versions={entitlement.key: entitlement.version},
     )
-    body, name = payee.as_personal_data(command.model_dump_json()), payee.as_personal_data(payee.name)
-    return ConfirmationRequest(uuid4(), proposal, body, name, author, work.now)
+    payee = get_payee(case, entitlement)
+    body = payee.as_personal_data(command.model_dump_json())
+    return ConfirmationRequest(uuid4(), proposal, body, payee.as_personal_data(payee.name), author, work.now)
 
 
-def build_queued_command_deduplication_key(key: UUID, command: Command) -> str:
-    """Return the key that identifies duplicates among the commands that wait for a second official.
-
-    The key names the entitlement and the kind of change. Setting a bank account and choosing cash share one key for the
-    whole chain. Commands about a return get a separate key for each payment and month.
-    """
+def _build_target(kind: ConfirmationKind, case: Case, entitlement: Entitlement, command: Command) -> str:
+    """Name the entitlement and the kind of change. Commands about a return also name the payment and the month."""
     if isinstance(command, commands.SetBankAccount | commands.ChooseCashPayment):
-        return f"details:{key}"
-    month, payment = getattr(command, "month", None), getattr(command, "payment", None)
-    parts = (CONFIRMATION_KIND_BY_COMMAND_TYPE[type(command)], key, month and f"{month:%Y-%m}", payment)
+        return build_details_target(case, entitlement)
+    month = getattr(command, "month", None)
+    parts = (kind, entitlement.key, month and f"{month:%Y-%m}", getattr(command, "payment", None))
     return ":".join(str(part) for part in parts if part is not None)
+
+
+def build_details_target(case: Case, entitlement: Entitlement | None = None) -> str:
+    """Return the one target of all changes of payment details in a chain."""
+    return f"details:{entitlement.key if entitlement and entitlement.share else get_original_application_id(case)}"
+
+
+async def require_entitlement_unchanged(work: UnitOfWork, request: ConfirmationRequest, _: Command) -> None:
+    """The `require_current` of a command whose effect depends on the entitlement's state."""
+    for key, version in request.proposal.pinned_versions.items():
+        if (await work.load_aggregate(Entitlement, Entitlement.create_id(key))).version != version:
+            raise ConfirmationOutdated
+
+
+async def require_same_months_due(work: UnitOfWork, request: ConfirmationRequest, command: Command) -> None:
+    await require_entitlement_unchanged(work, request, command)
+    case, entitlement = await load_entitlement_with_case(work, request.entitlement)
+    due_then = entitlement.get_months_due_for_payment(case.calendar.to_local_date(request.requested_at))
+    if due_then != entitlement.get_months_due_for_payment(case.calendar.to_local_date(work.now)):
+        raise ConfirmationOutdated
+
+
+async def require_not_reported_paid_since(
+    work: UnitOfWork, request: ConfirmationRequest, command: commands.RecordPaymentReturnedByBank
+) -> None:
+    """Raise ConfirmationOutdated if the treasury has reported the payment as paid since its return was queued.
+
+    A report does not change the entitlement's version. It is published in the case or the list's batch, which is read
+    first, so a concurrent one conflicts. An earlier release's pay list names no payment, so its report always counts.
+    """
+    case, entitlement = await load_entitlement_with_case(work, request.entitlement)
+    if entitlement.share:
+        await work.load_stream_version_before_append(part_of(case.application, entitlement.share.part))
+    sent = await identify_returned_payment(work, case, entitlement, command)
+    other_orders = {path for ordinal, path in entitlement.payment_orders.items() if ordinal != sent.ordinal}
+    stream = get_payment_outcomes_stream_id(entitlement.key)
+    reports = await work.store.pool.fetch(ORDERS_PAID_SINCE_REQUEST_SQL, stream, request.id)
+    if any(report["path"] not in other_orders for report in reports):
+        raise ConfirmationOutdated

@@ -11,8 +11,11 @@ from shared.case.case import Case
 from shared.case.money.payment_details import PaymentHoldReason, get_payment_details
 from shared.case.money.payment_status import is_granted_in_kind
 from shared.case.people.address import get_applicant_address
+from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER
 from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails, PaymentDetailsChanged
 from shared.contracts.personal import Personal
+from shared.texts.languages import Language
+from shared.texts.texts import get_display_name_for_code
 
 PAYEE_EVENT_TYPES = (ApplicantDetailsGiven, PaymentDetailsChanged)
 """The event types that say how the applicant is paid."""
@@ -95,3 +98,15 @@ def find_reason_payment_cannot_be_sent(case: Case, entitlement: Entitlement) -> 
 
 def get_personal_text_or_empty(value: Personal | None) -> str:
     return (value.text if value else None) or ""
+
+
+def get_paid_in_cash_label(language: Language) -> str:
+    """Return the text that stands in place of the account of a person who is paid in cash."""
+    return get_display_name_for_code("pay-list", "cash", language)
+
+
+def format_payment_details(details: PaymentDetails | None, language: Language) -> str:
+    """Format payment details for display: the full IBAN, the word for cash, or a dash if there is neither."""
+    if details and details.cash:
+        return get_paid_in_cash_label(language)
+    return get_personal_text_or_empty(details.iban if details else None) or UNKNOWN_NAME_PLACEHOLDER

@@ -46,6 +46,7 @@ class BenefitRecipient(Aggregate):
     A value of a benefit's `once_for`, such as an ear tag, has such a stream too.
 
     `key_id` names the key that encrypts new reasons. It is the provider's, because the person may have none.
+    `ground_versions` holds the version of the latest event that recorded or cancelled a reason with each ground.
     """
 
     class RecipientRegistered(Aggregate.Created):
@@ -99,6 +100,7 @@ class BenefitRecipient(Aggregate):
         self.applications: set[UUID] = set()
         self.households: set[UUID] = set()
         self.lists: list[RecipientListMembership] = []
+        self.ground_versions: dict[str, int] = {}
         self._recorded_at: dict[ReasonToStopBenefits, datetime] = {}
         self._name_words: dict[ReasonToStopBenefits, tuple[str, ...]] = {}
 
@@ -205,9 +207,11 @@ class BenefitRecipient(Aggregate):
     ) -> None:
         self._recorded_at[circumstance] = at
         self._name_words[circumstance] = name_words
+        self.ground_versions[circumstance.ground] = self.version + 1
 
     @event(BenefitStopReasonCancelled)
     def _record_benefit_stop_reason_cancelled(
         self, circumstance: ReasonToStopBenefits, mistaken: bool, by: UUID, at: datetime
     ) -> None:
         self._recorded_at.pop(circumstance, None)
+        self.ground_versions[circumstance.ground] = self.version + 1

@@ -117,3 +117,8 @@ BLANK_BENEFIT = Giving(what="", count="", sum="0.00", payments=0, first=date.min
 def make_entitlement_key(application: UUID, share: RecipientListPersonEntry | None) -> UUID:
     """Return an entitlement's id: the application id or, for a person on a list, an id derived from both."""
     return uuid5(application, str(share.of.person)) if share else application
+
+
+def get_payment_outcomes_stream_id(key: UUID) -> str:
+    """Return the stream of the treasury's reports on an entitlement or a contract."""
+    return f"payment-outcomes:{key}"

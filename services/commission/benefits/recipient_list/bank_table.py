@@ -20,6 +20,7 @@ from openpyxl.worksheet.worksheet import Worksheet
 from starlette.responses import StreamingResponse
 
 from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.payee import get_paid_in_cash_label
 from services.commission.benefits.recipient_list.banks import (
     Bank,
     BeneficiaryCode,
@@ -75,11 +76,6 @@ def find_reason_not_to_pay(entitlement: Entitlement, ordinal: int) -> ReasonNotT
     if entitlement.is_payment_claimed_back(ordinal):
         return "stopped"
     return "sent-back" if entitlement.list_returned_parts_of_payment(ordinal) else None
-
-
-def get_paid_in_cash_label(language: Language) -> str:
-    """Return the text that stands in place of the account of a person who is paid in cash."""
-    return get_display_name_for_code("pay-list", "cash", language)
 
 
 def build_bank_spreadsheet_response(

@@ -10,19 +10,16 @@ from uuid import UUID, uuid4
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.confirmation.domain import ConfirmationRequest, Proposal
 from services.commission.benefits.confirmation.handlers import (
-    close_duplicate_confirmation_requests,
     get_confirming_official,
-    is_confirmation_required,
-    queue_for_confirmation,
-    run_command_without_commit,
+    run_or_queue,
 )
 from services.commission.benefits.entitlement.commands import RecordPaymentReturnedByBank
-from services.commission.benefits.entitlement.four_eyes import build_entitlement_confirmation_request, pin_command
+from services.commission.benefits.entitlement.confirmables import RETURN
+from services.commission.benefits.entitlement.four_eyes import run_or_queue_on_entitlement
 from services.commission.benefits.entitlement.payee import get_payee
 from services.commission.benefits.entitlement.payment_handlers import (
     authorize_caller_as_executor,
 )
-from services.commission.benefits.entitlement.returns import record_payment_returned_by_bank
 from services.commission.benefits.entitlement.updates import (
     load_benefit_recipients,
     notify_recipient_if_payment_is_on_hold,
@@ -94,12 +91,10 @@ async def pay_list_or_queue_for_confirmation(
     """Pay an approved list of recipients. Under the policy `four-eyes`, queue the payment for a second official instead."""
     case = await load_case(work, application)
     pay = partial(pay_approved_recipient_list, acting=acting, application=application, command=command)
-    if not await is_confirmation_required(work, provider := case.registered.provider):
-        return await pay(work)
-    await run_command_without_commit(work, pay)
+    provider = case.registered.provider
     proposal = Proposal(provider=provider, kind="list-payment", target=f"list:{application}", application=application)
     body = Personal(person=case.person, text=command.model_dump_json())
-    await queue_for_confirmation(work, ConfirmationRequest(uuid4(), proposal, body, None, acting.account, work.now))
+    await run_or_queue(work, pay, ConfirmationRequest(uuid4(), proposal, body, None, acting.account, work.now))
     return str(application)
 
 
@@ -191,11 +186,4 @@ async def record_list_payment_returned_by_bank(
         raise PersonNotPaidThroughRecipientList
     work.save_aggregate(share)
     returned = RecordPaymentReturnedByBank(month=share.paid_months[0], reason=command.reason, sent_on=command.sent_on)
-    returned = await pin_command(work, case, share, returned)
-    request = build_entitlement_confirmation_request(work, acting.account, case, share, returned)
-    if await is_confirmation_required(work, provider):
-        await queue_for_confirmation(work, request)
-    else:
-        await record_payment_returned_by_bank(work, acting, share.key, returned)
-        await close_duplicate_confirmation_requests(work, request)
-    return str(share.key)
+    return await run_or_queue_on_entitlement(work, acting, RETURN, share.key, returned)

@@ -8,8 +8,9 @@ from fastapi import APIRouter, Depends, File, Form, Request, Response, UploadFil
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.entitlement.api import EntitlementId, ExecutorCommandRequest, OfficialOrAuditorCaller
 from services.commission.benefits.entitlement.commands import ResumePayments, StopPayments
-from services.commission.benefits.entitlement.four_eyes import run_or_queue_for_confirmation
+from services.commission.benefits.entitlement.four_eyes import run_or_queue_on_entitlement
 from services.commission.benefits.stop import manual_stops, registry, upload
+from services.commission.benefits.stop.confirmables import RESUMPTION
 from services.commission.benefits.stop.refusals import InvalidRowsInBenefitStopTable
 from services.commission.benefits.stop.schemas import RegistryImportResponse
 from shared.case.people.read_access import CaseAccessScope, CasePart, require_may_read_case_part
@@ -85,4 +86,4 @@ async def stop_benefit_payments(
 async def resume_benefit_payments(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: ResumePayments
 ) -> CommandAcceptedResponse:
-    return await by.execute(run_or_queue_for_confirmation, manual_stops.resume_payments, entitlement, command)
+    return await by.execute(run_or_queue_on_entitlement, RESUMPTION, entitlement, command)

@@ -6,9 +6,10 @@ from uuid import UUID
 from services.commission.benefits.confirmation.handlers import is_confirmation_required
 from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.commands import ResumePayments
-from services.commission.benefits.entitlement.four_eyes import build_entitlement_confirmation_request
+from services.commission.benefits.entitlement.four_eyes import build_entitlement_request
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.recipient import ReasonToStopBenefits
+from services.commission.benefits.stop.confirmables import RESUMPTION
 from services.commission.benefits.stop.handlers import resume_chain
 from services.commission.benefits.stop.manual_stops import resume_stopped_benefit, retract_ground_if_permanent
 from services.commission.benefits.stop.rulings import carry_out_or_queue_ruling, has_obstacle, was_ruling_handled
@@ -41,7 +42,7 @@ async def when_stop_is_cancelled_then_resume_benefit(work: UnitOfWork, row: Even
         resume = partial(_load_and_resume_benefit, application=case.application, command=command, by=author)
         if complaint.registered.covers_chain or not await has_obstacle(work, resume):
             _, entitlement = await load_entitlement_with_case(work, case.application)
-            request = build_entitlement_confirmation_request(work, author, case, entitlement, command)
+            request = build_entitlement_request(work, RESUMPTION, author, case, entitlement, command)
             await carry_out_or_queue_ruling(work, resume, [request], row.id)
     elif complaint.registered.covers_chain:
         undo = partial(_undo_replaced_stop, application=case.application, quashed=stop, complaint=complaint, by=author)

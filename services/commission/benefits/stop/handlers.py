@@ -10,11 +10,7 @@ from uuid import uuid4
 
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.confirmation.domain import ConfirmationRequest, Proposal
-from services.commission.benefits.confirmation.handlers import (
-    is_confirmation_required,
-    queue_for_confirmation,
-    run_command_without_commit,
-)
+from services.commission.benefits.confirmation.handlers import run_or_queue
 from services.commission.benefits.entitlement.chain import BenefitChain, load_chain
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.earlier_grants import require_no_overlapping_grant
@@ -134,9 +130,7 @@ async def cancel_stop_reason_or_queue_for_confirmation(
     which to encrypt a queued command.
     """
     cancel = partial(cancel_reason_to_stop_benefits, acting=acting, secret=secret, provider=provider, command=command)
-    if not await is_confirmation_required(work, provider):
-        return await cancel(work)
-    await run_command_without_commit(work, cancel)
+    authorize_caller_as_executor(work, acting, provider)
     mark = compute_person_pseudonym(secret, command.number)
     benefit = await anext(iter_entitlements(work, (await load_benefit_recipients(work, provider, [mark]))[mark]), None)
     if benefit is None:
@@ -146,7 +140,7 @@ async def cancel_stop_reason_or_queue_for_confirmation(
         provider=provider, kind="lifting", target=f"lifting:{payee.person}", application=case.application
     )
     body, name = payee.as_personal_data(command.model_dump_json()), payee.as_personal_data(payee.name)
-    await queue_for_confirmation(work, ConfirmationRequest(uuid4(), proposal, body, name, acting.account, work.now))
+    await run_or_queue(work, cancel, ConfirmationRequest(uuid4(), proposal, body, name, acting.account, work.now))
     return provider
 
 

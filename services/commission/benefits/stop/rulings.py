@@ -7,9 +7,8 @@ from pydantic_core import from_json
 
 from services.commission.benefits.confirmation.domain import ConfirmationRequest
 from services.commission.benefits.confirmation.handlers import (
-    is_confirmation_required,
-    queue_for_confirmation,
     run_command_without_commit,
+    run_or_queue,
 )
 from services.commission.benefits.entitlement.refusals import (
     InsufficientBudget,
@@ -46,17 +45,14 @@ async def carry_out_or_queue_ruling(
     ruling: UUID,
 ) -> None:
     """Queue the `requests` instead under the policy `four-eyes`, or if there is an obstacle."""
-    if not (await is_confirmation_required(work, requests[0].proposal.provider) or await has_obstacle(work, carry_out)):
-        await carry_out(work)
-        return
-    for request in requests:
-        request_id, proposal = uuid5(ruling, str(request.proposal.application)), request.proposal
-        await queue_for_confirmation(
-            work,
-            ConfirmationRequest(
-                request_id, proposal, request.command, request.recipient, request.requested_by, work.now
-            ),
+    named_after_ruling = [
+        ConfirmationRequest(
+            uuid5(ruling, str(one.application)), one.proposal, one.command, one.recipient, one.requested_by, work.now
         )
+        for one in requests
+    ]
+    must_wait = await has_obstacle(work, carry_out)
+    await run_or_queue(work, carry_out, *named_after_ruling, must_wait=must_wait, is_checked=True)
 
 
 async def has_obstacle(work: UnitOfWork, carry_out: Callable[[UnitOfWork], Awaitable[str]]) -> bool:

@@ -1,13 +1,13 @@
 """Changes the account of a grant by contract, at an executor's command or after a clerk's correction."""
 
+from functools import partial
 from uuid import UUID, uuid4
 
 from services.commission.benefits.confirmation.domain import ConfirmationRequest
 from services.commission.benefits.confirmation.handlers import (
-    close_duplicate_confirmation_requests,
+    ConfirmingOfficialContext,
     get_confirming_official,
-    is_confirmation_required,
-    queue_for_confirmation,
+    run_or_queue,
 )
 from services.commission.benefits.entitlement.commands import ChooseCashPayment, SetBankAccount
 from services.commission.benefits.entitlement.payment_handlers import authorize_caller_as_executor
@@ -57,22 +57,16 @@ async def set_account_or_queue_for_confirmation(
     current = money.account if money else await load_latest_account(work, case)
     if change.payment != current or (money and money.balance.due):
         request = build_request_to_confirm_account(work, case, change, uuid4())
-        if await is_confirmation_required(work, case.registered.provider):
-            await queue_for_confirmation(work, request)
-        else:
-            await close_duplicate_confirmation_requests(work, request)
-            await _change_account(work, case, change, issuer)
+        apply = partial(_change_account, case=case, change=change, issuer=issuer)
+        await run_or_queue(work, apply, request, is_checked=True)
     return case.subject
 
 
 async def apply_confirmed_account(
-    work: UnitOfWork,
-    acting: ActorContext,
-    request: ConfirmationRequest,
-    case: Case,
-    command: SetBankAccount | ChooseCashPayment,
-    issuer: DocumentIssuer,
+    work: UnitOfWork, acting: ActorContext, request: ConfirmationRequest, command: SetBankAccount | ChooseCashPayment
 ) -> str:
+    assert isinstance(acting, ConfirmingOfficialContext)
+    case = await load_case(work, request.application)
     is_correction = request.proposal.is_correction
     if not is_correction:
         await require_not_barred_from_paying_case(work, case, acting.account)
@@ -83,7 +77,7 @@ async def apply_confirmed_account(
         confirmed_by=get_confirming_official(acting),
         correction=request.request if is_correction else None,
     )
-    await _change_account(work, case, change, issuer)
+    await _change_account(work, case, change, acting.issuer)
     return case.subject
 
 
@@ -101,11 +95,8 @@ async def when_payment_details_are_corrected_then_change_contract_account(work: 
     change = PaymentDetailsChange(payment=payment, by=clerk, happened_at=work.now, correction=row.id)
     request = build_request_to_confirm_account(work, case, change, row.id)
     is_barred = await is_account_barred_from_paying_case(work, case, clerk)
-    if is_barred or await is_confirmation_required(work, case.registered.provider):
-        await queue_for_confirmation(work, request)
-    else:
-        await close_duplicate_confirmation_requests(work, request)
-        await _change_account(work, case, change, None)
+    apply = partial(_change_account, case=case, change=change, issuer=None)
+    await run_or_queue(work, apply, request, must_wait=is_barred, is_checked=True)
 
 
 async def when_account_changes_then_update_contract_money(work: UnitOfWork, row: EventRow) -> None:

@@ -10,9 +10,9 @@ from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.entitlement.api import OfficialOrAuditorCaller
 from services.commission.benefits.entitlement.commands import SetBankAccount
 from services.commission.benefits.entitlement.payer import load_payer
-from services.commission.payments.contract import commands
+from services.commission.payments.contract import commands, confirmables
 from services.commission.payments.contract.account import set_account_or_queue_for_confirmation
-from services.commission.payments.contract.four_eyes import run_or_queue_contract_command
+from services.commission.payments.contract.four_eyes import run_or_queue_on_contract
 from services.commission.payments.contract.money import load_contract_money, load_money_of_listed_contracts
 from services.commission.payments.contract.projections import CONTRACT_TASKS_PROJECTION, query_contract_tasks
 from services.commission.payments.contract.schemas import ContractMoneyResponse, build_contract_money_response
@@ -93,7 +93,7 @@ async def set_contract_account(
 async def record_contract_payment(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: commands.RecordContractPayment
 ) -> str:
-    return await run_or_queue_contract_command(work, acting, application, command)
+    return await run_or_queue_on_contract(work, acting, confirmables.PAYMENT, application, command)
 
 
 @router.command(
@@ -105,7 +105,7 @@ async def record_contract_payment(
 async def record_contract_return(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: commands.RecordContractReturn
 ) -> str:
-    return await run_or_queue_contract_command(work, acting, application, command)
+    return await run_or_queue_on_contract(work, acting, confirmables.RETURN, application, command)
 
 
 @router.command(
@@ -114,7 +114,7 @@ async def record_contract_return(
 async def record_contract_repayment(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: commands.RecordContractRepayment
 ) -> str:
-    return await run_or_queue_contract_command(work, acting, application, command)
+    return await run_or_queue_on_contract(work, acting, confirmables.REPAYMENT, application, command)
 
 
 @router.command(
@@ -126,7 +126,7 @@ async def record_contract_repayment(
 async def reverse_contract_entry(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: commands.ReverseContractEntry
 ) -> str:
-    return await run_or_queue_contract_command(work, acting, application, command)
+    return await run_or_queue_on_contract(work, acting, confirmables.REVERSAL, application, command)
 
 
 @router.command(
@@ -138,4 +138,4 @@ async def reverse_contract_entry(
 async def restore_grant(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: commands.RestoreContract
 ) -> str:
-    return await run_or_queue_contract_command(work, acting, application, command)
+    return await run_or_queue_on_contract(work, acting, confirmables.RESTORATION, application, command)

@@ -14,11 +14,6 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 from shared.web.available_commands.offer import CandidateCommand
 
-CONTRACT_MONEY_COMMANDS = (
-    *("set-contract-account", "record-contract-payment", "record-contract-return", "record-contract-repayment"),
-    *("reverse-contract-entry", "restore-grant"),
-)
-
 
 async def offer_contract_money_commands(
     work: UnitOfWork, case: Case, contract: GrantContract, language: Language

@@ -1,17 +1,17 @@
 """Describes a queued command about a contract, so that the second official sees exactly what would take effect."""
 
-from collections.abc import Callable
-from typing import Any
-
+from services.commission.benefits.confirmation.confirmable import QueuedCommandDetails
+from services.commission.benefits.confirmation.domain import ConfirmationRequest
 from services.commission.benefits.entitlement.commands import ChooseCashPayment, SetBankAccount
+from services.commission.benefits.entitlement.payee import format_payment_details, get_paid_in_cash_label
 from services.commission.contract.account import load_latest_account
 from services.commission.contract.values import MoneyEntry
-from services.commission.payments.contract.money import find_contract_money
-from shared.case.case import Case
-from shared.contracts.payment_details import PaymentDetails
+from services.commission.payments.contract.money import find_contract_money, load_contract_money
+from shared.case.loading import load_case
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
+from shared.web.commands import Command
 
 CONFIRMATION_KIND_BY_ENTRY_KIND = {
     "paid": "contract-payment",
@@ -20,20 +20,21 @@ CONFIRMATION_KIND_BY_ENTRY_KIND = {
 }
 
 
+async def describe_contract_account(
+    work: UnitOfWork, request: ConfirmationRequest, command: SetBankAccount | ChooseCashPayment, language: Language
+) -> QueuedCommandDetails:
+    case = await load_case(work, request.application)
+    money = await find_contract_money(work, case)
+    current = money.account if money else await load_latest_account(work, case)
+    new = command.iban if isinstance(command, SetBankAccount) else get_paid_in_cash_label(language)
+    return {"account": format_payment_details(current, language), "new_account": new}
+
+
 async def describe_contract_command(
-    work: UnitOfWork,
-    case: Case,
-    command: Any,
-    format_details: Callable[[PaymentDetails | None, Language], str],
-    language: Language,
-) -> dict[str, object]:
-    money, fields = await find_contract_money(work, case), dict(command)
-    if isinstance(command, SetBankAccount | ChooseCashPayment):
-        current = money.account if money else await load_latest_account(work, case)
-        new = fields.get("iban") or format_details(PaymentDetails(cash=True), language)
-        return {"account": format_details(current, language), "new_account": new}
-    if money is None:  # The contract's import was reversed after the command was queued.
-        return {}
+    work: UnitOfWork, request: ConfirmationRequest, command: Command, language: Language
+) -> QueuedCommandDetails:
+    money = await load_contract_money(work, request.application)
+    fields = dict(command)
     reason = {"reason": fields["reason"]} if "reason" in fields else {}
     if "entry" in fields:
         return describe_entry(money.contract.entries[fields["entry"]], language) | reason
@@ -43,7 +44,7 @@ async def describe_contract_command(
     if "sum" in fields:
         return {"total": f"{fields['sum']:.2f}", **document}
     order = money.contract.orders[fields["order"]]
-    sent_to = format_details(money.get_account_of_order(order), language)
+    sent_to = format_payment_details(money.get_account_of_order(order), language)
     return {"total": f"{order.sum:.2f}", "sent_to": sent_to, **document}
 
 

@@ -8,7 +8,8 @@ from uuid import uuid4
 
 from services.commission.benefits.confirmation.handlers import close_duplicate_confirmation_requests
 from services.commission.benefits.entitlement.commands import RecordPaymentReturnedByBank
-from services.commission.benefits.entitlement.four_eyes import build_entitlement_confirmation_request
+from services.commission.benefits.entitlement.confirmables import RETURN
+from services.commission.benefits.entitlement.four_eyes import build_entitlement_request
 from services.commission.benefits.entitlement.payment_handlers import wrap_reference
 from services.commission.benefits.entitlement.publish import build_payment_confirmed_event
 from services.commission.benefits.entitlement.recipient import BenefitRecipient
@@ -224,5 +225,5 @@ async def _record_returned_benefit_payment(
     for part in parts:
         same = RecordPaymentReturnedByBank(month=part.month, payment=ordinal, reason=reason or "-")
         await close_duplicate_confirmation_requests(
-            work, build_entitlement_confirmation_request(work, acting.account, line.case, entitlement, same)
+            work, build_entitlement_request(work, RETURN, acting.account, line.case, entitlement, same)
         )

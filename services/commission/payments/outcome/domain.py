@@ -8,6 +8,7 @@ from uuid import UUID
 
 from eventsourcing.domain import event
 
+from services.commission.benefits.entitlement.values import get_payment_outcomes_stream_id
 from services.commission.payments.outcome.commands import LineOutcome, PaymentOutcome
 from services.commission.payments.outcome.refusals import OutcomeDateTooEarly
 from shared.contracts.personal import Personal
@@ -54,7 +55,7 @@ class PaymentOutcomes(Aggregate):
 
     @staticmethod
     def create_id(key: UUID) -> str:
-        return f"payment-outcomes:{key}"
+        return get_payment_outcomes_stream_id(key)
 
     @event(OutcomesOpened)
     def __init__(self, key: UUID, person: UUID) -> None:

@@ -8,10 +8,15 @@ from pydantic import AwareDatetime, BaseModel, Field
 
 from services.commission.benefits.confirmation.unconfirmed_grants import find_unconfirmed_grants
 from services.commission.benefits.entitlement.domain import Entitlement
-from services.commission.benefits.entitlement.payee import get_applicant_name, get_payee, list_payment_details_changes
+from services.commission.benefits.entitlement.payee import (
+    format_payment_details,
+    get_applicant_name,
+    get_payee,
+    list_payment_details_changes,
+)
 from services.commission.payments.contract.money import ContractMoney, find_contract_money
 from services.commission.payments.oversight import projections
-from services.commission.payments.payment.confirmation_values import describe_departure, format_payment_details
+from services.commission.payments.payment.queued_grants import describe_departure
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.money.payment_details import get_payment_details_filed_with_application, pays_by_contract

@@ -14,6 +14,7 @@ from services.commission.benefits.entitlement.payer import load_payer
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.payments.payment.api import AWAIT_ENTITLEMENTS_PROJECTION
 from services.commission.payments.payment.available_commands import offer_provider_payment_commands
+from services.commission.payments.payment.confirmables import CONFIRMABLE_BY_KIND
 from services.commission.payments.payment.confirmation_api import BankAccountReaderCaller
 from services.commission.payments.payment.confirmation_commands import (
     add_confirmation_commands,
@@ -45,7 +46,7 @@ async def list_payment_commands(
         payer, await build_payment_totals_response(work, payer, language), returned_cases, language
     )
     commands = await add_confirmation_commands(
-        work, caller, provider, offers, lambda queued: queued.kind in ("pay-list", "lifting"), language
+        work, caller, provider, offers, lambda queued: not CONFIRMABLE_BY_KIND[queued.kind].concerns_one_case, language
     )
     return await filter_available_commands(request, commands, zone=payer.zone)
 

@@ -12,10 +12,8 @@ from services.commission.benefits.confirmation.handlers import (
     load_confirmation_queue,
     load_confirmation_request,
 )
-from services.commission.benefits.recipient_list.handlers import PAYMENT_STEP_KIND
-from services.commission.payments.contract.available_commands import CONTRACT_MONEY_COMMANDS
 from services.commission.payments.payment import confirming
-from services.commission.payments.payment.confirmation_values import describe_queued_command
+from services.commission.payments.payment.confirmables import CONFIRMABLES, describe_queued_command, get_confirmable
 from services.commission.payments.payment.confirming import ROLES_THAT_CONFIRM_QUEUED_COMMANDS
 from shared.case.loading import load_case
 from shared.identity.tokens import Caller
@@ -25,14 +23,7 @@ from shared.texts.languages import Language
 from shared.web.available_commands.offer import CandidateCommand
 from shared.web.available_commands.step import describe_open_step
 
-COMMANDS_THAT_MAY_NEED_CONFIRMATION = frozenset(
-    {
-        *("name-account", "choose-cash", "record-sent-back", "record-share-sent-back", "record-payment", "hand-over"),
-        *("undo-sent-back", "confirm-sent-back"),
-        *("record-return", "take-return-back", "take-stop-back", "lift-circumstance", "draw-pay-list", "pay-list"),
-        *CONTRACT_MONEY_COMMANDS,
-    }
-)
+COMMANDS_THAT_MAY_NEED_CONFIRMATION = {name for confirmable in CONFIRMABLES for name in confirmable.offered_as}
 MAX_REQUESTS_OFFERED_FOR_CONFIRMATION = 10
 
 
@@ -76,11 +67,13 @@ async def offer_confirm_and_reject_commands(
 ) -> list[CandidateCommand]:
     if request.state != "waiting":
         return []
-    proposal, step = request.proposal, None
-    if proposal.kind == "list-payment" and proposal.application:
-        step = describe_open_step(PAYMENT_STEP_KIND, None, [await load_case(work, proposal.application)], language)
-    path_params, values = {"confirmation": request.request}, await describe_queued_command(work, request, language)
-    needs_reference = proposal.kind == "sent-back"
+    confirmable = get_confirmable(request)
+    step = None
+    if confirmable.step_kind:
+        step = describe_open_step(confirmable.step_kind, None, [await load_case(work, request.application)], language)
+    path_params = {"confirmation": request.request}
+    values = await describe_queued_command(work, request, language)
+    needs_reference = confirmable.needs_bank_reference
     confirm = CandidateCommand(
         "confirm-request",
         confirming.confirm_request,

@@ -9,11 +9,12 @@ from collections import defaultdict
 from collections.abc import Sequence
 from datetime import date
 from decimal import Decimal
+from functools import partial
 from typing import NamedTuple
 from uuid import UUID, uuid4
 
 from services.commission.benefits.confirmation.domain import ConfirmationRequest, Proposal
-from services.commission.benefits.confirmation.handlers import is_confirmation_required, queue_for_confirmation
+from services.commission.benefits.confirmation.handlers import run_or_queue
 from services.commission.benefits.confirmation.refusals import DepartureNotConfirmed, RaiseNotConfirmed
 from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.domain import Entitlement
@@ -63,12 +64,13 @@ async def issue_pay_list(work: UnitOfWork, acting: ActorContext, provider: str, 
     authorize_caller_as_executor(work, acting, provider)
     today = (await load_payer(work, provider)).today
     payments = await select_payments_for_next_pay_list(work, acting, provider, today, command.most)
-    if not await is_confirmation_required(work, provider):
-        return await record_payments_on_new_pay_list(work, acting, provider, payments)
+    number = len((await load_pay_list_register(work, provider)).lists) + 1
     versions = {payment.entitlement.key: payment.entitlement.version for payment in payments}
     proposal = Proposal(provider=provider, kind="pay-list", target="pay-list", pinned_versions=versions)
-    await queue_for_confirmation(work, ConfirmationRequest(uuid4(), proposal, None, None, acting.account, work.now))
-    return str(len((await load_pay_list_register(work, provider)).lists) + 1)
+    request = ConfirmationRequest(uuid4(), proposal, None, None, acting.account, work.now)
+    pay = partial(record_payments_on_new_pay_list, acting=acting, provider=provider, payments=payments)
+    await run_or_queue(work, pay, request, is_checked=True)
+    return str(number)
 
 
 async def load_queued_pay_list_payments(

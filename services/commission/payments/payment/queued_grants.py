@@ -1,0 +1,92 @@
+"""A departure or a raise that waits for a second official. It has no command: closing it releases the payments."""
+
+from functools import partial
+
+from services.commission.benefits.confirmation.confirmable import Confirmable, QueuedCommandDetails, rely_on_replacement
+from services.commission.benefits.confirmation.domain import ConfirmationRequest
+from services.commission.benefits.confirmation.refusals import DepartureStillGrants, RaiseStillGrants
+from services.commission.benefits.entitlement.chain import load_chain
+from services.commission.benefits.entitlement.payee import get_personal_text_or_empty
+from shared.case.case import Case
+from shared.case.loading import load_case
+from shared.case.money.benefit_texts import describe_benefit
+from shared.case.money.recalculations import is_recalculation_by_official, list_recalculations
+from shared.contracts.commission import ApplicationDetermined
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.calculation_summary import summarise_calculation
+from shared.refusal import Refused
+from shared.texts.amounts import format_money
+from shared.texts.languages import Language
+from shared.web.commands import ActorContext
+
+
+async def describe_departure(work: UnitOfWork, case: Case, language: Language) -> dict[str, str]:
+    """Return what the calculation advised, what is granted now, and the head's reasons. An erasure leaves nothing."""
+    decision = case.get_latest_event(ApplicationDetermined)
+    if not (decision and decision.departure and decision.departure.reasons.text):
+        return {}
+    values = {}
+    if decision.calculation:
+        summary = summarise_calculation(case.procedure, decision.calculation, language)
+        advice = f"{format_money(summary.total)}\N{NO-BREAK SPACE}₸" if summary.payments else "; ".join(summary.causes)
+        values["calculated"] = f"{summary.headline} {advice}".strip()
+    if decision.gives and decision.gives.payments:
+        entitlements = (await load_chain(work, case)).entitlements
+        values["total"] = (entitlements[-1].gives if entitlements else decision.gives).total
+    return values | {"departure": decision.departure.reasons.text}
+
+
+async def _describe_queued_departure(
+    work: UnitOfWork, request: ConfirmationRequest, _: None, language: Language
+) -> QueuedCommandDetails:
+    if request.state == "replaced":
+        return {}
+    return {**await describe_departure(work, await load_case(work, request.application), language)}
+
+
+async def _describe_raise(
+    work: UnitOfWork, request: ConfirmationRequest, _: None, language: Language
+) -> QueuedCommandDetails:
+    """Return the decision's total, what is granted now, and why it was recalculated. An erasure leaves nothing."""
+    case = await load_case(work, request.application)
+    decision = case.get_latest_event(ApplicationDetermined)
+    if request.state != "waiting" or case.is_erased or not (decision and decision.gives):
+        return {}
+    gives = (await load_chain(work, case)).entitlements[-1].gives
+    changes = filter(is_recalculation_by_official, list_recalculations(case))
+    return {
+        "decided_total": decision.gives.total,
+        "total": gives.total,
+        "new_payments": describe_benefit(case.procedure, gives)["sum"][language],
+        "reason": tuple(get_personal_text_or_empty(change.reasons) for change in changes),
+    }
+
+
+async def _name_application(_work: UnitOfWork, _acting: ActorContext, request: ConfirmationRequest, _: None) -> str:
+    return str(request.application)
+
+
+async def _require_nothing_due(refusal: type[Refused], work: UnitOfWork, request: ConfirmationRequest) -> None:
+    chain = await load_chain(work, await load_case(work, request.application))
+    if any(entitlement.due_sum_by_month for entitlement in chain.entitlements):
+        raise refusal
+
+
+DEPARTURE = Confirmable[None](
+    kind="departure",
+    command=None,
+    offered_as=(),
+    run=_name_application,
+    require_current=rely_on_replacement,
+    describe=_describe_queued_departure,
+    require_rejectable=partial(_require_nothing_due, DepartureStillGrants),
+)
+RAISE = Confirmable[None](
+    kind="raise",
+    command=None,
+    offered_as=(),
+    run=_name_application,
+    require_current=rely_on_replacement,
+    describe=_describe_raise,
+    require_rejectable=partial(_require_nothing_due, RaiseStillGrants),
+)

@@ -1,0 +1,87 @@
+"""A pay list that waits for a second official."""
+
+from decimal import Decimal
+
+from services.commission.benefits.confirmation.confirmable import (
+    Confirmable,
+    PayeePage,
+    QueuedCommandDetails,
+    rely_on_handler,
+)
+from services.commission.benefits.confirmation.domain import ConfirmationRequest
+from services.commission.benefits.confirmation.refusals import ConfirmationOutdated
+from services.commission.benefits.confirmation.schemas import ConfirmationLineResponse
+from services.commission.benefits.entitlement.payee import (
+    format_payment_details,
+    get_payee,
+    list_payment_details_changes,
+)
+from services.commission.benefits.entitlement.payer import load_payer
+from services.commission.payments.payment.handlers import (
+    DuePayment,
+    find_cases_whose_account_bounced_payment,
+    load_queued_pay_list_payments,
+    record_payments_on_new_pay_list,
+)
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.texts.languages import Language
+from shared.web.commands import ActorContext
+
+PAYEES_PER_PAGE = 100
+
+
+async def _pay_unchanged_lines(work: UnitOfWork, acting: ActorContext, request: ConfirmationRequest, _: None) -> str:
+    drawn = await load_queued_pay_list_payments(work, request, list(request.proposal.pinned_versions))
+    if not (payments := [payment for payment in drawn if payment.months]):
+        raise ConfirmationOutdated
+    return await record_payments_on_new_pay_list(work, acting, request.proposal.provider, payments)
+
+
+async def _describe_pay_list(
+    work: UnitOfWork, request: ConfirmationRequest, _command: None, _language: Language
+) -> QueuedCommandDetails:
+    if request.state != "waiting":
+        return {}
+    drawn = await load_queued_pay_list_payments(work, request, list(request.proposal.pinned_versions))
+    sums = [payment.entitlement.calculate_unpaid_sum_for_months(payment.months) for payment in drawn if payment.months]
+    left_off = {"changed_since": len(drawn) - len(sums)} if len(sums) < len(drawn) else {}
+    payer, numbers = await load_payer(work, request.proposal.provider), {p.case.registered.number for p in drawn}
+    returned = numbers.intersection(await find_cases_whose_account_bounced_payment(work, payer.code, payer.today))
+    warning = {"returned_cases": tuple(sorted(returned))} if returned else {}
+    return {"recipients": len(sums), **left_off, "total": f"{sum(sums, Decimal(0)):.2f}", **warning}
+
+
+async def _list_payees(work: UnitOfWork, request: ConfirmationRequest, page: int, language: Language) -> PayeePage:
+    keys = list(request.proposal.pinned_versions)
+    drawn = await load_queued_pay_list_payments(
+        work, request, keys[(page - 1) * PAYEES_PER_PAGE : page * PAYEES_PER_PAGE]
+    )
+    return [_build_payee_line(payment, language) for payment in drawn], -(-len(keys) // PAYEES_PER_PAGE)
+
+
+def _build_payee_line(payment: DuePayment, language: Language) -> ConfirmationLineResponse:
+    case, entitlement, months = payment
+    payee, sent = get_payee(case, entitlement), entitlement.sent_payments
+    return ConfirmationLineResponse(
+        application=case.application,
+        entitlement=entitlement.key,
+        name=payee.name,
+        iin=payee.number,
+        account=format_payment_details(payee.details, language),
+        sum=f"{entitlement.calculate_unpaid_sum_for_months(months):.2f}",
+        left_off=not months,
+        account_changed=sent[-1].to != payee.details if sent else bool(list_payment_details_changes(case, entitlement)),
+        repeated=any(earlier.month in months for earlier in sent),
+    )
+
+
+PAY_LIST = Confirmable[None](
+    kind="pay-list",
+    command=None,
+    offered_as=("draw-pay-list",),
+    run=_pay_unchanged_lines,
+    require_current=rely_on_handler,
+    describe=_describe_pay_list,
+    list_payees=_list_payees,
+    concerns_one_case=False,
+)
