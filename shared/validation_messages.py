@@ -39,8 +39,13 @@ MESSAGES_BY_ERROR_TYPE = {
 }
 """Messages that replace pydantic's English ones in Kazakh and Russian, by pydantic error type."""
 ERROR_TYPES_WITH_UNHELPFUL_PYDANTIC_MESSAGE = (
-    *("date_type", "date_parsing", "date_from_datetime_parsing", "date_from_datetime_inexact"),
-    *("invalid_key", "model_type", "dict_type"),
+    "date_type",
+    "date_parsing",
+    "date_from_datetime_parsing",
+    "date_from_datetime_inexact",
+    "invalid_key",
+    "model_type",
+    "dict_type",
 )
 """The pydantic error types whose messages are replaced even in English, because they suggest no fix."""
 ErrorDescriber = Callable[[ErrorDetails], TranslatedMessage | None]

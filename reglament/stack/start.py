@@ -101,10 +101,7 @@ def run_stack(brokers: int, counts: Mapping[str, int]) -> int:
             servers, supervisor = _start_stack(home, url, brokers, listener, counts, exit_stack)
             home.save_running_server_info(url)
             notify_service_manager()
-            console.print(f"Open [bold]{url}/[/]{asyncio.run(told_if_needed(url, home))}\n", highlight=False)
-            if listener:
-                console.print(f"Agencies reach Kafka at {','.join(map(str, listener.addresses))}.", markup=False)
-            console.print(f"`reglament ps` lists the processes. Data is in {home.path}. Press Ctrl-C to stop.")
+            _print_addresses(console, home, url, listener)
             logs = LogRotator(home.path)
             while True:
                 _run_supervisor_iteration(servers, supervisor)
@@ -115,6 +112,13 @@ def run_stack(brokers: int, counts: Mapping[str, int]) -> int:
         sys.stderr.write(f"{error}\n")
         return 2
     return 0
+
+
+def _print_addresses(console: Console, home: InstallationHome, url: str, listener: AgencyListener | None) -> None:
+    console.print(f"Open [bold]{url}/[/]{asyncio.run(told_if_needed(url, home))}\n", highlight=False)
+    if listener:
+        console.print(f"Agencies reach Kafka at {','.join(map(str, listener.addresses))}.", markup=False)
+    console.print(f"`reglament ps` lists the processes. Data is in {home.path}. Press Ctrl-C to stop.")
 
 
 def prepare_container_secrets() -> tuple[Path, InstallationHome]:

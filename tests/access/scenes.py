@@ -234,9 +234,15 @@ async def _collect_parameters(driver: ExampleCaseDriver, auditor: Client) -> dic
     details = await auditor.get(f"{INTAKE}/applications/{application}")
     act, _, procedure = stage.published.edition.code.partition("/")
     parameters = {
-        **{"application": application, "subject": application, "provider": stage.provider_code},
-        **{"act": act, "procedure": procedure, "body": stage.body, "sitting": driver.sitting},
-        **{"executor": stage.accounts["executor"], "member": stage.accounts["member-1"]},
+        "application": application,
+        "subject": application,
+        "provider": stage.provider_code,
+        "act": act,
+        "procedure": procedure,
+        "body": stage.body,
+        "sitting": driver.sitting,
+        "executor": stage.accounts["executor"],
+        "member": stage.accounts["member-1"],
         "account": details["applicant"]["account"],
         "office": stage.provider_code,
         "digest": next((document["digest"] for document in state["documents"]), None),

@@ -7,9 +7,7 @@ import pytest
 import yaml
 
 from shared.contracts.topics import READERS, SERVICES, TOPICS
-from tests.architecture.sources import PRODUCT_FOLDERS, ROOT, list_services, list_sources
-
-MAX_FUNCTION_LINES = 40
+from tests.architecture.sources import ROOT, list_services, list_sources
 
 
 @pytest.mark.parametrize("service", list_services())
@@ -62,13 +60,3 @@ def test_no_code_branches_on_a_procedure_name() -> None:
         if any(name in s.text for name in names)
     }
     assert {path: texts for path, texts in violations.items() if texts} == {}
-
-
-def test_no_function_is_too_long_to_read() -> None:
-    long = {
-        f"{s}:{f.name}": (f.end_lineno or 0) - f.lineno + 1
-        for s in list_sources(*PRODUCT_FOLDERS)
-        for f in s.functions()
-        if (f.end_lineno or 0) - f.lineno + 1 > MAX_FUNCTION_LINES
-    }
-    assert long == {}

@@ -39,9 +39,14 @@ def test_grant_as_json(run):
     assert (result.exit_code, output) == (
         0,
         {
-            **{"outcome": "grant", "what": "assistance", "grounds": [], "missing": [], "total": "10608.00"},
+            "outcome": "grant",
+            "what": "assistance",
+            "grounds": [],
+            "missing": [],
+            "total": "10608.00",
             "payments": [{"month": "2026-03", "sum": "10608.00", "after": None}],
-            **{"provisional": [], "obligations": []},
+            "provisional": [],
+            "obligations": [],
         },
     )
     assert {"rule": "per_head", "row": None, "month": None, "value": "35000", "paragraph": "article §127.2"} in trace

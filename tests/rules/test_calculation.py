@@ -17,10 +17,14 @@ from tests.rules.acts import build_edition, create_calculator, load_template
 
 FAMILY = {
     "household": "4",
-    **{"household.1.born": "1980-07-01", "household.1.income": "300000"},
-    **{"household.2.born": "1982-01-15", "household.2.income": "0"},
-    **{"household.3.born": "2019-02-14", "household.3.income": "0"},
-    **{"household.4.born": "2005-12-01", "household.4.away": "conscript"},
+    "household.1.born": "1980-07-01",
+    "household.1.income": "300000",
+    "household.2.born": "1982-01-15",
+    "household.2.income": "0",
+    "household.3.born": "2019-02-14",
+    "household.3.income": "0",
+    "household.4.born": "2005-12-01",
+    "household.4.away": "conscript",
 }
 
 

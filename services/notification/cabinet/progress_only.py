@@ -10,9 +10,32 @@ DECISION_NOTICE_EVENT_NAMES = ("ApplicantNotified", "ResultIssued")
 
 STATE_FIELDS_WITHOUT_PERSONAL_DATA = frozenset(
     {
-        *("id", "version", "number", "provider", "procedure", "edition", "zone", "channel", "status", "withdrawal"),
-        *("pauses", "total_due", "total_because", "total_why", "sitting", "way", "open", "actions", "timeline"),
-        *("offices", "reopened", "escalations", "deadlines", "decision_due", "contradictions", "path"),
+        "id",
+        "version",
+        "number",
+        "provider",
+        "procedure",
+        "edition",
+        "zone",
+        "channel",
+        "status",
+        "withdrawal",
+        "pauses",
+        "total_due",
+        "total_because",
+        "total_why",
+        "sitting",
+        "way",
+        "open",
+        "actions",
+        "timeline",
+        "offices",
+        "reopened",
+        "escalations",
+        "deadlines",
+        "decision_due",
+        "contradictions",
+        "path",
     }
 )
 """The fields of an application's state that hold no personal data. An operator sees a new field only once it is listed here."""

@@ -58,8 +58,20 @@ create index on {table}(person);
 create index on {table}(tx, position);
 """
 SUMMARY_FIELDS = (
-    *("id", "number", "procedure", "project", "status", "is_revoked", "grant_payment", "total_due", "decision_due"),
-    *("open", "hearing", "open_complaint", "succession", "offices"),
+    "id",
+    "number",
+    "procedure",
+    "project",
+    "status",
+    "is_revoked",
+    "grant_payment",
+    "total_due",
+    "decision_due",
+    "open",
+    "hearing",
+    "open_complaint",
+    "succession",
+    "offices",
 )
 """The fields that a list of applications needs. They come first in the state, so that it can leave the rest unread."""
 SHORT_COLUMNS_SQL = (

@@ -8,9 +8,16 @@ from services.portal.visit import PortalRequestContext
 
 DECIDING_COMMANDS = frozenset(
     {
-        *("grant-service", "grant-instead", "grant-departing"),
-        *("refuse", "refuse-service", "refuse-instead", "refuse-departing"),
-        *("intend-refusal", "intend-refusal-again", "intend-refusal-departing"),
+        "grant-service",
+        "grant-instead",
+        "grant-departing",
+        "refuse",
+        "refuse-service",
+        "refuse-instead",
+        "refuse-departing",
+        "intend-refusal",
+        "intend-refusal-again",
+        "intend-refusal-departing",
     }
 )
 REPLYING_COMMANDS = frozenset({"object", "waive-hearing"})

@@ -14,13 +14,29 @@ from services.portal.cases.state import CaseState
 
 NON_HEADLINE_MESSAGE_TEMPLATES = frozenset(
     {
-        *("code-given", "representative-named", "representative-gone", "registration-corrected"),
-        *("account-changed", "cash-chosen", "payment-held", "withdrawal-declined", "withdrawal-declined-contract"),
-        *("refusal-cancelled", "grant-cancelled"),  # the page has a section of its own for these
-        *("message-posted", "document-asked-again", "fee-unpaid"),
-        *("complaint-registered", "complaint-passed-on", "complaint-extended", "complaint-decided"),
+        "code-given",
+        "representative-named",
+        "representative-gone",
+        "registration-corrected",
+        "account-changed",
+        "cash-chosen",
+        "payment-held",
+        "withdrawal-declined",
+        "withdrawal-declined-contract",
+        "refusal-cancelled",
+        "grant-cancelled",  # the page has a section of its own for these
+        "message-posted",
+        "document-asked-again",
+        "fee-unpaid",
+        "complaint-registered",
+        "complaint-passed-on",
+        "complaint-extended",
+        "complaint-decided",
         "complaint-decision-retracted",
-        *("action-escalated", "outcome-escalated", "escalation-withdrawn", "escalation-moved"),
+        "action-escalated",
+        "outcome-escalated",
+        "escalation-withdrawn",
+        "escalation-moved",
     }
 )
 """The kinds of message that say nothing about a case's progress, and so are never shown as its headline."""

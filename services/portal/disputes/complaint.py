@@ -9,8 +9,14 @@ from services.portal.visit import PortalRequestContext
 
 COMPLAINT_COMMANDS = frozenset(
     {
-        *("complain", "satisfy-complaint", "pass-complaint-on", "extend-complaint", "withdraw-complaint"),
-        *("record-complaint-decision", "record-court-decision", "record-complaint-withdrawal"),
+        "complain",
+        "satisfy-complaint",
+        "pass-complaint-on",
+        "extend-complaint",
+        "withdraw-complaint",
+        "record-complaint-decision",
+        "record-court-decision",
+        "record-complaint-withdrawal",
         "retract-complaint-decision",
     }
 )

@@ -5,7 +5,13 @@ The case page shows these commands in its hearing section instead of its general
 
 HEARING_COMMANDS = frozenset(
     {
-        *("object", "waive-hearing", "record-objection", "record-waiver", "record-delivery", "intend-refusal-again"),
-        *("revoke-grant", "drop-revocation"),
+        "object",
+        "waive-hearing",
+        "record-objection",
+        "record-waiver",
+        "record-delivery",
+        "intend-refusal-again",
+        "revoke-grant",
+        "drop-revocation",
     }
 )

@@ -7,8 +7,12 @@ from services.portal.visit import PortalRequestContext
 
 CONTRACT_MONEY_COMMANDS = frozenset(
     {
-        *("set-contract-account", "record-contract-payment", "record-contract-return", "record-contract-repayment"),
-        *("reverse-contract-entry", "restore-grant"),
+        "set-contract-account",
+        "record-contract-payment",
+        "record-contract-return",
+        "record-contract-repayment",
+        "reverse-contract-entry",
+        "restore-grant",
     }
 )
 """The commands that the case's page shows beside the contract's money."""

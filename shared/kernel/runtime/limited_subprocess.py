@@ -56,7 +56,10 @@ async def run_in_subprocess(job: partial[None], on_message: SubprocessMessageHan
     ResourceLimitExceeded or SubprocessFailed.
     """
     process = await asyncio.create_subprocess_exec(
-        *(sys.executable, "-m", __name__, *map(str, limits)),
+        sys.executable,
+        "-m",
+        __name__,
+        *map(str, limits),
         cwd=PROJECT_ROOT,
         stdin=PIPE,
         stdout=PIPE,

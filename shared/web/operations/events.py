@@ -45,9 +45,15 @@ TRACE_OR_CORRELATION_ID_PATTERN = "^(?:[0-9a-f]{2}-)?([0-9a-f]{32})(?:-[0-9a-f]{
 EVENT_TYPES_WITHOUT_PERSONAL_DATA = frozenset(
     event.name()
     for event in (
-        *(EditionPublished, CalendarPublished, CalendarAmended, ActPapersPublished),
-        *(FigureSet, PolicySet, OfficeDetailsSet),
-        *(SheetSent, EvaluationApproved),
+        EditionPublished,
+        CalendarPublished,
+        CalendarAmended,
+        ActPapersPublished,
+        FigureSet,
+        PolicySet,
+        OfficeDetailsSet,
+        SheetSent,
+        EvaluationApproved,
     )
 )
 """The event types that an operator may read in full.

@@ -21,8 +21,15 @@ CELLS = dict(zip(HEADINGS.split(";"), (IIN, "Ким Ян", "taught-at-home", "20
 ROW = ";".join(CELLS.values())
 GRANTS = {"": {"defaults": {"service": "example-2026/competition"}}}
 EXPECTED = {
-    **{"kind": "benefit", "procedure": "example-2026/hardship", "benefit": "taught-at-home", "cash": False},
-    **{"number": IIN, "name": "Ким Ян", "decided_on": "2026-03-20", "sum": "17300", "paid_through": "2026-11-01"},
+    "kind": "benefit",
+    "procedure": "example-2026/hardship",
+    "benefit": "taught-at-home",
+    "cash": False,
+    "number": IIN,
+    "name": "Ким Ян",
+    "decided_on": "2026-03-20",
+    "sum": "17300",
+    "paid_through": "2026-11-01",
 }
 
 
@@ -201,8 +208,15 @@ def test_table_of_contracts_needs_no_matching(read) -> None:
     number = make_valid_iin_or_bin("15014000011")
     assert read(f"{headings}\n{number};ТОО «Үлгі»;Пекарня;01.06.2026;7;600 000;200 000", sheets=GRANTS) == [
         {
-            **{"kind": "contract", "procedure": "example-2026/competition", "number": number, "name": "ТОО «Үлгі»"},
-            **{"title": "Пекарня", "decided_on": "2026-06-01", "decision_number": "7", "cash": False},
-            **{"sum": "600000", "paid": "200000"},
+            "kind": "contract",
+            "procedure": "example-2026/competition",
+            "number": number,
+            "name": "ТОО «Үлгі»",
+            "title": "Пекарня",
+            "decided_on": "2026-06-01",
+            "decision_number": "7",
+            "cash": False,
+            "sum": "600000",
+            "paid": "200000",
         }
     ]

@@ -40,11 +40,20 @@ from shared.web.household import HOUSEHOLD_SCHEMA, needs_household_data
 
 REFUSALS_OF_EXAMPLE = (
     *CALCULATION_OBSTACLES,
-    *(refusals.RecalculationChangesNothing, refusals.ReductionNotAnnounced, refusals.ReductionNotHeardYet),
-    *(benefit_refusals.InsufficientBudget, benefit_refusals.NoPaymentLeft, benefit_refusals.RaisedMonthAlreadyRepaid),
-    *(benefit_refusals.ValueAlreadyPaidFor, benefit_refusals.MonthsAlreadyCoveredByLaterGrant),
-    *(LessThanBefore, ObjectionNotAnswered, refusals.MonthOutsideBenefit, refusals.StatedSumWouldBeReplaced),
-    *(refusals.HouseholdDiffersFromRows, refusals.MemberAlreadyPaidFor),
+    refusals.RecalculationChangesNothing,
+    refusals.ReductionNotAnnounced,
+    refusals.ReductionNotHeardYet,
+    benefit_refusals.InsufficientBudget,
+    benefit_refusals.NoPaymentLeft,
+    benefit_refusals.RaisedMonthAlreadyRepaid,
+    benefit_refusals.ValueAlreadyPaidFor,
+    benefit_refusals.MonthsAlreadyCoveredByLaterGrant,
+    LessThanBefore,
+    ObjectionNotAnswered,
+    refusals.MonthOutsideBenefit,
+    refusals.StatedSumWouldBeReplaced,
+    refusals.HouseholdDiffersFromRows,
+    refusals.MemberAlreadyPaidFor,
 )
 """Each depends on the answers or the month, so other input may pass."""
 

@@ -15,8 +15,12 @@ from shared.texts.languages import Language
 from shared.web.available_commands.offer import CandidateCommand
 
 CONTRACT_MONEY_COMMANDS = (
-    *("set-contract-account", "record-contract-payment", "record-contract-return", "record-contract-repayment"),
-    *("reverse-contract-entry", "restore-grant"),
+    "set-contract-account",
+    "record-contract-payment",
+    "record-contract-return",
+    "record-contract-repayment",
+    "reverse-contract-entry",
+    "restore-grant",
 )
 
 

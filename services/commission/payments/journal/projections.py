@@ -154,8 +154,14 @@ async def load_entries(
     start, end = (wanted.month, add_months(wanted.month, 1)) if wanted.month else (date.min, date.max)
     rows = await database.fetch(
         ENTRIES_SQL % ("and procedure = $10 and benefit = $11" if wanted.benefit else ""),
-        *(wanted.provider, wanted.year, list(wanted.figure.signs), *(after or (start, 0, UUID(int=0)))),
-        *(end, wanted.figure.is_budgeted, limit, *(wanted.benefit or ())),
+        wanted.provider,
+        wanted.year,
+        list(wanted.figure.signs),
+        *(after or (start, 0, UUID(int=0))),
+        end,
+        wanted.figure.is_budgeted,
+        limit,
+        *(wanted.benefit or ()),
     )
     return [Entry(*row) for row in rows]
 

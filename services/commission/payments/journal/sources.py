@@ -35,8 +35,13 @@ BUDGET_AMOUNT_EVENTS = ("budget.opened", "budget.changed")
 BUDGET_SHARE_EVENTS = ("budget.reserved", "budget.freed", "budget.grant-set")
 EVENTS_WITHOUT_MONEY = frozenset(
     {
-        *("contract.drawn", "contract.redrawn", "contract.signed", "contract.declined", "contract.closed"),
-        *("people.awaited", "people.withheld"),
+        "contract.drawn",
+        "contract.redrawn",
+        "contract.signed",
+        "contract.declined",
+        "contract.closed",
+        "people.awaited",
+        "people.withheld",
     }
 )
 FIRST_APPLICATION_SQL = "data::jsonb #>> '{predecessors,0,application}'"

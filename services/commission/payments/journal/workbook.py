@@ -18,8 +18,19 @@ from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code, load_display_names
 
 ENTRY_COLUMN_WIDTHS = {
-    **{"day": 12, "kind": 24, "sum": 18, "from-account": 22, "to-account": 22, "benefit": 45, "case": 22},
-    **{"payee": 36, "author": 30, "order": 30, "reference": 22, "reason": 36, "id": 38},
+    "day": 12,
+    "kind": 24,
+    "sum": 18,
+    "from-account": 22,
+    "to-account": 22,
+    "benefit": 45,
+    "case": 22,
+    "payee": 36,
+    "author": 30,
+    "order": 30,
+    "reference": 22,
+    "reason": 36,
+    "id": 38,
 }
 FIGURE_COLUMN_WIDTH = 18
 TITLE_COLUMN_WIDTH = 60

@@ -42,8 +42,15 @@ create trigger note_shared_accounts after insert on {table} referencing new tabl
   for each statement execute function public.note_shared_accounts()"""
 RELEVANT_EVENT_NAMES = frozenset(
     {
-        *("ApplicantDetailsGiven", "PaymentDetailsChanged", "ApplicationDetermined", "PaymentMade"),
-        *("PeopleListed", "ShareChanged", "ContractBalanceChanged", "PaymentReturnCancelled", "BenefitRecalculated"),
+        "ApplicantDetailsGiven",
+        "PaymentDetailsChanged",
+        "ApplicationDetermined",
+        "PaymentMade",
+        "PeopleListed",
+        "ShareChanged",
+        "ContractBalanceChanged",
+        "PaymentReturnCancelled",
+        "BenefitRecalculated",
     }
 )
 """`ApplicationDetermined` may depart from a calculation. Earlier releases also published nothing else for an account."""

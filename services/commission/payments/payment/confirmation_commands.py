@@ -27,9 +27,20 @@ from shared.web.available_commands.step import describe_open_step
 
 COMMANDS_THAT_MAY_NEED_CONFIRMATION = frozenset(
     {
-        *("name-account", "choose-cash", "record-sent-back", "record-share-sent-back", "record-payment", "hand-over"),
-        *("undo-sent-back", "confirm-sent-back"),
-        *("record-return", "take-return-back", "take-stop-back", "lift-circumstance", "draw-pay-list", "pay-list"),
+        "name-account",
+        "choose-cash",
+        "record-sent-back",
+        "record-share-sent-back",
+        "record-payment",
+        "hand-over",
+        "undo-sent-back",
+        "confirm-sent-back",
+        "record-return",
+        "take-return-back",
+        "take-stop-back",
+        "lift-circumstance",
+        "draw-pay-list",
+        "pay-list",
         *CONTRACT_MONEY_COMMANDS,
     }
 )

@@ -6,7 +6,16 @@ from shared.procedure.format import Procedure, ProcedureStep, StepPrecondition
 from shared.procedure.kinds import STEP_KINDS
 
 KINDS_THAT_NEED_NO_EARLIER_RECORD = (
-    *("assign", "check", "send", "bring", "examine", "pass-on", "inquire", "report", "compute-income", "convene"),
+    "assign",
+    "check",
+    "send",
+    "bring",
+    "examine",
+    "pass-on",
+    "inquire",
+    "report",
+    "compute-income",
+    "convene",
 )
 UNKNOWN_OUTCOME = "done"
 

@@ -23,8 +23,16 @@ from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 
 COLUMNS_SHOWN_AS_STORED = (
-    *("number", "procedure", "unit", "step", "outcome", "unanswered"),
-    *("channel", "anew_of", "has_open_complaint", "revoked_on"),
+    "number",
+    "procedure",
+    "unit",
+    "step",
+    "outcome",
+    "unanswered",
+    "channel",
+    "anew_of",
+    "has_open_complaint",
+    "revoked_on",
 )
 
 

@@ -25,7 +25,10 @@ FILTERABLE_REPORT_GROUPINGS = ("provider", "procedure", "unit", "executor", "ste
 REPORT_GROUPINGS = (*FILTERABLE_REPORT_GROUPINGS, "month", "week", "holder")
 CASE_COLUMNS = (
     *(name for name in CASE_COUNT_FIELD_NAMES if name != "revoked"),
-    *("sum", "proposed", "revoked", "revoked_sum"),
+    "sum",
+    "proposed",
+    "revoked",
+    "revoked_sum",
 )
 """A new column goes last, because programs read the others by their position."""
 TITLE_COLUMN_WIDTH = 52

@@ -17,26 +17,35 @@ from services.portal.api_types import (
 from services.portal.form_types import FormValues, JsonSchema
 
 COMMANDS_ALLOWED_IN_BULK = (
-    *("pass-on", "admit", "inquire", "send-materials", "name-experts", "prepare-result", "register-result"),
-    *("issue-result", "record-missed", "name-executor", "suspend-case", "resume-case", "extend-term"),
+    "pass-on",
+    "admit",
+    "inquire",
+    "send-materials",
+    "name-experts",
+    "prepare-result",
+    "register-result",
+    "issue-result",
+    "record-missed",
+    "name-executor",
+    "suspend-case",
+    "resume-case",
+    "extend-term",
 )
 """The commands that an official may run on many cases at once, with the same input.
 
 Commands that need input specific to a case, such as findings, amounts or bank accounts, are not included.
 """
 STEP_KINDS_WITH_BULK_ACTION = (
-    *(
-        "check",
-        "send",
-        "bring",
-        "pass-on",
-        "inquire",
-        "determine",
-        "prepare-result",
-        "register-result",
-        "issue",
-        "notify",
-    ),
+    "check",
+    "send",
+    "bring",
+    "pass-on",
+    "inquire",
+    "determine",
+    "prepare-result",
+    "register-result",
+    "issue",
+    "notify",
 )
 FIELDS_PREVENTING_BULK_ACTION = ("answers", "signature", "scans", "requisites")
 """A command with one of these form fields is not offered as a bulk action, only on the case's own page."""
