@@ -10,7 +10,6 @@ from shared.case.disputes.revocation import (
     find_revocation_hearing,
     find_standing_revocation,
 )
-from shared.case.money.recalculations import is_recalculation_by_official
 from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.recalculations import BenefitRecalculated, ReductionIntended
 from shared.contracts.revocations import RevocationDropped
@@ -29,7 +28,7 @@ def find_reduction_hearing(case: Case) -> ReductionHearing | None:
     if not intents:
         return None
     announcement, intent = max(intents, key=lambda pair: pair[0].version)
-    decisions = [e for e in case.events.values() if is_recalculation_by_official(e.body)]
+    decisions = [e for e in case.events.values() if isinstance(e.body, BenefitRecalculated) and e.body.announcement]
     dropped = {e.body.announcement for e in case.events.values() if isinstance(e.body, RevocationDropped)}
     endings = (*decisions, *(event for event, _ in intents if event.id in dropped))
     last_ended = max((e.version for e in endings if e.version < announcement.version), default=0)

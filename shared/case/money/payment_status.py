@@ -41,6 +41,12 @@ def get_granted_sum_by_month(gives: Giving) -> dict[date, Decimal]:
     return dict.fromkeys((add_months(gives.first, index * step) for index in range(gives.payments)), Decimal(gives.sum))
 
 
+def lowers_a_payment(gives: Giving, *others: Giving) -> bool:
+    """Return whether some month gets less than in each of the `others`."""
+    new, earlier = get_granted_sum_by_month(gives), [get_granted_sum_by_month(other) for other in others]
+    return any(new.get(month, 0) < min(sums.get(month, Decimal(0)) for sums in earlier) for month in earlier[0])
+
+
 def list_payment_months(gives: Giving) -> list[date]:
     return list(get_granted_sum_by_month(gives))
 

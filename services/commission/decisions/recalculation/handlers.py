@@ -1,7 +1,5 @@
 """The command with which the deciding official recalculates a running benefit, after a hearing if a payment falls."""
 
-from datetime import datetime
-from decimal import Decimal
 from uuid import UUID
 
 from services.commission.access import COMMISSION_API_PREFIX
@@ -18,15 +16,13 @@ from services.commission.decisions.recalculation import refusals
 from services.commission.decisions.recalculation.calculation import recalculate_from_month
 from services.commission.decisions.recalculation.commands import RecalculateBenefit
 from services.commission.decisions.recalculation.documents import sign_recalculation
+from services.commission.decisions.recalculation.hearing import add_outcome_of_hearing, announce_unheard_reduction
 from services.commission.decisions.recalculation.household import accept_household, require_members_not_paid_for
 from services.commission.duties import require_not_barred_from_deciding_case
 from shared.case.case import Case
-from shared.case.disputes.hearing_guard import collect_answers
-from shared.case.disputes.hearing_periods import calculate_hearing_periods
-from shared.case.disputes.reduction import ReductionHearing, find_open_reduction_hearing
 from shared.case.disputes.revocation import find_open_revocation_hearing, is_grant_revoked
 from shared.case.loading import load_case
-from shared.case.money.payment_status import get_granted_benefit, get_granted_sum_by_month
+from shared.case.money.payment_status import get_granted_benefit, lowers_a_payment
 from shared.case.money.recalculations import (
     find_calculation_of_month,
     find_household_of_month,
@@ -35,11 +31,10 @@ from shared.case.money.recalculations import (
 from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.commission import Giving
 from shared.contracts.personal import Personal
-from shared.contracts.recalculations import BenefitRecalculated, ReductionIntended
+from shared.contracts.recalculations import BenefitRecalculated
 from shared.documents.issuing import DocumentIssuer
 from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.general_law import HearingRule, find_hearing_time_limits
 from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 
@@ -53,7 +48,8 @@ async def recalculate_benefit(
     """Recalculate the benefit, or announce its reduction. The hearing is held whether or not the policy `hearing` is on."""
     case, entitlement = await _load_benefit_as_deciding_official(work, acting, application)
     indexation = await load_indexation_queue(work, case.edition.act.code)
-    before, since, hearing = entitlement.gives, command.since.replace(day=1), find_open_reduction_hearing(case)
+    before = entitlement.gives
+    since = command.since.replace(day=1)
     household = accept_household(acting, case, command, since)
     gives, calculation = await recalculate_from_month(work, case, entitlement, since, command.answers, household)
     present = (before, find_calculation_of_month(case, since).answers, find_household_of_month(case, since))
@@ -65,21 +61,16 @@ async def recalculate_benefit(
     change = BenefitRecalculated(
         happened_at=work.now, since=since, gives=gives, calculation=calculation, household=household, reasons=reasons
     )
-    rule = find_hearing_time_limits(case.calendar.to_local_date(work.now))
-    if rule and _lowers_a_payment(gives, before) and not _was_reduction_heard(case, hearing, gives, before, work.now):
-        entitlement.require_may_recalculate(gives)
-        if not command.announce:
-            raise refusals.ReductionNotAnnounced(before=before.total, total=gives.total)
-        work.record_integration_event(case.subject, _build_announcement(case, rule, change, reasons))
+    entitlement.require_may_recalculate(gives)
+    if announce_unheard_reduction(work, case, before, change, command):
         return case.subject
     if command.total_confirmed is False:
         raise refusals.NewTotalNotConfirmed(before=before.total, total=gives.total)
-    replies = collect_answers(case, hearing.objections if hearing else (), command.replies, is_required=True)
-    change = change.model_copy(update={"announcement": hearing and hearing.announcement.id, "answers": replies})
+    change = add_outcome_of_hearing(case, before, change, command)
     change = await apply_recalculation(work, entitlement, change)
     work.record_integration_event(case.subject, await sign_recalculation(work, issuer, case, change, command.signature))
     await _update_claims(work, case, entitlement)
-    if _raises_a_payment(gives, before) and await is_confirmation_required(work, case.registered.provider):
+    if lowers_a_payment(before, gives) and await is_confirmation_required(work, case.registered.provider):
         await queue_grant(work, case, "raise", get_applicant_name(case), acting.account)
     queue_for_indexation(work, indexation, case, gives, calculation)
     return case.subject
@@ -115,44 +106,6 @@ def _require_stated_sums_kept(
             raise refusals.StatedSumWouldBeReplaced
         office = case.get_step_office(case.get_current_step(OFFICIAL_DECISION_STEP_KIND))
         acting.caller.require_service_provider_role(Role.HEAD, provider=office)
-
-
-def _lowers_a_payment(gives: Giving, *others: Giving) -> bool:
-    """Return whether some month gets less than in each of the `others`."""
-    new, earlier = get_granted_sum_by_month(gives), [get_granted_sum_by_month(other) for other in others]
-    return any(new.get(month, 0) < min(sums.get(month, Decimal(0)) for sums in earlier) for month in earlier[0])
-
-
-def _raises_a_payment(gives: Giving, before: Giving) -> bool:
-    return _lowers_a_payment(before, gives)
-
-
-def _was_reduction_heard(
-    case: Case, hearing: ReductionHearing | None, gives: Giving, before: Giving, now: datetime
-) -> bool:
-    """Return False if no reduction was announced, or only a smaller one. Raises ReductionNotHeardYet."""
-    if not (hearing and hearing.intent.gives) or _lowers_a_payment(gives, before, hearing.intent.gives):
-        return False
-    if now < hearing.earliest_refusal_time:
-        raise refusals.ReductionNotHeardYet(reduce_from=case.format_local_time(hearing.earliest_refusal_time))
-    return True
-
-
-def _build_announcement(
-    case: Case, rule: HearingRule, change: BenefitRecalculated, reasons: Personal
-) -> ReductionIntended:
-    periods = calculate_hearing_periods(rule, case.calendar, change.happened_at)
-    return ReductionIntended(
-        happened_at=change.happened_at,
-        since=change.since,
-        gives=change.gives,
-        calculation=change.calculation,
-        household=change.household,
-        reasons=reasons,
-        told_at=change.happened_at,
-        object_until=periods.object_until,
-        reduce_from=periods.refuse_from,
-    )
 
 
 async def _update_claims(work: UnitOfWork, case: Case, entitlement: Entitlement) -> None:

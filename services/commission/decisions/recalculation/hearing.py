@@ -1,0 +1,74 @@
+"""The hearing that precedes a recalculation which lowers a payment."""
+
+from datetime import datetime
+
+from services.commission.decisions.recalculation import refusals
+from services.commission.decisions.recalculation.commands import RecalculateBenefit
+from shared.case.case import Case
+from shared.case.disputes.hearing_guard import collect_answers
+from shared.case.disputes.hearing_periods import calculate_hearing_periods
+from shared.case.disputes.reduction import find_open_reduction_hearing
+from shared.case.money.payment_status import lowers_a_payment
+from shared.contracts.commission import Giving
+from shared.contracts.recalculations import BenefitRecalculated, ReductionIntended
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.general_law import HearingRule, find_hearing_time_limits
+
+
+def announce_unheard_reduction(
+    work: UnitOfWork, case: Case, before: Giving, change: BenefitRecalculated, command: RecalculateBenefit
+) -> bool:
+    """Announce the change and return True if it must be heard first. Raises ReductionNotAnnounced or ReductionNotHeardYet."""
+    assert change.gives
+    rule = find_hearing_time_limits(case.calendar.to_local_date(work.now))
+    if not (rule and lowers_a_payment(change.gives, before)) or _was_reduction_heard(
+        case, change.gives, before, work.now
+    ):
+        return False
+    if not command.announce:
+        raise refusals.ReductionNotAnnounced(before=before.total, total=change.gives.total)
+    work.record_integration_event(case.subject, _build_announcement(case, rule, change))
+    return True
+
+
+def add_outcome_of_hearing(
+    case: Case, before: Giving, change: BenefitRecalculated, command: RecalculateBenefit
+) -> BenefitRecalculated:
+    """Let the change name the hearing that it decides. Raises ObjectionNotAnswered or UnknownObjection.
+
+    It decides the hearing if it lowers a payment, or if it is for the announced month and answers the objections.
+    """
+    assert change.gives
+    hearing = find_open_reduction_hearing(case)
+    is_answered = bool(hearing and command.replies and change.since == hearing.intent.since)
+    is_decided = is_answered or lowers_a_payment(change.gives, before)
+    objections = [one for one in (hearing.objections if hearing else ()) if is_decided or one.id in command.replies]
+    answers = collect_answers(case, objections, command.replies, is_required=True)
+    announcement = hearing.announcement.id if hearing and is_decided else None
+    return change.model_copy(update={"announcement": announcement, "answers": answers})
+
+
+def _was_reduction_heard(case: Case, gives: Giving, before: Giving, now: datetime) -> bool:
+    """Return False if no reduction was announced, or only a smaller one. Raises ReductionNotHeardYet."""
+    hearing = find_open_reduction_hearing(case)
+    if not (hearing and hearing.intent.gives) or lowers_a_payment(gives, before, hearing.intent.gives):
+        return False
+    if now < hearing.earliest_refusal_time:
+        raise refusals.ReductionNotHeardYet(reduce_from=case.format_local_time(hearing.earliest_refusal_time))
+    return True
+
+
+def _build_announcement(case: Case, rule: HearingRule, change: BenefitRecalculated) -> ReductionIntended:
+    assert change.reasons
+    periods = calculate_hearing_periods(rule, case.calendar, change.happened_at)
+    return ReductionIntended(
+        happened_at=change.happened_at,
+        since=change.since,
+        gives=change.gives,
+        calculation=change.calculation,
+        household=change.household,
+        reasons=change.reasons,
+        told_at=change.happened_at,
+        object_until=periods.object_until,
+        reduce_from=periods.refuse_from,
+    )
