@@ -195,6 +195,17 @@ async def test_complainant_who_is_scored_lower_keeps_the_earlier_points(competit
     assert await competition.get_results(successor) == [("9.00", 1, "below-threshold")]
 
 
+async def test_complainant_gets_the_proposed_sum_in_every_ranking(competition: Competition) -> None:
+    application = await competition.register("1000000.00", after_complaint=True, held=HeldGrant(sum="600000.00"))
+    sitting = await competition.begin_sitting(await competition.admit(application))
+    await competition.office.post_ok(FARIDA, f"/sittings/{sitting}/items/{application}/proposal", sum="700000")
+    await competition.enter_points(sitting, {application: (15, 15, 15)})
+    for money, granted in (("2000000", "700000.00"), ("650000", "600000.00"), ("700000", "700000.00")):
+        await competition.publish(tenge=money)
+        assert (await competition.close(sitting)).is_success
+        assert await competition.get_results(application) == [("15.00", 1, granted)]
+
+
 async def test_complainant_falls_back_to_the_held_sum_when_the_money_is_lowered(competition: Competition) -> None:
     application = await competition.register("900000.00", after_complaint=True, held=HeldGrant(sum="400000.00"))
     sitting = await competition.rank({await competition.admit(application): (15, 15, 15)})

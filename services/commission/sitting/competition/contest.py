@@ -106,7 +106,8 @@ class CompetitionEntry:
         lowered it.
         """
         if item and self.case.registered.held and self.case.procedure.awards_sum:
-            return item.sum_before_ranking or self.case.requested_amount
+            proposed = item.sum_before_ranking if item.standing else item.sum
+            return proposed or self.case.requested_amount
         return self.get_sum_if_winning(item)
 
     def get_refusal_ground(self, placing: CompetitorResult) -> str | None:
