@@ -1141,6 +1141,7 @@ class LineOutcomesResponse(TypedDict):
     sum: str | None
     outcomes: list[ReportedOutcomeResponse]
     sent_back: bool
+    account_replaced: bool
     stopped: bool
 
 

@@ -211,7 +211,7 @@ class PaymentSentBack(BenefitEvent):
 
     `owed` is the overpaid amount that the recipient has not yet repaid. `payment` is the payment's number. Events of
     earlier releases lack it, and mean the month's latest payment. They also lack `on`, the day on which the money came
-    back, and the bank's `reference`.
+    back, and the bank's `reference`. `was_skipped` is true if the office had asked not to pay it, so it blocks no account.
     """
 
     month: date
@@ -220,6 +220,7 @@ class PaymentSentBack(BenefitEvent):
     payment: int | None = None
     on: date | None = None
     reference: SensitiveText = ""
+    was_skipped: bool = False
 
 
 class GrantStopped(BenefitEvent):

@@ -345,6 +345,13 @@ cash-chosen:
     kk: "Бұдан былай ақша шотқа жіберілмей, қолма-қол беріледі. Мұны сұрамаған болсаңыз, дереу мекеме басшысына хабарлаңыз."
     ru: "Теперь деньги будут выдавать наличными, а не отправлять на счёт. Если вы об этом не просили, сразу сообщите руководителю учреждения."
     en: "From now on, money is paid in cash instead of into an account. If you did not ask for this, tell the head of the department at once."
+payment-skipped:
+  values: [sum]
+  title: {kk: Төлем мекемеге қайтты, ru: Выплата вернулась в учреждение, en: A payment came back to the office}
+  text:
+    kk: "{sum} теңге сізге жетпеді. Төлем банкке жіберілгеннен кейін көмек немесе шот өзгерді. Сізге тиесілі ақша қалса, ол қайта жіберіледі."
+    ru: "До вас не дошло {sum} тенге. После отправки выплаты в банк изменилась помощь или счёт. Если вам ещё причитаются деньги, их отправят снова."
+    en: "{sum} tenge didn't reach you. Your benefit or account changed after the payment went to the bank. Whatever is still due will be sent again."
 payment-sent-back:
   values: [sum]
   title: {kk: Банк төлемді қайтарды, ru: Банк вернул выплату, en: The bank returned a payment}

@@ -28,6 +28,8 @@ def select_payment_message(case: Case, body: CaseFact) -> tuple[str, Mapping[str
             if to and to.iban:
                 return "payment-made", {**params, "account": to.account_ending}
             return ("payment-in-cash" if to.cash else "payment-recorded") if to else "payment-made", params
+        case PaymentSentBack(was_skipped=True):
+            return "payment-skipped", {"sum": format_money_for_message(body.sum)}
         case PaymentSentBack():
             return "payment-sent-back", {"sum": format_money_for_message(body.sum)}
         case PaymentConfirmed():

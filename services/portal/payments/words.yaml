@@ -172,6 +172,7 @@ line-returned: {kk: "Банк қайтарды", ru: "Банк вернул", en
 line-sent: {kk: "Төлеуге берілді", ru: "Передано к выплате", en: "Sent for payment"}
 order-unreported: {kk: "Қазынашылық бұл төлемдер туралы ештеңе хабарлаған жоқ, сондықтан ақшаның жеткені белгісіз.", ru: "Казначейство ничего не сообщало об этих выплатах, поэтому неизвестно, дошли ли деньги.", en: "No treasury has reported on these payments, so it is not known whether the money arrived."}
 line-sent-back: {kk: "Орындаушы ақшаның қайтарылғанын жазды", ru: "Исполнитель записал возврат денег", en: "An executor recorded a return"}
+line-account-replaced: {kk: "Шот ауыстырылған: әлі төленбесе, төлемеңіз", ru: "Счёт заменён: если ещё не выплачено, не выплачивать", en: "Account replaced: if still unpaid, not to be paid"}
 line-stopped: {kk: "Тоқтатылған: төленбеуі немесе қайтарылуы тиіс", ru: "Прекращено: не выплачивать или взыскать", en: "Stopped: not to be paid, or to be repaid"}
 returns-contradicted: {kk: "Тексеруді қажет ететін қайтарулар: {0}", ru: "Возвраты, которые нужно проверить: {0}", en: "Returns to check: {0}"}
 return-contradicted:

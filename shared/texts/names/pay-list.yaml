@@ -12,6 +12,7 @@ kbe: {kk: БеК, ru: КБе, en: KBe}
 warning: {kk: Ескерту, ru: Предупреждение, en: Warning}
 stopped: {kk: "ТӨЛЕМЕҢІЗ: төлем тоқтатылған", ru: "НЕ ПЛАТИТЬ: выплата прекращена", en: "DO NOT PAY: the payment is stopped"}
 sent-back: {kk: "ТӨЛЕМЕҢІЗ: қайтарылғаны жазылған", ru: "НЕ ПЛАТИТЬ: записан возврат", en: "DO NOT PAY: its return is recorded"}
+account-replaced: {kk: "ТӨЛЕМЕҢІЗ: шот ауыстырылған", ru: "НЕ ПЛАТИТЬ: счёт заменён", en: "DO NOT PAY: the account was replaced"}
 unknown-bank: {kk: Банк белгісіз, ru: Банк неизвестен, en: Unknown bank}
 signature: {kk: "Алған күні, қолы", ru: "Дата получения, подпись", en: "Date received, signature"}
 totals-note:

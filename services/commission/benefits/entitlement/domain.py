@@ -169,7 +169,7 @@ class Entitlement(EntitlementBalance, Aggregate):
 
         `details_changed` is true if the recipient's payment details were changed after that payment, so the current
         details are still usable. `ordinal` identifies the payment. Events of earlier releases lack it, and refer to the
-        month's latest payment.
+        month's latest payment. `was_skipped` is true if the office had asked not to pay it, so it blocks no account.
         """
 
         month: date
@@ -179,6 +179,7 @@ class Entitlement(EntitlementBalance, Aggregate):
         details_changed: bool = False
         ordinal: int | None = None
         report: BankReport | None = None
+        was_skipped: bool = False
 
     class ReturnContradicted(Aggregate.Event):
         """The treasury reported as paid a payment whose return is recorded. The chain is not paid until that is settled."""
@@ -298,6 +299,8 @@ class Entitlement(EntitlementBalance, Aggregate):
         self.return_times: dict[SentPayment, datetime] = {}
         self.stated_sending_days: dict[SentPayment, date | None] = {}
         self.returns_blocking_account: set[SentPayment] = set()
+        self.payments_to_replaced_account: set[int] = set()
+        self.skipped_payments: set[int] = set()
         self.contradicted_returns: dict[int, BankReport] = {}
         self.last_settled_contradiction: BankReport | None = None
         self.stops: list[PaymentStop] = []
@@ -390,6 +393,8 @@ class Entitlement(EntitlementBalance, Aggregate):
         at: datetime,
         ordinal: int | None = None,
         report: BankReport | None = None,
+        *,
+        was_skipped: bool = False,
     ) -> None:
         """Record that the bank sent back a month's payment: the one with this sequence number, or else the latest.
 
@@ -400,7 +405,7 @@ class Entitlement(EntitlementBalance, Aggregate):
         if not self.can_be_returned(sent):
             raise PaymentAlreadyRepaid(owed=f"{self.overpaid_amount:.2f}")
         details_changed = month in self.months_paid_before_change and sent.to != self.payment_details
-        self._record_payment_returned_by_bank(month, reason, by, at, details_changed, sent.ordinal, report)
+        self._record_payment_returned_by_bank(month, reason, by, at, details_changed, sent.ordinal, report, was_skipped)
 
     def cancel_return(self, ordinal: int, month: date | None, reason: Personal, by: UUID, at: datetime) -> None:
         """Cancel the mistaken return of a payment, or of one of its months. Raises NoReturnToCancel."""
@@ -534,6 +539,9 @@ class Entitlement(EntitlementBalance, Aggregate):
         self.payment_details, self.months_paid_before_change = change.payment, self.paid_months
         self.has_returned_payment = self.is_recipient_told_of_hold = False
         self.details_changes.append(change)
+        self.payments_to_replaced_account |= {
+            sent.ordinal for sent in self.unreturned_payments if sent.to not in (None, change.payment)
+        }
         self.returns_blocking_account.clear()
         self.returned_accounts = [old for old in self.returned_accounts if old.to not in (None, change.payment)]
 
@@ -584,18 +592,22 @@ class Entitlement(EntitlementBalance, Aggregate):
         details_changed: bool,
         ordinal: int | None,
         report: BankReport | None,
+        was_skipped: bool,
     ) -> None:
-        self.has_returned_payment |= not details_changed
+        blocks_account = not (details_changed or was_skipped)
+        self.has_returned_payment |= blocks_account
         sent = self.find_payment_not_returned_by_bank(month, ordinal)  # None after an erasure
         sent_to, self.last_returned_sum = (sent.to, sent.sum) if sent else (None, Decimal(0))
-        if sent_to or not details_changed:
+        if blocks_account or (sent_to and details_changed):
             self.returned_accounts.append(ReturnedAccount(sent_to, at))
         self.months_paid_before_change = tuple(paid for paid in self.months_paid_before_change if paid != month)
         self.unreturned_payments = [payment for payment in self.unreturned_payments if payment is not sent]
         if sent:
             self.return_times[sent] = at
             self.stated_sending_days[sent] = report.sent_on if report else None
-            if not details_changed:
+            if was_skipped:
+                self.skipped_payments.add(sent.ordinal)
+            if blocks_account:
                 self.returns_blocking_account.add(sent)
 
     @event(ReturnContradicted)

@@ -130,7 +130,14 @@ def _translate_movement(event: DomainEvent, entitlement: Entitlement, owed: str)
             total = f"{entitlement.last_returned_sum:.2f}"
             on, reference = (report.on, get_personal_text_or_empty(report.reference)) if report else (None, "")
             return PaymentSentBack(
-                happened_at=at, month=month, sum=total, owed=owed, payment=ordinal, on=on, reference=reference
+                happened_at=at,
+                month=month,
+                sum=total,
+                owed=owed,
+                payment=ordinal,
+                on=on,
+                reference=reference,
+                was_skipped=event.was_skipped,
             )
         case Entitlement.ReturnCancelled(ordinal=payment, months=months, at=at):
             restored = (p for p in entitlement.list_unreturned_monthly_parts_of_payment(payment) if p.month in months)

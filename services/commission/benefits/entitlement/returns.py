@@ -28,6 +28,7 @@ from services.commission.benefits.entitlement.refusals import (
     SendingDateTooLate,
     UnknownPaymentOfMonth,
 )
+from services.commission.benefits.entitlement.skipped_payments import was_to_be_skipped
 from services.commission.benefits.entitlement.succession import (
     hold_payments_if_failed_account_is_reused,
     iter_earlier_entitlements,
@@ -118,8 +119,12 @@ async def make_returned_payments_due_again(
     """
     personal_reason = get_payee(case, entitlement).as_personal_data(reason)
     for sent in payments:
+        is_on_order = bool(report.order) or sent.ordinal in (0, *entitlement.payment_orders)
+        was_skipped = is_on_order and await was_to_be_skipped(work, entitlement, sent.ordinal)
         async with save_entitlement_and_budget_on_exit(work, entitlement):
-            entitlement.record_payment_returned_by_bank(sent.month, personal_reason, by, work.now, sent.ordinal, report)
+            entitlement.record_payment_returned_by_bank(
+                sent.month, personal_reason, by, work.now, sent.ordinal, report, was_skipped=was_skipped
+            )
     await reapply_reasons_to_stop_benefit(work, case, entitlement)
     newest_case, newest = (await load_chain(work, case, entitlement)).grants[-1]
     if newest is not entitlement and entitlement.has_returned_payment:

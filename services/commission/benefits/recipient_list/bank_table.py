@@ -20,6 +20,7 @@ from openpyxl.worksheet.worksheet import Worksheet
 from starlette.responses import StreamingResponse
 
 from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.skipped_payments import is_bound_for_replaced_account
 from services.commission.benefits.recipient_list.banks import (
     Bank,
     BeneficiaryCode,
@@ -27,6 +28,7 @@ from services.commission.benefits.recipient_list.banks import (
     load_bank_directory,
 )
 from shared.identity.number import is_bin
+from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.tables.xlsx import XLSX_MEDIA_TYPE, new_workbook, set_column_widths, write_row
 from shared.tables.xlsx_stream import AMOUNT_FORMAT, StreamedCellValue, StreamingXlsxWriter
 from shared.texts.languages import Language
@@ -51,7 +53,7 @@ CASH_COLUMN_WIDTHS = {
 CASH_ROW_HEIGHT_POINTS = 26
 TOTALS_SHEET_COLUMN_WIDTHS = (70, 16, 22)
 PAYEE_GROUPS_WITHOUT_KNOWN_BANK = ("unknown-bank", "cash", "no-account", "erased")
-ReasonNotToPay = Literal["stopped", "sent-back"]
+ReasonNotToPay = Literal["stopped", "sent-back", "account-replaced"]
 SheetRow = tuple[StreamedCellValue, ...]
 CashApart = Annotated[
     bool, Query(description="Leave the payments in cash out of the first sheet. The third sheet lists them in any case")
@@ -70,10 +72,12 @@ class BankSpreadsheetRow(NamedTuple):
     warning: ReasonNotToPay | None = None
 
 
-def find_reason_not_to_pay(entitlement: Entitlement, ordinal: int) -> ReasonNotToPay | None:
+async def find_reason_not_to_pay(work: UnitOfWork, entitlement: Entitlement, ordinal: int) -> ReasonNotToPay | None:
     """Return why the bank must no longer make this payment, in whole or in part."""
     if entitlement.is_payment_claimed_back(ordinal):
         return "stopped"
+    if await is_bound_for_replaced_account(work, entitlement, ordinal):
+        return "account-replaced"
     return "sent-back" if entitlement.list_returned_parts_of_payment(ordinal) else None
 
 

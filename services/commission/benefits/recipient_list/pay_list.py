@@ -87,6 +87,6 @@ async def _find_reasons_not_to_pay(
     streams = {row["person"]: Entitlement.create_id(UUID(row["key"])) for row in rows if row["person"] in people}
     await work.prefetch_events((), streams.values())
     return {
-        person: find_reason_not_to_pay(await work.load_aggregate(Entitlement, stream), 0)
+        person: await find_reason_not_to_pay(work, await work.load_aggregate(Entitlement, stream), 0)
         for person, stream in streams.items()
     }

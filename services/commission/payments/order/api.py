@@ -118,7 +118,7 @@ async def _build_payment_order_page(
     lines, next_cursor = await _load_page_of_payment_order_lines(order, cursor, limit)
     outcomes, not_to_pay = (
         await load_reported_payment_outcomes(work, lines),
-        await find_lines_not_to_pay(order, lines),
+        await find_lines_not_to_pay(work, order, lines),
     )
     payees = [
         DisclosedPerson(application=line.case.application, person=line.payee.person)
@@ -145,7 +145,7 @@ async def _build_page_of_payment_outcomes(
     lines, next_cursor = await _load_page_of_payment_order_lines(order, cursor, limit)
     outcomes, not_to_pay = (
         await load_reported_payment_outcomes(work, lines),
-        await find_lines_not_to_pay(order, lines),
+        await find_lines_not_to_pay(work, order, lines),
     )
     counts = {
         row["outcome"]: row["count"]

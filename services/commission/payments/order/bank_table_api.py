@@ -11,10 +11,10 @@ from services.commission.benefits.entitlement.payer import load_payer
 from services.commission.benefits.recipient_list.bank_table import (
     BankSpreadsheetRow,
     CashApart,
+    ReasonNotToPay,
     build_bank_spreadsheet_response,
     find_reason_not_to_pay,
 )
-from services.commission.payments.order.lines import BenefitPaymentReference
 from services.commission.payments.order.pay_lists import PayListOrderLineSource
 from services.commission.payments.payment.domain import IssuedPayList
 from shared.case.people.read_access import (
@@ -53,13 +53,14 @@ async def download_pay_list(
     await log_data_access(request, caller, {line.application for line in pay_list.lines})
     source = PayListOrderLineSource(work, pay_list)
     benefits = await source.load_benefits(await source.load_lines(range(1, len(pay_list.lines) + 1)))
+    warnings = {line: await find_reason_not_to_pay(work, *benefit) for line, benefit in benefits.items()}
     return build_bank_spreadsheet_response(
-        _iter_rows_for_bank_spreadsheet(pay_list, benefits), language, f"pay-list-{number}.xlsx", cash_apart=cash_apart
+        _iter_rows_for_bank_spreadsheet(pay_list, warnings), language, f"pay-list-{number}.xlsx", cash_apart=cash_apart
     )
 
 
 async def _iter_rows_for_bank_spreadsheet(
-    pay_list: IssuedPayList, benefits: Mapping[int, BenefitPaymentReference]
+    pay_list: IssuedPayList, warnings: Mapping[int, ReasonNotToPay | None]
 ) -> AsyncIterator[list[BankSpreadsheetRow]]:
     """Yield the pay list's rows for the bank's spreadsheet. One batch is enough, because a pay list's length is limited."""
     yield [
@@ -70,7 +71,7 @@ async def _iter_rows_for_bank_spreadsheet(
             line.cash,
             line.sum if line.number.text else "",
             "" if line.account.text else get_personal_text_or_empty(line.address),
-            find_reason_not_to_pay(*benefits[number]),
+            warnings[number],
         )
         for number, line in enumerate(pay_list.lines, 1)
     ]

@@ -13,6 +13,7 @@ from uuid import UUID
 
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import Payee
+from services.commission.benefits.entitlement.skipped_payments import is_bound_for_replaced_account
 from services.commission.payments.outcome.domain import PaymentOutcomes
 from shared.case.case import Case
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -90,16 +91,21 @@ async def load_reported_payment_outcomes(
 
 
 class LinesNotToPay(NamedTuple):
-    """The numbers of the lines whose payment, in whole or in part, has come back or is claimed back."""
+    """The numbers of the lines whose payment, in whole or in part, has come back, is claimed back or has an old account."""
 
     sent_back: set[int]
     stopped: set[int]
+    account_replaced: set[int]
 
 
-async def find_lines_not_to_pay(order: PaymentOrder, lines: Sequence[PaymentOrderLine]) -> LinesNotToPay:
+async def find_lines_not_to_pay(
+    work: UnitOfWork, order: PaymentOrder, lines: Sequence[PaymentOrderLine]
+) -> LinesNotToPay:
     benefits = await order.source.load_benefits(lines)
     returned = {line.line for line in lines if line.line in benefits and benefits[line.line].was_returned_by_bank(line)}
+    replaced = {number for number, benefit in benefits.items() if await is_bound_for_replaced_account(work, *benefit)}
     return LinesNotToPay(
-        returned | order.closed_lines,
+        returned | replaced | order.closed_lines,
         {number for number, (entitlement, ordinal) in benefits.items() if entitlement.is_payment_claimed_back(ordinal)},
+        replaced,
     )

@@ -24,7 +24,10 @@ class OrderLineResponse(BaseModel):
     cash: bool = Field(False, description="Present if the payee is to be paid in cash")
     address: str | None = Field(None, description="Present if the payee has an address but no account")
     outcome: PaymentOutcome | None = Field(None, description="Present once an outcome was reported: the latest one")
-    sent_back: bool = Field(False, description="Do not pay it: a return is recorded, or a contract's order is closed")
+    sent_back: bool = Field(
+        False,
+        description="Do not pay it: a return is recorded, the account was replaced, or a contract's order is closed",
+    )
     stopped: bool = Field(False, description="Present if the payee must not get it, in whole or in part: do not pay it")
 
 
@@ -40,7 +43,8 @@ class LineOutcomesResponse(BaseModel):
     name: str | None
     sum: str | None
     outcomes: list[ReportedOutcomeResponse]
-    sent_back: bool = Field(description="The treasury or an executor has recorded its return, in whole or in part")
+    sent_back: bool = Field(description="Its return is recorded, in whole or in part, or it is withheld")
+    account_replaced: bool = Field(False, description="It is withheld, because the payee's account was replaced")
     stopped: bool = Field(description="The benefit was stopped or paid otherwise, so the payee must not keep all of it")
 
 
@@ -85,5 +89,6 @@ def build_payment_line_with_outcomes_response(
         sum=None if is_erased else line.sum,
         outcomes=build_payment_outcome_responses(outcomes.list_outcomes(order)),
         sent_back=line.line in not_to_pay.sent_back,
+        account_replaced=line.line in not_to_pay.account_replaced,
         stopped=line.line in not_to_pay.stopped,
     )

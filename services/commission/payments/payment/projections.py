@@ -74,7 +74,8 @@ HAS_RETURNED_PAYMENT_SQL = (
     " from events where stream = 'entitlement:' || entitlement"
     " and (type in ('entitlement.account-named', 'entitlement.details-set', 'entitlement.paid', 'entitlement.account-held',"
     " 'entitlement.hold-lifted')"
-    " or type = 'entitlement.sent-back' and data::jsonb ->> 'details_changed' is distinct from 'true')"
+    " or type = 'entitlement.sent-back' and data::jsonb ->> 'details_changed' is distinct from 'true'"
+    " and data::jsonb ->> 'was_skipped' is distinct from 'true')"
     " order by version desc limit 1), false))"
 )
 """The SQL condition that an entitlement is on hold because the bank returned a payment.
