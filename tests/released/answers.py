@@ -2,11 +2,13 @@
 
 import json
 import re
-from collections.abc import Collection, Iterator
+from collections.abc import Callable, Collection, Iterator
 from typing import Any
 
 UNCOMPARED_MEDIA_TYPES = ("application/pdf", "application/vnd.", "text/html", "image/")
 """For these media types, only the status and the type are compared, not the content."""
+ANY_VALUE = "(any)"
+"""Stands in a recorded response for a value that depends on a running clock, or that the release got wrong."""
 VOLATILE_PATH_PATTERN = re.compile(r"\.(correlation|cursor)$")
 """Matches fields whose values differ from one request to the next."""
 DTSTAMP_PATTERN = re.compile(r"^DTSTAMP:.*\n?", re.MULTILINE)
@@ -25,10 +27,19 @@ def is_reworded(was: Any, now: Any, at: str, translated: Collection[str]) -> boo
     return isinstance(was, str) and isinstance(now, str) and now != "" and field in translated
 
 
-def find_differences(old: Any, new: Any, path: str = "", translated: Collection[str] = ()) -> Iterator[str]:
-    """Yield each changed or removed value. Added keys, named rows and calendar lines are allowed."""
+def find_differences(
+    old: Any,
+    new: Any,
+    path: str = "",
+    translated: Collection[str] = (),
+    is_closed: Callable[[str], bool] = lambda _: False,
+) -> Iterator[str]:
+    """Yield each changed or removed value. Added keys, named rows and calendar lines are allowed.
+
+    `is_closed` tells whether the list at a path may gain no rows, such as a queue or a payment order.
+    """
     if (
-        old == new
+        old in (new, ANY_VALUE)
         or VOLATILE_PATH_PATTERN.search(path)
         or PROSE_PATH_PATTERN.search(path)
         or is_reworded(old, new, path, translated)
@@ -37,12 +48,40 @@ def find_differences(old: Any, new: Any, path: str = "", translated: Collection[
     if isinstance(old, dict) and isinstance(new, dict):
         yield from (f"{path}.{key} is gone; was {_abbreviate(old[key])}" for key in old.keys() - new.keys())
         for key in old.keys() & new.keys():
-            yield from find_differences(old[key], new[key], f"{path}.{key}", translated)
+            yield from find_differences(old[key], new[key], f"{path}.{key}", translated, is_closed)
+    elif isinstance(old, list) and isinstance(new, list) and len(old) != len(new) and is_closed(path):
+        yield f"{path}: was {len(old)} rows, is {len(new)}; gone {_name_rows(old, new)}, added {_name_rows(new, old)}"
     elif isinstance(old, list) and isinstance(new, list) and len(old) == len(new := _filter_to_old_rows(old, new)):
         for index, (before, today) in enumerate(zip(old, new, strict=True)):
-            yield from find_differences(before, today, f"{path}[{index}]", translated)
+            yield from find_differences(before, today, f"{path}[{index}]", translated, is_closed)
     elif not _only_calendar_lines_added(old, new):
         yield f"{path}: was {_abbreviate(old)}, is {_abbreviate(new)}"
+
+
+def reduce_commands(commands: list[Any], released_names: Collection[str]) -> list[Any]:
+    """Return the available commands as they were recorded: sorted, and with only the values of their forms."""
+    known = [command for command in commands if command["name"] in released_names]
+    return [
+        command
+        | {"form": {name: _reduce_field(field) for name, field in command["form"].get("properties", {}).items()}}
+        for command in sorted(known, key=_row_id)
+    ]
+
+
+def _reduce_field(field: dict[str, Any]) -> dict[str, Any]:
+    presets = {key: field[key] for key in ("const", "default") if field.get(key) is not None}
+    choices = field.get("enum") or [one["const"] for one in field.get("oneOf", ()) if "const" in one]
+    return presets | ({"choices": dict.fromkeys(map(str, choices), True)} if choices else {})
+
+
+def _name_rows(rows: list[Any], excluded: list[Any]) -> str:
+    excluded_names = list(map(_name_row, excluded))
+    return _abbreviate([name for name in map(_name_row, rows) if name not in excluded_names])
+
+
+def _name_row(row: Any) -> Any:
+    keys = ("code", "id", "application", "href", "name") if isinstance(row, dict) else ()
+    return next((row[key] for key in keys if key in row), _abbreviate(row))
 
 
 def _filter_to_old_rows(old: list[Any], new: list[Any]) -> list[Any]:

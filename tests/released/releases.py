@@ -4,10 +4,8 @@ import json
 from pathlib import Path
 from typing import Any
 
-RELEASES = [Path(__file__).with_name(commit) for commit in ("d7efafa", "dd443b40", "6d8ba1e1")]
+RELEASES = [Path(__file__).with_name(commit) for commit in ("d7efafa", "dd443b40", "6d8ba1e1", "64a31c42")]
 """Oldest first."""
-RELEASES_WITH_BACKUP = [release for release in RELEASES if release.name != "6d8ba1e1"]
-"""The backup behind 6d8ba1e1's recorded responses takes 8 MB and needs a key file. `stored.json` has its events' formats."""
 RELEASES_WITHOUT_OPEN_LISTS = ("d7efafa", "dd443b40")
 """These releases described even the lists of values that were meant to grow as closed. Do not add to this."""
 

@@ -4,9 +4,9 @@ import gzip
 import hashlib
 import json
 import re
-import tarfile
 from collections import Counter
 from collections.abc import AsyncIterator
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -19,22 +19,31 @@ from reglament.client.verify import Verification
 from reglament.demo import signing
 from reglament.demo.login import log_in_with_certificate
 from reglament.storage.home import InstallationHome
-from reglament.storage.restore import restore_full_backup
 from shared.contracts.payment_orders import ORDERS_PATH
 from tests.access.scenes import IBAN
 from tests.faults.process import SystemProcess
 from tests.intake.agencies.feed.reading import KARAGANDA, read_to_the_end
-from tests.released.answers import UNCOMPARED_MEDIA_TYPES, find_differences
+from tests.released.answers import UNCOMPARED_MEDIA_TYPES, find_differences, reduce_commands
+from tests.released.backups import restore_release
 from tests.released.corrections import assert_only_corrections_differ
-from tests.released.releases import RELEASES_WITH_BACKUP, optional_list
+from tests.released.releases import RELEASES, optional_list
 from tests.support.agencies import add_agency
 from tests.support.variations import variations
 from tests.support.waiting import eventually
 
 pytestmark = pytest.mark.server
 
+BACKUPS = variations(RELEASES, always=[RELEASES[1], RELEASES[-1]])
+with_backups = partial(pytest.mark.parametrize, "restored", indirect=True, ids=lambda release: release.name)
+EVERY_RELEASE = with_backups(BACKUPS)
+EARLY_RELEASES = with_backups(BACKUPS[:2])
+"""These had no register, security log or agencies. Only they have a `next.json`."""
+TOKEN_EXCHANGE = {
+    "grant_type": "urn:ietf:params:oauth:grant-type:token-exchange",
+    "subject_token_type": "urn:ietf:params:oauth:token-type:id_token",
+}
 PASSWORD = "demonstration-only"
-UPLOADED_FILE = re.compile(r"/documents/[0-9a-f]{64}$|/scan$|/archive$")
+UPLOADED_FILE = re.compile(r"/documents/[0-9a-f]{64}$|/scan$|/scans/\w+$|/archive$")
 """Paths of uploaded files. Releases after d7efafa recorded their SHA-256 digests."""
 ORDER_SOURCE = re.compile(
     r"/api/commission/v1/((?P<contract>contracts/[\w-]+)|(?P<list>lists/[\w-]+)/pay-list.xlsx"
@@ -49,13 +58,33 @@ class RestoredInstallation:
         self.http, self.people = http, {"operator": operator}
         self.release = release
         self.numbers = json.loads((release / "people.json").read_text())
+        logins_file = release / "logins.json"
+        self.logins = json.loads(logins_file.read_text()) if logins_file.exists() else {}
+        self.command_names = optional_list(release / "commands.json")
 
     async def client_for(self, person_name: str) -> Client:
-        if person_name not in self.people and person_name.startswith("holder"):
-            self.people[person_name] = await log_in_with_certificate(self.http, self.numbers[person_name])
         if person_name not in self.people:
-            self.people[person_name] = await self.people["operator"].log_in(self.numbers[person_name], PASSWORD)
+            self.people[person_name] = await self._log_in(person_name)
         return self.people[person_name]
+
+    async def _log_in(self, person_name: str) -> Client:
+        login = self.logins.get(person_name, {})
+        if "client_id" in login:
+            return await self._log_in_as_agency(login)
+        if person_name.startswith("holder"):
+            return await log_in_with_certificate(self.http, self.numbers[person_name])
+        second_factor = {"code": login["recovery_codes"][-1]} if login else {}
+        body = {"number": self.numbers[person_name], "password": PASSWORD} | second_factor
+        response = await self.http.post("/api/intake/v1/sessions", json=body)
+        return Client(self.http, response.raise_for_status().json()["token"])
+
+    async def _log_in_as_agency(self, login: dict[str, str]) -> Client:
+        grant = {"grant_type": "client_credentials"}
+        if "id_token" in login:
+            grant = TOKEN_EXCHANGE | {"subject_token": login["id_token"]}
+        credentials = login["client_id"], login["client_secret"]
+        response = await self.http.post("/api/agencies/v1/token", data=grant, auth=credentials)
+        return Client(self.http, response.raise_for_status().json()["access_token"])
 
     async def fetch(self, person_name: str | None, path: str, language: str, recorded: Any) -> list[Any]:
         """Return the status, media type and content of a GET, retrying until the read model has caught up."""
@@ -66,6 +95,8 @@ class RestoredInstallation:
 
         async def is_up_to_date() -> bool:
             responses.append(await self.http.get(path, headers=headers))
+            if isinstance(recorded, dict) and recorded.get("status") == responses[-1].status_code:
+                return True  # A recorded refusal may suggest a retry too.
             return not {"Retry-After", "Reglament-Behind"} & {name.title() for name in responses[-1].headers}
 
         await eventually(is_up_to_date)
@@ -75,25 +106,17 @@ class RestoredInstallation:
         if kind.startswith(UNCOMPARED_MEDIA_TYPES):
             return [responses[-1].status_code, kind, recorded]  # rendered files only need to arrive with the same type
         content = responses[-1].json() if "json" in kind else responses[-1].text
+        if self.command_names and path.endswith("/commands") and responses[-1].is_success:
+            content = reduce_commands(content, self.command_names)
         return [responses[-1].status_code, kind, content]
 
 
-@pytest_asyncio.fixture(
-    scope="module",
-    loop_scope="session",
-    params=variations(RELEASES_WITH_BACKUP, always=RELEASES_WITH_BACKUP[-1:]),
-    ids=lambda release: release.name,
-)
+@pytest_asyncio.fixture(scope="module", loop_scope="session")
 async def restored(
     request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory
 ) -> AsyncIterator[RestoredInstallation]:
     release = request.param
-    folder = tmp_path_factory.mktemp("released")
-    with tarfile.open(release / "backup.tar") as packed:
-        packed.extraction_filter = getattr(tarfile, "data_filter", None)  # added in 3.11.4, expected from 3.12
-        packed.extractall(folder / "backup")
-    await restore_full_backup(folder / "home", folder / "backup")
-    with SystemProcess(folder / "home") as system:
+    with SystemProcess(await restore_release(release, tmp_path_factory.mktemp("released"))) as system:
         await system.wait_until_ready()
         async with httpx.AsyncClient(base_url=system.url, timeout=30) as http:
             operator = Client(http, InstallationHome.open(system.home).issue_operator_token())
@@ -102,20 +125,29 @@ async def restored(
             yield RestoredInstallation(http, operator, release)
 
 
+@EVERY_RELEASE
 async def test_restored_backup_passes_verification(restored: RestoredInstallation) -> None:
     assert (await Verification(restored.people["operator"], lambda _: None, patience=20).run())["differences"] == []
 
 
+@EVERY_RELEASE
 async def test_restored_backup_gives_the_released_responses(restored: RestoredInstallation) -> None:
     found = []
     translated = set(optional_list(restored.release / "translated.json"))
+    closed_lists = optional_list(restored.release / "closed_lists.json")
     for line in gzip.decompress((restored.release / "answers.jsonl.gz").read_bytes()).splitlines():
         person_name, path, language, *was = json.loads(line)
         now = await restored.fetch(person_name, path, language, recorded=was[2])
-        found += [f"{path} {difference}" for difference in find_differences(was, now, translated=translated)]
+        is_closed = partial(is_closed_list, closed_lists, path)
+        found += [f"{path} {one}" for one in find_differences(was, now, translated=translated, is_closed=is_closed)]
     assert_only_corrections_differ(restored.release, "responses", found)
 
 
+def is_closed_list(patterns: list[str], path: str, field: str) -> bool:
+    return any(re.search(pattern, f"{path} {field}") for pattern in patterns)
+
+
+@EARLY_RELEASES
 async def test_cases_from_before_the_upgrade_are_in_the_register(restored: RestoredInstallation) -> None:
     operator = restored.people["operator"]
     listed = [case["id"] async for page in operator.pages("/api/intake/v1/applications") for case in page["items"]]
@@ -124,6 +156,7 @@ async def test_cases_from_before_the_upgrade_are_in_the_register(restored: Resto
     assert {row["id"] for row in register["items"]} == set(listed)
 
 
+@EARLY_RELEASES
 async def test_security_log_shows_the_grants_from_before_the_upgrade(restored: RestoredInstallation) -> None:
     auditor, member = restored.people["operator"], await restored.client_for("chair")
     account = (await member.get("/api/intake/v1/accounts/me"))["account"]
@@ -133,6 +166,7 @@ async def test_security_log_shows_the_grants_from_before_the_upgrade(restored: R
     assert any(entry["summary"].startswith("chair, ") and entry["actor"] for entry in seats["items"])
 
 
+@EARLY_RELEASES
 async def test_unfinished_case_from_the_backup_can_continue(restored: RestoredInstallation) -> None:
     refusals = []
     for step in json.loads((restored.release / "next.json").read_text()):
@@ -150,6 +184,7 @@ async def test_unfinished_case_from_the_backup_can_continue(restored: RestoredIn
     assert_only_corrections_differ(restored.release, "commands", refusals)
 
 
+@EARLY_RELEASES
 async def test_first_agency_reads_the_cases_from_before_the_upgrade(restored: RestoredInstallation) -> None:
     operator = restored.people["operator"]
     events, _ = await read_to_the_end(await (await add_agency(operator, "cases", "money")).log_in())
@@ -162,6 +197,7 @@ async def test_first_agency_reads_the_cases_from_before_the_upgrade(restored: Re
     ] == []
 
 
+@EARLY_RELEASES
 async def test_treasury_reports_on_the_orders_from_before_the_upgrade(restored: RestoredInstallation) -> None:
     """Every line can be confirmed, except the one that was sent back if the unfinished cases have continued."""
     operator, outcomes = restored.people["operator"], Counter[str]()

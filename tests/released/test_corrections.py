@@ -3,6 +3,7 @@
 import pytest
 
 from tests.released.corrections import CORRECTIONS_FILE, find_mismatches, parse_corrections
+from tests.released.releases import RELEASES
 
 CORRECTIONS = parse_corrections(r"^/orders \[2\]\.sum: was 1, is 2$ # d7efafa: it was wrong")
 DIFFERENCE = "/orders [2].sum: was 1, is 2"
@@ -20,7 +21,7 @@ def test_line_that_excuses_nothing_is_reported() -> None:
 
 
 def test_line_without_a_release_is_refused_with_the_line_to_write() -> None:
-    with pytest.raises(AssertionError, match="sum is gone # 6d8ba1e1: it was wrong"):
+    with pytest.raises(AssertionError, match=f"sum is gone # {RELEASES[-1].name}: it was wrong"):
         parse_corrections("sum is gone # it was wrong")
 
 

@@ -30,11 +30,11 @@ from shared.kernel.store.event_store import EventStorePosition, NewEventRow
 from shared.kernel.store.vault import KeyRing
 from tests.intake.agencies.feed.reading import list_names
 from tests.intake.agencies.feed.recorded import GRANT, HARDSHIP, LIST, RecordedStore, load_recorded_store
-from tests.released.releases import RELEASES_WITH_BACKUP
+from tests.released.releases import RELEASES
 from tests.support.variations import variations
 
 LATER = datetime(2020, 1, 13, 5, tzinfo=UTC)
-EVERY_RELEASE = pytest.mark.parametrize("release", RELEASES_WITH_BACKUP, ids=lambda release: release.name)
+RELEASES_BEFORE_THE_FEED = pytest.mark.parametrize("release", RELEASES[:2], ids=lambda release: release.name)
 ENCRYPTED_VALUE = re.compile(r'"person": ?"([0-9a-f-]{36})", ?"sealed": ?"([^"]+)"')
 
 
@@ -56,7 +56,7 @@ def add_life_of_a_benefit(recorded: RecordedStore, rows: list[NewEventRow]) -> N
         recorded.append(rows, "commission", event)
 
 
-@EVERY_RELEASE
+@RELEASES_BEFORE_THE_FEED
 @pytest.mark.parametrize("shuffles", variations([3, 100], always=[3]))
 def test_any_order_of_arrival_gives_the_same_events(release: Path, shuffles: int) -> None:
     recorded, random = load_recorded_store(release), Random(32)
@@ -79,7 +79,7 @@ def test_folding_after_each_arrival_gives_the_rows_of_one_fold(recorded: Recorde
         assert stepwise == recorded.list_entries(recorded.fold(arrivals))
 
 
-@EVERY_RELEASE
+@RELEASES_BEFORE_THE_FEED
 def test_no_event_names_anybody(release: Path) -> None:
     recorded = load_recorded_store(release)
     for rows in recorded.cases.values():
