@@ -247,6 +247,23 @@ async def test_spending_that_is_reversed_before_commission_learns_of_it_is_not_c
     assert Decimal((await office.find("official", f"{COMMISSION}/budgets/{PROVIDER}/2026"))["reserved"]) == 0
 
 
+async def test_reversed_spending_leaves_the_statement(office: Office) -> None:
+    world = await start(office)
+    path = await import_rows(office, world.resolve(SPENDING))
+    await office.system.settle()
+    assert await read_statement(office) == {"committed": 1000000, "sent": 1000000}
+    await reverse_spending(office, path)
+    await office.system.settle()
+    assert await read_statement(office) == {}
+
+
+async def test_imported_benefit_is_stopped_by_a_death_that_was_recorded_before(office: Office) -> None:
+    """March to November were paid. November is owed, and December is not due."""
+    death = {"number": "person-1", "ground": "death", "since": "2026-11-01"}
+    await play(office, Move("tell-circumstance", at="payments", enter=death), take_over(BENEFIT))
+    assert await read_statement(office) == {"committed": 155700, "sent": 155700, "owed": 17300}
+
+
 async def test_implausible_sums_are_noticed_and_charged_to_their_years(office: Office) -> None:
     competition = CONTRACT | {"of": "competition"}
     preview = await check(

@@ -244,6 +244,21 @@ async def test_each_period_has_a_form_with_its_own_answers(district: District) -
     ] == [(["06", "07"], "100.00"), (["04", "05"], "900")]
 
 
+async def test_raise_of_one_month_waits_even_if_the_total_falls(district: District) -> None:
+    """April rises from 400 to 900, and the other three months fall from 600 to 100."""
+    benefit = {"code": "tilted", "amount": "rate if month <= received else 1000 - rate", "times": 4, **MONTHLY}
+    await district.publish_edition(False, what=[benefit], fields=FIELDS)
+    application = await apply(district, rate="400")
+    assert await grant(district, application, "tilted") is None
+    assert await district.issue_pay_list() == [(0, "400.00")]
+    await set_policy(district, "four-eyes", on=True)
+    assert await recalculate(district, application, "2016-04-01", rate="900") is None
+    await set_policy(district, "four-eyes", on=False)
+    assert await send(district, f"/entitlements/{application}/payments") == "raise-not-confirmed"
+    assert await answer_request(district, "approval") is None
+    assert await district.issue_pay_list() == [(0, "500.00")]
+
+
 async def test_stated_sum_below_the_calculation_needs_the_hearing(district: District) -> None:
     office, lower = district.office, {"departure_sum": "0.01", "departure": "-"}
     application, other = await apply(district, rate="900"), await apply(district, 1, rate="900")

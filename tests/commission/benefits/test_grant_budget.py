@@ -13,6 +13,7 @@ from shared.contracts.commission import ApplicationDecided
 from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails
 from shared.contracts.personal import Personal
 from shared.procedure.editions import load_all_editions, parse_edition
+from tests.commission.district import District
 from tests.commission.office import (
     ASEL,
     BOLAT,
@@ -24,6 +25,21 @@ from tests.commission.office import (
     load_test_edition,
 )
 from tests.commission.regions import Region, open_region
+
+
+async def test_benefit_cannot_take_money_that_a_vote_has_earmarked(region: Region) -> None:
+    """The vote leaves 4,999 tenge, and the benefit is 5,000."""
+    office = region.office
+    await region.set_budget("3004999")
+    voted = await region.admit("3000000.00")
+    assert (await region.vote(await region.begin_sitting(voted), voted)).is_success
+    now = office.clock.at
+    district = await District(office, region.code).set_up()
+    office.clock.at = now
+    path = f"/determinations/{await district.create_application(0)}/grant"
+    assert await office.post_refused(HEAD, path, what="once") == "budget-spent"
+    await region.set_budget("3005000")
+    await office.post_ok(HEAD, path, what="once")
 
 
 async def test_lower_sum_is_reserved_by_the_protocol_stated_in_the_contract_and_freed_on_declining(

@@ -5,6 +5,7 @@ April to December is nine months: 9,000 tenge.
 
 from collections.abc import Awaitable, Callable
 from datetime import UTC, datetime
+from functools import partial
 from random import Random
 from typing import Any
 from uuid import UUID, uuid4
@@ -231,16 +232,18 @@ class TestCircumstance:
         await district.record_circumstance(0, "2016-06-02")
         assert (await district.issue_pay_list(), await district.pay_approved_list(listed)) == ([], [])
 
+    @pytest.mark.parametrize("is_return_first", [False, True])
     async def test_circumstance_stops_a_sum_that_is_sent_back_concurrently(
-        self, shared_office: CommissionDriver, district: District
+        self, shared_office: CommissionDriver, district: District, is_return_first: bool
     ) -> None:
         path = f"/entitlements/{await district.create_grant(0, 'once')}/sent-back"
         await district.issue_pay_list()
         district.set_date(4, 28)
-        await run_with_concurrent_commit(
-            shared_office.post_ok(EXECUTOR, path, month="2016-04-01", reason="-"),
-            lambda: district.record_circumstance(0, "2016-04-25"),
-        )
+        send_back = partial(shared_office.post_ok, EXECUTOR, path, month="2016-04-01", reason="-")
+        report_death = partial(district.record_circumstance, 0, "2016-04-25")
+        first, second = (send_back, report_death) if is_return_first else (report_death, send_back)
+        await run_with_concurrent_commit(second(), first)
+        assert await district.get_reserved_and_owed() == ("0.00", "0.00")
         assert await district.issue_pay_list() == []
 
     async def test_ended_circumstance_allows_new_grants_but_resumes_nothing(self, district: District) -> None:
