@@ -15,7 +15,7 @@ from tests.simulation.forms import PEOPLE
 from tests.simulation.model.ledger import Fact
 from tests.simulation.model.oracle import Oracle
 from tests.simulation.moves import Move
-from tests.simulation.office import POVERTY_LINES, Json
+from tests.simulation.office import COMMISSION, POVERTY_LINES, Json
 from tests.simulation.world import KnownCase, World
 from tests.support.law_today import ALMATY
 
@@ -30,6 +30,9 @@ FACT_BY_COMMAND = {
     "tell-circumstance": "report",
     "lift-circumstance": "lift",
     "revoke-grant": "revoke",
+    "keep-benefit": "keep_benefit",
+    "undo-reduction": "undo_reduction",
+    "undo-write-off": "undo_write_off",
 }
 FACT_BY_EVENT = {
     "ApplicationDecided": "vote",
@@ -42,13 +45,14 @@ FACT_BY_MONEY_EVENT = {
     "PaymentMade": "pay",
     "PaymentSentBack": "return_payment",
     "PaymentReturnCancelled": "cancel_return",
+    "DebtWrittenOff": "write_off",
     "MoneyReturned": "repay",
     "RepaymentCancelled": "cancel_repayment",
 }
 MONEY_FIELDS = ("sum", "payment", "month", "months")
 LIST_EVENTS = ("PeopleListed", "PeopleGranted", "ListPaid", "ShareChanged")
-COMMANDS_THAT_MAY_WAIT = ("take-stop-back", "lift-circumstance", "draw-pay-list", "record-payment")
-JUDGED_FACTS = ("grant", "recalculate", "resume")
+COMMANDS_THAT_MAY_WAIT = ("take-stop-back", "lift-circumstance", "draw-pay-list", "record-payment", "undo-write-off")
+JUDGED_FACTS = ("grant", "recalculate", "resume", "undo_reduction")
 PROCEDURAL_REFUSALS = {
     "invalid-request", "named-twice", "household-differs-from-rows", "new-total-not-confirmed", "reduction-not-announced",
     "reduction-not-heard-yet", "stated-sum-would-be-replaced", "lower-sum-not-announced", "sum-changed",
@@ -72,6 +76,8 @@ class Reporter:
     _struck: set[tuple[str, str]] = field(default_factory=set)
     _number_by_account: dict[str, str] = field(default_factory=dict)
     _share_by_entitlement: dict[str, str] = field(default_factory=dict)
+    _time_by_recalculation: dict[str, str] = field(default_factory=dict)
+    _is_raising_to_figures: bool = False
     _seen_events: int = 0
 
     def __post_init__(self) -> None:
@@ -87,6 +93,10 @@ class Reporter:
     def _build_fact(self, move: Move, offer: Json, body: Json) -> Fact:
         names = {case.id: case.name for case in self.world.cases.values()} | self._share_by_entitlement
         case = next((names[part] for part in offer["href"].split("/") if part in names), "")
+        if move.do in ("recalculate-benefit", "undo-reduction"):
+            body = body | {"id": self._time_by_recalculation.get(offer["item"], str(self.world.office.system.clock.at))}
+        elif move.do == "take-stop-back" and body.get("stop"):
+            body = body | {"since": date(*map(int, reversed(offer["title"][-10:].split("."))))}
         return Fact(FACT_BY_COMMAND.get(move.do, ""), self.world.today, case, body)
 
     def report_refusal(self, move: Move, offer: Json, body: Json, code: str) -> None:
@@ -104,6 +114,8 @@ class Reporter:
                 self.expect_case("register", body)
             case "set-budget":
                 self.is_budget_cut = True
+            case "apply-corrected-figures":
+                self._is_raising_to_figures = True
             case "strike-person":
                 self._struck.add((fact.case, body["number"]))
             case "send-registry":
@@ -143,6 +155,7 @@ class Reporter:
         if not system.is_settled:
             self.oracle.deliver_some()
             return
+        self._is_raising_to_figures = False
         requests = await self.world.list_waiting_requests() if self._has_quashing else []
         resumptions = [one for one in requests if one["kind"] in ("resumption", "contract-restoration")]
         waiting = {self.world.find_case(one["application"]).chain for one in resumptions}
@@ -158,22 +171,43 @@ class Reporter:
                 self.tell(name, case.name, **body | {"of": case.kind})
         elif name := FACT_BY_EVENT.get(row.type):
             self.tell(name, case.name, is_late=row.source_service != "commission")
-        elif name := FACT_BY_MONEY_EVENT.get(row.type):
+        elif row.type in (*FACT_BY_MONEY_EVENT, "PaymentWithheld"):
+            await self._report_money(case, row)
+        elif row.type == "BenefitRecalculated":
+            self._time_by_recalculation[str(row.id)] = str(self.world.office.system.clock.at)
+            if data["is_indexation"] and self._is_raising_to_figures:
+                self.tell("apply_corrected_lines", case.name)
+        elif row.type.startswith("Complaint"):
+            await self._report_complaint(case, row.type, data["complaint"])
+
+    async def _report_money(self, case: KnownCase, row: EventRow) -> None:
+        """The model works out what is withheld, so it hears only what is sent, even if that is nothing."""
+        entered_on = str(self._payment_entered_on or self.world.today)
+        if name := FACT_BY_MONEY_EVENT.get(row.type):
             event = (await self.world.load(case)).events[row.id].body
             moved = {key: getattr(event, key) for key in MONEY_FIELDS if hasattr(event, key)}
-            self.tell(name, case.name, entered_on=str(self._payment_entered_on or self.world.today), **moved)
-        elif row.type == "ComplaintDecided" and data["outcome"] == "cancelled":
-            await self._report_won_complaint(case, data["complaint"])
+            self.tell(name, case.name, entered_on=entered_on, **moved)
+            return
+        new = self.world.office.system.network.published[self._seen_events :]
+        if not any((other.type, other.subject) == ("PaymentMade", row.subject) for other in new):
+            self.tell("pay", case.name, entered_on=entered_on, sum="0", payment=0)
 
-    async def _report_won_complaint(self, case: KnownCase, complaint_id: str) -> None:
+    async def _report_complaint(self, case: KnownCase, event: str, key: str) -> None:
         loaded = await self.world.load(case, "intake")
-        [complaint] = [one for one in list_complaints(loaded) if str(one.registered.complaint) == complaint_id]
-        self._has_quashing = True
-        if complaint.about == "revocation":
-            self.tell("quash_revocation", case.name, is_late=True)
-        elif complaint.about == "stop":
-            contested = loaded.events[complaint.registered.contested].body
-            self.tell("quash_stop", case.name, is_late=True, ground=contested.ground, since=str(contested.since))
+        [complaint] = [one for one in list_complaints(loaded) if str(one.registered.complaint) == key]
+        if complaint.about in ("decision", "silence"):
+            return
+        if event == "ComplaintRegistered":
+            contested = loaded.events[complaint.registered.contested]
+            matter = {"id": self._time_by_recalculation.get(str(contested.id))}
+            if complaint.about == "stop":
+                matter = {"ground": contested.body.ground, "since": contested.body.since}
+            self.tell("complain", case.name, complaint=key, about=complaint.about, **matter)
+        is_won = complaint.outcome == "cancelled"
+        self.tell("mark_complaint", case.name, is_late=True, complaint=key, is_pending=complaint.is_open or is_won)
+        if is_won and complaint.about != "reduction":
+            self._has_quashing = True
+            self.tell("quash", case.name, is_late=True, complaint=key)
 
     async def _report_list_event(self, case: KnownCase, row: EventRow, data: Json) -> None:
         numbers = self.world.resolve(list(PEOPLE))
@@ -188,4 +222,7 @@ class Reporter:
             share = f"{case.name} {self._number_by_account[data['person']]}"
             self._share_by_entitlement[data["entitlement"]] = share
             paid_on = data["paid_at"] and datetime.fromisoformat(data["paid_at"]).astimezone(ALMATY).date()
-            self.tell("pay_share", share, on=paid_on)
+            repaid = (await self.world.office.find("official", f"{COMMISSION}/entitlements/{data['entitlement']}"))[
+                "returned"
+            ]
+            self.tell("pay_share", share, on=paid_on, repaid=repaid)

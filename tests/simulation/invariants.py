@@ -1,33 +1,24 @@
 """What must hold whenever all events have been delivered."""
 
 from collections import Counter
-from collections.abc import Iterator
 from dataclasses import dataclass
-from datetime import date, datetime
 from decimal import Decimal
-from itertools import combinations, product
-from operator import le, lt
 
-from services.commission.benefits.entitlement.paid_for import list_paid_periods
-from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
+from shared.case.disputes.stops import find_active_decision_to_stop_benefit
+
 from services.intake.agencies.feed.projections import FEED_NAME
 from shared.case.annulment import is_annulled
 from shared.case.case import Case
 from shared.case.disputes.complaints import (
-    CaseComplaint,
-    find_contested_decision_to_stop_benefit,
     is_benefit_resumption_awaited,
     list_complaints,
 )
-from shared.case.events import CaseEvent
 from shared.case.money.payment_status import get_granted_benefit
-from shared.contracts.commission import ApplicationDecided, ApplicationDetermined, GrantStopped
-from shared.contracts.money import GrantResumed, PaymentReturnCancelled
 from shared.contracts.topics import SERVICES
 from tests.simulation.facts import FACT_BY_COMMAND
 from tests.simulation.model.ledger import Fact
 from tests.simulation.office import COMMISSION, EXPERTS, INTAKE, Json
-from tests.simulation.player import Player, SentCommand
+from tests.simulation.player import Player
 from tests.simulation.violations import require
 from tests.simulation.world import PAYMENTS, KnownCase, World
 
@@ -38,7 +29,6 @@ QUEUES = (
     *((chair, "queues/chair") for chair in ("chair", "deputy")),
     *((worker, "work") for worker in ("colleague", "substitute", "institute", *EXPERTS)),
 )
-REPORTING_COMMANDS = ("stop-payments", "stop-right", "tell-circumstance", "send-registry")
 
 
 @dataclass
@@ -63,31 +53,6 @@ class AuditedCase:
 Chain = list[AuditedCase]
 
 
-@dataclass
-class FamilyBenefit:
-    """`paid_for` pairs a person's mark with a month. `events` are those of the benefit's whole chain."""
-
-    name: str
-    paid_for: set[tuple[str | None, date]]
-    stopped_since: date | None
-    events: list[CaseEvent]
-
-    @property
-    def decided_at(self) -> datetime:
-        """The time of the chain's first decision. An imported benefit has none, and counts from its first event."""
-        decisions = [e for e in self.events if isinstance(e.body, ApplicationDecided | ApplicationDetermined)]
-        return min(event.at for event in decisions or self.events)
-
-    def became_debt_after(self, month: date, time: datetime) -> bool:
-        """Another grant may take a stopped month while its payment counts as returned. Undoing the return makes it a debt."""
-        if self.stopped_since is None or month < self.stopped_since:
-            return False
-        return any(
-            isinstance(event.body, PaymentReturnCancelled) and month in event.body.months and event.at >= time
-            for event in self.events
-        )
-
-
 async def audit(player: Player, is_final: bool = False) -> list[Chain]:
     """Deliver all events and check the invariants. Return the chains as they were read.
 
@@ -101,13 +66,11 @@ async def audit(player: Player, is_final: bool = False) -> list[Chain]:
     await _check_register(world, chains)
     await _check_work_is_queued(world, cases)
     await _check_due_benefits_are_listed(world, cases)
-    await _check_nobody_is_in_two_families(world, chains)
     for audited in cases:
         await _check_sitting_agrees(world, audited)
         _check_cabinet_agrees(audited)
     for chain in chains:
         _check_chain_stops_as_a_whole(chain)
-        _check_no_quashed_ground_applies(player, chain)
         await _compare_with_model(player, chain, is_final)
     return chains
 
@@ -182,30 +145,6 @@ async def _check_due_benefits_are_listed(world: World, cases: list[AuditedCase])
         require(known.id in listed, "nobodys-payment", f"{known.name} is due, but not on the payments page")
 
 
-async def _check_nobody_is_in_two_families(world: World, chains: list[Chain]) -> None:
-    benefits = [
-        await _load_family_benefit(world, chain, audited)
-        for chain in chains
-        for audited in chain
-        if audited.benefit and audited.case.procedure.form.household_rows
-    ]
-    for one, other in combinations(benefits, 2):
-        for _, month in one.paid_for & other.paid_for:
-            is_debt = one.became_debt_after(month, other.decided_at) or other.became_debt_after(month, one.decided_at)
-            require(is_debt, "paid-for-twice", f"{one.name} and {other.name} pay for one person in {month:%Y-%m}")
-
-
-async def _load_family_benefit(world: World, chain: Chain, audited: AuditedCase) -> FamilyBenefit:
-    work = await world.office.system.nodes["commission"].begin_unit_of_work()
-    case, entitlement = await load_entitlement_with_case(work, audited.case.application)
-    paid_for: set[tuple[str | None, date]] = set()
-    for period in [] if entitlement.replaced_by else await list_paid_periods(work, case, entitlement):
-        marks = (case.registered.applicant.mark, *(member.mark for member in period.household))
-        paid_for.update(product(marks, period.months))
-    events = [event for link in chain for event in link.case.events.values()]
-    return FamilyBenefit(audited.known.name, paid_for, entitlement.benefit_stopped_since, events)
-
-
 async def _check_sitting_agrees(world: World, audited: AuditedCase) -> None:
     known = audited.known
     if known.sitting and any(opened.step.kind == "decide" for opened in audited.case.progress.open_steps):
@@ -230,59 +169,6 @@ def _check_chain_stops_as_a_whole(chain: Chain) -> None:
     require(len(set(states.values())) < 2, "chain-half-stopped", f"whether each is stopped: {states}")
 
 
-def _check_no_quashed_ground_applies(player: Player, chain: Chain) -> None:
-    """After a won complaint, only a report that it could not contest stops the benefit on that ground again.
-
-    That is a later report, or one that had not touched the chain. A revocation is a decision of its own.
-    """
-    events = sorted((e for audited in chain for e in audited.case.events.values()), key=lambda e: (e.at, e.version))
-    stops = [e for e in events if isinstance(e.body, GrantStopped) and not e.body.standing.is_revoked]
-    busy_times = {event.at for event in events}
-    for audited in chain:
-        for complaint, quashed in _iter_quashed_stops(audited.case):
-            ruled_at = complaint.ended_at
-            for again in stops:
-                is_alike = (again.body.ground, again.body.since) == (quashed.ground, quashed.since)
-                if is_alike and again.at > ruled_at and not _awaited_resumption(audited.case, complaint, again.at):
-                    reports = [s for s in player.sent if _reports(player.world, s, quashed.ground, audited)]
-                    reports = [s for s in reports if s.at <= again.at]
-                    is_new = any(s.at > ruled_at or s.at not in busy_times for s in reports)
-                    is_new |= _stops_earlier_sum_for_later_report(audited.case, again, reports)
-                    message = f"{audited.known.chain} is stopped again for {quashed.ground}"
-                    require(is_new, "quashed-stop-is-back", message)
-
-
-def _stops_earlier_sum_for_later_report(contested: Case, again: CaseEvent, reports: list[SentCommand]) -> bool:
-    """A predecessor's one-time sum stops from its own month for any later report, so it can look like the quashed stop."""
-    alongside = [e.body for e in contested.events.values() if e.at == again.at and isinstance(e.body, GrantStopped)]
-    months = {sent.body.get("since", "")[:7] for sent in reports}
-    return any(stop.since > again.body.since and f"{stop.since:%Y-%m}" in months for stop in alongside)
-
-
-def _iter_quashed_stops(case: Case) -> Iterator[tuple[CaseComplaint, GrantStopped]]:
-    """Leave out a stop that was taken back before the ruling."""
-    resumptions = [event.at for event in case.events.values() if isinstance(event.body, GrantResumed)]
-    for complaint in list_complaints(case):
-        stop = find_contested_decision_to_stop_benefit(case, complaint) if complaint.outcome == "cancelled" else None
-        if stop and not any(stop.happened_at < at < complaint.ended_at for at in resumptions):
-            yield complaint, stop
-
-
-def _awaited_resumption(case: Case, complaint: CaseComplaint, at: datetime) -> bool:
-    """Return whether undoing the quashed stop was an official's open task when that time's command began or ended."""
-    before, after = ([e for e in case.events.values() if is_seen(e.at, at)] for is_seen in (lt, le))
-    return any(is_benefit_resumption_awaited(case.copy_with_events(events), complaint) for events in (before, after))
-
-
-def _reports(world: World, sent: SentCommand, ground: str, about: AuditedCase) -> bool:
-    if sent.body.get("ground") != ground or sent.move.do not in REPORTING_COMMANDS:
-        return False
-    if number := sent.body.get("number"):
-        return number == about.case.registered.applicant.number.text
-    named = world.cases.get(sent.move.at.partition(" ")[2].partition(" ")[0])
-    return named is None or named.kind == "list" or named.applicant == about.known.applicant
-
-
 async def _compare_with_model(player: Player, chain: Chain, is_final: bool) -> None:
     first = chain[0].known
     office = player.world.office
@@ -292,9 +178,13 @@ async def _compare_with_model(player: Player, chain: Chain, is_final: bool) -> N
     shares = [await office.find("official", f"{COMMISSION}/entitlements/{s}") for a in chain for s in a.known.shares]
     benefits = [audited.benefit for audited in chain if audited.benefit]
     is_payable = chain[-1].case.progress.ended and not any(benefit["held"] for benefit in benefits)
-    reviews = await office.find("official", f"{PAYMENTS}/benefit-reviews") if first.kind == "calculated" else None
+    reviews = await office.find("official", f"{COMMISSION}/benefit-reviews") if first.kind == "calculated" else None
+    stops = {a.known.name: find_active_decision_to_stop_benefit(a.case) for a in chain if a.benefit and a.is_stopped}
     shown = {
         "granted": _find_granted_sum(chain) if chain[-1].case.progress.ended else None,
+        "signed": _find_granted_sum(chain),
+        "stops": [(name, stop.body.ground, stop.body.since) for name, stop in stops.items() if stop],
+        "written_off": sum(Decimal(share["written_off"]) for share in shares),
         "received": received,
         "owed": sum(audited.owed for audited in chain) + sum(Decimal(share["owed"]) for share in shares),
         "due": sum(Decimal(benefit["due"]) for benefit in benefits) if is_payable else None,

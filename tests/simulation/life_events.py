@@ -9,10 +9,11 @@ from tests.simulation.moves import Move
 from tests.simulation.office import POVERTY_LINES, Json
 from tests.simulation.progress import Progress
 from tests.simulation.typed_fields import choose_typed_answers
-from tests.simulation.world import KnownCase
+from tests.simulation.world import LAST_DAY, KnownCase
 
 MAX_APPLICATIONS = 4
 MAX_CASES_PER_CHAIN = 3
+DEBT_COMMANDS = ((), ("record-return",), ("record-return",), ("write-off-debt",), ("write-off-debt", "undo-write-off"))
 GROUNDS = ("death", "moved-away", "unreliable-data")
 
 
@@ -61,8 +62,8 @@ class LifeEvents:
         yield Move("take-stop-back", at=f"benefit {self.case.name}")
 
     def _settle_debt(self) -> Iterator[Move]:
-        if self.random.random() < 0.5:
-            yield Move("record-return", at=f"benefit {self.case.name}")
+        for command in self.random.choice(DEBT_COMMANDS):
+            yield Move(command, at=f"benefit {self.case.name}")
 
     def _let_relative_apply(self) -> Iterator[Move]:
         if len(self.world.chains) < MAX_APPLICATIONS:
@@ -83,6 +84,19 @@ class LifeEvents:
             yield Move("waive-hearing", "applicant", f"intake {self.case.name}")
             yield replace(move, enter=enter | {"announce": False})
             yield from self._settle_debt()
+            yield from self.random.choice((self._contest_reduction, self._pay_next_month))()
+
+    def _contest_reduction(self) -> Iterator[Move]:
+        yield Move("complain", "applicant", f"intake {self.case.name}", enter={"about": "reduction"})
+        if self.random.random() < 0.5:
+            yield from self._pay_next_month()
+        yield Move("satisfy-complaint", at=f"intake {self.case.name}")
+        yield Move("undo-reduction", at=f"commission {self.case.name}")
+
+    def _pay_next_month(self) -> Iterator[Move]:
+        if self.world.today < LAST_DAY:
+            yield Move("wait", enter={"days": 30})
+        yield from self._pay()
 
     def _report_death(self) -> Iterator[Move]:
         enter = {"number": self.random.choice(RELATIVES), "ground": "death"}
@@ -91,3 +105,5 @@ class LifeEvents:
     def _enter_figure(self) -> Iterator[Move]:
         enter = {"days": self.random.choice((0, 0, 60, 90)), "tenge": self.random.choice(POVERTY_LINES)}
         yield Move("figure", enter=enter)
+        if self.random.random() < 0.5:
+            yield Move("apply-corrected-figures", at="reviews")

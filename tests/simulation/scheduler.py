@@ -3,7 +3,6 @@
 from collections import Counter
 from collections.abc import AsyncIterator, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import date
 from random import Random
 from string import ascii_uppercase
 
@@ -21,7 +20,7 @@ from tests.simulation.system import FAILPOINTS
 from tests.simulation.takeover import choose_row
 from tests.simulation.typed_fields import choose_typed_answers
 from tests.simulation.undoing import UNDOING_COMMANDS
-from tests.simulation.world import KnownCase
+from tests.simulation.world import LAST_DAY, KnownCase
 
 KIND_WEIGHTS = {"direct": 10, "benefit": 1, "list": 2, "competition": 3, "grant": 1}
 MOVE_WEIGHTS = {
@@ -38,7 +37,6 @@ MOVE_WEIGHTS = {
 }
 POLICIES = ("four-eyes", "separate-duties", "hearing", "complete-contracts", "budget-by-payment-year")
 WAITS_IN_DAYS = (1, 1, 3, 7, 30)
-LAST_DAY = date(2027, 6, 1)
 EMPHASES = (0.3, 1, 1, 3)
 PLACES = ("intake", "expertise", "commission", "notification", "sitting", "benefit", "payments", "budgets", "request")
 MAX_OPENING_STEPS = 40

@@ -14,6 +14,7 @@ UNDOING_COMMANDS = {
     "tell-circumstance": "lift-circumstance",
     "record-sent-back": "undo-sent-back",
     "record-return": "take-return-back",
+    "write-off-debt": "undo-write-off",
 }
 SHARED_INPUTS = ("ground", "number")
 BALANCE_FIELDS = ("due", "months", "next", "paid", "stopped", "owed", "returned")

@@ -16,6 +16,8 @@ from tests.simulation.office import COMMISSION, INTAKE, SCORING, Json, Office
 from tests.support.law_today import ALMATY
 
 PAYMENTS = f"{COMMISSION}/payments/{PROVIDER}"
+LAST_DAY = date(2027, 6, 1)
+"""Random moves let no more time pass after this day, so that a history ends within its two budget years."""
 NAME_PATTERN = re.compile(r"(person|firm|account|day)([-+]\d+)")
 
 

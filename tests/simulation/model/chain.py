@@ -5,23 +5,32 @@ from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 
-from tests.simulation.model.law import FAMILY_BENEFITS, ZERO, Family, Sums
+from tests.simulation.model.law import (
+    CLAIMING_GROUND,
+    COMMON_GROUNDS,
+    FAMILY_BENEFITS,
+    OWN_GROUND_BY_KIND,
+    ZERO,
+    Family,
+    Sums,
+)
 
 ONCE = date.min
 """The slot of a one-time sum or a contract. Every other slot is a month."""
 REFUND = date.max
-REVOCATION = "revocation"
 
 
 @dataclass
 class Decision:
     """`sums` follows recalculations, and `granted` does not. `families` is keyed by the first slot of each period.
 
-    `lines` has the poverty line that each calculated month used.
+    `lines` has the poverty line that each calculated month used. `changes` has each recalculation's month, and its
+    family before and after. `overlooked` has the months that lack an earlier period's or case's change.
     """
 
     case: str
     what: str
+    day: date
     year: int
     sums: Sums
     families: dict[date, Family]
@@ -29,12 +38,17 @@ class Decision:
     lines: Sums = field(default_factory=dict)
     provisional: set[date] = field(default_factory=set)
     waives_poverty_line: bool = False
+    changes: dict[str, tuple[date, Family, Family]] = field(default_factory=dict)
+    kept_people: dict[date, set[str]] = field(default_factory=dict)
+    overlooked: set[date] = field(default_factory=set)
 
     def get_family(self, slot: date) -> Family:
         return self.families[max(since for since in self.families if since <= slot)]
 
     def get_people(self, slot: date) -> set[str]:
-        return set(self.get_family(slot).people[: None if self.what in FAMILY_BENEFITS else 1])
+        """A month that keeps a cancelled decision's sum keeps its people too."""
+        people = self.get_family(slot).people[: None if self.what in FAMILY_BENEFITS else 1]
+        return {*people, *self.kept_people.get(slot, ())}
 
 
 @dataclass(frozen=True, order=True)
@@ -45,6 +59,9 @@ class Stop:
     @property
     def month(self) -> date:
         return self.day.replace(day=1)
+
+
+REVOKED = Stop(ONCE, "revocation")
 
 
 @dataclass
@@ -66,7 +83,9 @@ def take(sums: Sums, total: Decimal) -> Counter[date]:
 class Chain:
     """The last of the `decisions` is in force. `unconfirmed` is what raises have added that await a second official.
 
-    `undone` holds the stops that no longer apply although their report may stand.
+    `undone` holds the stops that no longer apply although their report may stand, and `claiming` those that spare no
+    payment. `repaid` includes what was withheld, and `offset` is by how much withholding has lowered the bank's record.
+    `contested` has the stops, or the reduction, of each complaint.
     """
 
     kind: str
@@ -76,8 +95,15 @@ class Chain:
     decisions: list[Decision] = field(default_factory=list)
     stops: set[Stop] = field(default_factory=set)
     undone: set[Stop] = field(default_factory=set)
+    quashed: set[Stop] = field(default_factory=set)
+    claiming: set[Stop] = field(default_factory=set)
     payments: dict[tuple[str, int], Payment] = field(default_factory=dict)
     repaid: Decimal = ZERO
+    offset: Decimal = ZERO
+    write_offs: dict[tuple[str, int], Counter[date]] = field(default_factory=dict)
+    contested: dict[str, set[Stop | str]] = field(default_factory=dict)
+    pending_complaints: set[str] = field(default_factory=set)
+    reviewed: set[str] = field(default_factory=set)
     unconfirmed: Counter[date] = field(default_factory=Counter)
 
     @property
@@ -88,15 +114,42 @@ class Chain:
     def entitled(self) -> Counter[date]:
         return self._apply_stops(self.decisions[-1].sums) if self.decisions else Counter()
 
+    @property
+    def is_disputed(self) -> bool:
+        standing = {*self.stops, *(change for decision in self.decisions[-1:] for change in decision.changes)}
+        return any(self.contested[complaint] & standing for complaint in self.pending_complaints)
+
+    def is_reached_by(self, report: Stop) -> bool:
+        is_listed = report.ground in (*COMMON_GROUNDS, OWN_GROUND_BY_KIND.get(self.kind))
+        is_in_time = report.ground == "death" or report.day >= self.received or self.kind == "list"
+        return bool(self.decisions) and is_listed and is_in_time and report not in self.undone | self.quashed
+
+    def enter_stop(self, stop: Stop) -> None:
+        """Once a whole one-time sum is paid, a ground from a later month no longer claims it."""
+        decision = self.decisions[-1]
+        is_paid = self.sent.total() >= sum(decision.sums.values())
+        if stop.ground == CLAIMING_GROUND and not (is_paid and stop.month > decision.day):
+            self.claiming.add(stop)
+        self.stops.add(stop)
+
+    def find_stops(self, case: str, ground: str, since: date | None) -> set[Stop]:
+        """Return the reports that make up one stop in this case, by default the ground's earliest."""
+        one_time = [one.day.replace(day=1) for one in self.decisions if one.case == case and ONCE in one.sums]
+        starts = {stop: min([stop.month, *one_time]) for stop in self.stops if stop.ground == ground}
+        start = min([since.replace(day=1), *one_time]) if since else min(starts.values(), default=None)
+        return {stop for stop in starts if starts[stop] == start}
+
     def _apply_stops(self, sums: Sums) -> Counter[date]:
         return +Counter({slot: min([sums[slot], *self._list_limits(slot)]) for slot in sums})
 
     def _list_limits(self, slot: date) -> list[Decimal]:
         """A stop ends its own month and the later ones. Of a one-time sum, it spares what was sent by its day."""
-        if any(stop.ground == REVOCATION for stop in self.stops):
+        if REVOKED in self.stops:
             return [ZERO]
         if slot != ONCE:
             return [ZERO for stop in self.stops if stop.month <= slot]
+        if self.claiming & self.stops:
+            return [ZERO]
         return [sum(paid.kept.total() for paid in self.payments.values() if paid.day <= s.day) for s in self.stops]
 
     def _find_gaps(self) -> tuple[Counter[date], Counter[date]]:
@@ -112,15 +165,26 @@ class Chain:
         return lacking - take(dict(sorted(lacking.items())), moved.total()), excess - moved
 
     @property
-    def debt(self) -> Decimal:
-        """It is negative if more was repaid than is owed."""
+    def kept_excess(self) -> Decimal:
+        """It is negative if more was repaid than was overpaid."""
         return self._find_gaps()[1].total() - self.repaid + self.sent[REFUND]
+
+    @property
+    def owed(self) -> Decimal:
+        forgiven = sum(self.write_offs.values(), Counter()) & self._find_gaps()[1]
+        return max(self.kept_excess - forgiven.total(), ZERO)
+
+    def write_off(self, case: str, total: Decimal) -> None:
+        """Forgive the latest months first."""
+        claimed = self._find_gaps()[1] - sum(self.write_offs.values(), Counter())
+        number = 1 + sum(earlier == case for earlier, _ in self.write_offs)
+        self.write_offs[case, number] = take(dict(sorted(claimed.items(), reverse=True)), total)
 
     def find_payable(self, today: date) -> Counter[date]:
         lacking = self._find_gaps()[0] - self.unconfirmed
         payable = Counter({slot: lacking[slot] for slot in sorted(lacking) if slot <= today})
-        return payable if self.unconfirmed else payable + Counter({REFUND: -self.debt})
+        return payable if self.unconfirmed else payable + Counter({REFUND: -self.kept_excess})
 
     def list_held_slots(self) -> set[date]:
         """A grant holds a slot while money for it is due or kept."""
-        return {*self.entitled, *take(dict(sorted(self._find_gaps()[1].items())), max(self.debt, ZERO))}
+        return {*self.entitled, *take(dict(sorted(self._find_gaps()[1].items())), max(self.kept_excess, ZERO))}

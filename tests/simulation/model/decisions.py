@@ -24,13 +24,19 @@ class Decider:
     others: list[Chain]
     lines: Sums
 
+    def __post_init__(self) -> None:
+        self.held = self.chain.list_held_slots()
+
     def list_rivals(self, decision: Decision, people: set[str]) -> list[tuple[int, date]]:
-        """Return the year and the slot of everything that other grants of this benefit hold for these people."""
+        """Return the year and the slot of everything that other grants of this benefit hold for these people.
+
+        Money that a rival merely keeps does not bar a chain that holds the slot too.
+        """
         return [
             (rival.year, slot)
             for other in self.others
             for rival in other.decisions[-1:]
-            for slot in other.list_held_slots()
+            for slot in other.entitled.keys() | (other.list_held_slots() - self.held)
             if rival.what == decision.what and rival.get_people(slot) & people
         ]
 
@@ -52,6 +58,8 @@ class Decider:
             if before.what != decision.what or body.get("count") or body.get("departure_sum"):
                 raise Objection("a successor cannot give less")
             self._keep_higher_sums(decision, before)
+        if before and before.changes:
+            self._note_overlooked_changes(decision, before)
         decision.granted = +Counter(decision.sums)
         if not decision.granted:
             raise Objection("no payment is left")
@@ -60,6 +68,14 @@ class Decider:
     def _keep_higher_sums(self, decision: Decision, before: Decision) -> None:
         for slot in Counter(before.sums) - Counter(decision.sums):
             decision.sums[slot] = before.sums[slot]
+            decision.kept_people[slot] = before.get_people(slot)
+            decision.lines.pop(slot, None)
+
+    def _note_overlooked_changes(self, decision: Decision, before: Decision) -> None:
+        for month in decision.sums:
+            people = set(before.get_family(month).people)
+            if set(before.families[ONCE].people) == set(decision.families[ONCE].people) != people:
+                decision.overlooked.add(month)
 
     def _grant_fixed_sum(self, decision: Decision, body: dict[str, Any], today: date) -> None:
         rivals = self.list_rivals(decision, decision.get_people(ONCE))
@@ -81,6 +97,7 @@ class Decider:
         months = law.list_months(decision.what, self.chain.received, decision.year)
         months = [month for month in months if not self.is_taken(decision, month)]
         family = decision.get_family(ONCE)
+        decision.families |= dict.fromkeys(months[:1], family)
         decision.waives_poverty_line = family.is_complete and self._is_above_line(family, self.chain.received)
         if stated := body.get("departure_sum"):
             decision.sums = dict.fromkeys(months, Decimal(stated))
@@ -111,7 +128,12 @@ class Decider:
         end = min((start for start in decision.families if start > since), default=date.max)
         months = [month for month in months if since <= month < end]
         were_taken = [month for month in months if self.is_taken(decision, month)]
+        decision.overlooked.clear()
+        if (later := decision.families.get(end)) and since >= min(decision.granted):
+            if later.repeat_change(decision.get_family(since), family).describe_people() != later.describe_people():
+                decision.overlooked.add(end)
         decision.families[since] = family
+        decision.kept_people = {slot: people for slot, people in decision.kept_people.items() if slot not in months}
         self.calculate(decision, months)
         is_refused = self._is_above_line(family, since) and not decision.waives_poverty_line
         for month in months:
@@ -122,3 +144,23 @@ class Decider:
             elif is_taken and decision.sums[month]:
                 raise Objection("another grant covers a member")
         return decision
+
+    def undo_reduction(self, reduction: str) -> Decision:
+        """Take the change back in its own period and the later ones. No month falls."""
+        decision = deepcopy(self.chain.decisions[-1])
+        since, old, new = decision.changes.pop(reduction)
+        for start, family in decision.families.items():
+            restored = family.repeat_change(new, old)
+            if start == since or (start > since and restored.describe_people() != family.describe_people()):
+                period = self.recalculate(start, restored)
+                decision.families[start] = restored
+                for month in Counter(period.sums) - Counter(self.chain.decisions[-1].sums):
+                    self.calculate(decision, [month])
+        decision.overlooked.clear()
+        return decision
+
+    def list_outdated_months(self) -> list[date]:
+        """Return the months whose poverty line was corrected."""
+        decision = self.chain.decisions[-1]
+        final = decision.lines.keys() - decision.provisional
+        return [month for month in final if decision.lines[month] != law.find_poverty_line(self.lines, month)]

@@ -18,6 +18,7 @@ LIST_YEAR = 2027
 CALL_TENGE = 1_800_000
 COMMON_GROUNDS = ("death", "moved-away", "unreliable-data")
 OWN_GROUND_BY_KIND = {"calculated": "contract-ended", "list": "institution"}
+CLAIMING_GROUND = "unreliable-data"
 Sums = dict[date, Decimal]
 
 
@@ -57,6 +58,28 @@ class Family:
     @property
     def is_complete(self) -> bool:
         return all(f"{row}.income" in self.answers for row in self.counted_rows)
+
+    def describe_people(self) -> dict[str, tuple[str, Fraction]]:
+        """Return each person's birthday and income."""
+        return {
+            person: (self.answers[f"household.{row}.born"], Fraction(self.answers.get(f"household.{row}.income", 0)))
+            for row, person in enumerate(self.people, 1)
+        }
+
+    def repeat_change(self, old: "Family", new: "Family") -> "Family":
+        """Return this family with the change from `old` to `new`, wherever it still has the old value."""
+        before, after, own = (family.describe_people() for family in (old, new, self))
+        people = {person: row for person, row in own.items() if person in after or person not in before}
+        for person, row in after.items():
+            if person not in before:
+                people.setdefault(person, row)
+            elif person in people:
+                cells = zip(people[person], before[person], row, strict=True)
+                people[person] = tuple(changed if cell == was else cell for cell, was, changed in cells)
+        answers = {}
+        for number, (born, income) in enumerate(people.values(), 1):
+            answers |= {f"household.{number}.born": born, f"household.{number}.income": str(income)}
+        return Family(tuple(people), answers)
 
     def calculate_shortfall(self, line: Decimal) -> Fraction:
         """Articles 126(1) and 127(2). It is negative above the poverty line, where article 128(1) refuses."""

@@ -8,7 +8,7 @@ from decimal import Decimal
 from typing import Any
 
 from tests.simulation.model import law
-from tests.simulation.model.chain import ONCE, REVOCATION, Chain, Decision, Payment, Stop, take
+from tests.simulation.model.chain import ONCE, REFUND, REVOKED, Chain, Decision, Payment, Stop, take
 from tests.simulation.model.decisions import Decider, Objection
 from tests.simulation.model.law import ZERO, Family, Sums
 from tests.simulation.violations import require
@@ -34,6 +34,10 @@ class Application:
     family: Family
     proposal: dict[str, Any] = field(default_factory=dict)
     year: int = 0
+
+    @property
+    def voted_sum(self) -> Decimal:
+        return Decimal(self.proposal.get("sum") or self.family.answers["amount"])
 
 
 def name_chain(case: str) -> str:
@@ -61,9 +65,7 @@ class Ledger:
         getattr(self, fact.name)(fact)
         for person, stop in self.reports:
             for chain in self._list_chains_of(person):
-                is_listed = stop.ground in (*law.COMMON_GROUNDS, law.OWN_GROUND_BY_KIND.get(chain.kind))
-                is_in_time = stop.ground == "death" or stop.day >= chain.received or chain.kind == "list"
-                if chain.decisions and is_listed and is_in_time and stop not in chain.undone:
+                if chain.is_reached_by(stop):
                     chain.stops.add(stop)
 
     def find_objection(self, fact: Fact) -> str:
@@ -97,6 +99,32 @@ class Ledger:
                 months = [month for month in decision.provisional if law.get_quarter(month) == quarter]
                 self.build_decider(chain).calculate(decision, months)
 
+    def list_causes_for_review(self, chain: Chain) -> set[str]:
+        causes = set()
+        for month in chain.entitled if chain.kind == "calculated" else ():
+            decision = chain.decisions[-1]
+            for person, stop in self.reports:
+                is_member = person in decision.get_family(month).people[1:]
+                if is_member and stop.ground == "death" and stop.month < month:
+                    causes.add(f"the member {person} has died")
+            if month in decision.overlooked:
+                causes.add(f"{month:%Y-%m} of {decision.case} lacks a change")
+            if month in self.build_decider(chain).list_outdated_months():
+                causes.add(f"the poverty line of {month:%Y-%m} is now {law.find_poverty_line(self.lines, month)}")
+        return causes - chain.reviewed
+
+    def keep_benefit(self, fact: Fact) -> None:
+        chain = self.get_chain(fact)
+        chain.reviewed |= self.list_causes_for_review(chain)
+
+    def apply_corrected_lines(self, fact: Fact) -> None:
+        chain = self.get_chain(fact)
+        before = chain.entitled
+        decider = self.build_decider(chain)
+        decider.calculate(chain.decisions[-1], decider.list_outdated_months())
+        if before - chain.entitled:
+            raise Objection("a reduction needs a hearing")
+
     def register(self, fact: Fact) -> None:
         kind = fact.body["of"]
         applicant = fact.body["applicant"]["number"]
@@ -116,7 +144,7 @@ class Ledger:
         chain = self.get_chain(fact)
         application = self.cases[fact.case]
         application.year = day.year
-        chain.decisions = [Decision(fact.case, row.get("benefit", ""), day.year, sums, {ONCE: application.family})]
+        chain.decisions = [Decision(fact.case, row.get("benefit", ""), day, day.year, sums, {ONCE: application.family})]
         if "benefit" in row:
             chain.payments[fact.case, 1] = Payment(max([day, *paid]), Counter({slot: sums[slot] for slot in paid}))
 
@@ -146,7 +174,7 @@ class Ledger:
         if chain.kind == "list" or not (body := fact.body | application.proposal).get("what"):
             return
         self.refuse(fact)
-        decision = Decision(fact.case, body["what"], application.year, {}, {ONCE: application.family})
+        decision = Decision(fact.case, body["what"], fact.day, application.year, {}, {ONCE: application.family})
         chain.decisions.append(self.build_decider(chain).grant(decision, body, fact.day))
 
     def refuse(self, fact: Fact) -> None:
@@ -163,37 +191,53 @@ class Ledger:
 
     def sign_contract(self, fact: Fact) -> None:
         application = self.cases[fact.case]
-        voted = Decimal(application.proposal.get("sum") or application.family.answers["amount"])
+        voted = application.voted_sum
         chain = self.get_chain(fact)
-        chain.decisions.append(Decision(fact.case, "", fact.day.year, {ONCE: voted}, {ONCE: application.family}))
+        chain.decisions.append(
+            Decision(fact.case, "", fact.day, fact.day.year, {ONCE: voted}, {ONCE: application.family})
+        )
 
     def recalculate(self, fact: Fact) -> None:
         chain = self.get_chain(fact)
         if not chain.decisions:
             raise Objection("nothing is granted")
-        before = Counter(chain.decisions[-1].sums)
+        before = chain.decisions[-1]
+        since = fact.get_date("since").replace(day=1)
         family = Family((chain.applicant, *list_members(fact.body)), fact.body["answers"])
-        decision = self.build_decider(chain).recalculate(fact.get_date("since").replace(day=1), family)
-        raised = Counter(decision.sums) - before
-        lowered = before - Counter(decision.sums)
-        if not (lowered and fact.body.get("announce")):
-            chain.decisions[-1] = decision
-            chain.unconfirmed -= lowered
-            if self.policies.get("four-eyes"):
-                chain.unconfirmed += raised
+        decision = self.build_decider(chain).recalculate(since, family)
+        decision.changes[fact.body["id"]] = (since, before.get_family(since), family)
+        if not (fact.body.get("announce") and Counter(before.sums) - Counter(decision.sums)):
+            self._replace_sums(chain, decision)
+
+    def undo_reduction(self, fact: Fact) -> None:
+        chain = self.get_chain(fact)
+        self._replace_sums(chain, self.build_decider(chain).undo_reduction(fact.body["id"]))
+
+    def _replace_sums(self, chain: Chain, decision: Decision) -> None:
+        before = Counter(chain.decisions[-1].sums)
+        chain.decisions[-1] = decision
+        if self.policies.get("four-eyes") or chain.unconfirmed:
+            chain.unconfirmed += Counter(decision.sums) - before
+        chain.unconfirmed -= before - Counter(decision.sums)
 
     def confirm_raise(self, fact: Fact) -> None:
         self.get_chain(fact).unconfirmed.clear()
 
     def report(self, fact: Fact) -> None:
-        self.reports.add((fact.body["number"], Stop(fact.get_date("since"), fact.body["ground"])))
+        stop = Stop(fact.get_date("since"), fact.body["ground"])
+        self.reports.add((fact.body["number"], stop))
+        for chain in self._list_chains_of(fact.body["number"]):
+            chain.undone.discard(stop)
+            if chain.is_reached_by(stop):
+                chain.enter_stop(stop)
 
     def stop(self, fact: Fact) -> None:
         chain = self.get_chain(fact)
         stop = Stop(fact.get_date("since"), fact.body["ground"])
-        chain.stops.add(stop)
         if stop.ground == "death":
             self.reports.add((chain.applicant, stop))
+        if chain.decisions and stop not in chain.quashed:
+            chain.enter_stop(stop)
 
     def lift(self, fact: Fact) -> None:
         person = fact.body["number"]
@@ -201,46 +245,75 @@ class Ledger:
         self.reports -= {(person, stop) for stop in lifted}
         if fact.body["why"] == "mistaken":
             for chain in self._list_chains_of(person):
-                self._remove_stops(chain, lifted)
+                is_one_time = chain.decisions and ONCE in chain.decisions[-1].sums
+                if not (is_one_time and self.build_decider(chain).is_taken(chain.decisions[-1], ONCE)):
+                    self._remove_stops(chain, lifted)
 
     def resume(self, fact: Fact) -> None:
-        stops = sorted(stop for stop in self.get_chain(fact).stops if stop.ground == fact.body["ground"])
-        if not stops:
-            raise Objection("it is not stopped on that ground")
-        self._undo_stops(fact, set(stops[:1]))
-
-    def quash_stop(self, fact: Fact) -> None:
         chain = self.get_chain(fact)
-        stops = {stop for stop in chain.stops if stop.ground == fact.body["ground"]}
-        self._undo_stops(fact, {stop for stop in stops if stop.month == min(stops).month})
+        if not (stops := chain.find_stops(fact.case, fact.body["ground"], fact.body.get("since"))):
+            raise Objection("it is not stopped on that ground")
+        self._undo_stops(fact, stops)
+
+    def complain(self, fact: Fact) -> None:
+        chain = self.get_chain(fact)
+        stops = chain.find_stops(fact.case, fact.body.get("ground", ""), fact.body.get("since"))
+        matter = {"stop": stops, "revocation": {REVOKED}, "reduction": {fact.body.get("id")}}
+        chain.contested[fact.body["complaint"]] = matter[fact.body["about"]]
+
+    def mark_complaint(self, fact: Fact) -> None:
+        pending = self.get_chain(fact).pending_complaints
+        (pending.add if fact.body["is_pending"] else pending.discard)(fact.body["complaint"])
+
+    def quash(self, fact: Fact) -> None:
+        chain = self.get_chain(fact)
+        if stops := chain.contested[fact.body["complaint"]] & chain.stops:
+            stops |= chain.find_stops(fact.case, min(stops).ground, min(stops).day)
+            chain.quashed |= stops
+            self._undo_stops(fact, stops)
 
     def _undo_stops(self, fact: Fact, stops: set[Stop]) -> None:
         chain = self.get_chain(fact)
-        if fact.body["ground"] == "death":
+        self._remove_stops(chain, stops)
+        if min(stops).ground == "death":
             self.lift(replace(fact, body={"number": chain.applicant, "ground": "death", "why": "mistaken"}))
         else:
             chain.undone |= stops
-        self._remove_stops(chain, stops)
 
     def _remove_stops(self, chain: Chain, stops: set[Stop]) -> None:
-        held = chain.list_held_slots()
-        chain.stops -= stops
-        if any(self.build_decider(chain).is_taken(chain.decisions[-1], slot) for slot in chain.entitled.keys() - held):
+        decider = self.build_decider(chain)
+        before = chain.entitled
+        for holder in (chain.stops, chain.claiming, *chain.contested.values()):
+            holder.difference_update(stops)
+        if any(decider.is_taken(chain.decisions[-1], slot) for slot in chain.entitled.keys() - before.keys()):
             raise Objection("another grant has taken its place")
 
     def revoke(self, fact: Fact) -> None:
-        self.get_chain(fact).stops.add(Stop(ONCE, REVOCATION))
-
-    def quash_revocation(self, fact: Fact) -> None:
-        self._remove_stops(self.get_chain(fact), {Stop(ONCE, REVOCATION)})
+        self.get_chain(fact).stops.add(REVOKED)
 
     def pay(self, fact: Fact) -> None:
-        """A payment that waited for its confirmation leaves out the months that began meanwhile."""
+        """A payment that waited for its confirmation may leave out what became due meanwhile."""
         chain = self.get_chain(fact)
         payable = chain.find_payable(fact.get_date("entered_on"))
+        if chain.kind == "calculated":
+            payable -= self._withhold_debts(chain, payable, fact.day)
         paid = Decimal(fact.body["sum"])
         require(paid == payable.total(), "wrong-payment", f"{fact.case} is sent {paid} instead of {payable.total()}")
         chain.payments[fact.case, fact.body["payment"]] = Payment(fact.day, payable)
+
+    def _withhold_debts(self, chain: Chain, payable: Counter[date], today: date) -> Counter[date]:
+        """Article 126(4) of the Social Code. Return what is not sent."""
+        months = Counter({slot: total for slot, total in payable.items() if slot != REFUND})
+        withheld = Counter[date]()
+        for debtor in self._list_chains_of(chain.applicant):
+            if debtor.kind == chain.kind and not debtor.is_disputed:
+                part = take(months - withheld, debtor.owed)
+                debtor.repaid += part.total()
+                debtor.offset -= part.total()
+                withheld += part
+        chain.offset += withheld.total()
+        chain.payments["withheld", len(chain.payments)] = Payment(today, withheld)
+        return withheld
 
     def return_payment(self, fact: Fact) -> None:
         payment = self.get_chain(fact).payments[fact.case, fact.body["payment"]]
@@ -249,6 +322,9 @@ class Ledger:
     def cancel_return(self, fact: Fact) -> None:
         payment = self.get_chain(fact).payments[fact.case, fact.body["payment"]]
         self._move_money(payment.returned, payment.kept, fact.body["months"], fact)
+        chain = self.get_chain(fact)
+        if chain.stops and self.build_decider(chain).is_taken(chain.decisions[-1], ONCE):
+            chain.claiming |= chain.stops  # Another application has got the sum meanwhile.
 
     def _move_money(self, source: Counter[date], target: Counter[date], months: list[date], fact: Fact) -> None:
         slots = sorted(source, key=lambda slot: (slot not in months, ONCE < slot < date.max))
@@ -262,12 +338,24 @@ class Ledger:
     def cancel_repayment(self, fact: Fact) -> None:
         self.get_chain(fact).repaid -= Decimal(fact.body["sum"])
 
+    def write_off(self, fact: Fact) -> None:
+        chain = self.get_chain(fact)
+        if Decimal(fact.body["sum"]) > chain.owed:
+            raise Objection("less is owed")
+        chain.write_off(fact.case, Decimal(fact.body["sum"]))
+
+    def undo_write_off(self, fact: Fact) -> None:
+        if " " not in fact.case:
+            self.get_chain(fact).write_offs[fact.case, int(fact.body["write_off"])].clear()
+
     def grant_list(self, fact: Fact) -> None:
         """Each person's share is a chain of its own. One who has got the benefit through another list gets none."""
         whole = self.get_chain(fact)
         sums = {ONCE: Decimal((law.LIST_BENEFIT_MCI + whole.added_mci) * law.MCI_BY_YEAR[law.LIST_YEAR])}
         for person in fact.body["people"]:
-            decision = Decision(fact.case, "new-year", law.LIST_YEAR, sums, {ONCE: Family((person,), {})})
+            decision = Decision(
+                fact.case, "new-year", date(law.LIST_YEAR, 1, 1), law.LIST_YEAR, sums, {ONCE: Family((person,), {})}
+            )
             share = Chain(whole.kind, person, whole.received, whole.added_mci, [decision])
             if not self.build_decider(share).is_taken(decision, ONCE):
                 self.chains[f"{fact.case} {person}"] = share

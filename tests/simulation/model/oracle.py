@@ -44,7 +44,7 @@ class Oracle:
 
         def deliver(ledger: Ledger) -> None:
             for fact in list(ledger.in_transit):
-                if not (fact.name.startswith("quash") and name_chain(fact.case) in waiting):
+                if not (fact.name == "quash" and name_chain(fact.case) in waiting):
                     ledger.in_transit.remove(fact)
                     _apply(ledger, fact)
                 elif not (may_wait or fact.body.get("has_waited")):
@@ -77,9 +77,9 @@ def _apply(ledger: Ledger, fact: Fact) -> None:
 
 
 def _iter_branches(ledger: Ledger) -> Iterator[Ledger]:
-    """Facts of one kind about one case keep their order."""
+    """The facts about one chain keep their order."""
     yield ledger
-    topics = [(fact.name, fact.case) for fact in ledger.in_transit]
+    topics = [name_chain(fact.case) or fact.name for fact in ledger.in_transit]
     for topic in dict.fromkeys(topics):
         branch = deepcopy(ledger)
         with suppress(Objection):
