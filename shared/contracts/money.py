@@ -8,6 +8,7 @@ from pydantic import AwareDatetime
 
 from shared.contracts.common import CaseFact, Contract, PublicFact
 from shared.contracts.payment_details import PaymentDetails
+from shared.contracts.personal import Personal
 from shared.contracts.sensitive import DataOwner, Sensitive, SensitiveModel, SensitiveText
 
 
@@ -18,7 +19,8 @@ class Standing(Contract):
     the benefit is stopped, `ground` says why and `since` says from which day.
 
     `sums` has the unpaid sum of each month in `due`, and `repaid` is the total of the recipient's repayments. Earlier
-    releases published neither, so there `repaid` is null.
+    releases published neither, so there `repaid` is null. `withheld` and `written_off` are the other parts of the
+    overpayment that are no longer owed. A month in `due` may include a refund of what was repaid in excess.
 
     `is_revoked` is true while one of the stops carries out the head's revocation of the grant.
     """
@@ -30,6 +32,8 @@ class Standing(Contract):
     sums: tuple[str, ...] = ()
     repaid: str | None = None
     is_revoked: bool = False
+    withheld: str = "0.00"
+    written_off: str = "0.00"
 
 
 class BenefitEvent(CaseFact, SensitiveModel):
@@ -43,6 +47,26 @@ class BenefitEvent(CaseFact, SensitiveModel):
 
 class StandingChanged(BenefitEvent):
     """What is due or owed changed for a reason that has no event of its own, such as a corrected decision."""
+
+
+class PaymentWithheld(BenefitEvent):
+    """`sum` was not sent for these `months`, because it settles the recipient's debt in the case `number`."""
+
+    months: Annotated[tuple[date, ...], Sensitive(())]
+    sum: SensitiveText
+    number: str
+
+
+class DebtWrittenOff(BenefitEvent):
+    """The office no longer claims this `sum` of an overpayment."""
+
+    sum: SensitiveText
+
+
+class DebtClaimed(BenefitEvent):
+    """The office claims an overpayment that it had written off by mistake, or had overlooked."""
+
+    reason: Personal
 
 
 class GrantResumed(BenefitEvent):

@@ -23,6 +23,7 @@ class BenefitRecalculated(BenefitEvent):
     - `is_indexation`: a figure that provisional months had waited for was entered. Otherwise an official decided.
     - `announcement`: the id of the ReductionIntended event whose hearing this decision ends.
     - `answers`: the official's answers to the objections in that hearing.
+    - `owed_in_all`: the debt in this case and in those that it replaces. Earlier releases left it null.
     """
 
     since: Annotated[date | None, Sensitive(None)] = None
@@ -34,6 +35,7 @@ class BenefitRecalculated(BenefitEvent):
     announcement: UUID | None = None
     answers: tuple[ObjectionAnswer, ...] = ()
     codes: PaperCodes = Field(default_factory=dict)
+    owed_in_all: Annotated[str | None, Sensitive(None)] = None
 
 
 class ReductionIntended(CaseFact, SensitiveModel):

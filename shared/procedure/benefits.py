@@ -160,6 +160,15 @@ class PaymentTimeLimit(RuleWithLegalSource):
     term: Term
 
 
+class Recovery(RuleWithLegalSource):
+    """The rule that overpayments must be repaid.
+
+    - `withheld`: the recipient's undisputed debts under this procedure are withheld from their next periodic payments.
+    """
+
+    withheld: bool = False
+
+
 @published_as("Gives")
 class BenefitRules(RegulationModel):
     """The benefits of a procedure and the rules for granting them.
@@ -177,7 +186,7 @@ class BenefitRules(RegulationModel):
     budget: RuleWithLegalSource | None = None
     in_kind: RuleWithLegalSource | None = None
     stops: tuple[Stop, ...] = ()
-    recovery: RuleWithLegalSource | None = None
+    recovery: Recovery | None = None
     carry_out: PaymentTimeLimit | None = None
 
     def find_benefit(self, code: str | None) -> BenefitDefinition | None:

@@ -436,6 +436,27 @@ money-returned:
     kk: "Сізден {sum} теңге алдық. Тағы {owed} теңге қайтару қалды."
     ru: "Мы получили от вас {sum} тенге. Осталось вернуть {owed} тенге."
     en: "We received {sum} tenge from you. {owed} tenge remains to be repaid."
+payment-withheld:
+  values: [sum, indebted]
+  title: {kk: "Борыш төлемнен ұсталды", ru: "Долг удержан из выплаты", en: "A debt was withheld from your payment"}
+  text:
+    kk: "{indebted} ісі бойынша артық төленген ақша есебіне төлемнен {sum} теңге ұсталды."
+    ru: "Из выплаты удержано {sum} тенге в счёт излишне выплаченного по делу {indebted}."
+    en: "We withheld {sum} tenge for the overpayment in case {indebted}."
+debt-written-off:
+  values: [sum, owed]
+  title: {kk: "Борыш есептен шығарылды", ru: "Долг списан", en: "A debt was written off"}
+  text:
+    kk: "{sum} теңгені қайтарудың қажеті жоқ. Тағы {owed} теңге қайтару қалды."
+    ru: "Возвращать {sum} тенге не нужно. Осталось вернуть {owed} тенге."
+    en: "You need not repay {sum} tenge. {owed} tenge remains to be repaid."
+debt-claimed:
+  values: [owed, reason]
+  title: {kk: "Борыш нақтыланды", ru: "Долг уточнён", en: "Your debt has been corrected"}
+  text:
+    kk: "Артық төленген, қайтарылуға тиіс сома: {owed} теңге. Себебі: {reason}"
+    ru: "Излишне выплачено и подлежит возврату: {owed} тенге. Причина: {reason}"
+    en: "Overpaid, to be repaid: {owed} tenge. Reason: {reason}"
 repayment-cancelled:
   values: [sum, owed]
   title: {kk: Қайтару туралы жазба қате болған, ru: Возврат денег был записан по ошибке, en: A repayment was recorded by mistake}

@@ -470,6 +470,10 @@ commission:
   POST /entitlements/{entitlement}/sent-back/confirmation: executor
   POST /entitlements/{entitlement}/sent-back/undone: executor
   POST /entitlements/{entitlement}/stop: executor
+  POST /entitlements/{entitlement}/write-offs: executor
+  POST /entitlements/{entitlement}/write-offs/undone: executor
+  POST /entitlements/{entitlement}/balance-correction: executor
+  GET /applications/{application}/balance: applicant officials auditor
 
   GET /confirmations/{confirmation}: account-readers
   GET /confirmations/{confirmation}/commands: account-readers

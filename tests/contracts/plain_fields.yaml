@@ -106,7 +106,7 @@ The number of a case, a protocol or a document: >
   ProtocolSigning.ProtocolDrafted.number RecipientListMembership.number ResultDocumentData.number
   ResultDocumentData.protocol_number ResultDocuments.DocumentsRegistered.numbers ResultIssued.numbers
   Application.DecisionCancelled.number DecisionCancelled.number GrantReplaced.number Predecessor.number
-  Entitlement.BenefitHandedOver.number
+  Entitlement.BenefitHandedOver.number Entitlement.DebtRecovered.number Entitlement.PaymentWithheld.number PaymentWithheld.number
   ResultRegistered.numbers ShareChanged.number StoredApplicationRegistration.number
 
 The code of an office, a role or a settlement: >

@@ -16,6 +16,13 @@ MODULES_THAT_IMPORT_ALL_REFUSALS = (
 )
 
 
+RETIRED_CODES = {
+    "given-back-already": "A benefit could not be resumed after a repayment. That money is now refunded.",
+    "no-payment-left": "A recalculation could not take away every payment. The schedule may now be empty.",
+    "raised-month-already-repaid": "A repaid month could not be raised. That money is now refunded.",
+}
+
+
 def render_blocks() -> Iterator[str]:
     """Raise KeyError for a text whose class was not imported, so that no error is left out silently."""
     for module in MODULES_THAT_IMPORT_ALL_REFUSALS:
@@ -32,6 +39,10 @@ def render_blocks() -> Iterator[str]:
         yield f"### {refusal.code()}"
         yield f"**{refusal.status}.** {escape_text(reason)}"
         yield "> " + escape_text(re.sub(r"\{(\w+)[^}]*\}", r"`{\1}`", message))
+    yield "## Only in earlier releases"
+    for code, reason in RETIRED_CODES.items():
+        yield f"### {code}"
+        yield reason
 
 
 def _iter_refusals(base: type[Refused]) -> Iterator[type[Refused]]:

@@ -1,5 +1,6 @@
 """Pay lists, payment orders, their oversight and the journal."""
 
+from services.commission.payments.balance import api as balance_api
 from services.commission.payments.contract import api as contract_api
 from services.commission.payments.contract.projections import CONTRACT_TASKS_PROJECTION
 from services.commission.payments.journal import api as journal_api
@@ -21,6 +22,7 @@ from shared.web.area import Area
 AREA = Area(
     routers=(
         payment_api.router,
+        balance_api.router,
         new_year_api.router,
         bank_table_api.router,
         payment_available_commands_api.router,

@@ -61,7 +61,7 @@ from shared.contracts.intake import (
     RepresentativeNamed,
     WithdrawalRequested,
 )
-from shared.contracts.money import GrantResumed, PaymentReturnCancelled, RepaymentCancelled
+from shared.contracts.money import DebtClaimed, DebtWrittenOff, GrantResumed, PaymentReturnCancelled, RepaymentCancelled
 from shared.contracts.notification import ActionEscalated, ApplicantNotified, EscalationWithdrawn
 from shared.contracts.payment_details import PaymentHeld
 from shared.contracts.recalculations import BenefitRecalculated
@@ -374,7 +374,7 @@ def _build_message_about_commission_event(
             return _build_recalculation_message(case, body)
         case GrantResumed():
             return "grant-resumed", {}
-        case MoneyReturned() | RepaymentCancelled() | PaymentReturnCancelled():
+        case MoneyReturned() | RepaymentCancelled() | PaymentReturnCancelled() | DebtWrittenOff() | DebtClaimed():
             return _build_debt_message(case, body)
         case ResultIssued():
             registered = {"registered": ", ".join(body.numbers.values())} if body.numbers else {}
@@ -385,7 +385,7 @@ def _build_message_about_commission_event(
 def _build_recalculation_message(case: Case, body: BenefitRecalculated) -> tuple[str, MessageTemplateParams]:
     params = {
         "sum": describe_benefit(case.procedure, body.gives)["sum"] if body.gives else None,
-        **build_amount_owed_params(case, body.standing.owed if body.standing else ""),
+        **build_amount_owed_params(case, body.owed_in_all or (body.standing.owed if body.standing else "")),
     }
     if body.is_indexation:
         return "benefit-indexed", params
@@ -393,13 +393,21 @@ def _build_recalculation_message(case: Case, body: BenefitRecalculated) -> tuple
 
 
 def _build_debt_message(
-    case: Case, body: MoneyReturned | RepaymentCancelled | PaymentReturnCancelled
+    case: Case, body: MoneyReturned | RepaymentCancelled | PaymentReturnCancelled | DebtWrittenOff | DebtClaimed
 ) -> tuple[str, MessageTemplateParams]:
-    if isinstance(body, MoneyReturned):
-        template, owed = "money-returned", body.owed
-    else:
-        template = "repayment-cancelled" if isinstance(body, RepaymentCancelled) else "payment-return-cancelled"
-        owed = body.standing.owed if body.standing else ""
+    owed = body.standing.owed if body.standing else ""
+    match body:
+        case DebtClaimed():
+            return "debt-claimed", {"reason": body.reason.text, **build_amount_owed_params(case, owed)}
+        case MoneyReturned():
+            template = "money-returned"
+            owed = body.owed
+        case RepaymentCancelled():
+            template = "repayment-cancelled"
+        case PaymentReturnCancelled():
+            template = "payment-return-cancelled"
+        case DebtWrittenOff():
+            template = "debt-written-off"
     return template, {"sum": format_money_for_message(body.sum), **build_amount_owed_params(case, owed)}
 
 

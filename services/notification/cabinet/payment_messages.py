@@ -12,6 +12,7 @@ from shared.case.money.payment_details import get_payment_details_filed_with_app
 from shared.case.money.payment_status import get_granted_benefit, is_granted_in_kind
 from shared.contracts.commission import PaymentMade, PaymentSentBack
 from shared.contracts.common import CaseFact
+from shared.contracts.money import PaymentWithheld
 from shared.contracts.notification import BenefitEndAnnounced
 from shared.contracts.payment_details import PaymentDetailsChanged, PaymentHeld
 from shared.contracts.payment_orders import ContractBalanceChanged, ContractPaymentReturned, PaymentConfirmed
@@ -28,6 +29,8 @@ def select_payment_message(case: Case, body: CaseFact) -> tuple[str, Mapping[str
             if to and to.iban:
                 return "payment-made", {**params, "account": to.account_ending}
             return ("payment-in-cash" if to.cash else "payment-recorded") if to else "payment-made", params
+        case PaymentWithheld():
+            return "payment-withheld", {"sum": format_money_for_message(body.sum), "indebted": body.number}
         case PaymentSentBack():
             return "payment-sent-back", {"sum": format_money_for_message(body.sum)}
         case PaymentConfirmed():

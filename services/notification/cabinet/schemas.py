@@ -202,6 +202,8 @@ class BenefitWithPaymentsResponse(BaseModel):
     held: PaymentHoldReason | None = Field(description="Why money that is due cannot be sent")
     stopped: BenefitStopDetailsResponse | None
     overpaid: str = Field(examples=["92899.80"])
+    withheld: str = Field("0.00", description="The part of `overpaid` that was withheld from later payments")
+    written_off: str = Field("0.00", description="The part of `overpaid` that the office no longer claims")
     returned: str = Field(examples=["50000.00"])
     owed: str = Field(examples=["42899.80"])
     disputed: bool = Field(False, description="The debt is not claimed, because the stop is under complaint")

@@ -75,6 +75,8 @@ class ReceivedBenefitResponse(BaseModel):
     stopped: str | None
     since: date | None
     overpaid: str
+    withheld: str = Field("0.00", description="The part of `overpaid` that was withheld from later payments")
+    written_off: str = Field("0.00", description="The part of `overpaid` that the office no longer claims")
     returned: str
     owed: str
     disputed: bool = Field(False, description="The debt is not claimed, because the stop is under complaint")

@@ -87,6 +87,12 @@ async def benefit_entitlement_page(visit: PortalRequestContext) -> Response:
     return visit.render_page("payments/entitlement.html", found=details, commands=commands, reports=reports)
 
 
+async def benefit_balance_page(visit: PortalRequestContext) -> Response:
+    application = visit.request.path_params["application"]
+    balance = await visit.api.read("/api/commission/v1/applications/{application}/balance", application=application)
+    return visit.render_page("payments/balance.html", found=balance, application=application)
+
+
 async def payment_order_page(visit: PortalRequestContext) -> Response:
     params = visit.request.path_params
     page: dict[str, QueryValue] = {"cursor": visit.request.query_params.get("from"), "limit": ROWS_PER_PAGE}
@@ -129,5 +135,6 @@ ROUTES: tuple[PageRoute, ...] = (
     ("/orders/pay-lists/{provider}/{number:number}", payment_order_page, ()),
     ("/orders/lists/{application:uuid}", payment_order_page, ()),
     ("/confirmations/{confirmation:uuid}", confirmation_page, ()),
+    ("/cases/{application:uuid}/balance", benefit_balance_page, ()),
     ("/entitlements/{entitlement:uuid}", benefit_entitlement_page, ()),
 )

@@ -60,6 +60,25 @@ why-not-more: {kk: "Неге бұдан көп емес: {0}.", ru: "Почем�
 for-months: {kk: "Кезеңі: {0}", ru: "За {0}", en: "For {0}"}
 to-each: {kk: "Әр адамға: {0}", ru: "Каждому: {0}", en: "Per person: {0}"}
 overpaid: {kk: "Артық төленді: {0}. Қайтарылды: {1}.", ru: "Выплачено лишнего: {0}. Возвращено: {1}.", en: "Overpaid: {0}. Repaid: {1}."}
+debt-withheld: {kk: "Төлемдерден ұсталды: {0}.", ru: "Удержано из выплат: {0}.", en: "Withheld from payments: {0}."}
+debt-written-off: {kk: "Есептен шығарылды: {0}.", ru: "Списано: {0}.", en: "Written off: {0}."}
+balance: {kk: "Айлар бойынша есеп", ru: "Расчёт по месяцам", en: "Month by month"}
+balance-month: {kk: "Ай және негіздері", ru: "Месяц и основания", en: "Month and reasons"}
+balance-granted: {kk: "Тағайындалды", ru: "Назначено", en: "Granted"}
+balance-sent: {kk: "Жіберілді", ru: "Отправлено", en: "Sent"}
+balance-withheld: {kk: "Ұсталды", ru: "Удержано", en: "Withheld"}
+balance-due: {kk: "Төленуге тиіс", ru: "К выплате", en: "To be paid"}
+balance-repaid: {kk: "Өтелді", ru: "Погашено", en: "Settled"}
+balance-written_off: {kk: "Есептен шығарылды", ru: "Списано", en: "Written off"}
+balance-owed: {kk: "Борыш", ru: "Долг", en: "Owed"}
+balance-withholds:
+  kk: "Қайтарылмаған борыш осы көмектің келесі төлемдерінен ұсталады."
+  ru: "Невозвращённый долг удерживается из следующих выплат этой помощи."
+  en: "A debt that is not repaid is withheld from the next payments of this benefit."
+balance-how:
+  kk: "«Өтелді» – алушы қайтарған немесе кейінгі төлемдерден ұсталған ақша."
+  ru: "«Погашено» – деньги, которые получатель вернул или которые удержаны из следующих выплат."
+  en: "Settled money was repaid by the recipient, or withheld from a later payment."
 lives-in: {kk: "Тұратын жері", ru: "Где живёт", en: "Lives in"}
 lives-with: {kk: "Отбасы", ru: "Семья", en: "Household"}
 original-returned: {kk: "Түпнұсқамен салыстырылды, түпнұсқа қайтарылды", ru: "Сверено с оригиналом, оригинал возвращён", en: "Compared with the original, which was returned"}
@@ -106,6 +125,10 @@ unsettled-stopped-in-part:
   kk: Төлем өтініштің бір ісінде тоқтатылған, ал екіншісінде тоқтатылмаған. Екіншісінде де тоқтатыңыз немесе төлемді қайта бастаңыз.
   ru: Выплата прекращена в одном деле по заявлению, а в другом нет. Прекратите её и там или возобновите.
   en: The benefit is stopped in one case of the application, but not in another. Stop it there too, or resume it.
+unsettled-wrong-balance:
+  kk: "Бағдарламаның бұрынғы нұсқасы борышты немесе төленуге тиіс соманы қате есептеген. Істің төлемдер бетінде есепті түзетіңіз."
+  ru: "Прежняя версия программы неверно рассчитала долг или остаток к выплате. Исправьте расчёт на странице выплат по делу."
+  en: "An earlier release miscalculated what is owed or due. Correct the balance on the case's page of payments."
 unsettled-two-accounts:
   kk: Өтініштің істерінде әртүрлі шоттар көрсетілген. Шотты алушыдан нақтылап, қайта енгізіңіз.
   ru: В делах по заявлению указаны разные счета. Уточните счёт у получателя и введите его заново.

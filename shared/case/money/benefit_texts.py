@@ -67,6 +67,8 @@ def describe_benefit(procedure: Procedure, benefit: Giving) -> dict[str, TextByL
 
 def _describe_payments(benefit: Giving, language: Language) -> str:
     """Payments that differ are listed in runs of consecutive months with the same sum."""
+    if benefit.schedule == ():
+        return _format_benefit_text("no-payment", language)
     if benefit.every is None:
         return _format_benefit_text("once", language, sum=format_money(benefit.sum))
     every, step = _format_benefit_text(benefit.every, language), PAYMENT_INTERVAL_MONTHS[benefit.every]

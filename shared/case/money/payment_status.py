@@ -92,9 +92,14 @@ def calculate_payment_status(case: Case, gives: Giving) -> Standing:
 
 
 def describe_debt(status: Standing) -> dict[str, str]:
-    """Return the response fields `overpaid`, `returned` (the part that was repaid) and `owed`, in tenge."""
-    repaid = status.repaid or ZERO_TENGE
-    return {"overpaid": f"{Decimal(status.owed) + Decimal(repaid):.2f}", "returned": repaid, "owed": status.owed}
+    """Return the response field `overpaid` and its parts, in tenge. `returned` is what the recipient repaid."""
+    parts = {
+        "returned": status.repaid or ZERO_TENGE,
+        "withheld": status.withheld,
+        "written_off": status.written_off,
+        "owed": status.owed,
+    }
+    return {"overpaid": f"{sum(map(Decimal, parts.values())):.2f}", **parts}
 
 
 def find_money_movement(event: PublicFact) -> MoneyMovement | None:

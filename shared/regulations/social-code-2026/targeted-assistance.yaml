@@ -152,7 +152,7 @@ refusal_grounds:
 
 gives:
   budget: {paragraph: "article §123.5"}
-  recovery: {paragraph: "article §126.4"}
+  recovery: {paragraph: "article §126.4", withheld: true}
   stops:
     - {code: death, for_good: true, paragraph: "article §129.1)", title: {kk: "Өтініш беруші қайтыс болды", ru: "Заявитель умер", en: "The applicant has died"}}
     - {code: moved-away, paragraph: "article §129.2)", title: {kk: "Өтініш беруші ауданнан көшіп кетті", ru: "Заявитель выехал из района", en: "The applicant has left the district"}}

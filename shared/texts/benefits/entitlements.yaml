@@ -185,12 +185,6 @@ problems:
       kk: Жауаптарды тексеріңіз. Олар дұрыс болса, тиісті негізбен бас тартыңыз.
       ru: Проверьте ответы. Если они верны, откажите на подходящем основании.
       en: Check the answers. If they are right, refuse on the ground that applies.
-  no-payment-left:
-    title: {kk: Қайта есептеуден кейін бірде-бір төлем қалмайды, ru: После перерасчёта не остаётся ни одной выплаты, en: The recalculation would leave no payment at all}
-    fix:
-      kk: Кейінгі айды таңдаңыз не төлемді тиісті негізбен тоқтатыңыз.
-      ru: Выберите более поздний месяц или прекратите выплату на подходящем основании.
-      en: Choose a later month, or stop the benefit on the ground that applies.
   value-already-paid-for:
     title: {kk: Бұл үшін көмек бұрын тағайындалған, ru: За это помощь уже назначена, en: The benefit was already granted for this}
     detail: {kk: "{answer}. Өтініш нөмірі: {number}.", ru: "{answer}. Номер заявления: {number}.", en: "{answer}. In application {number}."}
@@ -323,16 +317,9 @@ problems:
     title: {kk: Артық төленгені бұдан аз, ru: Излишне выплачено меньше, en: The repayment is larger than the amount owed}
     detail: {kk: "Қайтарылуға тиісі: {owed:money} теңге.", ru: "Осталось вернуть: {owed:money} тенге.", en: "Still owed: {owed:money} tenge."}
     fix: {kk: Соманы тексеріңіз., ru: Проверьте сумму., en: Check the sum.}
-  payment-already-repaid:
-    title: {kk: "Бұл төлемді алушы өзі қайтарған", ru: "Эту выплату получатель уже вернул сам", en: "The recipient has already repaid this payment"}
-    detail: {kk: "Қайтарылуға тиісі: {owed:money} теңге.", ru: "Осталось вернуть: {owed:money} тенге.", en: "Still owed: {owed:money} tenge."}
-    fix: {kk: "Алушының қайтаруы қате жазылса, алдымен сол жазбаның күшін жойыңыз. Ол осы өтініштің кейінгі ісінде болуы мүмкін.", ru: "Если возврат от получателя записан по ошибке, сначала отмените его. Он может быть в более позднем деле по этому заявлению.", en: "If that repayment was recorded by mistake, cancel it first. It may be in a later case of this application."}
   not-stopped:
     title: {kk: "Бұл негіз жазылмаған", ru: "Такое основание не записано", en: "No such ground is recorded"}
     fix: {kk: "Адамды және негізді тексеріңіз.", ru: "Проверьте, тот ли это человек и то ли основание.", en: "Check the person and the ground."}
-  given-back-already:
-    title: {kk: "Осы тоқтату бойынша ақша қайтарылып қойған", ru: "По этому прекращению уже вернули деньги", en: "Money was already repaid because of this stop"}
-    fix: {kk: "Оның күшін жою мүмкін емес: жаңа шешім қажет.", ru: "Отменить его нельзя: нужно новое решение.", en: "The stop can't be undone. A new decision is needed."}
   not-arisen-yet:
     title: {kk: "Бұл күн әлі келген жоқ", ru: "Этот день ещё не наступил", en: "This day is in the future"}
     fix: {kk: "Күнін құжатпен салыстырыңыз.", ru: "Сверьте дату с документом.", en: "Compare the date with the document."}

@@ -53,13 +53,6 @@ problems:
   recalculation-changes-nothing:
     title: {kk: "Жауаптар да, төлемдер де өзгермейді", ru: "Ни ответы, ни выплаты не меняются", en: "Neither the answers nor the payments change"}
     fix: {kk: "Өзгерген жауаптарды енгізіңіз.", ru: "Внесите изменившиеся ответы.", en: "Enter the answers that have changed."}
-  raised-month-already-repaid:
-    title: {kk: "Алушы жаңа есеп бойынша тиістіден көп қайтарып қойған", ru: "Получатель уже вернул больше, чем был бы должен по новому расчёту", en: "The recipient has already repaid more than they would owe"}
-    detail: {kk: "Айырмасы: {excess:money} теңге.", ru: "Разница: {excess:money} тенге.", en: "The difference is {excess:money} tenge."}
-    fix:
-      kk: "Айырманы алушыға бухгалтерия арқылы қайтарыңыз. Содан кейін қайтару жазбасының күшін жойып, көмекті қайта есептеңіз де, мекемеде қалған соманы қайта жазыңыз."
-      ru: "Верните разницу получателю через бухгалтерию. Затем отмените запись о возврате, пересчитайте помощь и заново запишите сумму, которая осталась у учреждения."
-      en: "Have the accounts office refund the difference. Then cancel the repayment, recalculate, and record the part that the office has kept."
   stated-sum-would-be-replaced:
     title: {kk: "Бұл айлардың сомасын басшы белгілеген", ru: "Сумму за эти месяцы установил руководитель", en: "The head stated the sum of these months"}
     fix:

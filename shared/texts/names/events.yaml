@@ -79,6 +79,9 @@ ShareConfirmed: {kk: Қазынашылық тізімдегі адамға тө
 PaymentOrderRead: {kk: Сыртқы ұйым төлем тапсырмасын оқыды, ru: Внешняя организация прочитала платёжное поручение, en: An agency read a payment order}
 PaymentReturnCancelled: {kk: Банк қайтарды деген жазбаның күші жойылды, ru: Запись о возврате банком отменена, en: The record of a returned payment was cancelled}
 PaymentHoldLifted: {kk: Шотты қайта пайдалануға болады, ru: Счёт снова можно использовать, en: The account can be used again}
+PaymentWithheld: {kk: "Борыш төлемнен ұсталды", ru: "Долг удержан из выплаты", en: "A debt was withheld from a payment"}
+DebtWrittenOff: {kk: "Борыш есептен шығарылды", ru: "Долг списан", en: "A debt was written off"}
+DebtClaimed: {kk: "Борышты қайтару талап етілді", ru: "Долг предъявлен к возврату", en: "A debt was claimed"}
 RepaymentCancelled: {kk: Қайтару туралы жазбаның күші жойылды, ru: Запись о возврате денег отменена, en: The record of a repayment was cancelled}
 BenefitRecalculated: {kk: Көмек мөлшері қайта есептелді, ru: Размер помощи пересчитан, en: The benefit was recalculated}
 ReductionIntended: {kk: Көмекті азайту ниеті хабарланды, ru: Объявлено о намерении уменьшить помощь, en: A reduction of the benefit was announced}

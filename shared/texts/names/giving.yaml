@@ -10,6 +10,7 @@ up-to-mci: {kk: "{what} (ең көбі {count} АЕК)", ru: "{what} (до {coun
 up-to-tenge: {kk: "{what} (ең көбі {count} теңге)", ru: "{what} (до {count} тенге)", en: "{what} (up to {count} tenge)"}
 renews: {kk: "{what} (№ {number} мерзімін ұзарту, алғашқы күні: {first})", ru: "{what} (продление № {number}, первый день: {first})", en: "{what} (renews {number}, first day: {first})"}
 separate: {kk: "Ешқайсысы: бұл бөлек құқық", ru: "Ничего: это отдельное право", en: "None: this is a separate entitlement"}
+no-payment: {kk: "төлем тағайындалмаған", ru: "выплаты не назначены", en: "no payment is granted"}
 once: {kk: "{sum} теңге", ru: "{sum} тенге", en: "{sum} tenge"}
 again: {kk: "{sum} теңге, {every}, төлем саны: {payments}", ru: "{sum} тенге, {every}, выплат: {payments}", en: "{sum} tenge, {every}, payments: {payments}"}
 scheduled: {kk: "{months}: {sum} теңге", ru: "{months}: {sum} тенге", en: "{months}: {sum} tenge"}

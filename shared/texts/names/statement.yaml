@@ -18,6 +18,10 @@ claimed: {kk: Қайтару талап етілді, ru: Предъявлено
 owed: {kk: Алушылардың қарызы, ru: Долг получателей, en: Owed}
 repaid: {kk: Алушылар қайтарды, ru: Вернули получатели, en: Repaid}
 funding: {kk: Қаржыландыру, ru: Финансирование, en: Funding}
+written-off: {kk: "Борыш есептен шығарылды", ru: "Долг списан", en: "Debt written off"}
+written_off: {kk: "Есептен шығарылды", ru: "Списано", en: "Written off"}
+losses: {kk: "Есептен шығарылған борыштар", ru: "Списанные долги", en: "Losses"}
+withholding: {kk: "Борыш төлемнен ұсталды", ru: "Долг удержан из выплаты", en: "A debt was withheld from a payment"}
 claims: {kk: Қайтару талаптары, ru: Требования возврата, en: Claims}
 entries: {kk: Жазбалар, ru: Проводки, en: Entries}
 by-benefit: {kk: Төлем түрлері бойынша, ru: По видам выплат, en: By benefit}

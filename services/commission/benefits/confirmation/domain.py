@@ -57,6 +57,7 @@ class Proposal(BaseModel):
     - `pinned_versions`: the versions of the entitlements that the official saw, if the command's effect depends on them.
       For a contract, it holds the version of the payment order.
     - `is_correction`: the account comes from a correction of the registration, so no entitlement may exist yet.
+    - `confirmed_version`: the entitlement's version before the first raise that the request covers.
     """
 
     model_config = ConfigDict(frozen=True)
@@ -68,6 +69,7 @@ class Proposal(BaseModel):
     entitlement: UUID | None = None
     pinned_versions: dict[UUID, int] = {}
     is_correction: bool = False
+    confirmed_version: int = 0
 
 
 class ConfirmationRequest(Aggregate):

@@ -1,4 +1,4 @@
-"""Once a departure or a raise is queued, its chain is not paid until a second official has confirmed it."""
+"""A queued departure or raise is not paid until a second official has confirmed it."""
 
 from collections.abc import Collection
 from uuid import UUID, uuid4
@@ -23,14 +23,19 @@ from shared.contracts.recalculations import BenefitRecalculated
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-async def queue_grant(work: UnitOfWork, case: Case, kind: ConfirmationKind, recipient: str, by: UUID) -> None:
+async def queue_grant(
+    work: UnitOfWork, case: Case, kind: ConfirmationKind, recipient: str, by: UUID, confirmed_version: int = 0
+) -> None:
     """Queue the case's departure or raise. It replaces one that waits, so nobody confirms a sum that they did not see."""
+    if older := (await find_unconfirmed_grants(work, case, ["raise"])).get(case.application):
+        confirmed_version = (await load_confirmation_request(work, older.request)).proposal.confirmed_version
     proposal = Proposal(
         provider=case.registered.provider,
         kind=kind,
         target=f"{kind}:{case.application}",
         application=case.application,
         entitlement=case.application,
+        confirmed_version=confirmed_version,
     )
     name = Personal(person=case.person, text=recipient)
     await queue_for_confirmation(work, ConfirmationRequest(uuid4(), proposal, None, name, by, work.now))

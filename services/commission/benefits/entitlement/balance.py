@@ -1,58 +1,33 @@
-"""Read-only calculations for an entitlement (a granted benefit): the sums paid, due, owed and reserved."""
+"""Reads an entitlement's state: its balance, its payments, its reservations and its stops."""
 
-from collections.abc import Collection, Iterable, Mapping
-from copy import copy
+from collections.abc import Collection, Mapping
 from datetime import date, datetime, tzinfo
 from decimal import Decimal
-from itertools import pairwise
 from uuid import UUID
 
+from services.commission.benefits.entitlement.case_balance import CaseBalance, ChainShare
+from services.commission.benefits.entitlement.monthly_sums import ZERO, MonthlySums, add, deduct, group_by_month, total
 from services.commission.benefits.entitlement.values import (
     PaymentStop,
     Repayment,
     SentPayment,
+    WriteOff,
 )
 from shared.case.money.payment_status import list_covered_months
 from shared.contracts.commission import Giving
 from shared.contracts.money import Standing
 
 
-def spread_received_sums_over_months(
-    received: Mapping[date, Decimal], granted: Mapping[date, Decimal]
-) -> dict[date, Decimal]:
-    """Distribute sums that were already received over a benefit's months, and return the amount counted for each month.
-
-    A sum counts towards its own month first. Any excess goes to the earliest months not yet full.
-    """
-    counted = {month: min(received.get(month, Decimal(0)), each) for month, each in granted.items()}
-    rest = sum(received.values(), Decimal(0)) - sum(counted.values())
-    for month, own in counted.items():
-        counted[month] += (more := min(rest, granted[month] - own))
-        rest -= more
-    return {month: amount for month, amount in counted.items() if amount}
-
-
-def _sum_by_month(payments: Iterable[SentPayment]) -> dict[date, Decimal]:
-    sums: dict[date, Decimal] = {}
-    for payment in payments:
-        sums[payment.month] = sums.get(payment.month, 0) + payment.sum
-    return sums
-
-
 class EntitlementBalance:
-    """The base class of `Entitlement` that calculates what is paid, due and owed. The aggregate's events set the
-    attributes.
+    """The base class of `Entitlement`, whose events set the attributes. `CaseBalance` explains the sums.
 
-    - `granted_sums`: the sum that was granted for each month.
     - `sent_payments`: every payment that was sent.
     - `unreturned_payments`: the sent payments that the bank has not returned.
     - `spared_payments`: for each stop of the benefit, the ordinals of the payments that the recipient may keep.
     - `revocation_stop`: the stop that carries out the head's revocation of the grant, if there is one.
     - `recorded_repayments`: the repayments that were not cancelled.
-    - `earlier_sums`: what was paid under cancelled decisions on the same application, by month.
-    - `earlier_reservations`: what those decisions reserved, by the budget's stream id.
-    - `reduced_sums`: how much recalculations took from each month after it was paid.
-    - `credited_sums`: the part of that which the successor counts as received, so that it is no longer owed.
+    - `earlier_reservations`: what cancelled decisions on the same application reserved, by the budget's stream id.
+    - `withheld_by_budget`: what each budget did not have to send, because it was withheld.
     """
 
     gives: Giving
@@ -67,11 +42,43 @@ class EntitlementBalance:
     spared_payments: dict[PaymentStop, tuple[int, ...]]
     revocation_stop: PaymentStop | None
     recorded_repayments: list[Repayment]
-    earlier_sums: dict[date, Decimal]
     earlier_reservations: dict[str, Decimal]
-    reduced_sums: dict[date, Decimal]
-    credited_sums: dict[date, Decimal]
+    chain_share: ChainShare
+    decided_sums: MonthlySums
+    credited_sums: MonthlySums
+    unclaimed_sums: MonthlySums
+    withheld_sums: MonthlySums
+    withheld_by_budget: dict[str, Decimal]
+    recovered_amount: Decimal
+    write_offs: dict[int, WriteOff]
+    last_settled_month: date | None
     replaced_by: UUID | None
+
+    @property
+    def balance(self) -> CaseBalance:
+        sent = self.unreturned_payments
+        since = self.benefit_stopped_since
+        stopped = [(part.month, part.sum - part.refund) for part in sent if self._is_stopped(part, self.stops)]
+        stopped += [(month, amount) for month, amount in self.withheld_sums.items() if since and month >= since]
+        return CaseBalance(
+            granted=self.granted_sums,
+            decided=self.decided_sums,
+            refund_month=self.last_settled_month or min(self.decided_sums, default=self.gives.first),
+            is_one_time=self.gives.every is None,
+            is_replaced=self.replaced_by is not None,
+            stopped_since=since,
+            paid=group_by_month(
+                [*((part.month, part.sum - part.refund) for part in sent), *self.withheld_sums.items()]
+            ),
+            stopped=group_by_month(stopped),
+            refunded=group_by_month((part.month, part.refund) for part in sent if part.refund),
+            repaid=self.repaid_amount,
+            recovered=self.recovered_amount,
+            write_offs=add(*(write_off.sums for write_off in self.write_offs.values())),
+            unclaimed=self.unclaimed_sums,
+            credited=self.credited_sums,
+            share=self.chain_share,
+        )
 
     @property
     def months(self) -> list[date]:
@@ -86,74 +93,21 @@ class EntitlementBalance:
         return min(self.stops).since if self.stops else None
 
     @property
-    def repayments(self) -> list[Decimal]:
-        return [repayment.sum for repayment in self.recorded_repayments]
-
-    @property
     def repaid_amount(self) -> Decimal:
-        return sum(self.repayments, Decimal(0))
-
-    @property
-    def paid_sum_by_month(self) -> dict[date, Decimal]:
-        """The sum paid to the benefit's recipient for each month, not counting payments that the bank returned."""
-        return _sum_by_month(self.unreturned_payments)
+        return sum((repayment.sum for repayment in self.recorded_repayments), ZERO)
 
     @property
     def paid_months(self) -> tuple[date, ...]:
-        return tuple(self.paid_sum_by_month)
-
-    @property
-    def unpaid_sum_by_month(self) -> dict[date, Decimal]:
-        """The sum that is still unpaid for each month. Months after a stop of the benefit are included."""
-        granted, paid, earlier = self.granted_sums, self.paid_sum_by_month, self.earlier_sums
-        rests = {month: each - paid.get(month, 0) - earlier.get(month, 0) for month, each in granted.items()}
-        return {} if self.replaced_by else {month: rest for month, rest in rests.items() if rest > 0}
+        return tuple(dict.fromkeys(payment.month for payment in self.unreturned_payments))
 
     @property
     def net_received_sum_by_month(self) -> dict[date, Decimal]:
-        """The sum that the benefit's recipient has received for each month, minus the recipient's repayments.
-
-        Payments under earlier, cancelled decisions on the same application are included. Money that was sent twice is
-        left out together with its repayments, because it stays this entitlement's debt.
-        """
-        doubled, sums = self._calculate_doubled_sums(self.unreturned_payments, self.earlier_sums), {}
-        paid = {month: amount - doubled[month] for month, amount in self.paid_sum_by_month.items()}
-        repaid = max(self.repaid_amount - sum(doubled.values()), Decimal(0))
-        for month in sorted(self._allowed_sums, reverse=True):
-            repaid -= (taken := min(repaid, paid.get(month, Decimal(0))))
-            sums[month] = paid.get(month, 0) + self.earlier_sums.get(month, 0) - taken
-        return sums
-
-    @property
-    def _allowed_sums(self) -> dict[date, Decimal]:
-        """What each month may get without a debt."""
-        credited = {month: self.granted_sums.get(month, 0) + each for month, each in self.credited_sums.items()}
-        return self.granted_sums | credited
-
-    def select_excess_to_credit(self, successor: Mapping[date, Decimal]) -> dict[date, Decimal]:
-        """Return the unrepaid excess of reductions that a successor with these monthly sums counts as received.
-
-        The rest stays owed: what exceeds the successor's total, and what a stopped month would pass on to another.
-        """
-        room = sum(successor.values(), Decimal(0)) - sum(self.net_received_sum_by_month.values())
-        rest, credited = min(room, self._unrepaid_doubled_sum), {}
-        for month, excess in self._calculate_doubled_sums(self.unreturned_payments, self.earlier_sums).items():
-            amount = min(rest, excess, self.reduced_sums.get(month, Decimal(0)))
-            if self.benefit_stopped_since and month >= self.benefit_stopped_since:
-                amount = min(amount, successor.get(month, Decimal(0)) - self.granted_sums.get(month, 0))
-            if amount > 0:
-                credited[month], rest = amount, rest - amount
-        return credited
+        """What the recipient has kept for each month, also from cancelled decisions."""
+        balance = self.balance
+        return deduct(add(balance.received, balance.refunded), balance.settled)
 
     def get_months_due_for_payment(self, until: date) -> tuple[date, ...]:
-        """Return the months of the benefit that are due by the day `until` and not paid yet.
-
-        If payments were stopped, only months before the stop count.
-        """
-        unpaid = (month for month in self.unpaid_sum_by_month if month <= until)
-        return tuple(
-            month for month in unpaid if self.benefit_stopped_since is None or month < self.benefit_stopped_since
-        )
+        return tuple(month for month in self.balance.due if month <= until)
 
     def list_unreturned_monthly_parts_of_payment(self, ordinal: int) -> tuple[SentPayment, ...]:
         """Return the parts of the payment with the sequence number `ordinal` that the bank has not returned.
@@ -169,24 +123,14 @@ class EntitlementBalance:
     def returned_payments(self) -> list[SentPayment]:
         return [payment for payment in self.sent_payments if payment not in self.unreturned_payments]
 
-    def can_be_returned(self, payment: SentPayment, successors: Iterable["EntitlementBalance"] = ()) -> bool:
-        """Return whether the bank can have returned this payment, which it cannot once the recipient has repaid it.
-
-        A repayment to one of the `successors` counts too.
-        """
-        balances = [copy(self), *map(copy, successors)]
-        balances[0].unreturned_payments = [other for other in self.unreturned_payments if other != payment]
-        for earlier, later in pairwise(balances):
-            received = earlier.net_received_sum_by_month
-            later.earlier_sums = spread_received_sums_over_months(received, later.granted_sums)
-        return all(balance.overpaid_amount >= 0 for balance in balances)
-
     def is_payment_claimed_back(self, ordinal: int) -> bool:
-        """Return whether any part of a payment is for a stopped month, or pays a month for the second time."""
-        doubled = self._calculate_doubled_sums(self.unreturned_payments, self.earlier_sums)
+        """Return whether any part of a payment is for a stopped month, or has taken its month beyond the granted sum."""
+        balance = self.balance
+        latest = {part.month: part for part in self.unreturned_payments if part.sum > part.refund}
         return any(
-            self._is_stopped(part, self.stops)
-            or (doubled[part.month] and part == self.find_payment_not_returned_by_bank(part.month))
+            self._is_stopped(part, self.stops) or (part.month in balance.beyond_grant and part == latest[part.month])
+            if part.sum > part.refund
+            else part.month in balance.owed
             for part in self.list_unreturned_monthly_parts_of_payment(ordinal)
         )
 
@@ -213,25 +157,7 @@ class EntitlementBalance:
 
     @property
     def overpaid_amount(self) -> Decimal:
-        """What the recipient still owes: the money for stopped months and the money sent twice, minus repayments."""
-        return self._calculate_overpayment(self.unreturned_payments, self.stops, self.earlier_sums) - self.repaid_amount
-
-    def _calculate_overpayment(
-        self, payments: Collection[SentPayment], stops: Collection[PaymentStop], earlier: Mapping[date, Decimal]
-    ) -> Decimal:
-        stopped = _sum_by_month(payment for payment in payments if self._is_stopped(payment, stops))
-        doubled = self._calculate_doubled_sums(payments, earlier)
-        return sum((max(amount, stopped.get(month, Decimal(0))) for month, amount in doubled.items()), Decimal(0))
-
-    def _calculate_doubled_sums(
-        self, payments: Iterable[SentPayment], earlier: Mapping[date, Decimal]
-    ) -> dict[date, Decimal]:
-        """Return how much each paid month got beyond its sum.
-
-        That happens if a mistaken return had it sent again, or if a recalculation lowered the sum.
-        """
-        granted, paid = self._allowed_sums, _sum_by_month(payments)
-        return {m: max(amount + earlier.get(m, 0) - granted.get(m, 0), Decimal(0)) for m, amount in paid.items()}
+        return total(self.balance.owed)
 
     def _is_stopped(self, payment: SentPayment, stops: Collection[PaymentStop]) -> bool:
         """Return whether a payment was made for a month in which the benefit was stopped by one of these stops."""
@@ -239,41 +165,41 @@ class EntitlementBalance:
 
     def calculate_unpaid_sum_for_months(self, months: Collection[date]) -> Decimal:
         """Return the sum of the benefit that is still to be paid for these months."""
-        return sum((rest for month, rest in self.unpaid_sum_by_month.items() if month in months), Decimal(0))
+        return sum((rest for month, rest in self.balance.due.items() if month in months), ZERO)
 
     @property
     def last_benefit_date(self) -> date:
         """The last valid day of a non-cash benefit, or the month of the last payment of a money benefit."""
-        return date.min if self.annulled else self.gives.last or max(self.months, default=date.min)
+        return (
+            date.min if self.annulled else self.gives.last or max([*self.months, *self.decided_sums], default=date.min)
+        )
 
     @property
     def months_covered_by_benefit(self) -> set[date]:
         """The months that past and future payments cover."""
-        months = (*self.paid_months, *self.earlier_sums, *self.get_months_due_for_payment(date.max))
-        return list_covered_months(self.gives, months)
+        balance = self.balance
+        return list_covered_months(self.gives, (*balance.received, *balance.gaps))
 
     @property
     def cost_to_budget(self) -> Decimal:
-        """The entitlement's cost to the budget: everything paid and not repaid, plus all future payments."""
-        received = sum((*self.paid_sum_by_month.values(), *self.earlier_sums.values()), Decimal(0)) - self.repaid_amount
-        return received + self.calculate_unpaid_sum_for_months(self.get_months_due_for_payment(date.max))
+        """Everything that was sent and not repaid, plus all future payments."""
+        return self.balance.cost - total(self.withheld_sums)
 
     @property
     def reservations(self) -> dict[str, Decimal]:
         """The sum that this benefit reserves in each yearly budget, by the budget's stream id.
 
-        A benefit that was replaced after its decision was cancelled reserves only what it sent twice and did not get
-        back. The new benefit takes the rest over.
+        What lies outside the grant, such as a double payment or a refund, stays here when a successor takes the rest.
         """
-        shares = {} if self.replaced_by else self.transferable_reservations
-        if self.budget and (doubled := self._unrepaid_doubled_sum):
-            shares[self.budget] = shares.get(self.budget, 0) + doubled
+        if self.budget is None:
+            return {}
+        balance = self.balance
+        shares = {} if self.replaced_by else self.spread_over_budgets(balance.cost_within_grant)
+        if outside_grant := balance.cost - balance.cost_within_grant:
+            shares[self.budget] = shares.get(self.budget, 0) + outside_grant
+        for budget, withheld in self.withheld_by_budget.items():
+            shares[budget] = shares.get(budget, 0) - withheld
         return shares
-
-    @property
-    def _unrepaid_doubled_sum(self) -> Decimal:
-        doubled = self._calculate_doubled_sums(self.unreturned_payments, self.earlier_sums)
-        return max(sum(doubled.values(), Decimal(0)) - self.repaid_amount, Decimal(0))
 
     @property
     def transferable_reservations(self) -> dict[str, Decimal]:
@@ -282,7 +208,7 @@ class EntitlementBalance:
         They stay in their original budgets even after the year ends, so resending an old returned payment needs no new
         money.
         """
-        return self.spread_over_budgets(self.cost_to_budget - self._unrepaid_doubled_sum)
+        return self.spread_over_budgets(self.balance.cost_within_grant)
 
     def spread_over_budgets(self, amount: Decimal) -> dict[str, Decimal]:
         """Charge an amount first to the reservations of the cancelled decisions, and the rest to this benefit's budget.
@@ -304,18 +230,23 @@ class EntitlementBalance:
                 rest -= shares[budget]
         return shares | {self.budget: shares.get(self.budget, 0) + rest} | later
 
+    def split_months_over_budgets(self, sums: MonthlySums, before: MonthlySums) -> dict[str, Decimal]:
+        """Give each later year its own months. The other months fill the earlier budgets, after those of `before`."""
+        later = self.select_sums_of_later_budgets(sums)
+        start = total(before) - sum(self.select_sums_of_later_budgets(before).values())
+        filled = self.spread_over_budgets(start)
+        shares = self.spread_over_budgets(start + total(sums) - sum(later.values()))
+        return {b: shares.get(b, ZERO) - filled.get(b, ZERO) + later.get(b, ZERO) for b in (*shares, *later)}
+
     @property
     def due_sum_by_month(self) -> dict[date, Decimal]:
-        unpaid = self.unpaid_sum_by_month
-        return {month: unpaid[month] for month in self.get_months_due_for_payment(date.max)}
+        return self.balance.due
 
     @property
     def charged_sum_by_month(self) -> dict[date, Decimal]:
-        """What each month has got or will get, before repayments, and without money that was sent twice."""
-        parts = self.paid_sum_by_month, self.earlier_sums, self.due_sum_by_month
-        return {
-            m: min(sum((p[m] for p in parts if m in p), Decimal(0)), each) for m, each in self._allowed_sums.items()
-        }
+        """What each month has got or will get within its grant, before repayments."""
+        balance = self.balance
+        return deduct(add(balance.received, balance.gaps), balance.beyond_grant)
 
     def select_sums_of_later_budgets(self, sums_by_month: Mapping[date, Decimal]) -> dict[str, Decimal]:
         """Add up the months that a later year's budget pays for, by that budget's stream id."""
@@ -330,12 +261,14 @@ class EntitlementBalance:
     @property
     def payment_status(self) -> Standing:
         ground = min(self.stops).ground if self.stops else None
-        due, unpaid = self.get_months_due_for_payment(date.max), self.unpaid_sum_by_month
+        balance = self.balance
         return Standing(
-            due=due,
-            sums=tuple(f"{unpaid[month]:.2f}" for month in due),
-            repaid=f"{self.repaid_amount:.2f}",
-            owed=f"{self.overpaid_amount:.2f}",
+            due=tuple(balance.due),
+            sums=tuple(f"{amount:.2f}" for amount in balance.due.values()),
+            repaid=f"{balance.repaid:.2f}",
+            owed=f"{total(balance.owed):.2f}",
+            withheld=f"{balance.recovered:.2f}",
+            written_off=f"{total(balance.written_off):.2f}",
             ground=ground,
             since=self.benefit_stopped_since,
             is_revoked=self.revocation_stop is not None,
@@ -364,8 +297,8 @@ class EntitlementBalance:
     def is_stop_redundant(self, stop: PaymentStop) -> bool:
         """Return whether an earlier stop already has all the effects of this one."""
         others = [other for other in self.stops if other != stop]
-        overpaid = self._calculate_overpayment(self.unreturned_payments, others, self.earlier_sums)
-        return min(self.stops) < stop and overpaid == self.overpaid_amount + self.repaid_amount
+        claimed = (payment for payment in self.unreturned_payments if self._is_stopped(payment, [stop]))
+        return min(self.stops) < stop and all(self._is_stopped(payment, others) for payment in claimed)
 
     def find_payment_stop(self, ground: str, arose: date | None = None) -> PaymentStop | None:
         """Return the stop of payments that has this reason code (`ground`) and arose on the given day.

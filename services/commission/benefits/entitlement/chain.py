@@ -49,7 +49,7 @@ class BenefitChain:
     def was_paid_in_full_by(self, day: date) -> bool:
         """Return whether the chain gives a one-time sum, and all its parts had been paid by this day."""
         payments = [payment for entitlement in self.entitlements for payment in entitlement.unreturned_payments]
-        if not payments or self.entitlements[-1].gives.every or self.entitlements[-1].unpaid_sum_by_month:
+        if not payments or self.entitlements[-1].gives.every or self.entitlements[-1].balance.unpaid:
             return False
         return all(self.case.calendar.to_local_date(payment.at) <= day for payment in payments)
 
@@ -70,11 +70,6 @@ class BenefitChain:
 
     def find_case_with_contradicted_return(self) -> Case | None:
         return next((case for case, entitlement in self.grants if entitlement.contradicted_returns), None)
-
-    def list_returnable_payments(self, entitlement: Entitlement) -> list[SentPayment]:
-        """Return the payments that the bank can have returned. The recipient has repaid the others, here or later."""
-        later = self.entitlements[self.entitlements.index(entitlement) + 1 :] if entitlement.replaced_by else []
-        return [payment for payment in entitlement.unreturned_payments if entitlement.can_be_returned(payment, later)]
 
     def is_sending_day_ambiguous(self, entitlement: Entitlement, payment: SentPayment, day: date) -> bool:
         """Return whether a return that gives `day` as the day of sending could mean another payment of the same month.

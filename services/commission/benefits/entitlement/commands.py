@@ -119,3 +119,23 @@ class CancelLastRepayment(Command):
     repayment: int | None = Field(
         None, ge=1, lt=2**31, description="The `number` in the entitlement's `repayments`. Defaults to the latest"
     )
+
+
+class WriteOffDebt(Command):
+    """Gives up the claim to an overpayment, for example because the recipient has died and left no estate."""
+
+    sum: RepaidSum | None = Field(None, description="Defaults to all that is owed in this case")
+    reason: VisibleText
+
+
+class CancelWriteOff(Command):
+    """Claims a debt again that was written off by mistake. The recipient reads the reason."""
+
+    write_off: int = Field(ge=1, lt=2**31, description="The `number` in the entitlement's `write_offs`")
+    reason: VisibleText
+
+
+class CorrectBalance(Command):
+    """Corrects a balance that an earlier release got wrong, and claims any debt. The recipient reads the reason."""
+
+    reason: VisibleText

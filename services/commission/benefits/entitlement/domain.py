@@ -2,8 +2,6 @@
 
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
-from collections.abc import Mapping
-from copy import copy
 from datetime import date, datetime, tzinfo
 from decimal import Decimal
 from typing import Annotated
@@ -11,21 +9,31 @@ from uuid import UUID
 
 from eventsourcing.domain import event
 
-from services.commission.benefits.entitlement.balance import EntitlementBalance, spread_received_sums_over_months
+from services.commission.benefits.entitlement.balance import EntitlementBalance
+from services.commission.benefits.entitlement.case_balance import ChainShare
+from services.commission.benefits.entitlement.monthly_sums import (
+    ZERO,
+    MonthlySums,
+    add,
+    cap,
+    deduct,
+    group_by_month,
+    take,
+    total,
+)
 from services.commission.benefits.entitlement.refusals import (
+    NoDebtToWriteOff,
     NoPaymentDue,
-    NoPaymentLeft,
     NoPaymentMadeForMonth,
     NoRepaymentToCancel,
     NoReturnToCancel,
-    OverpaymentAlreadyRepaid,
-    PaymentAlreadyRepaid,
     PaymentCameBackFromAccount,
-    RaisedMonthAlreadyRepaid,
     RepaymentAlreadyRecorded,
     RepaymentExceedsDebt,
     ReturnNotContradicted,
     UnknownRepayment,
+    UnknownWriteOff,
+    WriteOffExceedsDebt,
 )
 from services.commission.benefits.entitlement.values import (
     BLANK_BENEFIT,
@@ -37,9 +45,9 @@ from services.commission.benefits.entitlement.values import (
     Repayment,
     ReturnedAccount,
     SentPayment,
+    WriteOff,
     make_entitlement_key,
 )
-from shared.case.money.held_grant import LessThanBefore
 from shared.case.money.payment_status import get_granted_sum_by_month
 from shared.contracts.commission import Giving
 from shared.contracts.payment_details import PaymentDetails
@@ -85,11 +93,15 @@ class Entitlement(EntitlementBalance, Aggregate):
         by_payment_year: bool = False
 
     class BenefitRecalculated(Aggregate.Event, SensitiveModel):
-        """A calculated benefit got new payments. `by` is None after an indexation."""
+        """A calculated benefit got new payments. `by` is None after an indexation.
+
+        Earlier releases lack `keeps_earlier_sums`. They moved what a cancelled decision had overpaid to other months.
+        """
 
         gives: Annotated[Giving, Sensitive(BLANK_BENEFIT)]
         by: UUID | None
         at: datetime
+        keeps_earlier_sums: bool = False
 
     class EarlierBenefitTakenOver(Aggregate.Event, SensitiveModel):
         """This benefit replaced the benefit of a cancelled decision. `reserved` holds the old reservations, by budget
@@ -107,9 +119,55 @@ class Entitlement(EntitlementBalance, Aggregate):
         at: datetime
 
     class ExcessCredited(Aggregate.Event, SensitiveModel):
-        """What these months had got beyond their reduced sums counts towards the successor, and is no longer owed."""
+        """The excess of reductions counts towards the successor. Only earlier releases wrote this event."""
 
         sums: Annotated[dict[date, Decimal], Sensitive({})]
+        at: datetime
+
+    class DebtShareSet(Aggregate.Event, SensitiveModel):
+        """Another case of the chain has changed what is owed in this one. The fields are those of `ChainShare`."""
+
+        allowance: Annotated[dict[date, Decimal], Sensitive({})]
+        repaid_elsewhere: Annotated[Decimal, Sensitive(ZERO)]
+        at: datetime
+
+    class DebtLeftUnclaimed(Aggregate.Event, SensitiveModel):
+        """An earlier release had overlooked this debt, so it is not owed until an official claims it."""
+
+        sums: Annotated[dict[date, Decimal], Sensitive({})]
+        at: datetime
+
+    class DebtClaimed(Aggregate.Event):
+        reason: Personal
+        by: UUID
+        at: datetime
+
+    class PaymentWithheld(Aggregate.Event, SensitiveModel):
+        """These sums were not sent, and count as paid. They settle a debt of the case with this `number`."""
+
+        sums: Annotated[dict[date, Decimal], Sensitive({})]
+        number: str
+        by: UUID
+        at: datetime
+
+    class DebtRecovered(Aggregate.Event, SensitiveModel):
+        """A part of the debt was withheld from a payment of the case with this `number`."""
+
+        sum: Annotated[Decimal, Sensitive(ZERO)]
+        number: str
+        by: UUID
+        at: datetime
+
+    class DebtWrittenOff(Aggregate.Event, SensitiveModel):
+        sums: Annotated[dict[date, Decimal], Sensitive({})]
+        reason: Personal
+        by: UUID
+        at: datetime
+
+    class WriteOffCancelled(Aggregate.Event):
+        ordinal: int
+        reason: Personal
+        by: UUID
         at: datetime
 
     class BenefitHandedOver(Aggregate.Event):
@@ -143,7 +201,11 @@ class Entitlement(EntitlementBalance, Aggregate):
         at: datetime
 
     class BenefitPaid(Aggregate.Event, SensitiveModel):
-        """A payment was sent: on the pay list with the path `order`, or outside the pay lists under `reference`."""
+        """A payment was sent: on the pay list with the path `order`, or outside the pay lists under `reference`.
+
+        `sums` has what was sent for each month, and `refunds` the part of it that gives back a repayment. Earlier
+        releases stored neither, and always sent all that a month lacked.
+        """
 
         months: Annotated[tuple[date, ...], Sensitive(())]
         by: UUID
@@ -151,6 +213,8 @@ class Entitlement(EntitlementBalance, Aggregate):
         to: PaymentDetails | None = None
         order: str | None = None
         reference: Personal | None = None
+        sums: Annotated[dict[date, Decimal] | None, Sensitive(None)] = None
+        refunds: Annotated[dict[date, Decimal] | None, Sensitive(None)] = None
 
     class PaymentsBeforeTakeoverCounted(Aggregate.Event, SensitiveModel):
         """These months had been paid by `at`, before the takeover. They count as one payment, which can still come back."""
@@ -283,15 +347,26 @@ class Entitlement(EntitlementBalance, Aggregate):
             if self.paid_at
         ]
         self.unreturned_payments = list(self.sent_payments)
-        self.earlier_sums: dict[date, Decimal] = {}
+        self.decided_sums = self.granted_sums
         self.earlier_reservations: dict[str, Decimal] = {}
         self.replaced_by: UUID | None = None
         self.annulled = False
         self._start_empty_records()
+        self._clear_adjustments()
+
+    def _clear_adjustments(self) -> None:
+        self.chain_share = ChainShare()
+        self.credited_sums = {}
+        self.unclaimed_sums = {}
+        self.withheld_sums = {}
+        self.withheld_by_budget = {}
+        self.recovered_amount = ZERO
+        self.write_offs = {}
+        self.write_off_count = 0
+        self.last_settled_month = None
+        self.changes_by_officials: dict[int, tuple[MonthlySums, MonthlySums]] = {}  # before and after, by version
 
     def _start_empty_records(self) -> None:
-        self.reduced_sums: dict[date, Decimal] = {}
-        self.credited_sums: dict[date, Decimal] = {}
         self.payment_orders: dict[int, str] = {}
         self.payment_references: dict[int, str] = {}
         self.last_returned_sum = Decimal(0)
@@ -323,8 +398,10 @@ class Entitlement(EntitlementBalance, Aggregate):
         Earlier releases stored these values unencrypted, so deleting the recipient's key does not remove them.
         """
         self.gives, self.granted_sums, self.stops, self.recorded_repayments = BLANK_BENEFIT, {}, [], []
-        self.sent_payments, self.unreturned_payments, self.earlier_sums = [], [], {}
-        self.contradicted_returns, self.revocation_stop, self.credited_sums = {}, None, {}
+        self.sent_payments, self.unreturned_payments = [], []
+        self.contradicted_returns = {}
+        self.revocation_stop = None
+        self._clear_adjustments()
 
     # -- rules
 
@@ -337,50 +414,59 @@ class Entitlement(EntitlementBalance, Aggregate):
         *,
         order: str | None = None,
         reference: Personal | None = None,
+        waiting: MonthlySums | None = None,
     ) -> None:
-        """Record payment of all months due up to `until`. Raises NoPaymentDue or PaymentCameBackFromAccount."""
-        if not (months := self.get_months_due_for_payment(until)):
+        """Record the payment of all that is due by `until`, except a raise that is `waiting` for confirmation.
+
+        Raises NoPaymentDue or PaymentCameBackFromAccount.
+        """
+        gaps, refunds = self.balance.select_payable(until, waiting or {})
+        if not (sums := add(gaps, refunds)):
             raise NoPaymentDue
         if self.has_returned_payment:
             raise PaymentCameBackFromAccount
-        self._record_benefit_paid(months, by, at, to, order, reference)
+        self._record_benefit_paid(tuple(sums), by, at, to, order, reference, sums, refunds)
 
     def tell_recipient_of_hold(self, at: datetime) -> None:
         """Tell the recipient, once, that money cannot be sent without usable payment details."""
         if self.get_months_due_for_payment(date.max) and not self.is_recipient_told_of_hold:
             self._record_recipient_told_of_hold(at)
 
-    def take_over(self, reserved: dict[str, Decimal], received: Mapping[date, Decimal], at: datetime) -> None:
-        """Let this benefit replace that of a cancelled decision: move its reserved money here, and count its payments as made."""
+    def take_over(self, reserved: dict[str, Decimal], earlier: MonthlySums, at: datetime) -> None:
+        """Replace the benefit of a cancelled decision: move its reserved money here, and count its payments as made."""
         self._record_earlier_benefit_taken_over(reserved)
-        self._record_earlier_payments_counted(spread_received_sums_over_months(received, self.granted_sums), at)
+        self._record_earlier_payments_counted(dict(earlier), at)
 
-    def recount_earlier_payments(self, received: Mapping[date, Decimal], at: datetime) -> None:
-        """Update the sums already received under a cancelled decision, after one of those payments was returned or repaid.
-
-        Raises PaymentAlreadyRepaid if the recipient has repaid money here that would then not have been overpaid.
-        """
-        sums = spread_received_sums_over_months(received, self.granted_sums)
-        if self.repaid_amount > self._calculate_overpayment(self.unreturned_payments, self.stops, sums):
-            raise PaymentAlreadyRepaid(owed=f"{self.overpaid_amount:.2f}")
-        if sums != self.earlier_sums:
-            self._record_earlier_payments_counted(sums, at)
+    def set_chain_share(self, share: ChainShare, at: datetime) -> None:
+        if share.earlier != self.chain_share.earlier:
+            self._record_earlier_payments_counted(dict(share.earlier), at)
+        if share != self.chain_share:
+            self._record_debt_share_set(dict(share.allowance), share.repaid_elsewhere, at)
 
     def recalculate(self, gives: Giving, by: UUID | None, at: datetime) -> None:
         """Replace the payments. What a month lacks becomes due, and what it has got beyond its new sum is owed."""
-        self.require_may_recalculate(gives)
-        self._record_benefit_recalculated(gives, by, at)
+        self._record_benefit_recalculated(gives, by, at, keeps_earlier_sums=True)
 
-    def require_may_recalculate(self, gives: Giving) -> None:
-        """Raises NoPaymentLeft, RaisedMonthAlreadyRepaid, or LessThanBefore if cancelled decisions have paid more."""
-        if not gives.payments:
-            raise NoPaymentLeft
-        if Decimal(gives.total) < (received := sum(self.earlier_sums.values())):
-            raise LessThanBefore(least=f"{received:.2f}")
-        after = copy(self)
-        after.apply_new_payments(gives)
-        if after.overpaid_amount < 0:
-            raise RaisedMonthAlreadyRepaid(excess=f"{-after.overpaid_amount:.2f}")
+    def sum_raises_after(self, version: int) -> MonthlySums:
+        """Return what officials have added to each month since this version, and have not taken away again."""
+        raised: MonthlySums = {}
+        for changed_version, (before, after) in self.changes_by_officials.items():
+            if changed_version >= version:
+                raised = deduct(add(raised, after), before)
+        return raised
+
+    def write_off_debt(self, amount: Decimal | None, reason: Personal, by: UUID, at: datetime) -> None:
+        """Forgive the debt of the latest months, by default all of it. Raises NoDebtToWriteOff or WriteOffExceedsDebt."""
+        if not (owed := self.balance.owed):
+            raise NoDebtToWriteOff
+        if amount and amount > total(owed):
+            raise WriteOffExceedsDebt(owed=f"{total(owed):.2f}")
+        self._record_debt_written_off(take(owed, amount or total(owed), latest_first=True), reason, by, at)
+
+    def cancel_write_off(self, ordinal: int, reason: Personal, by: UUID, at: datetime) -> None:
+        if ordinal not in self.write_offs:
+            raise UnknownWriteOff
+        self._record_write_off_cancelled(ordinal, reason, by, at)
 
     def record_payment_returned_by_bank(
         self,
@@ -393,12 +479,10 @@ class Entitlement(EntitlementBalance, Aggregate):
     ) -> None:
         """Record that the bank sent back a month's payment: the one with this sequence number, or else the latest.
 
-        Raises NoPaymentMadeForMonth, or PaymentAlreadyRepaid if the recipient has already repaid it.
+        Raises NoPaymentMadeForMonth.
         """
         if (sent := self.find_payment_not_returned_by_bank(month, ordinal)) is None:
             raise NoPaymentMadeForMonth
-        if not self.can_be_returned(sent):
-            raise PaymentAlreadyRepaid(owed=f"{self.overpaid_amount:.2f}")
         details_changed = month in self.months_paid_before_change and sent.to != self.payment_details
         self._record_payment_returned_by_bank(month, reason, by, at, details_changed, sent.ordinal, report)
 
@@ -434,13 +518,7 @@ class Entitlement(EntitlementBalance, Aggregate):
             self._record_benefit_stopped(stop, by, at, (), is_revocation=True)
 
     def resume_benefit(self, stop: PaymentStop, reason: Personal, by: UUID, at: datetime, *, quashed: bool) -> None:
-        """Resume a benefit that was stopped by mistake.
-
-        Raises OverpaymentAlreadyRepaid if the recipient has already repaid money that was owed only because of this stop.
-        """
-        others = [other for other in self.stops if other != stop]
-        if self.repaid_amount > self._calculate_overpayment(self.unreturned_payments, others, self.earlier_sums):
-            raise OverpaymentAlreadyRepaid
+        """Undo a stop. What the recipient has repaid because of it becomes due."""
         self._record_benefit_resumed(stop, reason, by, at, quashed)
 
     def record_repayment(
@@ -468,7 +546,8 @@ class Entitlement(EntitlementBalance, Aggregate):
     @event(GrantAnnulled)
     def annul_grant(self) -> None:
         self.granted_sums, self.annulled = {}, True
-        self.earlier_sums, self.earlier_reservations = {}, {}
+        self.earlier_reservations = {}
+        self.chain_share = ChainShare()
 
     @event(PaymentsBeforeTakeoverCounted)
     def count_payments_before_takeover(self, months: tuple[date, ...], by: UUID, at: datetime) -> None:
@@ -485,11 +564,45 @@ class Entitlement(EntitlementBalance, Aggregate):
 
     @event(EarlierPaymentsCounted)
     def _record_earlier_payments_counted(self, sums: dict[date, Decimal], at: datetime) -> None:
-        self.earlier_sums = sums
+        self.chain_share = self.chain_share._replace(earlier=sums)
 
     @event(ExcessCredited)
-    def credit_excess(self, sums: dict[date, Decimal], at: datetime) -> None:
+    def _replay_excess_credited(self, sums: dict[date, Decimal], at: datetime) -> None:
         self.credited_sums = sums
+        self.chain_share = self.chain_share._replace(allowance=sums)
+
+    @event(DebtShareSet)
+    def _record_debt_share_set(self, allowance: dict[date, Decimal], repaid_elsewhere: Decimal, at: datetime) -> None:
+        self.chain_share = ChainShare(self.chain_share.earlier, allowance, repaid_elsewhere)
+
+    @event(DebtLeftUnclaimed)
+    def leave_debt_unclaimed(self, sums: dict[date, Decimal], at: datetime) -> None:
+        self.unclaimed_sums = add(self.unclaimed_sums, sums)
+
+    @event(DebtClaimed)
+    def claim_debt(self, reason: Personal, by: UUID, at: datetime) -> None:
+        self.unclaimed_sums = {}
+
+    @event(PaymentWithheld)
+    def withhold_payment(self, sums: dict[date, Decimal], number: str, by: UUID, at: datetime) -> None:
+        received = deduct(self.charged_sum_by_month, self.balance.gaps)
+        for budget, amount in self.split_months_over_budgets(sums, received).items():
+            self.withheld_by_budget[budget] = self.withheld_by_budget.get(budget, ZERO) + amount
+        self.withheld_sums = add(self.withheld_sums, sums)
+
+    @event(DebtRecovered)
+    def recover_debt(self, sum: Decimal, number: str, by: UUID, at: datetime) -> None:
+        self.last_settled_month = max(self.balance.owed, default=None)
+        self.recovered_amount += sum
+
+    @event(DebtWrittenOff)
+    def _record_debt_written_off(self, sums: dict[date, Decimal], reason: Personal, by: UUID, at: datetime) -> None:
+        self.write_off_count += 1
+        self.write_offs[self.write_off_count] = WriteOff(self.write_off_count, sums, reason.text, at)
+
+    @event(WriteOffCancelled)
+    def _record_write_off_cancelled(self, ordinal: int, reason: Personal, by: UUID, at: datetime) -> None:
+        del self.write_offs[ordinal]
 
     @event(BenefitHandedOver)
     def hand_over(self, successor: UUID, number: str, at: datetime) -> None:
@@ -497,30 +610,37 @@ class Entitlement(EntitlementBalance, Aggregate):
 
     @event(BenefitReinstated)
     def reinstate(self, at: datetime) -> None:
-        self.replaced_by, self.credited_sums = None, {}
+        self.replaced_by = None
+        self.credited_sums = {}
+        self.chain_share = self.chain_share._replace(allowance={})
 
     @event(BenefitGrantedAgain)
     def grant_benefit_again(self, gives: Giving, budget: str | None, by_payment_year: bool = False) -> None:
         self.by_payment_year = by_payment_year
-        self.gives, self.budget, self.granted_sums, self.annulled = (
-            gives,
-            budget,
-            get_granted_sum_by_month(gives),
-            False,
-        )
+        self.gives = gives
+        self.budget = budget
+        self.granted_sums = self.decided_sums = get_granted_sum_by_month(gives)
+        self.annulled = False
 
     @event(BenefitRecalculated)
-    def _record_benefit_recalculated(self, gives: Giving, by: UUID | None, at: datetime) -> None:
-        self.apply_new_payments(gives)
+    def _record_benefit_recalculated(
+        self, gives: Giving, by: UUID | None, at: datetime, keeps_earlier_sums: bool
+    ) -> None:
+        granted = get_granted_sum_by_month(gives)
+        if by:
+            self.changes_by_officials[self.version] = (self.granted_sums, granted)
+        self.gives = gives
+        self.granted_sums = granted
+        if not keeps_earlier_sums:
+            self._replay_offset_of_earlier_release()
 
-    def apply_new_payments(self, gives: Giving) -> None:
-        before = self._calculate_doubled_sums(self.unreturned_payments, self.earlier_sums)
-        self.gives, self.granted_sums = gives, get_granted_sum_by_month(gives)
-        self.earlier_sums = spread_received_sums_over_months(self.earlier_sums, self.granted_sums)
-        self.reduced_sums = self.reduced_sums | {
-            month: max(self.reduced_sums.get(month, 0) + excess - before[month], Decimal(0))
-            for month, excess in self._calculate_doubled_sums(self.unreturned_payments, self.earlier_sums).items()
-        }
+    def _replay_offset_of_earlier_release(self) -> None:
+        """Lowering `decided_sums` makes the chain's balance keep the offset."""
+        earlier, granted = self.chain_share.earlier, self.granted_sums
+        moved = deduct(earlier, granted)
+        counted = add(cap(earlier, granted), take(deduct(granted, earlier), total(moved)))
+        self.chain_share = self.chain_share._replace(earlier=counted)
+        self.decided_sums = cap(self.decided_sums, {**self.decided_sums, **{m: granted.get(m, ZERO) for m in moved}})
 
     @event(BankAccountSet)
     def _replay_bank_account_set(self, account: Personal, by: UUID, at: datetime) -> None:
@@ -560,10 +680,16 @@ class Entitlement(EntitlementBalance, Aggregate):
         to: PaymentDetails | None,
         order: str | None,
         reference: Personal | None,
+        sums: dict[date, Decimal] | None,
+        refunds: dict[date, Decimal] | None,
     ) -> None:
         ordinal = self.sent_payments[-1].ordinal + 1 if self.sent_payments else 1
-        unpaid, to = self.unpaid_sum_by_month, to or self.payment_details
-        payments = [SentPayment(month, at, to, unpaid.get(month, Decimal(0)), ordinal) for month in months]
+        if sums is None:  # What earlier releases sent. This formula must never change.
+            sent = group_by_month((payment.month, payment.sum) for payment in self.unreturned_payments)
+            sums = deduct(self.granted_sums, add(sent, self.chain_share.earlier))
+        to = to or self.payment_details
+        refunds = refunds or {}
+        payments = [SentPayment(m, at, to, sums.get(m, ZERO), ordinal, refunds.get(m, ZERO)) for m in months]
         self.sent_payments += payments
         self.unreturned_payments += payments
         self.has_returned_payment = self.is_recipient_told_of_hold = False
@@ -644,6 +770,7 @@ class Entitlement(EntitlementBalance, Aggregate):
     def _record_overpayment_repaid(
         self, sum: str, by: UUID, at: datetime, on: date | None, reference: Personal | None
     ) -> None:
+        self.last_settled_month = max(self.balance.owed, default=None)
         self.repayment_count += 1
         text = reference.text if reference else None
         self.last_repayment = Repayment(self.repayment_count, Decimal(sum), on, text, at)

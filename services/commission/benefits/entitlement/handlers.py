@@ -31,6 +31,7 @@ from services.commission.benefits.entitlement.refusals import (
 from services.commission.benefits.entitlement.renewal import RenewableNonCashBenefit, find_renewable_non_cash_benefits
 from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTACLES
 from services.commission.benefits.entitlement.succession import (
+    add_sum_paid_before,
     annul_entitlement_and_restore_earlier_one,
     find_earlier_entitlement,
     replace_earlier_entitlement,
@@ -44,7 +45,7 @@ from services.commission.benefits.entitlement.updates import (
 from shared.calendar.deadline import ONE_DAY
 from shared.case.case import Case
 from shared.case.money.held_grant import require_benefit_not_below_cancelled_grant
-from shared.case.money.payment_status import get_granted_sum_by_month, list_payment_months
+from shared.case.money.payment_status import list_payment_months
 from shared.case.policies import Policy, load_policies
 from shared.case.successors import get_year_that_grant_counts_for
 from shared.contracts.calculation import Calculation
@@ -146,11 +147,7 @@ async def _reserve_and_save_entitlement(
     """
     year, by_payment_year = await _select_budget_year(work, case, gives, benefit, case.calendar.to_local_date(at).year)
     if earlier := await find_earlier_entitlement(work, case):
-        if credited := earlier[1].select_excess_to_credit(get_granted_sum_by_month(benefit)):
-            async with save_entitlement_and_budget_on_exit(work, earlier[1], may_overdraw=True):
-                earlier[1].credit_excess(credited, at)
-        if received := sum(earlier[1].net_received_sum_by_month.values()):
-            benefit = benefit.model_copy(update={"paid_before": f"{received:.2f}"})
+        benefit = await add_sum_paid_before(work, case, benefit)
         entitlement = await _create_or_reuse_entitlement(work, case, benefit, at, year, by_payment_year=by_payment_year)
         await replace_earlier_entitlement(work, case, entitlement, *earlier, at)
         return entitlement

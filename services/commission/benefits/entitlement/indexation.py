@@ -7,11 +7,11 @@ from functools import partial
 from hashlib import sha256
 from uuid import UUID
 
+from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.earlier_grants import collect_covered_months, find_earlier_grants
 from services.commission.benefits.entitlement.indexation_queue import list_provisional_months, load_indexation_queue
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
-from services.commission.benefits.entitlement.refusals import NoPaymentLeft, RaisedMonthAlreadyRepaid
 from services.commission.benefits.entitlement.schedule import (
     CALCULATION_OBSTACLES,
     calculate_payments,
@@ -24,7 +24,6 @@ from shared.case.case import Case
 from shared.case.loading import load_case, load_regulation_edition_contents
 from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.figures import build_subject_id_for_reference_amounts, collect_reference_amounts
-from shared.case.money.held_grant import LessThanBefore
 from shared.case.money.payment_status import list_covered_months
 from shared.case.money.recalculations import find_household_of_month, list_calculations_in_force
 from shared.contracts.calculation import CalculatedPayment, Calculation
@@ -106,12 +105,8 @@ async def _index_benefit(
     for (since, used), until in zip(calculations.items(), [*list(calculations)[1:], date.max], strict=False):
         months = {month for month in list_provisional_months(entitlement.gives, used) if since <= month < until}
         is_settled = not months
-        with suppress(*CALCULATION_OBSTACLES, RaisedMonthAlreadyRepaid, NoPaymentLeft, LessThanBefore):
-            try:
-                is_settled = is_settled or await _index_months(work, case, entitlement, used, months, entered)
-            except RaisedMonthAlreadyRepaid:
-                without_debt = {month for month in months if not entitlement.reduced_sums.get(month)}
-                await _index_months(work, case, entitlement, used, without_debt, entered)
+        with suppress(*CALCULATION_OBSTACLES):
+            is_settled = is_settled or await _index_months(work, case, entitlement, used, months, entered)
         is_waiting |= not is_settled
     return entitlement.gives != before, is_waiting
 
@@ -156,4 +151,6 @@ async def apply_recalculation(
     assert change.gives
     async with save_entitlement_and_budget_on_exit(work, entitlement, may_overdraw=change.is_indexation):
         entitlement.recalculate(change.gives, work.actor.account, work.now)
-    return change.model_copy(update={"standing": entitlement.payment_status})
+    chain = await load_chain(work, await load_case(work, entitlement.application), entitlement)
+    owed = sum(member.overpaid_amount for member in chain.entitlements)
+    return change.model_copy(update={"standing": entitlement.payment_status, "owed_in_all": f"{owed:.2f}"})

@@ -16,11 +16,13 @@ from services.commission.benefits.entitlement.commands import (
 )
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import blank_entitlement_if_payee_erased, get_payee
+from services.commission.benefits.entitlement.payout import plan_payout, require_more_than_raise_due, withhold_for_debts
 from services.commission.benefits.entitlement.refusals import (
     ApplicantNotNotifiedYet,
     BankDateBeforePayment,
     BankDateInFuture,
     BenefitReplaced,
+    NoPaymentDue,
 )
 from services.commission.benefits.entitlement.succession import iter_earlier_entitlements
 from services.commission.benefits.entitlement.updates import (
@@ -52,14 +54,20 @@ async def record_payment(work: UnitOfWork, acting: ActorContext, key: UUID, comm
     case, entitlement = await load_entitlement_for_executor(work, acting, key)
     await require_not_barred_from_paying_case(work, case, acting.account)
     await prepare_for_payment(work, case, entitlement)
-    async with save_entitlement_and_budget_on_exit(work, entitlement):
-        today = case.calendar.to_local_date(work.now)
-        if entitlement.get_months_due_for_payment(today) and not (case.progress.ended or entitlement.share):
-            raise ApplicantNotNotifiedYet
+    payout = await plan_payout(work, case, entitlement, case.calendar.to_local_date(work.now))
+    await require_more_than_raise_due(work, payout)
+    if payout.is_empty:
+        raise NoPaymentDue
+    if not (case.progress.ended or entitlement.share):
+        raise ApplicantNotNotifiedYet
+    await withhold_for_debts(work, payout, acting.account)
+    if payout.sums:
         to = None if is_granted_in_kind(case) else get_payee(case, entitlement).details or PaymentDetails()
-        entitlement.pay_due_months(
-            today, acting.account, work.now, to, reference=wrap_reference(case, entitlement, command.reference)
-        )
+        reference = wrap_reference(case, entitlement, command.reference)
+        async with save_entitlement_and_budget_on_exit(work, entitlement):
+            entitlement.pay_due_months(
+                payout.until, acting.account, work.now, to, reference=reference, waiting=payout.waiting
+            )
     return str(key)
 
 

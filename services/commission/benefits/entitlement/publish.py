@@ -18,8 +18,11 @@ from shared.contracts.commission import GrantStopped, MoneyReturned, PaymentMade
 from shared.contracts.common import PublicFact
 from shared.contracts.money import (
     BenefitEvent,
+    DebtClaimed,
+    DebtWrittenOff,
     GrantResumed,
     PaymentReturnCancelled,
+    PaymentWithheld,
     RepaymentCancelled,
     ShareChanged,
     StandingChanged,
@@ -114,7 +117,11 @@ def _to_integration_event(event: DomainEvent, entitlement: Entitlement, now: dat
         case Entitlement.HoldLifted(at=at):
             return PaymentHoldLifted(happened_at=at)
     standing = entitlement.payment_status
-    translated = _translate_movement(event, entitlement, standing.owed) or _translate_change(event, entitlement, now)
+    translated = (
+        _translate_movement(event, entitlement, standing.owed)
+        or _translate_change_of_debt(event)
+        or _translate_change(event, entitlement, now)
+    )
     return translated and translated.model_copy(update={"standing": standing})
 
 
@@ -164,6 +171,19 @@ def _translate_change(event: DomainEvent, entitlement: Entitlement, now: datetim
             return GrantReinstated(happened_at=at)
         case Entitlement.EarlierPaymentsCounted(sums=sums, at=at):
             return EarlierPaymentsCounted(happened_at=at, sums={month: f"{paid:.2f}" for month, paid in sums.items()})
+    return None
+
+
+def _translate_change_of_debt(event: DomainEvent) -> BenefitEvent | None:
+    match event:
+        case Entitlement.PaymentWithheld(sums=sums, number=number, at=at):
+            return PaymentWithheld(happened_at=at, months=tuple(sums), sum=f"{sum(sums.values()):.2f}", number=number)
+        case Entitlement.DebtWrittenOff(sums=sums, at=at):
+            return DebtWrittenOff(happened_at=at, sum=f"{sum(sums.values()):.2f}")
+        case Entitlement.WriteOffCancelled(reason=reason, at=at) | Entitlement.DebtClaimed(reason=reason, at=at):
+            return DebtClaimed(happened_at=at, reason=reason)
+        case Entitlement.DebtShareSet(at=at) | Entitlement.DebtRecovered(at=at):
+            return StandingChanged(happened_at=at)
     return None
 
 

@@ -58,16 +58,6 @@ class NothingToPay(Refused):
     """The benefit cannot be granted, because the act's formula gives no payment above zero."""
 
 
-class RaisedMonthAlreadyRepaid(Refused):
-    """After the recalculation, the recipient would have repaid `excess` tenge more than they owe."""
-
-    param_names = ("excess",)
-
-
-class NoPaymentLeft(Refused):
-    """The recalculation would leave no payment in any month. Such a benefit is stopped instead."""
-
-
 class ValueAlreadyPaidFor(Refused):
     """The application `number` was already granted this benefit for the animal, child or other subject in `answer`."""
 
@@ -269,12 +259,27 @@ class RepaymentExceedsDebt(Refused, code="returned-too-much"):
     param_names = ("owed",)
 
 
-class PaymentAlreadyRepaid(RepaymentExceedsDebt, code="returned-too-much"):
-    """The bank cannot have returned this payment, because the recipient has repaid it."""
+class NoDebtToWriteOff(Refused):
+    """The recipient owes nothing in this case."""
 
-    @classmethod
-    def text_key(cls) -> str:
-        return "payment-already-repaid"
+
+class WriteOffExceedsDebt(Refused):
+    """The sum to write off is more than the `owed` tenge that the recipient owes in this case."""
+
+    status = 422
+    field = "/sum"
+    param_names = ("owed",)
+
+
+class UnknownWriteOff(Refused):
+    """The benefit has no write-off with this number, or it was already undone."""
+
+    status = 422
+    field = "/write_off"
+
+
+class BalanceAlreadyCorrect(Refused):
+    """No earlier release has left a wrong balance in this application."""
 
 
 class BenefitStopDateInFuture(Refused, code="not-arisen-yet"):
@@ -289,10 +294,6 @@ class BenefitStopReasonNotRecorded(Refused, code="not-stopped"):
 
     status = 422
     field = "/ground"
-
-
-class OverpaymentAlreadyRepaid(Refused, code="given-back-already"):
-    """Payments cannot be resumed, because the recipient has already repaid money as a result of the stop."""
 
 
 class PaymentCameBackFromAccount(Refused):

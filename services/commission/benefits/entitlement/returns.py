@@ -112,7 +112,7 @@ async def make_returned_payments_due_again(
     by: UUID,
     report: BankReport,
 ) -> None:
-    """Record that the bank returned these payments, so that their months are due again. Raises PaymentAlreadyRepaid.
+    """Record that the bank returned these payments, so that their months are due again.
 
     If a later case's benefit has replaced this one, the money becomes due under that benefit.
     """

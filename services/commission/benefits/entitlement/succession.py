@@ -7,17 +7,30 @@ cases is paid. Returned payments and overpayments are still recorded on the enti
 
 from collections.abc import AsyncIterator
 from datetime import date, datetime
-from decimal import Decimal
 
 from services.commission.benefits.confirmation.unconfirmed_grants import queue_rejected_grants_again
+from services.commission.benefits.entitlement.case_balance import CaseBalance
 from services.commission.benefits.entitlement.chain import load_chain
+from services.commission.benefits.entitlement.chain_balance import balance_chain
 from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.monthly_sums import (
+    total,
+)
 from services.commission.benefits.entitlement.payee import get_payee
+from services.commission.benefits.entitlement.rebalancing import (
+    add_reservations,
+    correct_balance_of_earlier_release,
+    rebalance_chain,
+)
 from services.commission.benefits.entitlement.refusals import PaymentSentInEarlierCase
-from services.commission.benefits.entitlement.updates import adjust_money_reserved_in_budgets
+from services.commission.benefits.entitlement.updates import (
+    adjust_money_reserved_in_budgets,
+    save_entitlement_and_budget_on_exit,
+)
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.contracts.commission import ApplicationDetermined
+from shared.case.money.payment_status import get_granted_sum_by_month
+from shared.contracts.commission import ApplicationDetermined, Giving
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
@@ -55,17 +68,34 @@ async def replace_earlier_entitlement(
     The new entitlement must not have reserved any money yet. It takes over the earlier reservation, so only the
     difference is reserved in the budget. Raises InsufficientBudget.
     """
-    reserved = earlier.transferable_reservations
-    entitlement.take_over(reserved, earlier.net_received_sum_by_month, at)
+    chain = await load_chain(work, case, entitlement)
+    members = chain.entitlements
+    reserved = add_reservations(members[:-1])
+    correct_balance_of_earlier_release(members[:-1], at)
+    *replaced, own = balance_chain([member.balance for member in members])
+    for member, balance in zip(members, replaced, strict=False):
+        member.set_chain_share(balance.share, at)
+    entitlement.take_over(earlier.transferable_reservations, own.share.earlier, at)
     earlier.hand_over(case.application, case.registered.number, at)
-    (await load_chain(work, case, entitlement)).bring_up_to_date(case, entitlement, work)
+    chain.bring_up_to_date(case, entitlement, work)
+    rebalance_chain(members, at)
     if earlier.has_returned_payment:
         hold_payments_if_failed_account_is_reused(work, case, entitlement, earlier_case, earlier)
-    await adjust_money_reserved_in_budgets(work, entitlement, reserved, entitlement.reservations)
+    await adjust_money_reserved_in_budgets(work, entitlement, reserved, add_reservations(members))
     if entitlement.due_sum_by_month:
         await queue_rejected_grants_again(work, case)
-    work.save_aggregate(earlier)
-    work.save_aggregate(entitlement)
+    for member in members:
+        work.save_aggregate(member)
+
+
+async def add_sum_paid_before(work: UnitOfWork, case: Case, benefit: Giving) -> Giving:
+    """State in a successor's benefit how much of it the cancelled decisions have paid."""
+    earlier = [entitlement.balance async for _, entitlement in iter_earlier_entitlements(work, case)]
+    granted = get_granted_sum_by_month(benefit)
+    unpaid = CaseBalance(granted, granted, benefit.first, is_one_time=benefit.every is None)
+    own = balance_chain([*reversed(earlier), unpaid])[-1]
+    received = total(own.received) - own.surplus
+    return benefit.model_copy(update={"paid_before": f"{received:.2f}"}) if received > 0 else benefit
 
 
 def hold_payments_if_failed_account_is_reused(
@@ -87,13 +117,9 @@ async def annul_entitlement_and_restore_earlier_one(
 
     The money reserved in the budget goes back to the earlier amount. Both entitlements are saved.
     """
-    own, left = entitlement.reservations, earlier.reservations
-    reserved = {budget: own.get(budget, Decimal(0)) + left.get(budget, 0) for budget in {*own, *left}}
-    (await load_chain(work, case, entitlement)).bring_up_to_date(earlier_case, earlier, work)
-    entitlement.annul_grant()
-    earlier.reinstate(work.now)
-    await adjust_money_reserved_in_budgets(work, entitlement, reserved, earlier.reservations)
+    async with save_entitlement_and_budget_on_exit(work, entitlement):
+        (await load_chain(work, case, entitlement)).bring_up_to_date(earlier_case, earlier, work)
+        entitlement.annul_grant()
+        earlier.reinstate(work.now)
     if earlier.due_sum_by_month:
         await queue_rejected_grants_again(work, earlier_case)
-    work.save_aggregate(entitlement)
-    work.save_aggregate(earlier)

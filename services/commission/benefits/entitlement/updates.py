@@ -14,6 +14,11 @@ from services.commission.benefits.entitlement.chain import BenefitChain, load_ch
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.erasures import hide_benefit_stop_reasons_of_erased_people
 from services.commission.benefits.entitlement.payee import find_reason_payment_cannot_be_sent
+from services.commission.benefits.entitlement.rebalancing import (
+    add_reservations,
+    correct_balance_of_earlier_release,
+    rebalance_chain,
+)
 from services.commission.benefits.entitlement.recipient import BenefitRecipient, ReasonToStopBenefits
 from services.commission.benefits.entitlement.refusals import PaymentAwaitsCheckOfReturn
 from services.commission.benefits.entitlement.values import PaymentDetailsChange
@@ -29,30 +34,36 @@ from shared.procedure.benefits import Stop
 async def save_entitlement_and_budget_on_exit(
     work: UnitOfWork, entitlement: Entitlement, *, may_overdraw: bool = False
 ) -> AsyncIterator[None]:
-    """Save the entitlement on exit, and adjust its budget reservation to its new cost.
+    """Balance and save the entitlement's whole chain on exit, and adjust the budgets to its new cost.
 
-    If a newer entitlement has replaced this one, the newer one's sums are recalculated. Recorded reasons to stop
-    benefits, such as death, are then applied to any money that has become due. The entitlement's case must already be
-    loaded. Raises InsufficientBudget.
+    The block may change any entitlement of the chain, and must not be nested. Raises InsufficientBudget.
     """
-    reserved, was_due = entitlement.reservations, bool(entitlement.due_sum_by_month)
+    case = await load_case(work, entitlement.application)
+    grants = [(case, entitlement)]
+    if (entitlement.replaced_by or case.registered.predecessors) and not (entitlement.annulled or case.is_erased):
+        grants = (await load_chain(work, case, entitlement)).grants
+    members = [member for _, member in grants]
+    newest_case, newest = grants[-1]
+    reserved = add_reservations(members)
+    before = newest.balance
+    if len(members) > 1:
+        correct_balance_of_earlier_release(members, work.now)
     yield
+    if len(members) > 1:
+        rebalance_chain(members, work.now)
+    needed = add_reservations(members)
+    is_no_dearer = sum(needed.values()) <= sum(reserved.values())
     await adjust_money_reserved_in_budgets(
-        work, entitlement, reserved, entitlement.reservations, may_overdraw=may_overdraw
+        work, entitlement, reserved, needed, may_overdraw=may_overdraw or is_no_dearer
     )
     if entitlement.share:
         await work.load_stream_version_before_append(part_of(entitlement.application, entitlement.share.part))
-    elif not was_due and entitlement.due_sum_by_month:
-        await queue_rejected_grants_again(work, await load_case(work, entitlement.application))
-    work.save_aggregate(entitlement)
-    if entitlement.replaced_by:
-        case = await load_case(work, entitlement.replaced_by)
-        successor = await work.load_aggregate(Entitlement, Entitlement.create_id(entitlement.replaced_by))
-        counted = successor.earlier_sums
-        async with save_entitlement_and_budget_on_exit(work, successor):
-            successor.recount_earlier_payments(entitlement.net_received_sum_by_month, work.now)
-        if successor.earlier_sums != counted:
-            await reapply_reasons_to_stop_benefit(work, case, successor)
+    elif not before.due and newest.due_sum_by_month:
+        await queue_rejected_grants_again(work, newest_case)
+    for member in members:
+        work.save_aggregate(member)
+    if newest is not entitlement and newest.chain_share.earlier != before.share.earlier:
+        await reapply_reasons_to_stop_benefit(work, newest_case, newest)
 
 
 async def adjust_money_reserved_in_budgets(
@@ -138,15 +149,15 @@ async def change_payment_details(work: UnitOfWork, chain: BenefitChain, change: 
 
 
 async def prepare_for_payment(work: UnitOfWork, case: Case, entitlement: Entitlement) -> None:
-    """Apply any stop or account that an earlier release recorded in only a part of the entitlement's chain.
+    """Apply any stop, account or balance that an earlier release left out of the entitlement's chain.
 
-    Raises PaymentAwaitsCheckOfReturn if the money may have arrived already, DepartureNotConfirmed or RaiseNotConfirmed.
+    Raises PaymentAwaitsCheckOfReturn if the money may have arrived already, or DepartureNotConfirmed.
     """
-    await require_grant_confirmed(work, case)
+    await require_grant_confirmed(work, case, ["departure"])
     chain = await load_chain(work, case, entitlement)
     if doubted := chain.find_case_with_contradicted_return():
         raise PaymentAwaitsCheckOfReturn(number=doubted.registered.number)
-    if chain.lags_behind(case, entitlement):
+    if len(chain.links) > 1 or chain.lags_behind(case, entitlement):
         async with save_entitlement_and_budget_on_exit(work, entitlement):
             chain.bring_up_to_date(case, entitlement, work)
 

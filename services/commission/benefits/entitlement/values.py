@@ -53,7 +53,8 @@ class SentPayment(NamedTuple):
     """One month's payment as it was sent, even if the bank returned it later.
 
     `to` holds the payment details used, if they were recorded. `ordinal` numbers the entitlement's payments from 1. It
-    is 0 if the payment was made to a whole list of recipients at once.
+    is 0 if the payment was made to a whole list of recipients at once. `refund` is the part of `sum` that gives back a
+    repayment.
     """
 
     month: date
@@ -61,6 +62,7 @@ class SentPayment(NamedTuple):
     to: PaymentDetails | None
     sum: Decimal
     ordinal: int = 0
+    refund: Decimal = Decimal(0)
 
 
 class BankReport(BaseModel):
@@ -86,6 +88,15 @@ class Repayment(NamedTuple):
     sum: Decimal
     on: date | None
     reference: str | None
+    at: datetime
+
+
+class WriteOff(NamedTuple):
+    """The forgiven debt of each month. `ordinal` counts from 1."""
+
+    ordinal: int
+    sums: dict[date, Decimal]
+    reason: str | None
     at: datetime
 
 

@@ -156,7 +156,7 @@ async def cancel_reason_to_stop_benefits(
     """Cancel a recorded reason to stop a person's benefits. If it was a mistake, also resume the payments that it
     stopped.
 
-    Raises GroundIsPermanent, BenefitStopReasonNotRecorded, OverpaymentAlreadyRepaid, InsufficientBudget or
+    Raises GroundIsPermanent, BenefitStopReasonNotRecorded, InsufficientBudget or
     MonthsAlreadyCoveredByLaterGrant.
     """
     payer = await load_payer_and_check_benefit_stop_reason(work, acting, provider, command.ground)

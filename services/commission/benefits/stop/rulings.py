@@ -14,7 +14,6 @@ from services.commission.benefits.confirmation.handlers import (
 from services.commission.benefits.entitlement.refusals import (
     InsufficientBudget,
     MonthsAlreadyCoveredByLaterGrant,
-    OverpaymentAlreadyRepaid,
     ValueAlreadyPaidFor,
 )
 from services.commission.benefits.grant_budget.refusals import CallMoneyExceeded
@@ -25,7 +24,6 @@ OBSTACLES = (
     InsufficientBudget,
     CallMoneyExceeded,
     MonthsAlreadyCoveredByLaterGrant,
-    OverpaymentAlreadyRepaid,
     ValueAlreadyPaidFor,
 )
 """An official must remove these first, and sees the error on confirming the request."""

@@ -44,8 +44,6 @@ REFUSALS_OF_EXAMPLE = (
     refusals.ReductionNotAnnounced,
     refusals.ReductionNotHeardYet,
     benefit_refusals.InsufficientBudget,
-    benefit_refusals.NoPaymentLeft,
-    benefit_refusals.RaisedMonthAlreadyRepaid,
     benefit_refusals.ValueAlreadyPaidFor,
     benefit_refusals.MonthsAlreadyCoveredByLaterGrant,
     LessThanBefore,

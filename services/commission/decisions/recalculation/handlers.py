@@ -49,6 +49,7 @@ async def recalculate_benefit(
     case, entitlement = await _load_benefit_as_deciding_official(work, acting, application)
     indexation = await load_indexation_queue(work, case.edition.act.code)
     before = entitlement.gives
+    version = entitlement.version
     since = command.since.replace(day=1)
     household = accept_household(acting, case, command, since)
     gives, calculation = await recalculate_from_month(work, case, entitlement, since, command.answers, household)
@@ -61,7 +62,6 @@ async def recalculate_benefit(
     change = BenefitRecalculated(
         happened_at=work.now, since=since, gives=gives, calculation=calculation, household=household, reasons=reasons
     )
-    entitlement.require_may_recalculate(gives)
     if announce_unheard_reduction(work, case, before, change, command):
         return case.subject
     if command.total_confirmed is False:
@@ -71,7 +71,7 @@ async def recalculate_benefit(
     work.record_integration_event(case.subject, await sign_recalculation(work, issuer, case, change, command.signature))
     await _update_claims(work, case, entitlement)
     if lowers_a_payment(before, gives) and await is_confirmation_required(work, case.registered.provider):
-        await queue_grant(work, case, "raise", get_applicant_name(case), acting.account)
+        await queue_grant(work, case, "raise", get_applicant_name(case), acting.account, version)
     queue_for_indexation(work, indexation, case, gives, calculation)
     return case.subject
 

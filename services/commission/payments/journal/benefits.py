@@ -7,7 +7,8 @@ from decimal import Decimal
 from itertools import pairwise
 
 from services.commission.benefits.entitlement.domain import Entitlement
-from services.commission.payments.journal.entries import ZERO
+from services.commission.benefits.entitlement.monthly_sums import deduct, group_by_month, total
+from services.commission.payments.journal.entries import WITHHOLDING_GROUND, ZERO
 from services.commission.payments.journal.posting import (
     Balance,
     Fund,
@@ -78,7 +79,12 @@ class _Replay:
             payment, order = self._locate(event.order), event.order
         elif isinstance(event, PAYING_EVENTS) and entitlement.sent_payments:
             payment = entitlement.sent_payments[-1].ordinal
-        details = {"payment": payment, "order_path": order or entitlement.payment_orders.get(payment or 0)}
+        details: dict[str, object] = {
+            "payment": payment,
+            "order_path": order or entitlement.payment_orders.get(payment or 0),
+        }
+        if isinstance(event, Entitlement.PaymentWithheld | Entitlement.DebtRecovered):
+            details |= {"ground": WITHHOLDING_GROUND, "reference": event.number}
         self.ledger.post(
             step, self.calculate_position(), is_return=is_return, benefit=entitlement.gives.what, **details
         )
@@ -93,40 +99,42 @@ class _Replay:
 
     def calculate_position(self) -> Position:
         """Return the entitlement's own part of its chain. What it counts as paid before, the earlier ones have posted."""
-        entitlement, unreturned = self.entitlement, self.entitlement.unreturned_payments
+        entitlement = self.entitlement
+        own = entitlement.balance
         balance = Balance(
-            due=entitlement.calculate_unpaid_sum_for_months(entitlement.get_months_due_for_payment(date.max)),
-            sent=_add_up(payment.sum for payment in unreturned),
-            paid=_add_up(payment.sum for payment in unreturned if payment.ordinal in self.confirmed),
-            owed=entitlement.overpaid_amount,
-            repaid=entitlement.repaid_amount,
+            due=total(own.due),
+            sent=total(own.paid) + total(own.refunded),
+            paid=_add_up(part.sum for part in entitlement.unreturned_payments if part.ordinal in self.confirmed),
+            owed=total(own.owed),
+            repaid=own.repaid,
+            written_off=total(own.written_off),
         )
-        counted = _add_up(entitlement.earlier_sums.values())
+        counted = total(own.share.earlier)
         posted = self._spread(self.earlier or entitlement, counted)
         position = split_balance(
-            balance, add_sums(self._calculate_cost(), posted, -1), lambda own: self._spread(entitlement, counted + own)
+            balance,
+            add_sums(self._calculate_cost(), posted, -1),
+            lambda more: self._spread(entitlement, counted + more),
         )
         return self._place_payments_in_their_years(position) if entitlement.by_payment_year else position
 
     def _place_payments_in_their_years(self, position: Position) -> Position:
         """Payments do not fill the years in order: December's may have come back while January's has arrived."""
-        entitlement, due, paid = self.entitlement, self.entitlement.due_sum_by_month, dict[date, Decimal]()
-        for payment in entitlement.unreturned_payments:
-            if payment.ordinal in self.confirmed:
-                paid[payment.month] = paid.get(payment.month, ZERO) + payment.sum
-        before_due = {month: amount - due.get(month, 0) for month, amount in entitlement.charged_sum_by_month.items()}
-        sent = add_sums(position["committed"], self._split_months(due, before_due), -1)
-        return {**position, "sent": sent, "paid": self._split_months(paid, entitlement.earlier_sums)}
-
-    def _split_months(self, sums: Mapping[date, Decimal], before: Mapping[date, Decimal]) -> Sums:
-        """Give each later year its own months. The other months fill the earlier funds, after those of `before`."""
         entitlement = self.entitlement
-        later, later_before = map(entitlement.select_sums_of_later_budgets, (sums, before))
-        start = _add_up(before.values()) - _add_up(later_before.values())
-        end = start + _add_up(sums.values()) - _add_up(later.values())
-        return add_sums(
-            _name_funds(later), add_sums(self._spread(entitlement, end), self._spread(entitlement, start), -1)
-        )
+        own = entitlement.balance
+        confirmed = [part for part in entitlement.unreturned_payments if part.ordinal in self.confirmed]
+        paid = group_by_month((part.month, part.sum - part.refund) for part in confirmed)
+        due = self._split_months(own.gaps, deduct(entitlement.charged_sum_by_month, own.gaps), total(own.refund))
+        return {
+            **position,
+            "sent": add_sums(position["committed"], due, -1),
+            "paid": self._split_months(paid, own.share.earlier, _add_up(part.refund for part in confirmed)),
+        }
+
+    def _split_months(self, sums: Mapping[date, Decimal], before: Mapping[date, Decimal], refund: Decimal) -> Sums:
+        assert self.entitlement.budget
+        months = self.entitlement.split_months_over_budgets(sums, before)
+        return add_sums(_name_funds(months), _name_funds({self.entitlement.budget: refund}))
 
     def _calculate_cost(self) -> Sums:
         """Return what the chain costs each fund up to this entitlement, as if no successor had taken it over."""

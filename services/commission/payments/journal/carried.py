@@ -17,8 +17,8 @@ class CarriedSum(NamedTuple):
 
 def iter_carried_sums(entitlement: Entitlement, year_of_grant: int) -> Iterator[CarriedSum]:
     """Match a chain's months with the budgets that hold them, both in order. Pass the chain's newest entitlement."""
-    reserved = {get_fund_of_budget(budget).year: held for budget, held in entitlement.reservations.items()}
-    funds = reserved or {year_of_grant: entitlement.cost_to_budget}
+    reserved = {get_fund_of_budget(budget).year: held for budget, held in entitlement.transferable_reservations.items()}
+    funds = reserved or {year_of_grant: entitlement.balance.cost_within_grant}
     carried = defaultdict[tuple[int, int], Decimal](Decimal)
     for month, rest in sorted(entitlement.charged_sum_by_month.items()):
         for year in sorted(funds):

@@ -9,7 +9,7 @@ from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import PAYEE_EVENT_TYPES, get_applicant_name, get_payee
 from services.commission.benefits.entitlement.updates import find_stop_ground
 from services.commission.benefits.recipient_list.shares import load_recipient_list_payment
-from services.commission.payments.journal.entries import ACCOUNTS_BY_KIND, Entry, Figure
+from services.commission.payments.journal.entries import ACCOUNTS_BY_KIND, WITHHOLDING_GROUND, Entry, Figure
 from services.commission.payments.journal.schemas import JournalEntry
 from services.commission.payments.journal.statement import get_benefit_title, load_procedures
 from services.commission.payments.order.recipient_lists import LINE_SOURCE_EVENT_TYPES, load_line_source
@@ -68,7 +68,9 @@ def _describe_origin(
     stop = find_stop_ground(case, entry.ground) if entry.ground else None
     grant = get_old_grant(case)
     is_opening = grant and entry.sum > 0 and entry.day <= grant.paid_on and not entry.order_path
-    opening = _name_opening_balance(language) if is_opening else None
+    cause = _name_opening_balance(language) if is_opening else None
+    if entry.ground == WITHHOLDING_GROUND:
+        cause = get_display_name_for_code("statement", "withholding", language)
     return {
         "day": entry.day,
         "chain": entry.chain,
@@ -79,7 +81,7 @@ def _describe_origin(
         "order_title": _name_order(entry.order_path, language) if entry.order_path else None,
         "payment": entry.payment,
         "reference": entry.reference,
-        "reason": entry.reason or (getattr(stop.title, language) if stop else opening),
+        "reason": entry.reason or (getattr(stop.title, language) if stop else cause),
     }
 
 

@@ -6,10 +6,21 @@ from decimal import Decimal
 from typing import Literal, NamedTuple
 from uuid import UUID
 
-EntryKind = Literal["budget", "earmarked", "committed", "sent", "paid", "returned", "claimed", "repaid"]
-LedgerAccount = Literal["funding", "available", "earmarked", "due", "sent", "paid", "claims", "owed"]
+EntryKind = Literal["budget", "earmarked", "committed", "sent", "paid", "returned", "claimed", "repaid", "written-off"]
+LedgerAccount = Literal["funding", "available", "earmarked", "due", "sent", "paid", "claims", "owed", "losses"]
 FigureName = Literal[
-    "budget", "available", "unbudgeted", "earmarked", "committed", "sent", "paid", "returned", "due", "owed", "repaid"
+    "budget",
+    "available",
+    "unbudgeted",
+    "earmarked",
+    "committed",
+    "sent",
+    "paid",
+    "returned",
+    "due",
+    "owed",
+    "repaid",
+    "written_off",
 ]
 
 ACCOUNTS_BY_KIND: Mapping[EntryKind, tuple[LedgerAccount, LedgerAccount]] = {
@@ -21,9 +32,11 @@ ACCOUNTS_BY_KIND: Mapping[EntryKind, tuple[LedgerAccount, LedgerAccount]] = {
     "returned": ("sent", "due"),
     "claimed": ("claims", "owed"),
     "repaid": ("owed", "available"),
+    "written-off": ("owed", "losses"),
 }
 """The account that an entry takes its sum from, and the one that it adds it to. A negative sum reverses an entry."""
 UNKNOWN_BENEFIT = "_unknown"
+WITHHOLDING_GROUND = "_withheld"
 ZERO = Decimal(0)
 
 
@@ -34,7 +47,7 @@ class Entry(NamedTuple):
     - `benefit`: empty for a contract and for a budget.
     - `key`: the payee's entitlement or, for a contract, the application. A whole list has neither `key` nor `payee`.
     - `payment`: the ordinal of a benefit's payment, or the number of a contract's order.
-    - `ground`: the code of the stop that caused the entry.
+    - `ground`: the code of the stop that caused the entry, or `WITHHOLDING_GROUND`.
     """
 
     id: UUID
@@ -97,8 +110,9 @@ FIGURES: Mapping[FigureName, Figure] = {
     "paid": Figure({"paid": 1}),
     "returned": Figure({"returned": 1}),
     "due": Figure({"committed": 1, "sent": -1, "returned": 1}),
-    "owed": Figure({"claimed": 1, "repaid": -1}),
+    "owed": Figure({"claimed": 1, "repaid": -1, "written-off": -1}),
     "repaid": Figure({"repaid": 1}),
+    "written_off": Figure({"written-off": 1}),
 }
 PAID_OUT = Figure({"sent": 1, "returned": -1})
 RESERVED = Figure({"committed": 1, "repaid": -1})

@@ -4,10 +4,14 @@ from collections.abc import Iterable, Iterator
 from typing import Literal
 
 from services.commission.benefits.entitlement.chain import BenefitChain
+from services.commission.benefits.entitlement.monthly_sums import (
+    total,
+)
+from services.commission.benefits.entitlement.rebalancing import calculate_error_of_earlier_release
 from services.commission.payments.contract.balance import ContractBalance
 from shared.case.annulment import is_annulled
 
-FindingKind = Literal["stopped-in-part", "two-accounts", "sent-too-much", "successor-annulled"]
+FindingKind = Literal["stopped-in-part", "two-accounts", "sent-too-much", "successor-annulled", "wrong-balance"]
 
 
 def iter_findings(chain: BenefitChain, contracts: Iterable[ContractBalance]) -> Iterator[FindingKind]:
@@ -21,10 +25,13 @@ def iter_findings(chain: BenefitChain, contracts: Iterable[ContractBalance]) -> 
         yield "stopped-in-part"
     if chain.grants and chain.find_newer_details(*chain.grants[-1]):
         yield "two-accounts"
+    if calculate_error_of_earlier_release(chain.entitlements):
+        yield "wrong-balance"
 
 
 def _has_sent_too_much(chain: BenefitChain) -> bool:
     if not (entitlements := chain.entitlements):
         return False
-    kept = sum(sum(one.paid_sum_by_month.values()) - one.repaid_amount for one in entitlements)
-    return kept > sum(entitlements[-1].granted_sums.values())
+    balances = [entitlement.balance for entitlement in entitlements]
+    kept = sum(total(one.paid) + total(one.refunded) - one.given_back - total(one.written_off) for one in balances)
+    return kept > total(entitlements[-1].granted_sums)

@@ -29,13 +29,14 @@ Position = Mapping[EntryKind, Sums]
 
 
 class Balance(NamedTuple):
-    """What an aggregate says of its money. `sent` leaves out what was returned."""
+    """What an aggregate says of its money. `sent` leaves out what was returned, and includes what was withheld."""
 
     due: Decimal
     sent: Decimal
     paid: Decimal
     owed: Decimal
     repaid: Decimal
+    written_off: Decimal = ZERO
 
 
 def get_fund_of_budget(stream: str) -> Fund:
@@ -56,13 +57,17 @@ def split_balance(balance: Balance, reserved: Sums, spread: Callable[[Decimal], 
     def take_last(amount: Decimal) -> Sums:
         return add_sums(spread(whole), spread(whole - amount), -1)
 
-    committed = add_sums(reserved, take_last(balance.repaid))
+    repaid = take_last(balance.repaid)
+    committed = add_sums(reserved, repaid)
     return {
         "committed": committed,
         "sent": add_sums(committed, take_last(balance.due), -1),
         "paid": add_sums(spread(balance.paid), spread(ZERO), -1),
-        "claimed": take_last(balance.owed + balance.repaid),
-        "repaid": take_last(balance.repaid),
+        "claimed": take_last(balance.owed + balance.repaid + balance.written_off),
+        "written-off": add_sums(take_last(balance.repaid + balance.written_off), repaid, -1)
+        if balance.written_off
+        else {},
+        "repaid": repaid,
     }
 
 

@@ -13,11 +13,17 @@ from pydantic_core import from_json
 from services.commission.benefits.entitlement.budget import YearlyBudget
 from services.commission.benefits.recipient_list.domain import GrantedRecipientBatch
 from services.commission.contract.domain import GrantContract
-from services.commission.payments.journal.entries import FIGURES, ZERO, Entry, Figure
+from services.commission.payments.journal.entries import FIGURES, WITHHOLDING_GROUND, ZERO, Entry, Figure
 from services.commission.payments.journal.fold import fold_subjects
 from services.commission.payments.journal.projections import BUDGETED_SUMS_SQL, COMMITTED_SUM_SQL, SENT_SUMS_SQL
 from services.commission.payments.journal.snapshot import open_snapshot
-from services.commission.payments.journal.sources import Sources, load_sources, parse_event, resolve_subjects
+from services.commission.payments.journal.sources import (
+    Sources,
+    load_sources,
+    parse_event,
+    resolve_subjects,
+    select_rows_of_command,
+)
 from services.commission.payments.order.pay_lists import load_payment_order_for_pay_list
 from services.commission.payments.order.recipient_lists import load_payment_order_for_recipient_list
 from shared.case.case import Case
@@ -40,6 +46,7 @@ UNFINISHED_LISTS_SQL = """select subject from events proposed
       || (proposed.data::json ->> 'parts'))"""
 """A list's whole sum is reserved at once, but posted batch by batch."""
 GRANT_EVENTS = ("entitlement.given", "entitlement.given-anew")
+REBALANCING_EVENTS = ("entitlement.recalculated", "entitlement.debt-recovered", "entitlement.debt-share-set")
 STOP_EVENTS = ("entitlement.stopped", "contract.revoked")
 RESUMING_EVENTS = ("entitlement.resumed", "contract.restored")
 DIFFERS_FROM_REGISTER = "the entries do not match the register's sum"
@@ -114,18 +121,21 @@ def differs_from_register(sources: Sources, subject: str, entries: Sequence[Entr
         return True
     if not (has_ended_with_grant(case) and (granted := get_granted_sum(case))):
         return False
-    if any(row.type == "entitlement.recalculated" for row in sources.list_rows(subject)):
-        return _differs_after_recalculation(sources, subject, entries, Decimal(granted))
+    entries = [entry for entry in entries if entry.ground != WITHHOLDING_GROUND]  # The register knows of none.
+    if any(row.type in REBALANCING_EVENTS for row in sources.list_rows(subject)):
+        return _differs_after_rebalancing(sources, subject, entries, Decimal(granted))
     states = _iter_states_with_whole_grant(sources, subject, cases, entries)
     return any(_add_up(state, FIGURES["committed"]) != Decimal(granted) for state in states)
 
 
-def _differs_after_recalculation(sources: Sources, subject: str, entries: Sequence[Entry], granted: Decimal) -> bool:
+def _differs_after_rebalancing(sources: Sources, subject: str, entries: Sequence[Entry], granted: Decimal) -> bool:
     """Unless it is stopped, the chain commits the register's new sum and what it has paid beyond that."""
     types = Counter(row.type for row in sources.list_rows(subject))
     is_stopped = types["entitlement.stopped"] > types["entitlement.resumed"]
+    if is_stopped or types["entitlement.debt-left-unclaimed"] > types["entitlement.debt-claimed"]:
+        return False
     claimed = sum((entry.sum for entry in entries if entry.kind == "claimed"), ZERO)
-    return not is_stopped and _add_up(entries, FIGURES["committed"]) - claimed != granted
+    return _add_up(entries, FIGURES["committed"]) - claimed != granted
 
 
 def _iter_states_with_whole_grant(
@@ -148,7 +158,7 @@ def _iter_states_with_whole_grant(
         yield entries
     first_change = min([*second_payments, *(row.position for row in stops)], default=None)
     if changing := next((row for row in rows if row.position == first_change), None):  # A commit is posted whole.
-        first_change = min(row.position for row in rows if row.tx == changing.tx)
+        first_change = min(row.position for row in select_rows_of_command(rows, changing))
     if first_change and _find_position_of_last_decision(sources, subject, cases) < first_change:
         yield [entry for entry in entries if entry.position < first_change]
 
@@ -160,7 +170,7 @@ def _find_position_of_last_decision(sources: Sources, subject: str, cases: Seque
     ended = cases[-1].progress.ended
     assert ended
     [ending] = (row for row in sources.case_rows[cases[-1].subject] if row.id == ended.ending_event.id)
-    return max([ending.position, *(row.position for row in sources.list_rows(subject) if row.tx == ending.tx)])
+    return max(row.position for row in (ending, *select_rows_of_command(sources.list_rows(subject), ending)))
 
 
 def _add_up(entries: Iterable[Entry], figure: Figure) -> Decimal:

@@ -14,13 +14,14 @@ class StatementFigures(BaseModel):
     """The sums of some entries. In a month, `earmarked`, `due` and `owed` say how much they changed."""
 
     earmarked: str = Field(description="Voted for by a commission whose protocol is not final")
-    committed: str = Field(description="Granted, without what was stopped before it was sent")
+    committed: str = Field(description="Granted, without what was withheld, or stopped before it was sent")
     sent: str = Field(description="Ordered from a bank or paid otherwise. A payment that was sent again counts again")
     paid: str = Field(description="Confirmed by a treasury, or recorded as paid under a contract")
     returned: str = Field(description="Sent back by a bank")
     due: str = Field(description="committed − sent + returned. It includes months that are not payable yet")
     owed: str = Field(description="What recipients still have to repay")
     repaid: str
+    written_off: str = Field(description="Debts that the office no longer claims")
 
 
 class StatementBenefit(StatementFigures):
@@ -83,7 +84,7 @@ class YearlyStatement(BaseModel):
 class BenefitSums(BaseModel):
     """The sums of the entries of some months."""
 
-    committed: str = Field(description="Granted, without what was stopped before it was sent")
+    committed: str = Field(description="Granted, without what was withheld, or stopped before it was sent")
     paid_out: str = Field(description="Ordered from a bank or paid otherwise, less what a bank sent back")
     paid: str = Field(description="Confirmed by a treasury, or recorded as paid under a contract")
     repaid: str

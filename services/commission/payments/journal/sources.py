@@ -10,7 +10,7 @@ A subject is the unit whose entries are computed together:
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from functools import partial
 from typing import Any, NamedTuple
 from zoneinfo import ZoneInfo
@@ -56,6 +56,8 @@ MONEY_EVENTS_SQL = f"""({READ_STREAMS_SQL})
     and data::json ->> 'application' = any((select $3::text[])::text[])
   order by position"""
 STREAM_STARTS_SQL = "select stream, position from events where stream = any($1::text[]) and version = 1"
+MAX_COMMAND_DURATION = timedelta(minutes=1)
+"""It tells commands apart whose caller reuses a correlation id while tracing is off."""
 PAY_LISTS_PATH = f"{ORDERS_PATH}/pay-lists/"
 
 
@@ -110,9 +112,21 @@ class Sources:
             return date.fromisoformat(stated)
         if "at" in data:
             return case.calendar.to_local_date(datetime.fromisoformat(data["at"]))
-        earlier = (r for one in self.applications[subject] for r in self.case_rows.get(one, ()) if r.tx <= row.tx)
-        closest = min(earlier, key=lambda other: (other.tx != row.tx, abs(other.at - row.at), other.position))
+        rows = [other for one in self.applications[subject] for other in self.case_rows.get(one, ())]
+        candidates = select_rows_of_command(rows, row) or [other for other in rows if other.position < row.position]
+        closest = min(candidates, key=lambda other: (abs(other.at - row.at), other.position))
         return case.calendar.to_local_date(datetime.fromisoformat(from_json(closest.data)["happened_at"]))
+
+
+def select_rows_of_command(rows: Iterable[EventRow], one: EventRow) -> list[EventRow]:
+    """Return the rows that the same command or reaction wrote. `tx` cannot tell, because a restore resets it."""
+    origin = _identify_origin(one)
+    return [row for row in rows if abs(row.at - one.at) < MAX_COMMAND_DURATION and _identify_origin(row) == origin]
+
+
+def _identify_origin(row: EventRow) -> list[str | None]:
+    meta = from_json(row.meta)
+    return [meta.get(name) for name in ("account", "correlation", "cause", "traceparent")]
 
 
 def parse_event(registry: EventRegistry, keys: KeyRing, cls: type[Aggregate], row: EventRow) -> Any:

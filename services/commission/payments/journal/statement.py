@@ -22,7 +22,17 @@ from shared.procedure.format import Procedure
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 
-COLUMN_FIGURES: tuple[FigureName, ...] = ("earmarked", "committed", "sent", "paid", "returned", "due", "owed", "repaid")
+COLUMN_FIGURES: tuple[FigureName, ...] = (
+    "earmarked",
+    "committed",
+    "sent",
+    "paid",
+    "returned",
+    "due",
+    "owed",
+    "repaid",
+    "written_off",
+)
 
 
 class StatementScope(NamedTuple):

@@ -24,7 +24,7 @@ APPLICATIONS_OF_PROCEDURES_SQL = (
 PAYMENT_ORDINALS_ON_PAY_LIST_SQL = """select stream, count(*) filter (where type = 'entitlement.paid') as ordinal,
     min((data::json #>> '{share,part}')::int) filter (where version = 1) as part
   from events where stream = any($1::text[])
-    and (tx, position) < (select tx, position from events where stream = $2 and version = 1) group by 1"""
+    and position < (select position from events where stream = $2 and version = 1) group by 1"""
 """The query that finds which payment (first, second and so on) of each entitlement an earlier release's pay list contains.
 
 That is the entitlement's last payment that was stored before the list.

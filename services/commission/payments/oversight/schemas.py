@@ -240,7 +240,7 @@ async def _build_repeated_payment_finding(
             sum=f"{amount:.2f}",
             account=format_payment_details(to, language),
         )
-        for month, at, to, amount, _ in entitlement.sent_payments
+        for month, at, to, amount, *_ in entitlement.sent_payments
         if times_sent[month] > 1 and not get_payee(case, entitlement).is_personal_data_erased
     ]
     return RepeatedPaymentFinding(**dict(_describe_recipient(case, entitlement)), payments=payments)

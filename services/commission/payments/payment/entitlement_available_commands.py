@@ -37,7 +37,7 @@ def offer_entitlement_commands(
         yield CandidateCommand("name-account", api.set_bank_account, path_params, example={"iban": "KZ"})
         yield CandidateCommand("record-payment", api.record_benefit_payment, path_params, summary_values=due)
         yield CandidateCommand("choose-cash", api.choose_cash_payment, path_params)
-    returnable = chain.list_returnable_payments(entitlement)
+    returnable = entitlement.unreturned_payments
     if returnable and not is_granted_in_kind(case):
         yield _offer_to_record_returned_payment(chain, entitlement, returnable, today)
     yield from _offer_to_settle_returns(case, entitlement)

@@ -178,7 +178,7 @@ def project_entitlements(subject: str, rows: list[EventRow], context: Projection
     ]
     if any(row.type in (ApplicationDetermined.name(), BenefitTakenOver.name()) for row in rows):
         case = context.get_case("commission", subject, rows)
-        if (gives := get_granted_benefit(case)) and gives.payments:
+        if (gives := get_granted_benefit(case)) and (gives.payments or gives.schedule is not None):
             identity = {
                 "entitlement": subject,
                 "provider": case.registered.provider,

@@ -19,7 +19,7 @@ from services.commission.benefits.entitlement.payee import (
 )
 from services.commission.benefits.entitlement.payer import PayingProvider
 from services.commission.benefits.entitlement.schemas import YearlyBudgetResponse, build_budget_response
-from services.commission.benefits.entitlement.values import Repayment
+from services.commission.benefits.entitlement.values import Repayment, WriteOff
 from services.commission.payments.contract.projections import count_contract_tasks
 from services.commission.payments.payment import projections
 from services.commission.payments.payment.handlers import load_pay_list_register
@@ -130,6 +130,15 @@ class RepaymentResponse(BaseModel):
     reference: str | None
 
 
+class WriteOffResponse(BaseModel):
+    """A debt that the office no longer claims."""
+
+    number: int
+    on: date
+    sum: str
+    reason: str | None
+
+
 @published_as("EntitlementShown")
 class EntitlementResponse(BaseModel):
     """A granted benefit and its payment status.
@@ -140,7 +149,7 @@ class EntitlementResponse(BaseModel):
     - `goods`: whether goods are given instead of money.
     - `cash`: whether the recipient is paid in cash.
     - `held`: why no money can be sent to the recipient.
-    - `due`: the amount payable by today.
+    - `due`: the amount payable by today, before any withholding.
     - `months`: the months that this amount is for.
     - `pay_by`: the deadline of the first payment, until it is made.
     - `next`: the first month still to be paid.
@@ -171,11 +180,14 @@ class EntitlementResponse(BaseModel):
     stopped: str | None
     since: date | None
     overpaid: str
+    withheld: str = Field("0.00", description="The part of `overpaid` that was withheld from later payments")
+    written_off: str = Field("0.00", description="The part of `overpaid` that the office no longer claims")
     returned: str
     owed: str
     disputed: bool = Field(False, description="A complaint suspends the stop, so `owed` is not collected")
     payments: list[BenefitPaymentResponse]
     repayments: list[RepaymentResponse]
+    write_offs: list[WriteOffResponse]
 
 
 async def build_payment_totals_response(
@@ -269,6 +281,7 @@ def build_entitlement_response(
         **describe_debt(status),
         payments=_list_payments(case, entitlement),
         repayments=[_describe_repayment(case, repayment) for repayment in entitlement.recorded_repayments],
+        write_offs=[_describe_write_off(case, write_off) for write_off in entitlement.write_offs.values()],
     )
 
 
@@ -307,3 +320,12 @@ def _list_returns(case: Case, payment: int) -> list[BankReturnResponse]:
 def _describe_repayment(case: Case, repayment: Repayment) -> RepaymentResponse:
     on = repayment.on or case.calendar.to_local_date(repayment.at)
     return RepaymentResponse(number=repayment.ordinal, on=on, sum=f"{repayment.sum:.2f}", reference=repayment.reference)
+
+
+def _describe_write_off(case: Case, write_off: WriteOff) -> WriteOffResponse:
+    return WriteOffResponse(
+        number=write_off.ordinal,
+        on=case.calendar.to_local_date(write_off.at),
+        sum=f"{sum(write_off.sums.values()):.2f}",
+        reason=write_off.reason,
+    )

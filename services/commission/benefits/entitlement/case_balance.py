@@ -1,0 +1,158 @@
+"""What one case of a chain still has to pay, and what its recipient owes in it.
+
+    gap    = granted − received, in each month that is not stopped
+    excess = what a month has received beyond its sum, or although it is stopped
+    owed   = excess − repaid − written off
+    due    = gaps + what was repaid beyond the excess
+
+The journal replays every stored event through these formulas. A change must therefore give the same result for every
+history that a release could store. New behaviour needs a new event, or belongs in `chain_balance`.
+"""
+
+from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
+from functools import cached_property
+from typing import NamedTuple
+
+from services.commission.benefits.entitlement.monthly_sums import ZERO, MonthlySums, add, cap, deduct, take, total
+
+NO_SUMS: MonthlySums = {}
+
+
+class ChainShare(NamedTuple):
+    """What the other cases of its chain mean for a case.
+
+    - `earlier`: the money of earlier cases that counts for each month.
+    - `allowance`: how much more, or less, than its own sum a later decision lets each month keep.
+    - `repaid_elsewhere`: repayments that count here although another case recorded them. There it is negative.
+    """
+
+    earlier: MonthlySums = NO_SUMS
+    allowance: MonthlySums = NO_SUMS
+    repaid_elsewhere: Decimal = ZERO
+
+
+@dataclass(frozen=True)
+class CaseBalance:
+    """The facts about one case's money, and what follows from them.
+
+    - `granted`: the sums in force, and `decided`: those of the decision, before any recalculation.
+    - `refund_month`: the month with which a refund is paid.
+    - `paid`: what was withheld, or was sent and has not come back. `refunded` is not part of it.
+    - `stopped`: the part of `paid` that a stop claims back.
+    - `repaid`: what the recipient gave back, and `recovered`: what was withheld for this case's debt.
+    - `write_offs`: the most that is forgiven of each month's excess. `unclaimed` acts alike, but was never claimed.
+    - `credited`: the excess of reductions that an earlier release counted towards the successor.
+    """
+
+    granted: MonthlySums
+    decided: MonthlySums
+    refund_month: date
+    is_one_time: bool = False
+    is_replaced: bool = False
+    stopped_since: date | None = None
+    paid: MonthlySums = field(default_factory=dict)
+    stopped: MonthlySums = field(default_factory=dict)
+    refunded: MonthlySums = field(default_factory=dict)
+    repaid: Decimal = ZERO
+    recovered: Decimal = ZERO
+    write_offs: MonthlySums = field(default_factory=dict)
+    unclaimed: MonthlySums = field(default_factory=dict)
+    credited: MonthlySums = field(default_factory=dict)
+    share: ChainShare = field(default_factory=ChainShare)
+
+    def select_running(self, sums: MonthlySums) -> dict[date, Decimal]:
+        """Leave out the stopped months."""
+        return {month: amount for month, amount in sums.items() if month < (self.stopped_since or date.max)}
+
+    @cached_property
+    def received(self) -> dict[date, Decimal]:
+        return add(self.paid, self.share.earlier)
+
+    @cached_property
+    def allowed(self) -> dict[date, Decimal]:
+        return add(self.granted, self.share.allowance)
+
+    @cached_property
+    def unpaid(self) -> dict[date, Decimal]:
+        """It includes the stopped months."""
+        return {} if self.is_replaced else deduct(self.granted, self.received)
+
+    @cached_property
+    def gaps(self) -> dict[date, Decimal]:
+        return self.select_running(self.unpaid)
+
+    @cached_property
+    def beyond_grant(self) -> dict[date, Decimal]:
+        """What this case sent twice, or before the month's sum was lowered."""
+        return cap(self.paid, deduct(self.received, self.allowed))
+
+    @cached_property
+    def stopped_within_grant(self) -> dict[date, Decimal]:
+        return deduct(self.stopped, self.beyond_grant)
+
+    @cached_property
+    def excess(self) -> dict[date, Decimal]:
+        """A refund counts, so that it uses up the repayment that it gives back."""
+        return add(self.beyond_grant, self.stopped_within_grant, self.refunded)
+
+    @property
+    def given_back(self) -> Decimal:
+        return self.repaid + self.recovered + self.share.repaid_elsewhere
+
+    @cached_property
+    def settled(self) -> dict[date, Decimal]:
+        """The part of the excess that was given back. What is forgiven comes last."""
+        settled: dict[date, Decimal] = {}
+        claimed = deduct(self.excess, add(self.write_offs, self.unclaimed))
+        for sums in (cap(self.refunded, claimed), claimed, self.excess) if self.given_back else ():
+            settled = add(settled, take(deduct(sums, settled), self.given_back - total(settled), latest_first=True))
+        return settled
+
+    @cached_property
+    def unsettled(self) -> dict[date, Decimal]:
+        return deduct(self.excess, self.settled)
+
+    @cached_property
+    def written_off(self) -> dict[date, Decimal]:
+        return cap(deduct(self.unsettled, self.unclaimed), self.write_offs)
+
+    @cached_property
+    def owed(self) -> dict[date, Decimal]:
+        return deduct(self.unsettled, add(self.write_offs, self.unclaimed))
+
+    @property
+    def surplus(self) -> Decimal:
+        """What was given back beyond the excess."""
+        return max(self.given_back - total(self.excess), ZERO) if self.given_back else ZERO
+
+    @cached_property
+    def refund(self) -> dict[date, Decimal]:
+        return {self.refund_month: self.surplus} if self.surplus and not self.is_replaced else {}
+
+    @cached_property
+    def due(self) -> dict[date, Decimal]:
+        """It includes the months to come."""
+        return add(self.gaps, self.refund)
+
+    def select_payable(self, until: date, waiting: MonthlySums) -> tuple[dict[date, Decimal], dict[date, Decimal]]:
+        """Return the gaps and the refund that can be paid by a day. A raise that is `waiting` may have caused the refund."""
+        gaps = {month: amount for month, amount in deduct(self.gaps, waiting).items() if month <= until}
+        return gaps, {} if waiting or self.refund_month > until else self.refund
+
+    @cached_property
+    def repaid_within_grant(self) -> dict[date, Decimal]:
+        """The money of stopped months that has come back to the budget."""
+        rest = self.repaid - total(self.beyond_grant) - total(self.refunded)
+        return take(self.stopped_within_grant, rest, latest_first=True)
+
+    @property
+    def cost(self) -> Decimal:
+        """All that was or will be paid or withheld, less the repayments."""
+        return total(self.received) + total(self.refunded) + total(self.due) - self.repaid
+
+    @property
+    def cost_within_grant(self) -> Decimal:
+        """The part of the cost that a successor takes over."""
+        return total(self.received) + total(self.gaps) - total(self.beyond_grant) - total(self.repaid_within_grant)

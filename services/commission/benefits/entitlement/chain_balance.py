@@ -1,0 +1,139 @@
+"""The balance of a whole chain: all its payments are measured against the latest decision.
+
+A debt stays in the case that sent the money, and only the newest case pays.
+"""
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field, replace
+from decimal import Decimal
+from itertools import pairwise
+
+from services.commission.benefits.entitlement.case_balance import CaseBalance, ChainShare
+from services.commission.benefits.entitlement.monthly_sums import ZERO, MonthlySums, add, cap, deduct, take, total
+
+
+def balance_chain(cases: Sequence[CaseBalance]) -> list[CaseBalance]:
+    """Return the cases, oldest first, with the shares that follow from their facts. Their old shares are ignored."""
+    *replaced, newest = _place_payments(cases)
+    balanced = []
+    earlier: MonthlySums = {}
+    for placed in replaced:
+        balanced.append(_allow_what_is_kept(placed.case, earlier, placed.kept))
+        earlier = add(earlier, deduct(placed.counted, balanced[-1].repaid_within_grant))
+    return _pool_repayments([*balanced, replace(newest.case, share=ChainShare(earlier), is_replaced=False)])
+
+
+def calculate_net_debt(cases: Sequence[CaseBalance]) -> Decimal:
+    return sum((total(case.owed) - total(case.due) for case in cases), ZERO)
+
+
+@dataclass
+class _Placed:
+    """The payments of a case that fit the latest decision: `kept` by their own month, `counted` by the one they fill."""
+
+    case: CaseBalance
+    kept: MonthlySums = field(default_factory=dict)
+    counted: MonthlySums = field(default_factory=dict)
+
+    @property
+    def rest(self) -> MonthlySums:
+        """What is neither kept yet nor claimed by a stop."""
+        return deduct(self.case.paid, add(self.case.stopped, self.kept))
+
+
+@dataclass
+class _Room:
+    """What the latest decision's months can still take."""
+
+    newest: CaseBalance
+    free: MonthlySums
+
+    def fill_own_months(self, placed: _Placed, sums: MonthlySums) -> MonthlySums:
+        """Return what did not fit."""
+        fitting = cap(sums, self.free)
+        self._fill(placed, fitting, fitting)
+        return deduct(sums, fitting)
+
+    def fill_earliest_months(self, placed: _Placed, sums: MonthlySums) -> None:
+        """A stopped month takes only what a stop has spared, because a debt would vanish in it."""
+        is_spared = placed.case.is_one_time or self.newest.is_one_time
+        counted = take(self.free if is_spared else self.newest.select_running(self.free), total(sums))
+        self._fill(placed, take(sums, total(counted)), counted)
+
+    def fill_stopped_months(self, placed: _Placed) -> None:
+        """The money stays owed. Counting it only hands its reservation to the successor."""
+        case = placed.case
+        stopped = {month: amount for month, amount in case.stopped.items() if month not in placed.rest}
+        if case.is_one_time != self.newest.is_one_time:
+            stopped = deduct(stopped, self.newest.select_running(stopped))
+        self.fill_own_months(placed, cap(stopped, deduct(add(case.granted, case.credited), placed.kept)))
+
+    def _fill(self, placed: _Placed, kept: MonthlySums, counted: MonthlySums) -> None:
+        placed.kept = add(placed.kept, kept)
+        placed.counted = add(placed.counted, counted)
+        self.free = deduct(self.free, counted)
+
+
+def _place_payments(cases: Sequence[CaseBalance]) -> list[_Placed]:
+    """Fill the latest decision's months with the chain's payments, in the order of their claims.
+
+    1. What each case paid by its own decision fills its own month.
+    2. What a successor's decision took from a paid month fills the earliest months, so that a complaint causes no debt.
+    3. What a case sent beyond its own decision fills its own month, unless it was given back.
+    """
+    room = _Room(cases[-1], cases[-1].granted)
+    placements = [_Placed(case) for case in cases]
+    displaced = []
+    for index, placed in enumerate(placements):
+        before = add(*(other.kept for other in placements[:index]))
+        limit = deduct(add(placed.case.granted, placed.case.credited), before)
+        regular = cap(placed.rest, limit)
+        staying = cap(regular, deduct(limit, _sum_cuts_by_successors(cases[index:])))
+        room.fill_own_months(placed, staying)
+        displaced.append(deduct(regular, staying))
+    for placed, sums in zip(placements, displaced, strict=True):
+        room.fill_earliest_months(placed, room.fill_own_months(placed, sums))
+    for placed in placements[:-1]:
+        case = placed.case
+        unsettled = total(case.paid) + total(case.refunded) - total(placed.kept) - case.repaid - case.recovered
+        if room.newest.is_one_time:
+            room.fill_earliest_months(placed, take(placed.rest, unsettled))
+        else:
+            room.fill_own_months(placed, take(cap(placed.rest, room.free), unsettled))
+    for placed in placements[:-1]:
+        room.fill_stopped_months(placed)
+    return placements
+
+
+def _sum_cuts_by_successors(cases: Sequence[CaseBalance]) -> MonthlySums:
+    return add(*(deduct(add(old.granted, old.credited), new.decided) for old, new in pairwise(cases)))
+
+
+def _allow_what_is_kept(case: CaseBalance, earlier: MonthlySums, kept: MonthlySums) -> CaseBalance:
+    """Only a month in which the case's own sum would give another result gets an allowance."""
+    alone = replace(case, share=ChainShare(earlier), is_replaced=True)
+    beyond_grant = deduct(case.paid, kept)
+    allowance = {
+        month: kept.get(month, ZERO) + earlier.get(month, ZERO) - case.granted.get(month, ZERO)
+        for month in case.paid
+        if alone.beyond_grant.get(month) != beyond_grant.get(month)
+    }
+    return replace(alone, share=ChainShare(earlier, allowance))
+
+
+def _pool_repayments(cases: Sequence[CaseBalance]) -> list[CaseBalance]:
+    """Let one case's surplus settle the others' debts, and then what they forgave. The newest refunds the rest."""
+    pool = sum((case.surplus for case in cases), ZERO)
+    pooled = [_move_repayment(case, -case.surplus) for case in cases]
+    needs: list[Callable[[CaseBalance], MonthlySums]] = [lambda case: case.owed, lambda case: case.unsettled]
+    for get_need in needs:
+        for index, case in enumerate(pooled):
+            moved = min(pool, total(get_need(case)))
+            pooled[index] = _move_repayment(case, moved)
+            pool -= moved
+    return [*pooled[:-1], _move_repayment(pooled[-1], pool)]
+
+
+def _move_repayment(case: CaseBalance, amount: Decimal) -> CaseBalance:
+    share = case.share._replace(repaid_elsewhere=case.share.repaid_elsewhere + amount)
+    return replace(case, share=share) if amount else case
