@@ -9,6 +9,7 @@ from uuid import UUID
 from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.eligibility import list_possible_benefits
+from services.commission.benefits.entitlement.payout import plan_payout
 from services.commission.body.access import load_deciding_body
 from services.commission.contract.access import is_contract_visible
 from services.commission.contract.available_commands import (
@@ -88,7 +89,8 @@ async def _offer_decision_and_benefit_commands(
     offers = await offer_grant_or_refuse_commands(work, case, language)
     entitlement = await work.find_aggregate(Entitlement, Entitlement.create_id(case.application)) if gives else None
     if entitlement:
-        offers += offer_entitlement_commands(await load_chain(work, case, entitlement), entitlement, today, language)
+        payout = await plan_payout(work, case, entitlement, today)
+        offers += offer_entitlement_commands(await load_chain(work, case, entitlement), payout, language)
         offers += offer_recalculation(case, today, language)
     return offers
 

@@ -438,6 +438,8 @@ class BenefitWithPaymentsResponse(TypedDict):
     held: Literal["no-account", "returned"] | None
     stopped: BenefitStopDetailsResponse | None
     overpaid: str
+    withheld: str
+    written_off: str
     returned: str
     owed: str
     disputed: bool
@@ -655,9 +657,53 @@ class ReceivedBenefitResponse(TypedDict):
     stopped: str | None
     since: str | None
     overpaid: str
+    withheld: str
+    written_off: str
     returned: str
     owed: str
     disputed: bool
+
+
+@final
+class BalanceMonth(TypedDict):
+    granted: str
+    sent: str
+    withheld: str
+    due: str
+    repaid: str
+    written_off: str
+    owed: str
+    month: str
+    why: list[str]
+
+
+@final
+class BalanceSums(TypedDict):
+    granted: str
+    sent: str
+    withheld: str
+    due: str
+    repaid: str
+    written_off: str
+    owed: str
+
+
+@final
+class CaseDebt(TypedDict):
+    application: str
+    number: str
+    owed: str
+    disputed: bool
+
+
+@final
+class BenefitBalance(TypedDict):
+    number: str
+    title: str
+    months: list[BalanceMonth]
+    total: BalanceSums
+    debts: list[CaseDebt]
+    withholds: bool
 
 
 @final
@@ -923,7 +969,7 @@ class ConfirmationLineResponse(TypedDict):
 class ConfirmationResponse(TypedDict):
     id: str
     provider: str
-    kind: Literal["account", "cash", "sent-back", "sent-back-undone", "sent-back-confirmed", "payment", "repayment", "repayment-undone", "resumption", "lifting", "pay-list", "list-payment", "contract-account", "contract-cash", "contract-payment", "contract-return", "contract-repayment", "contract-reversal", "contract-restoration", "departure", "raise"]
+    kind: Literal["account", "cash", "sent-back", "sent-back-undone", "sent-back-confirmed", "payment", "repayment", "repayment-undone", "write-off", "write-off-undone", "balance-correction", "resumption", "lifting", "pay-list", "list-payment", "contract-account", "contract-cash", "contract-payment", "contract-return", "contract-repayment", "contract-reversal", "contract-restoration", "departure", "raise"]
     title: str
     state: Literal["waiting", "confirmed", "rejected", "replaced"]
     application: str | None
@@ -1058,6 +1104,14 @@ class RepaymentResponse(TypedDict):
 
 
 @final
+class WriteOffResponse(TypedDict):
+    number: int
+    on: str
+    sum: str
+    reason: str | None
+
+
+@final
 class EntitlementResponse(TypedDict):
     id: str
     provider: str
@@ -1080,11 +1134,14 @@ class EntitlementResponse(TypedDict):
     stopped: str | None
     since: str | None
     overpaid: str
+    withheld: str
+    written_off: str
     returned: str
     owed: str
     disputed: bool
     payments: list[BenefitPaymentResponse]
     repayments: list[RepaymentResponse]
+    write_offs: list[WriteOffResponse]
 
 
 @final
@@ -1206,7 +1263,7 @@ class PaymentsOverviewResponse(TypedDict):
 class ConfirmationListItem(TypedDict):
     id: str
     provider: str
-    kind: Literal["account", "cash", "sent-back", "sent-back-undone", "sent-back-confirmed", "payment", "repayment", "repayment-undone", "resumption", "lifting", "pay-list", "list-payment", "contract-account", "contract-cash", "contract-payment", "contract-return", "contract-repayment", "contract-reversal", "contract-restoration", "departure", "raise"]
+    kind: Literal["account", "cash", "sent-back", "sent-back-undone", "sent-back-confirmed", "payment", "repayment", "repayment-undone", "write-off", "write-off-undone", "balance-correction", "resumption", "lifting", "pay-list", "list-payment", "contract-account", "contract-cash", "contract-payment", "contract-return", "contract-repayment", "contract-reversal", "contract-restoration", "departure", "raise"]
     title: str
     state: Literal["waiting", "confirmed", "rejected", "replaced"]
     application: str | None
@@ -1362,6 +1419,7 @@ class StatementFigures(TypedDict):
     due: str
     owed: str
     repaid: str
+    written_off: str
 
 
 @final
@@ -1374,6 +1432,7 @@ class StatementBenefit(TypedDict):
     due: str
     owed: str
     repaid: str
+    written_off: str
     procedure: str
     benefit: str
     title: str
@@ -1390,6 +1449,7 @@ class StatementMonth(TypedDict):
     due: str
     owed: str
     repaid: str
+    written_off: str
     month: str
 
 
@@ -1402,7 +1462,7 @@ class Commitment(TypedDict):
 
 @final
 class UnsettledChain(TypedDict):
-    finding: Literal["stopped-in-part", "two-accounts", "sent-too-much", "successor-annulled"]
+    finding: Literal["stopped-in-part", "two-accounts", "sent-too-much", "successor-annulled", "wrong-balance"]
     application: str
     number: str
 
@@ -1430,9 +1490,9 @@ class JournalEntry(TypedDict):
     source: str
     month: str
     day: str | None
-    kind: Literal["budget", "earmarked", "committed", "sent", "paid", "returned", "claimed", "repaid"]
-    from_account: Literal["funding", "available", "earmarked", "due", "sent", "paid", "claims", "owed"]
-    to_account: Literal["funding", "available", "earmarked", "due", "sent", "paid", "claims", "owed"]
+    kind: Literal["budget", "earmarked", "committed", "sent", "paid", "returned", "claimed", "repaid", "written-off"]
+    from_account: Literal["funding", "available", "earmarked", "due", "sent", "paid", "claims", "owed", "losses"]
+    to_account: Literal["funding", "available", "earmarked", "due", "sent", "paid", "claims", "owed", "losses"]
     sum: str
     change: str
     title: str
@@ -3132,6 +3192,13 @@ class ProcedureProcedureStop(TypedDict):
 
 
 @final
+class Recovery(TypedDict):
+    paragraph: str | None
+    assumed: bool
+    withheld: bool
+
+
+@final
 class PaymentTimeLimit(TypedDict):
     paragraph: str | None
     assumed: bool
@@ -3145,7 +3212,7 @@ class BenefitRules(TypedDict):
     budget: RuleWithLegalSource | None
     in_kind: RuleWithLegalSource | None
     stops: list[ProcedureProcedureStop]
-    recovery: RuleWithLegalSource | None
+    recovery: Recovery | None
     carry_out: PaymentTimeLimit | None
 
 
@@ -4942,6 +5009,8 @@ class TypedRoutes:
         async def read(self, route: Literal["/api/cabinet/v1/applications/{application}/channels"], /, *, application: PathValue) -> NoticeChannelsResponse: ...
         @overload
         async def read(self, route: Literal["/api/cabinet/v1/received"], /, *, after: QueryValue = None) -> list[ReceivedBenefitResponse]: ...
+        @overload
+        async def read(self, route: Literal["/api/commission/v1/applications/{application}/balance"], /, *, application: PathValue) -> BenefitBalance: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/applications/{application}/calculations"], /, *, application: PathValue, current: QueryValue = None) -> list[CaseCalculation]: ...
         @overload

@@ -61,7 +61,7 @@ def build_benefit_placeholder(grant: Giving) -> TranslationPlaceholder:
 def _parse_benefit_placeholder(params: TranslationPlaceholder) -> Giving:
     payments = (payment.split("/") for payment in str(params.get("schedule", "")).split())
     schedule = [dict(zip(("month", "sum", "provisional", "stated"), payment, strict=True)) for payment in payments]
-    return Giving.model_validate({**params, "schedule": schedule or None})
+    return Giving.model_validate({**params, "schedule": schedule if "schedule" in params else None})
 
 
 @lru_cache(50_000)

@@ -92,7 +92,7 @@ RECEIVED_BENEFITS_PROJECTION = Projection(
     load_projection_context,
     build_benefit_read_model_rows,
     person_column="person",
-    fold_version=5,
+    fold_version=6,
 )
 
 

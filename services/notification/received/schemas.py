@@ -132,7 +132,7 @@ def _build_received_benefit_response(
     texts, determined = describe_benefit(case.procedure, gives), case.get_latest_event(ApplicationDetermined)
     benefit = get_benefit_definition(case.procedure, gives)
     # A sum that was taken over may lack the index, and a schedule has a limit for each month.
-    has_known_limit = (gives.figure or not benefit.mci) and not gives.schedule
+    has_known_limit = (gives.figure or not benefit.mci) and gives.schedule is None
     if not status.due or (determined and determined.in_kind):
         extra_fields["held"] = None
     if paid_at is None:

@@ -8,7 +8,7 @@ commands:
       en: "The office no longer claims or withholds this sum, and it does not return to the budget. The recipient is notified."
     done: {kk: "Борыш есептен шығарылды", ru: "Долг списан", en: "The debt is written off"}
     fields:
-      total: {title: {kk: "Борыш, теңге", ru: "Долг, тенге", en: "Debt, tenge"}}
+      total: {title: {kk: "Борыш, теңге", ru: "Долг, тенге", en: "Debt, tenge"}, format: money}
       sum:
         title: {kk: "Сома, теңге", ru: "Сумма, тенге", en: "Sum, tenge"}
         hint: {kk: "Бүкіл борыш үшін бос қалдырыңыз", ru: "Оставьте пустым, чтобы списать весь долг", en: "Leave it empty to write off the whole debt"}
@@ -33,8 +33,6 @@ commands:
       en: "An underpayment becomes due. An overlooked debt is claimed, and the recipient is told why. It can then be written off."
     done: {kk: "Есеп түзетілді", ru: "Расчёт исправлен", en: "The balance is corrected"}
     fields:
-      overlooked: {title: {kk: "Ескерілмеген борыш, теңге", ru: "Неучтённый долг, тенге", en: "Overlooked debt, tenge"}}
-      underpaid: {title: {kk: "Жетпеген ақша, теңге", ru: "Недоплата, тенге", en: "Underpaid, tenge"}}
       reason: {title: {kk: "Себебі", ru: "Причина", en: "Why"}}
 
 problems:
@@ -51,3 +49,7 @@ problems:
   balance-already-correct:
     title: {kk: "Есепті түзетудің қажеті жоқ", ru: "Расчёт не нужно исправлять", en: "The balance needs no correction"}
     fix: {kk: "Бетті жаңартыңыз.", ru: "Обновите страницу.", en: "Reload the page."}
+  payment-sum-changed:
+    title: {kk: "Жіберілетін сома басқа", ru: "Сумма к отправке другая", en: "The sum to send is different"}
+    detail: {kk: "Қазір {total:money} теңге жіберілуі тиіс.", ru: "Сейчас нужно отправить {total:money} тенге.", en: "{total:money} tenge is to be sent now."}
+    fix: {kk: "Айлар бойынша есепті тексеріңіз.", ru: "Проверьте расчёт по месяцам.", en: "Check the benefit month by month."}

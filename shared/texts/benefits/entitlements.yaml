@@ -82,9 +82,9 @@ commands:
     rare: [most]
     title: {kk: "Төлем тізімін жасау", ru: "Составить платёжный список", en: "Draw up the pay list"}
     effect:
-      kk: Бүгінге дейін төленуге тиістінің бәрі тізімге кіреді, алушыларға ақшаның банкке жіберілгені хабарланады. Деректемесі жарамсыз адамдар тізімге кірмейді, олардың ақшасы сақталады. Содан кейін кестені жүктеп алып, банкке беріңіз. Төлем саны мен жалпы сома оның екінші парағында. Бір тізімге мың алушыға дейін кіреді.
-      ru: Всё, что причитается по сегодняшний день, войдёт в список; получателям сообщат, что деньги отправлены в банк. Люди без годных реквизитов в список не войдут, их деньги сохранятся. Затем скачайте таблицу и передайте её в банк. Число платежей и итог указаны на её втором листе. В один список входит до тысячи получателей.
-      en: Everything due by today goes on the list, and the recipients are told that it was sent to the bank. People without usable payment details are left off and stay due. Then download the table and give it to the bank. Its count and total are on its second sheet. One list holds up to a thousand recipients.
+      kk: Бүгінге дейін төленуге тиістінің бәрі тізімге кіреді, алушыларға ақшаның банкке жіберілгені хабарланады. Деректемесі жарамсыз адамдар тізімге кірмейді, олардың ақшасы сақталады. Содан кейін кестені жүктеп алып, банкке беріңіз. Төлем саны мен жалпы сома оның екінші парағында. Бір тізімге мың алушыға дейін кіреді. Ұсталған борыштар мен расталмаған үстемелер қорытындыны азайтады.
+      ru: Всё, что причитается по сегодняшний день, войдёт в список; получателям сообщат, что деньги отправлены в банк. Люди без годных реквизитов в список не войдут, их деньги сохранятся. Удержания и неподтверждённые прибавки уменьшат итог. Затем скачайте таблицу и передайте её в банк. Число платежей и итог указаны на её втором листе. В один список входит до тысячи получателей.
+      en: Everything due by today goes on the list, and the recipients are told that it was sent to the bank. People without usable payment details are left off and stay due. Withheld debts and unconfirmed raises lower the total. Then download the table and give it to the bank. Its count and total are on its second sheet. One list holds up to a thousand recipients.
     done: {kk: "Төлем тізімі жасалды", ru: "Платёжный список составлен", en: "The pay list is drawn up"}
     fields:
       most: {title: {kk: "Ең көп дегенде", ru: "Не больше", en: "At most"}}

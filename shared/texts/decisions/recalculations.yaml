@@ -61,7 +61,7 @@ problems:
       en: "A recalculation replaces it with the formula's. If that is right, the head ticks the box and sends the form again."
   raise-not-confirmed:
     title: {kk: "Төлемнің артуы әлі расталмаған", ru: "Увеличение выплаты ещё не подтверждено", en: "The raised payment is not confirmed yet"}
-    detail: {kk: "Қайта есептеу {number} ісінде. Төлем күтіп тұр.", ru: "Перерасчёт сделан в деле {number}. Выплата ждёт.", en: "The recalculation is in case {number}. Payments wait."}
+    detail: {kk: "Қайта есептеу {number} ісінде. Үстеме күтіп тұр.", ru: "Перерасчёт сделан в деле {number}. Прибавка ждёт.", en: "The recalculation is in case {number}. The raise waits."}
     fix: {kk: "Оны екінші қызметкер «Төлемдер» бетінде растауы керек.", ru: "Его должен подтвердить второй сотрудник на странице «Выплаты».", en: "A second official must confirm it on the Payments page."}
   raise-still-grants:
     title: {kk: "Қайта есептеу әлі күшінде", ru: "Перерасчёт ещё действует", en: "The recalculation still stands"}

@@ -20,3 +20,6 @@ contract-reversal: {kk: "Шарт бойынша жазбаның күшін ж�
 contract-restoration: {kk: "Күші жойылған грантты қалпына келтіру", ru: "Восстановление отменённого гранта", en: "The restoration of a cancelled grant"}
 departure: {kk: "Есептен ауытқып тағайындау", ru: "Назначение с отступлением от расчёта", en: "A grant that departs from its calculation"}
 raise: {kk: "Төлемді арттыратын қайта есептеу", ru: "Перерасчёт, увеличивающий выплату", en: "A recalculation that raises a payment"}
+write-off: {kk: "Борышты есептен шығару", ru: "Списание долга", en: "Writing off a debt"}
+write-off-undone: {kk: "Есептен шығарудың күшін жою", ru: "Отмена списания", en: "Undoing a write-off"}
+balance-correction: {kk: "Бұрынғы нұсқаның есебін түзету", ru: "Исправление расчёта прежней версии", en: "Correcting an earlier release's balance"}

@@ -6,7 +6,6 @@ from pathlib import Path
 import pytest
 
 from services.commission.benefits.entitlement import indexation
-from services.commission.benefits.entitlement.refusals import RaisedMonthAlreadyRepaid
 from shared.case.money.recalculations import get_current_benefit, list_recalculations
 from shared.contracts.intake import FigureSet
 from tests.commission.calculated import (
@@ -228,7 +227,7 @@ async def test_reduction_of_a_paid_month_is_owed(district: District) -> None:
     assert await recalculate(district, application, "2016-06-01", rate="0") is None
     assert await district.get_reserved_and_owed() == ("1200.00", "300.00")
     await district.office.post_ok(EXECUTOR, f"/entitlements/{application}/returns", sum="300")
-    assert await recalculate(district, application, "2016-06-01", rate="900") == RaisedMonthAlreadyRepaid.code()
+    assert await recalculate(district, application, "2016-06-01", rate="900") == "x"
     await require_journal_to_agree(district)
 
 

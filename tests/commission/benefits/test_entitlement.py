@@ -16,6 +16,7 @@ from services.commission.benefits.entitlement.calculation import (
     validate_benefit_proposal,
 )
 from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.monthly_sums import add
 from services.commission.benefits.entitlement.refusals import (
     BenefitAmountAboveMaximum,
     BenefitAmountFixedByLaw,
@@ -109,20 +110,25 @@ def build_monthly_entitlement() -> Entitlement:
     return Entitlement(uuid4(), calculate_hardship_benefit("hiv", None, date(2016, 1, 11), date(2016, 1, 20)), NOW)
 
 
+def pay(entitlement: Entitlement, until: date) -> None:
+    gaps, refund = entitlement.balance.select_payable(until, {})
+    entitlement.record_payment(add(gaps, refund), refund, OFFICIAL, NOW)
+
+
 class TestPayments:
     def test_each_started_month_is_paid_exactly_once(self) -> None:
         entitlement = build_monthly_entitlement()
-        entitlement.pay_due_months(date(2016, 3, 1), OFFICIAL, NOW)
+        pay(entitlement, date(2016, 3, 1))
         assert entitlement.paid_months == (date(2016, 1, 1), date(2016, 2, 1), date(2016, 3, 1))
         with pytest.raises(NoPaymentDue):
-            entitlement.pay_due_months(date(2016, 3, 31), OFFICIAL, NOW)
+            pay(entitlement, date(2016, 3, 31))
 
     def test_payments_stop_from_the_grounds_month_and_overpayment_is_repaid(self) -> None:
         """Paid until May. The recipient left on 17 April, which was learned on 20 May, so 2 × 46 449.90 was
         overpaid.
         """
         entitlement = build_monthly_entitlement()
-        entitlement.pay_due_months(date(2016, 5, 20), OFFICIAL, NOW)
+        pay(entitlement, date(2016, 5, 20))
         entitlement.stop_benefit("moved-away", date(2016, 4, 17), OFFICIAL, NOW, UTC)
         assert entitlement.overpaid_amount == Decimal("92899.80")
         assert entitlement.get_months_due_for_payment(date(2016, 6, 30)) == ()
@@ -135,30 +141,35 @@ class TestPayments:
 
     def test_payment_sent_back_by_the_bank_is_due_again(self) -> None:
         entitlement = build_monthly_entitlement()
-        entitlement.pay_due_months(date(2016, 2, 1), OFFICIAL, NOW)
+        pay(entitlement, date(2016, 2, 1))
         entitlement.record_payment_returned_by_bank(date(2016, 1, 1), REASON, OFFICIAL, NOW)
         assert entitlement.get_months_due_for_payment(date(2016, 2, 29)) == (date(2016, 1, 1),)
         with pytest.raises(PaymentCameBackFromAccount):
-            entitlement.pay_due_months(date(2016, 2, 1), OFFICIAL, NOW)
+            pay(entitlement, date(2016, 2, 1))
 
     def test_returned_payment_does_not_block_details_that_were_set_after_it_was_sent(self) -> None:
         entitlement = build_monthly_entitlement()
-        entitlement.pay_due_months(date(2016, 1, 1), OFFICIAL, NOW)
+        pay(entitlement, date(2016, 1, 1))
         entitlement.set_payment_details(CASH_CHOSEN)
         entitlement.record_payment_returned_by_bank(date(2016, 1, 1), REASON, OFFICIAL, NOW)
-        entitlement.pay_due_months(date(2016, 1, 1), OFFICIAL, NOW)
+        pay(entitlement, date(2016, 1, 1))
         assert [payment.to for payment in entitlement.sent_payments] == [None, CASH_CHOSEN.payment]
 
-    def test_payment_cannot_be_both_sent_back_and_repaid(self) -> None:
+    def test_repayment_is_refunded_if_the_bank_also_sends_the_payment_back(self) -> None:
         """January and February were paid and February was stopped. Of the overpaid 46 449.90, 40 000 was repaid."""
         entitlement = build_monthly_entitlement()
-        entitlement.pay_due_months(date(2016, 2, 1), OFFICIAL, NOW)
+        pay(entitlement, date(2016, 2, 1))
         entitlement.stop_benefit("death", date(2016, 2, 1), OFFICIAL, NOW, UTC)
         entitlement.record_repayment(Decimal("40000.00"), OFFICIAL, NOW)
-        with pytest.raises(RepaymentExceedsDebt) as refused:
-            entitlement.record_payment_returned_by_bank(date(2016, 2, 1), REASON, OFFICIAL, NOW)
-        assert refused.value.params == {"owed": "6449.90"}
-        entitlement.record_payment_returned_by_bank(date(2016, 1, 1), REASON, OFFICIAL, NOW)
+        entitlement.record_payment_returned_by_bank(date(2016, 2, 1), REASON, OFFICIAL, NOW)
+        assert (entitlement.overpaid_amount, entitlement.due_sum_by_month) == (0, {date(2016, 2, 1): 40000})
+        entitlement.set_payment_details(CASH_CHOSEN)
+        pay(entitlement, date(2016, 2, 1))
+        assert (entitlement.overpaid_amount, entitlement.due_sum_by_month) == (0, {})
+        assert not entitlement.is_payment_claimed_back(2)
+        entitlement.undo_repayment(REASON, OFFICIAL, NOW)
+        assert entitlement.overpaid_amount == 40000
+        assert entitlement.is_payment_claimed_back(2)
 
     @given(st.lists(st.tuples(st.sampled_from(["pay", "stop", "back"]), st.integers(1, 12)), max_size=20))
     def test_no_month_is_paid_twice_or_after_a_known_stop(self, operations: list[tuple[str, int]]) -> None:
@@ -166,7 +177,7 @@ class TestPayments:
         for operation, month in operations:
             day, before = date(2016, month, 15), set(entitlement.paid_months)
             if operation == "pay" and entitlement.get_months_due_for_payment(day):
-                entitlement.pay_due_months(day, OFFICIAL, NOW)
+                pay(entitlement, day)
                 assert (
                     not entitlement.benefit_stopped_since
                     or max({*entitlement.paid_months} - before) < entitlement.benefit_stopped_since
@@ -212,7 +223,7 @@ class TestTimeLimitedRight:
     def test_right_is_never_paid_and_stops_on_the_exact_day(self) -> None:
         entitlement = Entitlement(uuid4(), build_certificate_benefit({"months": 36}, date(2024, 3, 26)), NOW)
         with pytest.raises(NoPaymentDue):
-            entitlement.pay_due_months(date(2027, 3, 25), OFFICIAL, NOW)
+            pay(entitlement, date(2027, 3, 25))
         entitlement.stop_benefit("closed", date(2025, 5, 20), OFFICIAL, NOW, UTC)
         assert (entitlement.benefit_stopped_since, entitlement.overpaid_amount) == (date(2025, 5, 20), Decimal(0))
 

@@ -25,6 +25,8 @@ ACTIONS_BEFORE_KIND = {
     "sent-back-confirmed": ["pay-list", "sent-back", "report"],
     "repayment": ["payment", "death"],
     "repayment-undone": ["payment", "death", "repayment", "other-repayment"],
+    "write-off": ["payment", "death"],
+    "write-off-undone": ["payment", "death", "write-off"],
     "resumption": ["death"],
     "lifting": ["death", "later-death"],
     "contract-repayment": ["contract-payment", "revocation"],
@@ -59,6 +61,8 @@ async def prepare_benefit(office: CommissionDriver) -> tuple[District, Actions]:
         "repayment": partial(post, f"{path}/returns", sum="100", reference="7"),
         "other-repayment": partial(post, f"{path}/returns", sum="200", reference="8"),
         "repayment-undone": partial(post, f"{path}/returns/undone", reason="-"),
+        "write-off": partial(post, f"{path}/write-offs", sum="100", reason="-"),
+        "write-off-undone": partial(post, f"{path}/write-offs/undone", write_off=1, reason="-"),
         "resumption": partial(post, f"{path}/resumption", ground="death", reason="-"),
         "lifting": partial(district.lift_circumstance, 0, "mistaken"),
     }

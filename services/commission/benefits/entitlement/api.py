@@ -11,12 +11,15 @@ from services.commission.benefits.entitlement.budget import YearlyBudget
 from services.commission.benefits.entitlement.commands import (
     CancelLastRepayment,
     CancelPaymentReturn,
+    CancelWriteOff,
     ChooseCashPayment,
     ConfirmPaymentReturn,
+    CorrectBalance,
     RecordOverpaymentRepayment,
     RecordPayment,
     RecordPaymentReturnedByBank,
     SetBankAccount,
+    WriteOffDebt,
 )
 from services.commission.benefits.entitlement.four_eyes import run_or_queue_on_entitlement
 from services.commission.benefits.entitlement.handlers import BudgetYear
@@ -101,6 +104,29 @@ async def cancel_last_repayment(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: CancelLastRepayment
 ) -> CommandAcceptedResponse:
     return await by.execute(run_or_queue_on_entitlement, confirmables.CANCELLED_REPAYMENT, entitlement, command)
+
+
+@entitlement_router.post("/write-offs", status_code=201, summary="Write off a debt")
+async def write_off_debt(
+    entitlement: EntitlementId, by: ExecutorCommandRequest, command: WriteOffDebt
+) -> CommandAcceptedResponse:
+    return await by.execute(run_or_queue_on_entitlement, confirmables.WRITE_OFF, entitlement, command)
+
+
+@entitlement_router.post("/write-offs/undone", status_code=201, summary="Undo a write-off that was a mistake")
+async def cancel_write_off(
+    entitlement: EntitlementId, by: ExecutorCommandRequest, command: CancelWriteOff
+) -> CommandAcceptedResponse:
+    return await by.execute(run_or_queue_on_entitlement, confirmables.CANCELLED_WRITE_OFF, entitlement, command)
+
+
+@entitlement_router.post(
+    "/balance-correction", status_code=201, summary="Correct a balance that an earlier release got wrong"
+)
+async def correct_balance(
+    entitlement: EntitlementId, by: ExecutorCommandRequest, command: CorrectBalance
+) -> CommandAcceptedResponse:
+    return await by.execute(run_or_queue_on_entitlement, confirmables.BALANCE_CORRECTION, entitlement, command)
 
 
 @entitlement_router.put("/account", name="name_account", summary="Set the recipient's bank account")

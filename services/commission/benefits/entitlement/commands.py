@@ -44,6 +44,9 @@ class RecordPayment(Command):
     """Records that all payments due by today were made."""
 
     reference: BankReference | None = None
+    total: TengeAmount | None = Field(
+        None, description="What was sent. If it is not the sum to send, nothing is recorded"
+    )
 
 
 @published_as("RecordSentBack")

@@ -2,12 +2,12 @@
 
 from services.commission.benefits.confirmation.confirmable import Confirmable, rely_on_handler, rely_on_replacement
 from services.commission.benefits.confirmation.domain import ConfirmationRequest
-from services.commission.benefits.entitlement import commands, confirmation_values, payment_handlers, returns
+from services.commission.benefits.entitlement import commands, confirmation_values, debts, payment_handlers, returns
 from services.commission.benefits.entitlement.corrections import apply_confirmed_correction
 from services.commission.benefits.entitlement.four_eyes import (
     require_entitlement_unchanged,
     require_not_reported_paid_since,
-    require_same_months_due,
+    require_same_payment_due,
     run_on_entitlement,
 )
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -46,7 +46,7 @@ PAYMENT = Confirmable(
     command=commands.RecordPayment,
     offered_as=("record-payment", "hand-over"),
     run=run_on_entitlement(payment_handlers.record_payment),
-    require_current=require_same_months_due,
+    require_current=require_same_payment_due,
     describe=confirmation_values.describe_payment,
 )
 RETURN = Confirmable(
@@ -90,4 +90,40 @@ CANCELLED_REPAYMENT = Confirmable(
     require_current=require_entitlement_unchanged,
     describe=confirmation_values.describe_cancelled_repayment,
 )
-CONFIRMABLES = (ACCOUNT, CASH, PAYMENT, RETURN, CANCELLED_RETURN, UPHELD_RETURN, REPAYMENT, CANCELLED_REPAYMENT)
+WRITE_OFF = Confirmable(
+    kind="write-off",
+    command=commands.WriteOffDebt,
+    offered_as=("write-off-debt",),
+    run=run_on_entitlement(debts.write_off_debt),
+    require_current=require_entitlement_unchanged,
+    describe=confirmation_values.describe_fields,
+)
+CANCELLED_WRITE_OFF = Confirmable(
+    kind="write-off-undone",
+    command=commands.CancelWriteOff,
+    offered_as=("undo-write-off",),
+    run=run_on_entitlement(debts.cancel_write_off),
+    require_current=require_entitlement_unchanged,
+    describe=confirmation_values.describe_cancelled_write_off,
+)
+BALANCE_CORRECTION = Confirmable(
+    kind="balance-correction",
+    command=commands.CorrectBalance,
+    offered_as=("correct-balance",),
+    run=run_on_entitlement(debts.correct_balance),
+    require_current=require_entitlement_unchanged,
+    describe=confirmation_values.describe_correction,
+)
+CONFIRMABLES = (
+    ACCOUNT,
+    CASH,
+    PAYMENT,
+    RETURN,
+    CANCELLED_RETURN,
+    UPHELD_RETURN,
+    REPAYMENT,
+    CANCELLED_REPAYMENT,
+    WRITE_OFF,
+    CANCELLED_WRITE_OFF,
+    BALANCE_CORRECTION,
+)

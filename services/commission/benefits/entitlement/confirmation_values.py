@@ -1,11 +1,14 @@
 """Describes a queued command about a benefit. What its body does not state is known only while it waits."""
 
+from decimal import Decimal
 from typing import Any
 
 from services.commission.benefits.confirmation.confirmable import QueuedCommandDetails
 from services.commission.benefits.confirmation.domain import ConfirmationRequest
+from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.commands import (
     CancelLastRepayment,
+    CancelWriteOff,
     ChooseCashPayment,
     RecordPaymentReturnedByBank,
     SetBankAccount,
@@ -14,6 +17,8 @@ from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import format_payment_details, get_paid_in_cash_label, get_payee
 from services.commission.benefits.entitlement.payer import load_payer
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
+from services.commission.benefits.entitlement.payout import describe_payouts, plan_payout
+from services.commission.benefits.entitlement.rebalancing import calculate_error_of_earlier_release
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.money.payment_details import get_payment_details
@@ -66,8 +71,8 @@ async def describe_payment(
     values = await describe_fields(work, request, command, language)
     if request.state == "waiting":
         case, entitlement = await load_entitlement_with_case(work, request.entitlement)
-        months = entitlement.get_months_due_for_payment(case.calendar.to_local_date(request.requested_at))
-        values["total"] = f"{entitlement.calculate_unpaid_sum_for_months(months):.2f}"
+        payout = await plan_payout(work, case, entitlement, case.calendar.to_local_date(request.requested_at))
+        values |= describe_payouts([payout])
         if not is_granted_in_kind(case):
             values["account"] = format_payment_details(get_payee(case, entitlement).details, language)
     return values
@@ -81,6 +86,28 @@ async def describe_cancelled_repayment(
     if request.state == "waiting" and (repayment := entitlement.find_repayment(command.repayment)):
         values["total"] = f"{repayment.sum:.2f}"
     return values
+
+
+async def describe_cancelled_write_off(
+    work: UnitOfWork, request: ConfirmationRequest, command: CancelWriteOff, language: Language
+) -> QueuedCommandDetails:
+    values = await describe_fields(work, request, command, language)
+    _, entitlement = await load_entitlement_with_case(work, request.entitlement)
+    if write_off := entitlement.write_offs.get(command.write_off):
+        values["total"] = f"{sum(write_off.sums.values()):.2f}"
+    return values
+
+
+async def describe_correction(
+    work: UnitOfWork, request: ConfirmationRequest, command: Command, language: Language
+) -> QueuedCommandDetails:
+    values = await describe_fields(work, request, command, language)
+    chain = await load_chain(work, await load_case(work, request.application))
+    return values | describe_error(calculate_error_of_earlier_release(chain.entitlements))
+
+
+def describe_error(debt: Decimal) -> QueuedCommandDetails:
+    return {"overlooked" if debt > 0 else "underpaid": f"{abs(debt):.2f}"} if debt else {}
 
 
 async def describe_return(

@@ -408,27 +408,23 @@ class Entitlement(EntitlementBalance, Aggregate):
 
     # -- rules
 
-    def pay_due_months(
+    def record_payment(
         self,
-        until: date,
+        sums: MonthlySums,
+        refunds: MonthlySums,
         by: UUID,
         at: datetime,
         to: PaymentDetails | None = None,
         *,
         order: str | None = None,
         reference: Personal | None = None,
-        waiting: MonthlySums | None = None,
     ) -> None:
-        """Record the payment of all that is due by `until`, except a raise that is `waiting` for confirmation.
-
-        Raises NoPaymentDue or PaymentCameBackFromAccount.
-        """
-        gaps, refunds = self.balance.select_payable(until, waiting or {})
-        if not (sums := add(gaps, refunds)):
+        """Record that `sums` were sent, including the `refunds`. Raises NoPaymentDue or PaymentCameBackFromAccount."""
+        if not sums or deduct(sums, self.balance.due):
             raise NoPaymentDue
         if self.has_returned_payment:
             raise PaymentCameBackFromAccount
-        self._record_benefit_paid(tuple(sums), by, at, to, order, reference, sums, refunds)
+        self._record_benefit_paid(tuple(sums), by, at, to, order, reference, dict(sums), dict(refunds))
 
     def tell_recipient_of_hold(self, at: datetime) -> None:
         """Tell the recipient, once, that money cannot be sent without usable payment details."""

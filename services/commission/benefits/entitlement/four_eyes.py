@@ -4,6 +4,7 @@ A command that stops a benefit is never queued. It sends no money anywhere, and 
 """
 
 from collections.abc import Awaitable, Callable
+from decimal import Decimal
 from typing import TypeVar
 from uuid import UUID, uuid4
 
@@ -22,7 +23,10 @@ from services.commission.benefits.entitlement.payment_handlers import (
     load_entitlement_with_case,
     resolve_day_money_came,
 )
-from services.commission.benefits.entitlement.refusals import RepaymentNeedsReference
+from services.commission.benefits.entitlement.payout import (
+    plan_payout,
+)
+from services.commission.benefits.entitlement.refusals import PaymentSumChanged, RepaymentNeedsReference
 from services.commission.benefits.entitlement.returns import identify_returned_payment
 from services.commission.benefits.entitlement.values import get_payment_outcomes_stream_id
 from shared.case.case import Case
@@ -57,13 +61,24 @@ def run_on_entitlement(
 
 
 async def _pin_command(work: UnitOfWork, case: Case, entitlement: Entitlement, command: CommandT) -> CommandT:
-    """Fill in the day and the payment that a command means now, so that it means the same when it is confirmed."""
+    """Fill in the day, payment and sum that a command means now, so that it means the same when it is confirmed."""
     fields: dict[str, object] = {}
     if isinstance(command, commands.RecordPaymentReturnedByBank | commands.RecordOverpaymentRepayment):
         fields["on"] = resolve_day_money_came(work, case, command.on)
     if isinstance(command, commands.RecordPaymentReturnedByBank):
         fields["payment"] = (await identify_returned_payment(work, case, entitlement, command)).ordinal
+    if isinstance(command, commands.WriteOffDebt):
+        fields["sum"] = command.sum or entitlement.overpaid_amount or None
+    if isinstance(command, commands.RecordPayment):
+        sent = await _calculate_sum_to_send(work, case, entitlement)
+        if command.total not in (None, sent):
+            raise PaymentSumChanged(total=f"{sent:.2f}")
+        fields["total"] = sent
     return command.model_copy(update=fields)
+
+
+async def _calculate_sum_to_send(work: UnitOfWork, case: Case, entitlement: Entitlement) -> Decimal:
+    return (await plan_payout(work, case, entitlement, case.calendar.to_local_date(work.now))).sent
 
 
 def build_entitlement_request(
@@ -108,11 +123,16 @@ async def require_entitlement_unchanged(work: UnitOfWork, request: ConfirmationR
             raise ConfirmationOutdated
 
 
-async def require_same_months_due(work: UnitOfWork, request: ConfirmationRequest, command: Command) -> None:
+async def require_same_payment_due(
+    work: UnitOfWork, request: ConfirmationRequest, command: commands.RecordPayment
+) -> None:
+    """The sum can change without the entitlement: by a debt in another case, a complaint or a confirmed raise."""
     await require_entitlement_unchanged(work, request, command)
     case, entitlement = await load_entitlement_with_case(work, request.entitlement)
     due_then = entitlement.get_months_due_for_payment(case.calendar.to_local_date(request.requested_at))
     if due_then != entitlement.get_months_due_for_payment(case.calendar.to_local_date(work.now)):
+        raise ConfirmationOutdated
+    if command.total not in (None, await _calculate_sum_to_send(work, case, entitlement)):
         raise ConfirmationOutdated
 
 

@@ -97,7 +97,7 @@ async def _index_benefit(
     A month that cannot be recalculated stays provisional, so that one benefit does not hold up the others.
     """
     case, entitlement = await load_entitlement_with_case(work, application)
-    if entitlement.annulled or not entitlement.gives.schedule:
+    if entitlement.annulled or entitlement.gives.schedule is None:
         return False, False
     if entitlement.replaced_by:  # The successor's decision can still be taken back.
         return False, True

@@ -65,9 +65,7 @@ async def record_payment(work: UnitOfWork, acting: ActorContext, key: UUID, comm
         to = None if is_granted_in_kind(case) else get_payee(case, entitlement).details or PaymentDetails()
         reference = wrap_reference(case, entitlement, command.reference)
         async with save_entitlement_and_budget_on_exit(work, entitlement):
-            entitlement.pay_due_months(
-                payout.until, acting.account, work.now, to, reference=reference, waiting=payout.waiting
-            )
+            entitlement.record_payment(payout.sums, payout.refund, acting.account, work.now, to, reference=reference)
     return str(key)
 
 

@@ -36,14 +36,14 @@ class Withholding(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Payout:
-    """A payment of what is due by `until`. It sends `sums`, and leaves out the raise that is `waiting`."""
+    """A payment of what is due by `until`. It sends `sums`, which include the `refund`."""
 
     case: Case
     entitlement: Entitlement
     until: date
     sums: MonthlySums
-    waiting: MonthlySums
-    withholdings: Sequence[Withholding] = ()
+    refund: MonthlySums
+    withholdings: Sequence[Withholding]
 
     @property
     def is_empty(self) -> bool:
@@ -71,7 +71,7 @@ async def plan_payout(
             if sums := take(gaps, debtor.overpaid_amount - planned):
                 withholdings.append(Withholding(indebted, debtor, sums))
                 gaps = deduct(gaps, sums)
-    return Payout(case, entitlement, until, add(gaps, refund), waiting, withholdings)
+    return Payout(case, entitlement, until, add(gaps, refund), refund, withholdings)
 
 
 def describe_payouts(payouts: Sequence[Payout]) -> dict[str, str]:

@@ -35,8 +35,9 @@ def correct_balance_of_earlier_release(entitlements: Sequence[Entitlement], at: 
 
 def calculate_error_of_earlier_release(entitlements: Sequence[Entitlement]) -> Decimal:
     """Return the debt that is not claimed. It is negative if the recipient is entitled to more than is shown as due."""
-    if not (stored := [entitlement.balance for entitlement in entitlements]):
+    if len(entitlements) < 2:
         return ZERO
+    stored = [entitlement.balance for entitlement in entitlements]
     right = balance_chain(stored)
     unclaimed = sum((total(cap(case.unsettled, case.unclaimed)) for case in right), ZERO)
     return calculate_net_debt(right) - calculate_net_debt(stored) + unclaimed

@@ -259,6 +259,12 @@ class RepaymentExceedsDebt(Refused, code="returned-too-much"):
     param_names = ("owed",)
 
 
+class PaymentSumChanged(Refused):
+    """The stated sum is not the `total` that is to be sent now, after any withholding."""
+
+    param_names = ("total",)
+
+
 class NoDebtToWriteOff(Refused):
     """The recipient owes nothing in this case."""
 

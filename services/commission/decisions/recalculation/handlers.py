@@ -78,7 +78,7 @@ async def recalculate_benefit(
 
 def has_recalculable_benefit(case: Case) -> bool:
     gives = get_granted_benefit(case)
-    if not (gives and gives.schedule and list_calculations_in_force(case)) or case.is_erased:
+    if not (gives and gives.schedule is not None and list_calculations_in_force(case)) or case.is_erased:
         return False
     return not (find_decision_cancelled_event(case) or is_grant_revoked(case) or find_open_revocation_hearing(case))
 

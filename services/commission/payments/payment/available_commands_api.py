@@ -12,6 +12,7 @@ from services.commission.benefits.entitlement.api import EntitlementId, Official
 from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.payer import load_payer
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
+from services.commission.benefits.entitlement.payout import plan_payout
 from services.commission.payments.payment.api import AWAIT_ENTITLEMENTS_PROJECTION
 from services.commission.payments.payment.available_commands import offer_provider_payment_commands
 from services.commission.payments.payment.confirmables import CONFIRMABLE_BY_KIND
@@ -63,7 +64,8 @@ async def list_entitlement_commands(
     case, loaded_entitlement = await load_entitlement_with_case(work, entitlement)
     require_may_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(case.registered.provider))
     chain = await load_chain(work, case, loaded_entitlement)
-    offers = offer_entitlement_commands(chain, loaded_entitlement, case.calendar.to_local_date(work.now), language)
+    payout = await plan_payout(work, case, loaded_entitlement, case.calendar.to_local_date(work.now))
+    offers = offer_entitlement_commands(chain, payout, language)
     commands = await add_confirmation_commands(
         work, caller, case.registered.provider, offers, lambda queued: queued.entitlement == entitlement, language
     )

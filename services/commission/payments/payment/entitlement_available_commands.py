@@ -3,12 +3,20 @@
 from collections.abc import Iterable, Iterator
 from datetime import date
 from decimal import Decimal
+from functools import partial
 from typing import Any
 
 from services.commission.benefits.entitlement import api
 from services.commission.benefits.entitlement.chain import BenefitChain
+from services.commission.benefits.entitlement.confirmation_values import describe_error
 from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.monthly_sums import total
 from services.commission.benefits.entitlement.payee import get_payee
+from services.commission.benefits.entitlement.payout import (
+    Payout,
+    describe_payouts,
+)
+from services.commission.benefits.entitlement.rebalancing import calculate_error_of_earlier_release
 from services.commission.benefits.entitlement.refusals import BenefitAlreadyStopped, ReturnAlreadyRecorded
 from services.commission.benefits.entitlement.values import SentPayment
 from services.commission.benefits.stop import api as circumstances
@@ -22,20 +30,21 @@ NUMBER_CHOICE_SCHEMA = {"type": "string", "send_blank": True}
 """A form's options are texts, even if they are numbers."""
 
 
-def offer_entitlement_commands(
-    chain: BenefitChain, entitlement: Entitlement, today: date, language: Language
-) -> Iterator[CandidateCommand]:
+def offer_entitlement_commands(chain: BenefitChain, payout: Payout, language: Language) -> Iterator[CandidateCommand]:
+    entitlement = payout.entitlement
+    today = payout.until
     case = chain.case
     if entitlement.annulled or get_payee(case, entitlement).is_personal_data_erased:
         return
     path_params, grounds = {"entitlement": entitlement.key}, get_titles_of_reasons_to_stop_benefit(case, language)
-    due = {"total": f"{entitlement.calculate_unpaid_sum_for_months(entitlement.get_months_due_for_payment(today)):.2f}"}
+    due = describe_payouts([payout])
+    pay = partial(CandidateCommand, summary_values=due, omitted_fields=("total",))
     if is_granted_in_kind(case):
-        yield CandidateCommand("hand-over", api.record_benefit_payment, path_params, summary_values=due)
+        yield pay("hand-over", api.record_benefit_payment, path_params)
     elif entitlement.get_months_due_for_payment(date.max):
         # A valid example might be the current account, and a command that changes nothing is not offered.
         yield CandidateCommand("name-account", api.set_bank_account, path_params, example={"iban": "KZ"})
-        yield CandidateCommand("record-payment", api.record_benefit_payment, path_params, summary_values=due)
+        yield pay("record-payment", api.record_benefit_payment, path_params)
         yield CandidateCommand("choose-cash", api.choose_cash_payment, path_params)
     returnable = entitlement.unreturned_payments
     if returnable and not is_granted_in_kind(case):
@@ -43,6 +52,7 @@ def offer_entitlement_commands(
     yield from _offer_to_settle_returns(case, entitlement)
     yield from _offer_stop_commands(entitlement, grounds, today)
     yield from _offer_repayment_commands(case, entitlement)
+    yield from _offer_debt_commands(chain, entitlement)
 
 
 def _offer_stop_commands(entitlement: Entitlement, grounds: dict[str, str], today: date) -> Iterator[CandidateCommand]:
@@ -144,6 +154,30 @@ def _offer_repayment_commands(case: Case, entitlement: Entitlement) -> Iterator[
             schema={} if is_only else {"repayment": NUMBER_CHOICE_SCHEMA},
             summary_values={"total": f"{repayments[0].sum:.2f}"} if is_only else {},
             explain_any_refusal=True,
+        )
+
+
+def _offer_debt_commands(chain: BenefitChain, entitlement: Entitlement) -> Iterator[CandidateCommand]:
+    path_params = {"entitlement": entitlement.key}
+    if owed := entitlement.overpaid_amount:
+        yield CandidateCommand(
+            "write-off-debt", api.write_off_debt, path_params, summary_values={"total": f"{owed:.2f}"}
+        )
+    if entitlement.write_offs:
+        choices = {
+            str(one.ordinal): _label(one.ordinal, chain.case.calendar.to_local_date(one.at), total(one.sums))
+            for one in entitlement.write_offs.values()
+        }
+        yield CandidateCommand(
+            "undo-write-off",
+            api.cancel_write_off,
+            path_params,
+            choices={"write_off": choices},
+            schema={"write_off": NUMBER_CHOICE_SCHEMA},
+        )
+    if error := calculate_error_of_earlier_release(chain.entitlements):
+        yield CandidateCommand(
+            "correct-balance", api.correct_balance, path_params, summary_values=describe_error(error)
         )
 
 

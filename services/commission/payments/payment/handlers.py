@@ -10,7 +10,6 @@ from collections.abc import Sequence
 from datetime import date
 from decimal import Decimal
 from functools import partial
-from typing import NamedTuple
 from uuid import UUID, uuid4
 
 from services.commission.benefits.confirmation.domain import ConfirmationRequest, Proposal
@@ -23,6 +22,12 @@ from services.commission.benefits.entitlement.payer import load_payer
 from services.commission.benefits.entitlement.payment_handlers import (
     authorize_caller_as_executor,
     load_entitlement_with_case,
+)
+from services.commission.benefits.entitlement.payout import (
+    Payout,
+    plan_payout,
+    require_more_than_raise_due,
+    withhold_for_debts,
 )
 from services.commission.benefits.entitlement.refusals import NobodyCanBePaid, NoPaymentDue, PaymentAwaitsCheckOfReturn
 from services.commission.benefits.entitlement.returned_accounts import (
@@ -46,16 +51,8 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
 
 
-class DuePayment(NamedTuple):
-    """The months of one entitlement that go on a pay list."""
-
-    case: Case
-    entitlement: Entitlement
-    months: tuple[date, ...]
-
-
 async def issue_pay_list(work: UnitOfWork, acting: ActorContext, provider: str, command: CreateBankPayList) -> str:
-    """Pay the provider's due entitlements and return the number of the new pay list.
+    """Pay the provider's due entitlements and return the number of the new pay list, or nothing if all is withheld.
 
     Under the policy `four-eyes`, the command is only queued, and the list is created when a second official confirms
     it. People without usable payment details are left off, and their money stays due. Raises NoPaymentDue or
@@ -70,34 +67,34 @@ async def issue_pay_list(work: UnitOfWork, acting: ActorContext, provider: str, 
     request = ConfirmationRequest(uuid4(), proposal, None, None, acting.account, work.now)
     pay = partial(record_payments_on_new_pay_list, acting=acting, provider=provider, payments=payments)
     await run_or_queue(work, pay, request, is_checked=True)
-    return str(number)
+    return str(number) if any(payment.sums for payment in payments) else ""
 
 
 async def load_queued_pay_list_payments(
     work: UnitOfWork, request: ConfirmationRequest, keys: Sequence[UUID]
-) -> list[DuePayment]:
+) -> list[Payout]:
     """Return the payments for these entitlement keys on a pay list that waits for a second official's confirmation.
 
     Each payment has the months that were due when the list was queued. If the entitlement has changed since then, for
-    example by a stop or a new bank account, the payment has no months and will be left off the list.
+    example by a stop or a new bank account, the payment is empty and will be left off the list.
     """
-    payments = []
+    payments: list[Payout] = []
     for case, entitlement in await load_entitlements_with_cases(work, keys):
         is_unchanged = entitlement.version == request.proposal.pinned_versions[entitlement.key]
-        months = entitlement.get_months_due_for_payment(case.calendar.to_local_date(request.requested_at))
+        until = case.calendar.to_local_date(request.requested_at)
         chain = await load_chain(work, case, entitlement)
         is_payable = is_unchanged and not (
             get_payee(case, entitlement).is_personal_data_erased
             or chain.lags_behind(case, entitlement)
             or chain.find_case_with_contradicted_return()
         )
-        payments.append(DuePayment(case, entitlement, months if is_payable else ()))
+        payments.append(await plan_payout(work, case, entitlement, until if is_payable else date.min, payments))
     return payments
 
 
 async def select_payments_for_next_pay_list(
     work: UnitOfWork, acting: ActorContext, provider: str, today: date, limit: int
-) -> list[DuePayment]:
+) -> list[Payout]:
     """Return the payments for the next pay list. Raises NoPaymentDue or NobodyCanBePaid."""
     payments = await _load_due_payments(work, acting, provider, today, limit)
     if not payments:
@@ -108,26 +105,18 @@ async def select_payments_for_next_pay_list(
 
 
 async def record_payments_on_new_pay_list(
-    work: UnitOfWork, acting: ActorContext, provider: str, payments: Sequence[DuePayment]
+    work: UnitOfWork, acting: ActorContext, provider: str, payments: Sequence[Payout]
 ) -> str:
-    """Record the payments as sent, put them on a new pay list and return its number."""
-    register, lines = await load_pay_list_register(work, provider), []
+    """Record the payments as sent, put them on a new pay list and return its number. What is withheld gets no line."""
+    for payment in payments:
+        await withhold_for_debts(work, payment, acting.account)
+    if not (payments := [payment for payment in payments if payment.sums]):
+        return ""
+    register = await load_pay_list_register(work, provider)
     await work.load_person_keys([register.key_id])
     await _emit_pay_list_drawn_event(work, provider, len(register.lists) + 1, payments)
     order = build_pay_list_order_path(provider, len(register.lists) + 1)
-    for case, entitlement, months in payments:
-        payee, total = get_payee(case, entitlement), f"{entitlement.calculate_unpaid_sum_for_months(months):.2f}"
-        async with save_entitlement_and_budget_on_exit(work, entitlement):
-            entitlement.pay_due_months(max(months), acting.account, work.now, payee.details, order=order)
-        payee_fields = {
-            name: payee.as_personal_data(getattr(payee, name)) for name in ("number", "name", "account", "address")
-        }
-        payment, part = entitlement.sent_payments[-1].ordinal, entitlement.share.part if entitlement.share else None
-        lines.append(
-            PayListLine(
-                application=case.application, sum=total, cash=payee.cash, payment=payment, part=part, **payee_fields
-            )
-        )
+    lines = [await _pay_line(work, payment, order, acting.account) for payment in payments]
     await notify_recipients_who_cannot_be_paid(work, acting, provider)
     register.add_pay_list_to_register(
         len(lines), f"{sum(Decimal(line.sum) for line in lines):.2f}", acting.account, work.now
@@ -137,17 +126,30 @@ async def record_payments_on_new_pay_list(
     return str(len(register.lists))
 
 
-async def _emit_pay_list_drawn_event(
-    work: UnitOfWork, provider: str, number: int, payments: Sequence[DuePayment]
-) -> None:
+async def _pay_line(work: UnitOfWork, payment: Payout, order: str, by: UUID) -> PayListLine:
+    entitlement = payment.entitlement
+    payee = get_payee(payment.case, entitlement)
+    async with save_entitlement_and_budget_on_exit(work, entitlement):
+        entitlement.record_payment(payment.sums, payment.refund, by, work.now, payee.details, order=order)
+    return PayListLine(
+        application=entitlement.application,
+        sum=f"{payment.sent:.2f}",
+        cash=payee.cash,
+        payment=entitlement.sent_payments[-1].ordinal,
+        part=entitlement.share.part if entitlement.share else None,
+        **{name: payee.as_personal_data(getattr(payee, name)) for name in ("number", "name", "account", "address")},
+    )
+
+
+async def _emit_pay_list_drawn_event(work: UnitOfWork, provider: str, number: int, payments: Sequence[Payout]) -> None:
     """Emit the integration event `PayListDrawn`, which says that a new list of payments for the bank was created.
 
     Call this before recording the payments, so that the command's consistency token refers to a case and not to the pay
     list.
     """
     sums = defaultdict[str, list[Decimal]](list)
-    for case, entitlement, months in payments:
-        sums[case.registered.procedure].append(entitlement.calculate_unpaid_sum_for_months(months))
+    for payment in payments:
+        sums[payment.case.registered.procedure].append(payment.sent)
     drawn = PayListDrawn(
         happened_at=work.now,
         provider=provider,
@@ -162,13 +164,13 @@ async def _emit_pay_list_drawn_event(
 
 async def _load_due_payments(
     work: UnitOfWork, acting: ActorContext, provider: str, today: date, limit: int
-) -> list[DuePayment]:
+) -> list[Payout]:
     """Return up to `limit` payments that are due and that the calling official may make. The rest wait for another official.
 
     Raises OfficialIsPartyToCase, DeciderMayNotPay, PaymentAwaitsCheckOfReturn, DepartureNotConfirmed or
     RaiseNotConfirmed if that keeps every due payment back.
     """
-    payments: list[DuePayment] = []
+    payments: list[Payout] = []
     bars: list[OfficialBarredFromCase | PaymentAwaitsCheckOfReturn | DepartureNotConfirmed | RaiseNotConfirmed] = []
     seen = 0
     while (wanted := limit - len(payments)) > 0:
@@ -178,8 +180,8 @@ async def _load_due_payments(
         seen += len(keys)
         for case, entitlement in await load_entitlements_with_cases(work, keys):
             try:
-                if months := await _list_months_to_pay(work, acting, case, entitlement, today):
-                    payments.append(DuePayment(case, entitlement, months))
+                if payment := await _plan_line(work, acting, case, entitlement, today, payments):
+                    payments.append(payment)
             except (
                 OfficialBarredFromCase,
                 PaymentAwaitsCheckOfReturn,
@@ -194,16 +196,21 @@ async def _load_due_payments(
     return payments
 
 
-async def _list_months_to_pay(
-    work: UnitOfWork, acting: ActorContext, case: Case, entitlement: Entitlement, today: date
-) -> tuple[date, ...]:
+async def _plan_line(
+    work: UnitOfWork, acting: ActorContext, case: Case, entitlement: Entitlement, today: date, others: Sequence[Payout]
+) -> Payout | None:
     await require_caller_not_party_to_case(work, acting.identity, case)
     await require_not_barred_from_paying_case(work, case, acting.account)
     if get_payee(case, entitlement).is_personal_data_erased:
-        return ()
+        return None
     await prepare_for_payment(work, case, entitlement)
-    is_held = find_reason_payment_cannot_be_sent(case, entitlement)
-    return () if is_held else entitlement.get_months_due_for_payment(today)
+    if find_reason_payment_cannot_be_sent(case, entitlement):
+        return None
+    payout = await plan_payout(work, case, entitlement, today, others)
+    await require_more_than_raise_due(work, payout)
+    for withholding in payout.withholdings:
+        await require_caller_not_party_to_case(work, acting.identity, withholding.case)
+    return None if payout.is_empty else payout
 
 
 async def notify_recipients_who_cannot_be_paid(work: UnitOfWork, acting: ActorContext, provider: str) -> str:

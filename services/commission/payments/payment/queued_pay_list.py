@@ -1,7 +1,5 @@
 """A pay list that waits for a second official."""
 
-from decimal import Decimal
-
 from services.commission.benefits.confirmation.confirmable import (
     Confirmable,
     PayeePage,
@@ -17,8 +15,8 @@ from services.commission.benefits.entitlement.payee import (
     list_payment_details_changes,
 )
 from services.commission.benefits.entitlement.payer import load_payer
+from services.commission.benefits.entitlement.payout import Payout, describe_payouts
 from services.commission.payments.payment.handlers import (
-    DuePayment,
     find_cases_whose_account_bounced_payment,
     load_queued_pay_list_payments,
     record_payments_on_new_pay_list,
@@ -32,7 +30,7 @@ PAYEES_PER_PAGE = 100
 
 async def _pay_unchanged_lines(work: UnitOfWork, acting: ActorContext, request: ConfirmationRequest, _: None) -> str:
     drawn = await load_queued_pay_list_payments(work, request, list(request.proposal.pinned_versions))
-    if not (payments := [payment for payment in drawn if payment.months]):
+    if not (payments := [payment for payment in drawn if not payment.is_empty]):
         raise ConfirmationOutdated
     return await record_payments_on_new_pay_list(work, acting, request.proposal.provider, payments)
 
@@ -43,12 +41,13 @@ async def _describe_pay_list(
     if request.state != "waiting":
         return {}
     drawn = await load_queued_pay_list_payments(work, request, list(request.proposal.pinned_versions))
-    sums = [payment.entitlement.calculate_unpaid_sum_for_months(payment.months) for payment in drawn if payment.months]
-    left_off = {"changed_since": len(drawn) - len(sums)} if len(sums) < len(drawn) else {}
+    changed = sum(payment.is_empty for payment in drawn)
+    left_off = {"changed_since": changed} if changed else {}
     payer, numbers = await load_payer(work, request.proposal.provider), {p.case.registered.number for p in drawn}
     returned = numbers.intersection(await find_cases_whose_account_bounced_payment(work, payer.code, payer.today))
     warning = {"returned_cases": tuple(sorted(returned))} if returned else {}
-    return {"recipients": len(sums), **left_off, "total": f"{sum(sums, Decimal(0)):.2f}", **warning}
+    recipients = sum(bool(payment.sums) for payment in drawn)
+    return {"recipients": recipients, **left_off, **describe_payouts(drawn), **warning}
 
 
 async def _list_payees(work: UnitOfWork, request: ConfirmationRequest, page: int, language: Language) -> PayeePage:
@@ -59,8 +58,8 @@ async def _list_payees(work: UnitOfWork, request: ConfirmationRequest, page: int
     return [_build_payee_line(payment, language) for payment in drawn], -(-len(keys) // PAYEES_PER_PAGE)
 
 
-def _build_payee_line(payment: DuePayment, language: Language) -> ConfirmationLineResponse:
-    case, entitlement, months = payment
+def _build_payee_line(payment: Payout, language: Language) -> ConfirmationLineResponse:
+    case, entitlement = payment.case, payment.entitlement
     payee, sent = get_payee(case, entitlement), entitlement.sent_payments
     return ConfirmationLineResponse(
         application=case.application,
@@ -68,10 +67,10 @@ def _build_payee_line(payment: DuePayment, language: Language) -> ConfirmationLi
         name=payee.name,
         iin=payee.number,
         account=format_payment_details(payee.details, language),
-        sum=f"{entitlement.calculate_unpaid_sum_for_months(months):.2f}",
-        left_off=not months,
+        sum=f"{payment.sent:.2f}",
+        left_off=payment.is_empty,
         account_changed=sent[-1].to != payee.details if sent else bool(list_payment_details_changes(case, entitlement)),
-        repeated=any(earlier.month in months for earlier in sent),
+        repeated=any(earlier.month in payment.sums for earlier in entitlement.returned_payments),
     )
 
 
