@@ -223,11 +223,9 @@ async def test_reduction_of_a_paid_month_is_owed(district: District) -> None:
     assert await grant(district, application, "uneven") is None
     district.set_date(6, 20)
     assert await district.issue_pay_list() == [(0, "1200.00")]
-    assert await recalculate(district, application, "2016-04-01", rate="0") == "no-payment-left"
     assert await recalculate(district, application, "2016-06-01", rate="0") is None
     assert await district.get_reserved_and_owed() == ("1200.00", "300.00")
     await district.office.post_ok(EXECUTOR, f"/entitlements/{application}/returns", sum="300")
-    assert await recalculate(district, application, "2016-06-01", rate="900") == "x"
     await require_journal_to_agree(district)
 
 

@@ -266,12 +266,12 @@ class TestStops:
         office, grant = district.office, await district.create_grant(0, "monthly", count="100")
         await district.issue_pay_list()
         await stop(district, grant, "moved-away", "2016-04-15")
-        await office.post_ok(EXECUTOR, f"/entitlements/{grant}/returns", sum="100")
+        await district.set_budget("100")
         await decide(office, grant, await complain(office, grant, "stop"))
         [request] = await get_waiting_paths(district)
-        assert await office.post_refused(EXECUTOR, f"{request}/approval") == "given-back-already"
+        assert await office.post_refused(EXECUTOR, f"{request}/approval") == "budget-spent"
         await office.post_ok(EXECUTOR, f"{request}/rejection", reason="-")
-        await office.post_ok(EXECUTOR, f"/entitlements/{grant}/returns/undone", reason="-")
+        await district.set_budget("900")
         await office.wait_until_processed()
         problems, _ = await find_missing_event_handler_results(office.node, str(UUID(int=grant.int - 1)), 1)
         assert problems == []

@@ -4,12 +4,10 @@ The district's applications arrive on 11 April 2016 and are first decided on the
 """
 
 from datetime import UTC, date, datetime
-from decimal import Decimal
 from uuid import UUID
 
 import pytest
 
-from services.commission.benefits.entitlement.balance import spread_received_sums_over_months
 from shared.case.money.payment_status import get_granted_benefit
 from shared.case.successors import calculate_increase_over_earlier_grants
 from shared.contracts.intake import WithdrawalRequested
@@ -52,14 +50,6 @@ async def get_reserved(district: District, year: int) -> str:
 
 def set_next_january(district: District) -> None:
     district.office.clock.at = datetime(2017, 1, 16, 5, tzinfo=UTC)
-
-
-def test_received_sums_count_towards_their_own_month_first() -> None:
-    march, april, may = (date(2026, month, 1) for month in (3, 4, 5))
-    counted = spread_received_sums_over_months(
-        {april: Decimal(1), may: Decimal(7)}, dict.fromkeys([march, april, may], Decimal(3))
-    )
-    assert counted == {march: 3, april: 2, may: 3}
 
 
 async def test_returned_payment_of_the_old_decision_is_paid_once_by_the_successor(district: District) -> None:

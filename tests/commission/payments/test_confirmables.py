@@ -13,6 +13,7 @@ from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetai
 from shared.contracts.personal import derive_provider_encryption_key_id
 from tests.commission.confirmations import get_waiting_paths, set_policy
 from tests.commission.contracts import OTHER_IBAN, win_grant
+from tests.commission.debts import lose_debt_as_earlier_release
 from tests.commission.district import IINS, District
 from tests.commission.office import CLERK, EXECUTOR, HEAD, CommissionDriver
 from tests.commission.revocations import quash_revocation, revoke
@@ -68,6 +69,12 @@ async def prepare_benefit(office: CommissionDriver) -> tuple[District, Actions]:
     }
 
 
+async def prepare_wrong_balance(office: CommissionDriver) -> tuple[District, Actions]:
+    district = await open_district(office)
+    path = f"/entitlements/{await lose_debt_as_earlier_release(district)}/balance-correction"
+    return district, {"balance-correction": partial(office.post_ok, EXECUTOR, path, reason="-")}
+
+
 async def prepare_list(office: CommissionDriver) -> tuple[District, Actions]:
     district = await open_district(office)
     listed = await district.create_approved_list([0])
@@ -110,7 +117,8 @@ async def test_request_cannot_be_confirmed_after_its_command_ran_without_it(
     office: CommissionDriver, monkeypatch: pytest.MonkeyPatch, kind: ConfirmationKind
 ) -> None:
     """The first request escapes being replaced, as a differently worded one or that of an earlier release can."""
-    prepare = {"contract": prepare_contract, "list": prepare_list}.get(kind.partition("-")[0], prepare_benefit)
+    preparers = {"contract": prepare_contract, "list": prepare_list, "balance": prepare_wrong_balance}
+    prepare = preparers.get(kind.partition("-")[0], prepare_benefit)
     district, actions = await prepare(office)
     for name in ACTIONS_BEFORE_KIND.get(kind, ()):
         await actions[name]()

@@ -124,7 +124,8 @@ class TestCircumstance:
         assert await district.get_reserved_and_owed() == ("21709.99", "11104.99")
         district.set_date(6, 1)
         assert await district.issue_pay_list() == []
-        assert await district.lift_circumstance(0, "mistaken", "moved-away") == "given-back-already"
+        assert await district.lift_circumstance(0, "mistaken", "moved-away") is None
+        assert await district.issue_pay_list() == [(0, "2500.01")]
 
     async def test_circumstance_withholds_a_share_before_or_after_the_lists_approval(self, district: District) -> None:
         await district.record_circumstance(0, "2015-02-01")

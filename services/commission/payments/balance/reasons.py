@@ -19,6 +19,7 @@ from shared.case.money.payment_status import get_granted_sum_by_month, get_title
 from shared.case.money.recalculations import list_recalculations
 from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.money import PaymentWithheld
+from shared.contracts.recalculations import BenefitRecalculated
 from shared.texts.amounts import format_money
 from shared.texts.languages import Language
 from shared.texts.texts import load_display_names
@@ -52,7 +53,8 @@ def explain_decisions(cases: Sequence[Case]) -> Iterator[Reason]:
     for case in cases:
         decision = case.get_latest_event(ApplicationDetermined)
         assert decision
-        for event in (decision, *list_recalculations(case)):
+        events: list[ApplicationDetermined | BenefitRecalculated] = [decision, *list_recalculations(case)]
+        for event in events:
             after = get_granted_sum_by_month(event.gives) if event.gives else {}
             changed = {m: after.get(m, ZERO) for m in (*before, *after) if before.get(m) != after.get(m)}
             day = case.calendar.to_local_date(event.happened_at)

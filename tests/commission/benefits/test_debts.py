@@ -1,0 +1,217 @@
+"""Debts and refunds of a chain. The benefit is 600 tenge a month from April to June, and April is paid."""
+
+from datetime import UTC, datetime
+from typing import Any
+from uuid import UUID
+
+import pytest
+
+from shared.contracts.recalculations import BenefitRecalculated
+from tests.commission.calculated import apply, require_journal_to_agree
+from tests.commission.confirmations import get_waiting_paths, set_policy
+from tests.commission.debts import lose_debt_as_earlier_release, pay_april, set_rate, stop_from
+from tests.commission.district import District
+from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
+from tests.commission.revocations import complain, decide
+from tests.commission.successors import get_entitlement, grant, load_current_case, replace_grant
+
+
+@pytest.fixture
+async def district(office: CommissionDriver) -> District:
+    return await District(office, applicant_kind="citizen").set_up()
+
+
+async def post(district: District, application: UUID, command: str, **fields: Any) -> str | None:
+    """Return the error code if it is refused."""
+    return (await district.office.post(EXECUTOR, f"/entitlements/{application}/{command}", **fields)).json().get("code")
+
+
+async def pay_until_june(district: District) -> list[str]:
+    district.set_date(6, 20)
+    return [amount for _, amount in await district.issue_pay_list()]
+
+
+def select_sums(figures: dict[str, Any]) -> dict[str, float]:
+    return {name: float(value) for name, value in figures.items() if name not in ("month", "why") and float(value)}
+
+
+async def read_statement(district: District, year: int = 2016) -> Any:
+    await require_journal_to_agree(district)
+    return await district.office.get_json(HEAD, f"{district.payments_path}/statement?year={year}")
+
+
+async def read_totals(district: District, year: int = 2016) -> dict[str, float]:
+    return select_sums((await read_statement(district, year))["total"])
+
+
+async def read_months(district: District, application: UUID) -> list[dict[str, float]]:
+    balance = await district.office.get_json(EXECUTOR, f"/applications/{application}/balance")
+    return [select_sums(month) for month in balance["months"]]
+
+
+class TestRefund:
+    @pytest.mark.parametrize("has_successor", [False, True])
+    async def test_won_complaint_refunds_a_repayment(self, district: District, has_successor: bool) -> None:
+        first = await pay_april(district)
+        newest = await replace_grant(district, first, "quarter") if has_successor else first
+        await stop_from(district, newest, 4)
+        assert await post(district, first, "returns", sum="10") is None
+        await decide(district.office, newest, await complain(district.office, newest, "stop"))
+        assert (await read_months(district, first))[0] == {"granted": 600, "sent": 600, "repaid": 10, "due": 10}
+        assert await pay_until_june(district) == ["1210.00"]
+        assert await district.get_reserved_and_owed() == ("1800.00", "0.00")
+        assert await read_totals(district) == {"committed": 1810, "sent": 1810, "repaid": 10}
+
+    async def test_repaid_month_can_be_raised_again(self, district: District) -> None:
+        application = await pay_april(district)
+        await set_rate(district, application, 400)
+        assert await post(district, application, "returns", sum="200") is None
+        await set_rate(district, application, 600)
+        assert await pay_until_june(district) == ["1400.00"]
+        assert await read_totals(district) == {"committed": 2000, "sent": 2000, "repaid": 200}
+
+
+class TestReduction:
+    async def test_benefit_can_lose_all_payments_and_get_them_back(self, district: District) -> None:
+        application = await pay_april(district)
+        await set_rate(district, application, 0)
+        assert await district.get_reserved_and_owed() == ("600.00", "600.00")
+        assert await read_months(district, application) == [{"sent": 600, "owed": 600}, {}, {}]
+        assert await pay_until_june(district) == []
+        await set_rate(district, application, 600)
+        assert await pay_until_june(district) == ["1200.00"]
+
+    async def test_successor_establishes_an_overpayment_of_its_predecessor(self, district: District) -> None:
+        first = await pay_april(district)
+        await pay_until_june(district)
+        successor = await replace_grant(district, first, "quarter")
+        await set_rate(district, successor, 200)
+        assert await district.get_reserved_and_owed() == ("1800.00", "1200.00")
+        told = (await load_current_case(district, successor)).get_latest_event(BenefitRecalculated)
+        assert told.owed_in_all == "1200.00"
+        assert await post(district, first, "returns", sum="1200") is None
+        assert await read_totals(district) == {"committed": 1800, "sent": 1800, "repaid": 1200}
+
+    async def test_stop_leaves_the_debt_of_a_reduced_successor(self, district: District) -> None:
+        successor = await replace_grant(district, await pay_april(district), "quarter")
+        await set_rate(district, successor, 300)
+        district.set_date(5, 20)
+        await stop_from(district, successor, 5)
+        assert await read_totals(district) == {"committed": 600, "sent": 600, "owed": 300}
+
+    async def test_debt_that_an_earlier_release_lost_is_claimed_only_by_an_official(self, district: District) -> None:
+        async def read_debt_and_findings() -> tuple[str, list[str]]:
+            statement = await read_statement(district)
+            return statement["total"]["owed"], [one["finding"] for one in statement["unsettled"]]
+
+        successor = await lose_debt_as_earlier_release(district)
+        assert await read_debt_and_findings() == ("0.00", ["wrong-balance"])
+        assert (await district.office.put(EXECUTOR, f"/entitlements/{successor}/cash")).is_success
+        assert await read_debt_and_findings() == ("0.00", ["wrong-balance"])
+        assert await post(district, successor, "balance-correction", reason="-") is None
+        assert await read_debt_and_findings() == ("300.00", [])
+        assert await post(district, successor, "balance-correction", reason="-") == "balance-already-correct"
+
+
+class TestWithholding:
+    async def test_debt_is_not_withheld_without_a_rule(self, district: District) -> None:
+        await set_rate(district, await pay_april(district), 550)
+        assert await pay_until_june(district) == ["1100.00"]
+
+    async def test_debt_is_withheld_from_the_next_payment(self, district: District) -> None:
+        application = await pay_april(district, withheld=True)
+        await set_rate(district, application, 550)
+        assert await pay_until_june(district) == ["1050.00"]
+        assert await district.get_reserved_and_owed() == ("1650.00", "0.00")
+        assert await read_totals(district) == {"committed": 1650, "sent": 1650}
+        assert await read_months(district, application) == [
+            {"granted": 550, "sent": 600, "repaid": 50},
+            {"granted": 550, "sent": 500, "withheld": 50},
+            {"granted": 550, "sent": 550},
+        ]
+
+    async def test_withheld_sum_is_refunded_with_its_debt(self, district: District) -> None:
+        application = await pay_april(district, withheld=True)
+        await set_rate(district, application, 550)
+        await pay_until_june(district)
+        await set_rate(district, application, 600)
+        assert await pay_until_june(district) == ["150.00"]
+        assert await read_totals(district) == {"committed": 1800, "sent": 1800}
+
+    async def test_debt_returns_if_the_withheld_month_is_stopped(self, district: District) -> None:
+        """April has 400 too much, so all of May is withheld."""
+        application = await pay_april(district, withheld=True)
+        await set_rate(district, application, 200)
+        district.set_date(5, 20)
+        await district.office.wait_until_processed()
+        assert (await district.office.post(EXECUTOR, f"{district.payments_path}/pay-lists")).json()["id"] == ""
+        assert await district.get_reserved_and_owed() == ("800.00", "200.00")
+        await stop_from(district, application, 5)
+        assert await read_totals(district) == {"committed": 600, "sent": 600, "owed": 400}
+
+    async def test_two_lines_withhold_a_debt_once(self, district: District) -> None:
+        await set_rate(district, await pay_april(district, withheld=True), 550)
+        assert await grant(district, await apply(district, rate="700"), "quarter") is None
+        district.set_date(7, 1)
+        assert sum(float(amount) for _, amount in await district.issue_pay_list()) == 2 * 550 + 700 - 50
+
+    async def test_next_years_grant_settles_a_debt_once_it_is_undisputed(self, district: District) -> None:
+        office = district.office
+        first = await pay_april(district, withheld=True)
+        await stop_from(district, first, 4)
+        complaint = await complain(office, first, "stop")
+        office.clock.at = datetime(2017, 1, 16, 5, tzinfo=UTC)
+        await district.set_budget("3000", 2017)
+        second = await district.create_application(0, received_at=office.clock.at, answers={"rate": "1000"})
+        assert await grant(district, second, "quarter") is None
+        assert await district.issue_pay_list() == [(0, "1000.00")]
+        await decide(office, first, complaint, "dismissed")
+        office.clock.at = datetime(2017, 2, 1, 5, tzinfo=UTC)
+        assert await post(district, second, "payments", total="1000") == "payment-sum-changed"
+        assert await post(district, second, "payments", total="400") is None
+        assert await read_totals(district, 2016) == {"committed": 600, "sent": 600}
+        assert await read_totals(district, 2017) == {"committed": 2400, "sent": 1400, "due": 1000}
+
+
+class TestWritingOff:
+    async def test_write_off_ends_the_debt_but_frees_no_money(self, district: District) -> None:
+        application = await pay_april(district)
+        assert await post(district, application, "write-offs", reason="-") == "no-debt-to-write-off"
+        await district.record_circumstance(0, "2016-04-15")
+        assert await post(district, application, "write-offs", sum="600.01", reason="-") == "write-off-exceeds-debt"
+        assert await post(district, application, "write-offs", sum="100", reason="-") is None
+        assert await post(district, application, "write-offs", reason="No estate") is None
+        assert await district.get_reserved_and_owed() == ("600.00", "0.00")
+        assert await post(district, application, "write-offs/undone", write_off=1, reason="-") is None
+        assert await post(district, application, "write-offs/undone", write_off=1, reason="-") == "unknown-write-off"
+        assert await read_totals(district) == {"committed": 600, "sent": 600, "written_off": 500, "owed": 100}
+        shown = await get_entitlement(district, application)
+        assert [(one["sum"], one["reason"]) for one in shown["write_offs"]] == [("500.00", "No estate")]
+
+    async def test_forgiven_money_is_not_paid_again(self, district: District) -> None:
+        application = await pay_april(district)
+        await set_rate(district, application, 400)
+        assert await post(district, application, "write-offs", reason="-") is None
+        await set_rate(district, application, 600)
+        assert await pay_until_june(district) == ["1200.00"]
+        assert await read_totals(district) == {"committed": 1800, "sent": 1800}
+
+
+async def test_only_unconfirmed_raises_wait(district: District) -> None:
+    """May rises to 700 with a confirmation. Then June rises twice without one."""
+
+    async def confirm() -> None:
+        [request] = await get_waiting_paths(district)
+        await district.office.post_ok(EXECUTOR, f"{request}/approval")
+
+    application = await pay_april(district)
+    await set_policy(district, "four-eyes", on=True)
+    await set_rate(district, application, 700, month=5)
+    await confirm()
+    await set_rate(district, application, 900, month=6)
+    await set_rate(district, application, 1000, month=6)
+    await set_policy(district, "four-eyes", on=False)
+    assert await pay_until_june(district) == ["1400.00"]
+    assert await post(district, application, "payments") == "raise-not-confirmed"
+    await confirm()
+    assert await pay_until_june(district) == ["300.00"]

@@ -1,0 +1,46 @@
+"""A benefit of 600 tenge a month from April to June, whose rate can be recalculated."""
+
+from uuid import UUID
+
+import pytest
+
+from services.commission.benefits.entitlement import updates
+from services.commission.benefits.entitlement.domain import Entitlement
+from tests.commission.calculated import FIELDS, MONTHLY, apply, recalculate
+from tests.commission.district import District
+from tests.commission.office import EXECUTOR
+from tests.commission.successors import grant, replace_grant
+
+BENEFIT = {"code": "quarter", "amount": "rate", "times": 3, **MONTHLY}
+
+
+async def pay_april(district: District, *, withheld: bool = False) -> UUID:
+    recovery = {"assumed": True, "withheld": withheld}
+    await district.publish_edition(False, what=[BENEFIT], fields=FIELDS, once_a_year=None, recovery=recovery)
+    application = await apply(district, rate="600")
+    assert await grant(district, application, "quarter") is None
+    assert await district.issue_pay_list() == [(0, "600.00")]
+    return application
+
+
+async def set_rate(district: District, application: UUID, rate: int, month: int = 4) -> None:
+    assert await recalculate(district, application, f"2016-{month:02}-01", rate=str(rate)) is None
+
+
+async def stop_from(district: District, application: UUID, month: int) -> None:
+    path = f"/entitlements/{application}/stop"
+    await district.office.post_ok(EXECUTOR, path, ground="moved-away", since=f"2016-{month:02}-15")
+
+
+async def lose_debt_as_earlier_release(district: District) -> UUID:
+    """Return the successor. Of April's 600 tenge, 300 were moved to May, which is stopped."""
+    first = await pay_april(district)
+    successor = await replace_grant(district, first, "quarter")
+    district.set_date(5, 20)
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(updates, "rebalance_chain", lambda *_: None)
+        patch.setattr(updates, "correct_balance_of_earlier_release", lambda *_: None)
+        patch.setattr(Entitlement, "recalculate", lambda one, *args: one._record_benefit_recalculated(*args, False))
+        await set_rate(district, successor, 300)
+        await stop_from(district, successor, 5)
+    return successor
