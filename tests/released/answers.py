@@ -9,8 +9,8 @@ UNCOMPARED_MEDIA_TYPES = ("application/pdf", "application/vnd.", "text/html", "i
 """For these media types, only the status and the type are compared, not the content."""
 ANY_VALUE = "(any)"
 """Stands in a recorded response for a value that depends on a running clock, or that the release got wrong."""
-VOLATILE_PATH_PATTERN = re.compile(r"\.(correlation|cursor)$")
-"""Matches fields whose values differ from one request to the next."""
+VOLATILE_PATH_PATTERN = re.compile(r"\.(correlation|cursor|recovery_codes_left)$")
+"""Matches fields whose values differ from one request to the next. The test logs in with a recovery code."""
 DTSTAMP_PATTERN = re.compile(r"^DTSTAMP:.*\n?", re.MULTILINE)
 PROSE_PATH_PATTERN = re.compile(
     r"because|\.role_name$|\.status\.title$|\.messages\[\d+\]\.(title|text)$|^\[2\]\.(title|detail|fix)$"
@@ -45,6 +45,8 @@ def find_differences(
         or is_reworded(old, new, path, translated)
     ):
         return
+    if path.endswith(".says") and isinstance(old, list) and len(old) < len(new or ()):
+        new = [row for row in new if row["title"] in {one["title"] for one in old}]  # A command's summary may grow.
     if isinstance(old, dict) and isinstance(new, dict):
         yield from (f"{path}.{key} is gone; was {_abbreviate(old[key])}" for key in old.keys() - new.keys())
         for key in old.keys() & new.keys():
@@ -96,6 +98,8 @@ def _row_id(row: Any) -> Any:
         return None
     if {"name", "href", "method"} <= row.keys():
         return row["name"], row["href"]
+    if {"provider", "name", "on"} <= row.keys():  # a policy
+        return row["provider"], row["name"]
     return next((row[key] for key in ("code", "id", "application") if key in row), None)
 
 
