@@ -32,11 +32,12 @@ def find_differences(
     new: Any,
     path: str = "",
     translated: Collection[str] = (),
-    is_closed: Callable[[str], bool] = lambda _: False,
+    is_closed: Callable[[str], bool] | None = None,
 ) -> Iterator[str]:
     """Yield each changed or removed value. Added keys, named rows and calendar lines are allowed.
 
-    `is_closed` tells whether the list at a path may gain no rows, such as a queue or a payment order.
+    `is_closed` tells whether the list at a path may gain no rows, such as a queue or a payment order. A release that
+    names such lists also lets a command's summary (`says`) gain rows.
     """
     if (
         old in (new, ANY_VALUE)
@@ -45,13 +46,13 @@ def find_differences(
         or is_reworded(old, new, path, translated)
     ):
         return
-    if path.endswith(".says") and isinstance(old, list) and len(old) < len(new or ()):
-        new = [row for row in new if row["title"] in {one["title"] for one in old}]  # A command's summary may grow.
+    if is_closed and path.endswith(".says") and isinstance(old, list) and len(old) < len(new or ()):
+        new = [row for row in new if row["title"] in {one["title"] for one in old}]
     if isinstance(old, dict) and isinstance(new, dict):
         yield from (f"{path}.{key} is gone; was {_abbreviate(old[key])}" for key in old.keys() - new.keys())
         for key in old.keys() & new.keys():
             yield from find_differences(old[key], new[key], f"{path}.{key}", translated, is_closed)
-    elif isinstance(old, list) and isinstance(new, list) and len(old) != len(new) and is_closed(path):
+    elif isinstance(old, list) and isinstance(new, list) and len(old) != len(new) and is_closed and is_closed(path):
         yield f"{path}: was {len(old)} rows, is {len(new)}; gone {_name_rows(old, new)}, added {_name_rows(new, old)}"
     elif isinstance(old, list) and isinstance(new, list) and len(old) == len(new := _filter_to_old_rows(old, new)):
         for index, (before, today) in enumerate(zip(old, new, strict=True)):

@@ -138,7 +138,7 @@ async def test_restored_backup_gives_the_released_responses(restored: RestoredIn
     for line in gzip.decompress((restored.release / "answers.jsonl.gz").read_bytes()).splitlines():
         person_name, path, language, *was = json.loads(line)
         now = await restored.fetch(person_name, path, language, recorded=was[2])
-        is_closed = partial(is_closed_list, closed_lists, path)
+        is_closed = partial(is_closed_list, closed_lists, path) if closed_lists else None
         found += [f"{path} {one}" for one in find_differences(was, now, translated=translated, is_closed=is_closed)]
     assert_only_corrections_differ(restored.release, "responses", found)
 
