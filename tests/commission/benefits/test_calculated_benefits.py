@@ -194,7 +194,7 @@ async def test_stopped_month_is_indexed_although_another_grant_covers_it(distric
     await require_journal_to_agree(district)
 
 
-async def test_figure_from_a_file_indexes_all_but_a_repaid_month(
+async def test_figure_from_a_file_indexes_a_repaid_month_too(
     district: District, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     for since in (date(2016, 4, 1), date(2016, 7, 1)):
@@ -210,11 +210,11 @@ async def test_figure_from_a_file_indexes_all_but_a_repaid_month(
     monkeypatch.setenv("REGLAMENT_FIGURES", str(figures))
     for _ in range(2):
         await indexation.index_by_figures_in_files(district.office.node)
-    for application, sums in ((plain, ["1050.00"] * 3), (repaid, ["900.00", "950.00", "950.00"])):
+    for application, sums in ((plain, ["1050.00"] * 3), (repaid, ["950.00"] * 3)):
         gives = get_current_benefit(await load_current_case(district, application))
         assert gives
         assert [payment.sum for payment in (gives.schedule or ())[6:]] == sums
-    assert await district.issue_pay_list() == [(0, "50.00")]
+    assert await district.issue_pay_list() == [(0, "50.00"), (1, "50.00")]
     await require_journal_to_agree(district)
 
 

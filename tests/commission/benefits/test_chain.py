@@ -240,19 +240,6 @@ class TestStops:
         await stop(district, grant, "moved-away", "2016-05-16")
         assert not list_quashed_stops_awaiting_resumption(await load_current_case(district, grant))
 
-    async def test_return_is_not_offered_once_a_successor_has_its_repayment(self, district: District) -> None:
-        office, old = district.office, await district.create_grant(0, "once", count="1000")
-        await district.issue_pay_list()
-        await office.post_ok(EXECUTOR, f"/entitlements/{old}/sent-back", month="2016-04-01", reason="-")
-        new = await replace_grant(district, old, "once", count="1000")
-        await office.put(EXECUTOR, f"/entitlements/{new}/account", iban=IBAN)
-        await district.issue_pay_list()
-        await office.post_ok(EXECUTOR, f"/entitlements/{old}/sent-back/undone", payment=1, reason="-")
-        for is_offered in (True, False):
-            offers = await office.get_json(EXECUTOR, f"/entitlements/{old}/commands")
-            assert ("record-sent-back" in [offer["name"] for offer in offers]) == is_offered
-            await office.post_ok(EXECUTOR, f"/entitlements/{new}/returns", sum="100")
-
     async def test_another_services_reaction_to_a_ruling_does_not_carry_it_out(self, district: District) -> None:
         case, ruling = await load_current_case(district, await district.create_grant(0, "index")), uuid4()
         work, handled = await district.office.node.begin_unit_of_work(), {}

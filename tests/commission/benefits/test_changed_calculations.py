@@ -211,6 +211,7 @@ async def test_raise_is_not_paid_until_a_second_official_confirms_it(district: D
     assert await recalculate(district, application, "2016-04-01", rate="9500") is None
     assert await send(district, f"{seen}/approval") == "confirmation-already-closed"
     await set_policy(district, "four-eyes", on=False)
+    assert await district.issue_pay_list() == [(0, "900.00")]
     assert await send(district, f"/entitlements/{application}/payments") == "raise-not-confirmed"
     await district.office.wait_until_processed()
     assert await send(district, f"{district.payments_path}/pay-lists") == "raise-not-confirmed"
@@ -221,15 +222,16 @@ async def test_raise_is_not_paid_until_a_second_official_confirms_it(district: D
     assert all(total in shown for total in ("3600.00", "2100.00")), shown
     assert await district.office.post_refused(HEAD, f"{path}/approval") == "second-official-needed"
     assert await answer_request(district, "approval") is None
-    assert await district.issue_pay_list() == [(0, "950.00")]
+    assert await district.issue_pay_list() == [(0, "50.00")]
 
 
 async def test_successor_waits_for_the_raise_that_it_keeps(district: District) -> None:
     successor = await replace_grant(district, await raise_under_four_eyes(district), "plain")
     await set_policy(district, "four-eyes", on=False)
+    assert await district.issue_pay_list() == [(0, "900.00")]
     assert await send(district, f"/entitlements/{successor}/payments") == "raise-not-confirmed"
     assert await answer_request(district, "approval") is None
-    assert await district.issue_pay_list() == [(0, "9000.00")]
+    assert await district.issue_pay_list() == [(0, "8100.00")]
 
 
 async def test_each_period_has_a_form_with_its_own_answers(district: District) -> None:

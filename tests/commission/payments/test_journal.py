@@ -416,7 +416,7 @@ class TestStatement:
         assert [cell.data_type for row in entries for cell in row if cell.value == "=1+1"] == ["s"]
         assert sorted(row[2] for row in [*entries.values][1:]) == [-600, 150, 200, 300, 900, 1_000_000]
         for sheet in (benefits, months):
-            assert ("Барлығы", 0, 300, 300, 0, 0, 0, 50, 150) in sheet.values
+            assert ("Барлығы", 0, 300, 300, 0, 0, 0, 50, 150, 0) in sheet.values
 
     async def test_statement_says_when_it_is_behind(self, district: District, monkeypatch: pytest.MonkeyPatch) -> None:
         monkeypatch.setattr("services.commission.payments.journal.api.MAX_WAIT_SECONDS", 0)

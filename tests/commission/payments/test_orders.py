@@ -189,13 +189,13 @@ async def test_return_needs_no_second_official_and_closes_the_executors_request(
     assert (await office.get_json(EXECUTOR, f"/entitlements/{grant}"))["held"] == "returned"
 
 
-async def test_payment_that_the_recipient_repaid_cannot_come_back(district: District, treasury: Treasury) -> None:
+async def test_repaid_payment_that_also_comes_back_is_refunded(district: District, treasury: Treasury) -> None:
     grant = await district.create_grant(0)
     await district.issue_pay_list()
     await district.record_circumstance(0, "2016-04-15")
     await district.office.post_ok(EXECUTOR, f"/entitlements/{grant}/returns", sum="1000.00")
-    refused = await treasury.report(name_pay_list(district), (1, "returned"))
-    assert refused == [("returned-payment-was-repaid", "/lines/0/outcome")]
+    assert await treasury.report(name_pay_list(district), (1, "returned")) == []
+    assert (await district.office.get_json(EXECUTOR, f"/entitlements/{grant}"))["due"] == "1000.00"
 
 
 async def test_order_of_a_contract_stays_open_after_a_return(office: CommissionDriver) -> None:

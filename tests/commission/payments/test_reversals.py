@@ -200,7 +200,6 @@ class TestMistakenReturn:
         assert await send(district, paid, "returns", sum="1000") is None
         assert await district.get_reserved_and_owed() == ("1000.00", "0.00")
         assert await read_cabinet(district, paid) == ("1000.00", "1000.00", "0.00")
-        assert "record-sent-back" not in await get_offers(district, paid)
 
     async def test_stopped_month_that_another_grant_has_paid_is_owed(self, district: District) -> None:
         """The second grant pays 100 a month from April to December."""
@@ -220,16 +219,16 @@ class TestMistakenReturn:
         await undo_return(district, paid)
         assert await district.get_reserved_and_owed() == ("2500.00", "1000.00")
         assert await send(district, new, "returns", sum="1000") is None
-        assert await record_return(district, paid) == "returned-too-much"
+        assert await record_return(district, paid) is None
+        assert await pay_again(district, new) == [(0, "1000.00")]
 
-    async def test_debt_for_a_second_payment_stays_in_the_old_case(self, district: District, paid: UUID) -> None:
+    async def test_second_payment_counts_towards_the_successor(self, district: District, paid: UUID) -> None:
         await record_return(district, paid)
         await pay_again(district, paid)
         await undo_return(district, paid)
         await replace_grant(district, paid, "once", count="1500")
-        assert await district.issue_pay_list() == [(0, "500.00")]
-        assert await district.get_reserved_and_owed() == ("2500.00", "1000.00")
-        await send(district, paid, "returns", sum="1000")
+        assert await district.get_reserved_and_owed() == ("2000.00", "500.00")
+        await send(district, paid, "returns", sum="500")
         assert (await district.issue_pay_list(), await district.get_reserved_and_owed()) == ([], ("1500.00", "0.00"))
 
     async def test_undoing_unblocks_the_successor(self, district: District, paid: UUID) -> None:

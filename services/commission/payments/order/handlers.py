@@ -13,7 +13,6 @@ from services.commission.benefits.entitlement.four_eyes import build_entitlement
 from services.commission.benefits.entitlement.payment_handlers import wrap_reference
 from services.commission.benefits.entitlement.publish import build_payment_confirmed_event
 from services.commission.benefits.entitlement.recipient import BenefitRecipient
-from services.commission.benefits.entitlement.refusals import RepaymentExceedsDebt
 from services.commission.benefits.entitlement.returns import make_returned_payments_due_again
 from services.commission.benefits.entitlement.updates import get_payee_pseudonym, save_entitlement_and_budget_on_exit
 from services.commission.benefits.entitlement.values import BankReport
@@ -218,10 +217,7 @@ async def _record_returned_benefit_payment(
     entitlement, ordinal = benefit
     if not (parts := entitlement.list_unreturned_monthly_parts_of_payment(ordinal)):
         return
-    try:
-        await make_returned_payments_due_again(work, line.case, entitlement, parts, reason, acting.account, report)
-    except RepaymentExceedsDebt:
-        raise refusals.ReturnedPaymentWasRepaid(line=line.line) from None
+    await make_returned_payments_due_again(work, line.case, entitlement, parts, reason, acting.account, report)
     for part in parts:
         same = RecordPaymentReturnedByBank(month=part.month, payment=ordinal, reason=reason or "-")
         await close_duplicate_confirmation_requests(
