@@ -74,7 +74,7 @@ async def _undo_work_on_withdrawn_case(work: UnitOfWork, case: Case) -> None:
     if has_taken_over_grant(case):
         await reverse_taken_over_grant(work, case)
     elif determined and determined.gives and case.procedure.gives and is_annulment_pending_or_done(case):
-        await revoke_benefit(work, case, case.procedure.gives, determined.happened_at)
+        await revoke_benefit(work, case)
 
 
 def _combine(*reactions: Reaction) -> Reaction:

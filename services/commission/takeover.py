@@ -3,7 +3,7 @@
 from decimal import Decimal
 
 from services.commission.benefits.entitlement.domain import Entitlement
-from services.commission.benefits.entitlement.earlier_grants import link_application_to_beneficiaries
+from services.commission.benefits.entitlement.grant_coverage import link_application_to_beneficiaries
 from services.commission.benefits.entitlement.handlers import get_yearly_budget_stream_id, list_later_budget_years
 from services.commission.benefits.entitlement.updates import (
     apply_reasons_to_stop_benefit,

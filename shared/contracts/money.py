@@ -21,6 +21,9 @@ class Standing(Contract):
     releases published neither, so there `repaid` is null.
 
     `is_revoked` is true while one of the stops carries out the head's revocation of the grant.
+
+    `kept` lists the months that are stopped or no longer granted, but whose money was not all given back. Earlier
+    releases left it null.
     """
 
     due: tuple[date, ...]
@@ -28,6 +31,7 @@ class Standing(Contract):
     ground: str | None = None
     since: date | None = None
     sums: tuple[str, ...] = ()
+    kept: tuple[date, ...] | None = None
     repaid: str | None = None
     is_revoked: bool = False
 

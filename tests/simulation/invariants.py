@@ -5,10 +5,10 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date, datetime
 from decimal import Decimal
-from itertools import combinations, product
+from itertools import combinations
 from operator import le, lt
 
-from services.commission.benefits.entitlement.paid_for import list_paid_periods
+from services.commission.benefits.entitlement.grant_coverage import load_coverage
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.intake.agencies.feed.projections import FEED_NAME
 from shared.case.annulment import is_annulled
@@ -174,10 +174,8 @@ async def _check_nobody_is_in_two_families(world: World, chains: list[Chain]) ->
 async def _load_family_benefit(world: World, chain: Chain, audited: AuditedCase) -> FamilyBenefit:
     work = await world.office.system.nodes["commission"].begin_unit_of_work()
     case, entitlement = await load_entitlement_with_case(work, audited.case.application)
-    paid_for: set[tuple[str | None, date]] = set()
-    for period in [] if entitlement.replaced_by else await list_paid_periods(work, case, entitlement):
-        marks = (case.registered.applicant.mark, *(member.mark for member in period.household))
-        paid_for.update(product(marks, period.months))
+    held = (await load_coverage(work, case, entitlement)).held
+    paid_for = {(slot.subject, slot.period) for slot in held if isinstance(slot.period, date)}
     events = [event for link in chain for event in link.case.events.values()]
     return FamilyBenefit(audited.known.name, paid_for, entitlement.benefit_stopped_since, events)
 

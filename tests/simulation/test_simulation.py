@@ -72,13 +72,13 @@ async def test_fault_is_found_and_shrunk(office: Office, monkeypatch: pytest.Mon
 async def test_person_who_is_paid_for_twice_is_found(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
     """One person applies twice, and the product is made to overlook the first grant."""
 
-    async def find_no_months(*_: object) -> None:
-        return None
+    async def find_no_grants(*_: object) -> list[object]:
+        return []
 
     first = load_history("calculated-benefit-is-indexed-and-reduced")[:4]
     register, *rest = first
     second = [replace(register, name="B"), *(replace(move, at=move.at.replace(" A", " B")) for move in rest)]
-    monkeypatch.setattr(earlier_grants, "find_months_paid_for_people", find_no_months)
+    monkeypatch.setattr(earlier_grants, "_load_other_coverages", find_no_grants)
     history = await replay(office, [*first, Move("wait", enter={"days": 1}), *second], "moves")
     assert history.violation.invariant == "paid-for-twice"
 

@@ -7,7 +7,8 @@ from collections.abc import Sequence
 from datetime import date
 from decimal import Decimal
 
-from shared.contracts.commission import GrantStopped, MoneyReturned, PaymentMade, PaymentSentBack
+from shared.case.case import Case
+from shared.contracts.commission import Giving, GrantStopped, MoneyReturned, PaymentMade, PaymentSentBack
 from shared.contracts.money import BenefitEvent, GrantResumed, ShareChanged, Standing
 from shared.contracts.successors import EarlierPaymentsCounted, GrantReinstated, GrantReplaced
 
@@ -67,3 +68,12 @@ def complete_standing_of_share(share: ShareChanged) -> ShareChanged:
     overpaid = Decimal(share.sum) if share.paid_at and standing.since else Decimal(0)
     missing = {"sums": (share.sum,) * len(standing.due), "repaid": f"{overpaid - Decimal(standing.owed):.2f}"}
     return share.model_copy(update={"standing": standing.model_copy(update=missing)})
+
+
+def complete_kept_months(case: Case, gives: Giving, standing: Standing) -> Standing:
+    """Add `kept` if it is missing. It names only the first month, if anything was sent and was not all repaid."""
+    if standing.kept is not None:
+        return standing
+    was_sent = case.registered.takeover or any(map(case.get_latest_event, (PaymentMade, EarlierPaymentsCounted)))
+    is_repaid = Decimal(standing.repaid or 0) and not Decimal(standing.owed)
+    return standing.model_copy(update={"kept": (gives.first,) if was_sent and not is_repaid else ()})

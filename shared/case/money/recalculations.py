@@ -5,11 +5,13 @@ from datetime import date
 from decimal import Decimal
 from typing import TypeGuard
 
+from shared.calendar.deadline import add_months
 from shared.case.case import Case
 from shared.contracts.calculation import Calculation
 from shared.contracts.commission import ApplicationDetermined, Giving
 from shared.contracts.intake import Relative
 from shared.contracts.recalculations import BenefitRecalculated
+from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
 from shared.texts.languages import Language
 from shared.texts.texts import format_month
 
@@ -39,26 +41,50 @@ def get_current_benefit(case: Case) -> Giving | None:
 def list_calculations_in_force(case: Case) -> dict[date, Calculation]:
     """Return the calculations of the decision and of later changes of the answers, by the month from which each applies.
 
-    Each applies until the next one's month, whichever of them was made first.
+    Each applies until the next one's month, whichever of them was made first. One from before a late start applies
+    only until that start.
     """
     decision = case.get_latest_event(ApplicationDetermined)
     in_force = {date.min: decision.calculation} if decision and decision.calculation else {}
     for change in filter(is_recalculation_by_official, list_recalculations(case)):
         if change.calculation and change.since:
             in_force[change.since] = change.calculation
+    if (start := find_late_start(case)) and any(date.min < since < start for since in in_force):
+        in_force.setdefault(start, in_force[date.min])
     return dict(sorted(in_force.items()))
+
+
+def find_late_start(case: Case) -> date | None:
+    """Return a calculated benefit's first month, if other grants covered somebody in the months before it."""
+    decision = case.get_latest_event(ApplicationDetermined)
+    if not (decision and decision.calculation and decision.gives and decision.gives.every):
+        return None
+    start = decision.calculation.starts_on
+    return start if start and start > decision.calculation.received else None
+
+
+def list_months_lost_to_late_start(case: Case, gives: Giving) -> list[date]:
+    """A benefit with a fixed number of payments loses none, because it also ends later."""
+    start = find_late_start(case)
+    if not (start and gives.every and case.procedure.gives) or case.procedure.gives.get_benefit(gives.what).times:
+        return []
+    applied_in = get_calculation_of_decision(case).received.replace(day=1)
+    months: list[date] = []
+    while (start := add_months(start, -PAYMENT_INTERVAL_MONTHS[gives.every])) >= applied_in:
+        months.insert(0, start)
+    return months
 
 
 def list_period_starts(case: Case) -> list[date]:
     """Return the months from which the answers differ, in order. The application's period starts with `date.min`."""
-    return sorted({date.min, *list_calculations_in_force(case)})
+    return sorted({date.min, find_late_start(case) or date.min, *list_calculations_in_force(case)})
 
 
 def find_household_of_month(case: Case, month: date) -> tuple[Relative, ...]:
     """Return the people other than the applicant whom this month's sum was calculated for."""
     changes = {one.since: one for one in filter(is_recalculation_by_official, list_recalculations(case)) if one.since}
-    since = max((since for since in changes if since <= month), default=None)
-    listed = changes[since].household if since else None
+    since = max(start for start in list_period_starts(case) if start <= month) if changes else date.min
+    listed = changes[since].household if since in changes else None
     return case.household if listed is None else listed
 
 
@@ -74,7 +100,8 @@ def get_calculation_of_decision(case: Case) -> Calculation:
 
 def describe_recalculated_months(case: Case, language: Language) -> tuple[str, ...]:
     """Name the first month of each recalculation that is in force."""
-    return tuple(format_month(since, language) for since in list_calculations_in_force(case) if since != date.min)
+    months = {one.since for one in filter(is_recalculation_by_official, list_recalculations(case)) if one.since}
+    return tuple(format_month(since, language) for since in sorted(months))
 
 
 def iter_raises(events: Iterable[ApplicationDetermined | BenefitRecalculated]) -> Iterator[tuple[int, Giving, Giving]]:

@@ -10,6 +10,11 @@ commands:
       reason: {title: {kk: "Неліктен күші жойылады (өтініш беруші оқиды)", ru: "Почему отказ отменяется (это прочтёт заявитель)", en: "Why the refusal is cancelled (the applicant reads this)"}}
 
 fields:
+  covered_elsewhere:
+    title:
+      kk: "Бұл адамдарға көмек басқа отбасында тағайындалған. Қалғандары сол мерзім үшін алуы үшін отбасы құрамын түзетіңіз немесе тағайындаған соң сол айларды оларсыз қайта есептеңіз"
+      ru: "На этих людей помощь уже назначена в другой семье. Чтобы остальные получили её за этот срок, исправьте состав семьи или после назначения пересчитайте эти месяцы без них"
+      en: "These people are covered in another family. To pay the others for that period, correct the household, or grant and then recalculate those months without them"
   granted_before: {title: {kk: "Шағымға дейін тағайындалғаны (азайтуға болмайды), теңге", ru: "Назначено до жалобы (меньше нельзя), тенге", en: "Granted before the complaint (the least allowed), tenge"}, format: money}
   recalculated_before:
     title:

@@ -2,30 +2,23 @@
 
 from datetime import date
 from types import SimpleNamespace
-from uuid import UUID, uuid4
+from uuid import uuid4
 
 import pytest
 
 from shared.case.loading import load_case
-from shared.case.money.payment_status import get_granted_sum_by_month
-from shared.case.money.recalculations import find_calculation_of_month, get_current_benefit
+from shared.case.money.recalculations import find_calculation_of_month
 from shared.case.people.parties import (
     CallerIdentity,
     is_caller_party_to_case,
 )
 from shared.identity.digests import compute_iin_or_bin_digest
-from tests.commission.calculated import MONTHLY, NAMED, require_journal_to_agree
+from tests.commission.calculated import require_journal_to_agree
 from tests.commission.district import IINS, District
+from tests.commission.families import BENEFITS, CHILD, FIELDS, build_answers, get_sums, grant_family, move
 from tests.commission.office import HEAD, SECRET, CommissionDriver
 from tests.commission.races import run_with_concurrent_commit
 from tests.commission.successors import TITLE, create_successor, grant, load_current_case, replace_grant
-
-FIELDS = [{"code": "household", "type": "rows", "fields": [{"code": "share", "type": "tenge", **NAMED}], **NAMED}]
-BENEFITS = [
-    {"code": "monthly", "amount": "sum(household.share)", "family": True, "times": 4, **MONTHLY},
-    {"code": "once", "amount": "sum(household.share)", "family": True, **TITLE},
-]
-CHILD = 9
 
 
 @pytest.fixture
@@ -36,34 +29,9 @@ async def district(shared_office: CommissionDriver) -> District:
     return district
 
 
-def build_answers(people: int) -> dict[str, str]:
-    return {f"household.{row}.share": "100.00" for row in range(1, people + 1)}
-
-
-async def grant_family(district: District, *people: int, what: str = "monthly") -> UUID:
-    application = await district.create_application(*people, answers=build_answers(len(people)))
-    assert await grant(district, application, what) is None
-    return application
-
-
-async def move(district: District, application: UUID, month: int, *members: int, **fields: object) -> str | None:
-    """Recalculate for the applicant and these members. Return the error code if that is refused."""
-    household = [{"number": IINS[member], "name": "Әлия"} for member in members]
-    body = {"since": f"2016-{month:02}-01", "answers": build_answers(len(members) + 1), "household": household}
-    path = f"/determinations/{application}/recalculations"
-    response = await district.office.post(HEAD, path, reasons="-", **body | fields)
-    return None if response.is_success else str(response.json()["code"])
-
-
 async def remove_budget(district: District) -> None:
     """Concurrent commands would conflict on a shared budget, whether or not they conflict on the person."""
     await district.publish_edition(False, what=BENEFITS, fields=FIELDS, once_a_year=None, budget=None)
-
-
-async def get_sums(district: District, application: UUID) -> dict[int, int]:
-    gives = get_current_benefit(await load_current_case(district, application))
-    assert gives
-    return {month.month: int(amount) for month, amount in get_granted_sum_by_month(gives).items()}
 
 
 async def test_child_is_paid_for_in_one_family_in_each_month(district: District) -> None:

@@ -12,6 +12,7 @@ from services.commission.benefits.entitlement.values import (
     Repayment,
     SentPayment,
 )
+from shared.case.money.coverage import list_held_months, list_running_months
 from shared.case.money.payment_status import list_covered_months
 from shared.contracts.commission import Giving
 from shared.contracts.money import Standing
@@ -248,9 +249,14 @@ class EntitlementBalance:
 
     @property
     def months_covered_by_benefit(self) -> set[date]:
-        """The months that past and future payments cover."""
-        months = (*self.paid_months, *self.earlier_sums, *self.get_months_due_for_payment(date.max))
-        return list_covered_months(self.gives, months)
+        """The months for which money is due or kept."""
+        return list_covered_months(self.gives, list_held_months(self.gives, self.payment_status))
+
+    @property
+    def kept_months(self) -> tuple[date, ...]:
+        """The months that are no longer granted, but whose money the recipient still has."""
+        kept = {month for month, amount in self.net_received_sum_by_month.items() if amount > 0}
+        return tuple(sorted(kept - list_running_months(self.gives, self.benefit_stopped_since)))
 
     @property
     def cost_to_budget(self) -> Decimal:
@@ -339,6 +345,7 @@ class EntitlementBalance:
             ground=ground,
             since=self.benefit_stopped_since,
             is_revoked=self.revocation_stop is not None,
+            kept=self.kept_months,
         )
 
     def _list_payment_ordinals_recipient_may_keep(self, arose: date, zone: tzinfo) -> tuple[int, ...]:

@@ -5,10 +5,12 @@ from decimal import Decimal
 from itertools import takewhile
 
 from services.commission.benefits.entitlement.earlier_grants import EarlierGrant, collect_covered_months
+from services.commission.benefits.entitlement.grant_coverage import get_year_of_grant, load_grants
 from services.commission.benefits.entitlement.schedule import (
     calculate_scheduled_benefit,
     find_first_free_month,
     raise_to_cancelled_grant,
+    replace_schedule,
 )
 from services.commission.benefits.entitlement.succession import find_earlier_entitlement
 from shared.calendar.deadline import add_months
@@ -17,6 +19,7 @@ from shared.case.award import find_day_of_vote
 from shared.case.case import Case
 from shared.case.money.benefit_calculation import calculate_benefit
 from shared.case.money.benefit_texts import get_benefit_definition
+from shared.case.money.coverage import find_all_subjects
 from shared.case.money.figures import load_entered_reference_amounts
 from shared.case.money.payment_status import list_covered_months, list_payment_months
 from shared.case.successors import get_year_that_grant_counts_for
@@ -50,6 +53,8 @@ async def calculate_benefit_of_case(
         calculator = create_case_calculator(case, day, entered)
         first = await find_first_calculated_month(work, case, proposal.what, covered)
         scheduled = calculate_scheduled_benefit(case, proposal, calculator, first, covered, stated, advice)
+        if not stated and await _has_member_moved_for_year(work, case, proposal, earlier_grants):
+            scheduled = replace_schedule(scheduled, ())
         return scheduled if stated else await _keep_held_sum(work, case, scheduled)
     starts_on = _get_benefit_start_date(case, earlier_grants)
     ordinary = calculate_benefit(gives, proposal, starts_on, day, people, entered, find_day_of_vote(case))
@@ -74,6 +79,21 @@ async def find_first_calculated_month(work: UnitOfWork, case: Case, what: str | 
     if gives and gives.schedule and gives.what == what:
         covered = {month for month in covered if month < gives.first}
     return find_first_free_month(case, covered)
+
+
+async def _has_member_moved_for_year(
+    work: UnitOfWork, case: Case, proposal: Proposed, earlier_grants: list[EarlierGrant]
+) -> bool:
+    """Return whether a successor lists somebody who has left the cancelled grant, and whose year another grant holds.
+
+    It then keeps the cancelled decision's sums and people, as it does in a month that another grant holds.
+    """
+    earlier = await find_earlier_entitlement(work, case)
+    if not earlier or earlier[1].gives.what != proposal.what or get_benefit_definition(case.procedure, proposal).up_to:
+        return False
+    year = get_year_of_grant(earlier[0])
+    staying = find_all_subjects(await load_grants(work, *earlier))
+    return any(slot.period == year and slot.subject not in staying for grant in earlier_grants for slot in grant.barred)
 
 
 async def _keep_held_sum(work: UnitOfWork, case: Case, benefit: Giving) -> Giving:

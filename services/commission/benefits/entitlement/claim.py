@@ -1,7 +1,7 @@
 """The `YearlyBenefitClaim` aggregate, with which earlier releases prevented granting a benefit twice in one year.
 
 No new claims are made, because a claim's stream name reveals the benefit's category. `BenefitRecipient` links a person
-to their grants instead. A stored claim still blocks a second grant, until the decision behind it is corrected.
+to their grants instead. A stored claim still serves as such a link.
 """
 
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
@@ -44,7 +44,7 @@ class YearlyBenefitClaim(Aggregate):
         self.application, self.number, self.is_held = application, number, True
 
     @event(BenefitClaimReleased)
-    def release_benefit_claim(self) -> None:
+    def _record_benefit_claim_released(self) -> None:
         self.is_held = False
 
     @event(BenefitClaimedAgain)

@@ -205,6 +205,11 @@ class Entitlement(EntitlementBalance, Aggregate):
         by: UUID
         at: datetime
 
+    class SparedPaymentClaimed(Aggregate.Event):
+        """The stops no longer spare a returned payment, because another application was granted the same help."""
+
+        ordinal: int
+
     class HoldLifted(Aggregate.Event):
         """The account can be used again, because the return that had blocked it was cancelled."""
 
@@ -541,6 +546,12 @@ class Entitlement(EntitlementBalance, Aggregate):
     def hold_for_returned_account(self, at: datetime) -> None:
         self.has_returned_payment = True
         self.returned_accounts.append(ReturnedAccount(self.payment_details, at))
+
+    @event(SparedPaymentClaimed)
+    def claim_spared_payment(self, ordinal: int) -> None:
+        self.spared_payments = {
+            stop: tuple(one for one in spared if one != ordinal) for stop, spared in self.spared_payments.items()
+        }
 
     @event(HoldLifted)
     def lift_hold(self, at: datetime) -> None:

@@ -38,6 +38,7 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "entitlement.sent-back-contradicted": Entitlement.ReturnContradicted,
     "entitlement.sent-back-confirmed": Entitlement.ReturnConfirmed,
     "entitlement.sent-back-undone": Entitlement.ReturnCancelled,
+    "entitlement.spared-payment-claimed": Entitlement.SparedPaymentClaimed,
     "entitlement.hold-lifted": Entitlement.HoldLifted,
     "entitlement.stopped": Entitlement.BenefitStopped,
     "entitlement.resumed": Entitlement.BenefitResumed,

@@ -18,11 +18,14 @@ from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.earlier_grants import (
     EarlierGrant,
     find_earlier_grants,
-    link_application_to_beneficiaries,
     load_case_answers,
-    load_once_a_year_benefit_grant_records,
+    require_no_overlapping_grant,
 )
-from services.commission.benefits.entitlement.once_for import claim_values
+from services.commission.benefits.entitlement.grant_coverage import (
+    PendingDecision,
+    link_application_to_beneficiaries,
+    load_coverage_in_force,
+)
 from services.commission.benefits.entitlement.refusals import (
     BenefitAlreadyGrantedThisYear,
     NoBudgetForYear,
@@ -102,14 +105,14 @@ async def grant_benefit(
     applied_in = case.calendar.to_local_date(case.applied_at).replace(day=1)
     if benefit.schedule == () and not any(applied_in in grant.covered_months for grant in earlier_grants):
         raise NothingToPay
-    _require_benefit_not_granted_yet(gives, benefit, earlier_grants, claim_year)
-    if gives.once_a_year and not definition.once_for:
-        await _require_benefit_unclaimed_in_year(work, case, gives, benefit, claim_year)
+    is_successor = await find_earlier_entitlement(work, case) is not None
+    _require_benefit_not_granted_yet(gives, benefit, earlier_grants, None if is_successor else claim_year)
     require_benefit_not_below_cancelled_grant(case, benefit)
+    before = await load_coverage_in_force(work, case)
     entitlement = await _reserve_and_save_entitlement(work, case, gives, benefit, at)
-    if definition.once_for:
-        await claim_values(work, case, entitlement, await load_case_answers(work, case))
-    if applicant := await link_application_to_beneficiaries(work, case, entitlement):
+    pending = PendingDecision(claim_year, await load_case_answers(work, case) if definition.once_for else {})
+    await require_no_overlapping_grant(work, case, entitlement, before, pending)
+    if applicant := await link_application_to_beneficiaries(work, case, entitlement, pending):
         await apply_reasons_to_stop_benefit(work, case, entitlement, applicant.circumstances)
     return entitlement.gives
 
@@ -205,19 +208,14 @@ async def _create_or_reuse_entitlement(
     )
 
 
-async def revoke_benefit(work: UnitOfWork, case: Case, gives: BenefitRules, at: datetime) -> None:
-    """Annul the benefit that an official granted at the time `at`, and undo everything else that `grant_benefit` did."""
+async def revoke_benefit(work: UnitOfWork, case: Case) -> None:
+    """Annul the benefit that an official granted, and undo everything else that `grant_benefit` did."""
     entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(case.application))
     if earlier := await find_earlier_entitlement(work, case):
         await annul_entitlement_and_restore_earlier_one(work, case, entitlement, *earlier)
     else:
         async with save_entitlement_and_budget_on_exit(work, entitlement):
             entitlement.annul_grant()
-    if gives.once_a_year:
-        definition, year = gives.get_benefit(entitlement.gives.what), get_year_that_grant_counts_for(case, at)
-        for claim in await load_once_a_year_benefit_grant_records(work, case, definition, [year]):
-            claim.release_benefit_claim()
-            work.save_aggregate(claim)
 
 
 def get_yearly_budget_stream_id(case: Case, year: int) -> str | None:
@@ -260,17 +258,19 @@ async def release_money_reserved_in_budget(
 
 
 def _require_benefit_not_granted_yet(
-    gives: BenefitRules, benefit: Giving, earlier_grants: list[EarlierGrant], year: int
+    gives: BenefitRules, benefit: Giving, earlier_grants: list[EarlierGrant], year: int | None
 ) -> None:
     """Raise BenefitAlreadyGrantedThisYear if an earlier grant of the same benefit prevents granting it again.
 
     That is so in two situations:
 
-    - The benefit is allowed only once a year and was already granted this year, even under another act.
+    - The benefit is allowed only once a year and another grant holds the `year`. A successor passes none, because it
+      may inherit a stop or keep the people of the cancelled decision.
     - The benefit is recurring, and earlier grants already cover all the months that it would pay for.
     """
     definition = gives.get_benefit(benefit.what)
-    if gives.once_a_year and (same := next((grant for grant in earlier_grants if grant.year == year), None)):
+    same = next((grant for grant in earlier_grants if any(slot.period == year for slot in grant.barred)), None)
+    if gives.once_a_year and same:
         raise BenefitAlreadyGrantedThisYear(
             number=same.number, what=definition.title, paragraph=gives.once_a_year.paragraph
         )
@@ -278,16 +278,4 @@ def _require_benefit_not_granted_yet(
         raise BenefitAlreadyGrantedThisYear(
             number=max(earlier_grants, key=lambda grant: max(grant.covered_months, default=date.min)).number,
             what=definition.title,
-        )
-
-
-async def _require_benefit_unclaimed_in_year(
-    work: UnitOfWork, case: Case, gives: BenefitRules, benefit: Giving, year: int
-) -> None:
-    """Raise BenefitAlreadyGrantedThisYear if an earlier release recorded a `YearlyBenefitClaim` on the benefit for `year`."""
-    definition = gives.get_benefit(benefit.what)
-    assert gives.once_a_year
-    if claims := await load_once_a_year_benefit_grant_records(work, case, definition, [year]):
-        raise BenefitAlreadyGrantedThisYear(
-            number=claims[0].number, what=definition.title, paragraph=gives.once_a_year.paragraph
         )

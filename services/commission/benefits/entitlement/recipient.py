@@ -117,7 +117,7 @@ class BenefitRecipient(Aggregate):
         self._recorded_at = {reason: at for reason, at in self._recorded_at.items() if at >= erased_at}
 
     def find_recipient_list_membership(self, procedure: str, day: date) -> RecipientListMembership | None:
-        """Return the person's entry in a list of benefit recipients for this procedure and day (such as a holiday).
+        """Return the person's latest entry in a list of recipients for this procedure and day (such as a holiday).
 
         Return None if there is none. `procedure` is the procedure's code without the prefix that names the act. The
         entry is therefore still found after a new act has replaced the old one.
@@ -125,7 +125,7 @@ class BenefitRecipient(Aggregate):
         return next(
             (
                 membership
-                for membership in self.lists
+                for membership in reversed(self.lists)
                 if (membership.procedure.rpartition("/")[2], membership.day) == (procedure, day)
             ),
             None,

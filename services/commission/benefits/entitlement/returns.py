@@ -11,6 +11,8 @@ from services.commission.benefits.entitlement.commands import (
     RecordPaymentReturnedByBank,
 )
 from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.earlier_grants import is_stopped_sum_granted_again
+from services.commission.benefits.entitlement.grant_coverage import link_application_to_beneficiaries
 from services.commission.benefits.entitlement.payee import get_payee
 from services.commission.benefits.entitlement.payment_handlers import (
     load_entitlement_for_executor,
@@ -132,13 +134,17 @@ async def cancel_payment_return(work: UnitOfWork, acting: ActorContext, key: UUI
     """Cancel a mistaken return, and unblock the account unless another return blocks it too.
 
     If the months were sent again meanwhile, the recipient owes that second payment. The budget must cover it until it
-    is repaid, so this raises InsufficientBudget.
+    is repaid, so this raises InsufficientBudget. A stopped one-time sum that was granted again is owed too.
     """
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
         month: date | None = command.month and command.month.replace(day=1)
         reason = get_payee(case, entitlement).as_personal_data(command.reason)
+        if entitlement.stops and await is_stopped_sum_granted_again(work, await load_chain(work, case, entitlement)):
+            entitlement.claim_spared_payment(command.payment)
         entitlement.cancel_return(command.payment, month, reason, acting.account, work.now)
     chain = await load_chain(work, case, entitlement)
+    if entitlement.stops:
+        await link_application_to_beneficiaries(work, *chain.grants[-1])
     if not any(member.returns_blocking_account for member in chain.entitlements):
         for member in chain.entitlements:
             if member.has_returned_payment:

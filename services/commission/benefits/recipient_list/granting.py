@@ -9,6 +9,7 @@ from decimal import Decimal
 from uuid import UUID
 
 from services.commission.benefits.entitlement.handlers import release_money_reserved_in_budget, reserve_money_in_budget
+from services.commission.benefits.entitlement.payee import get_payee
 from services.commission.benefits.entitlement.recipient import BenefitRecipient, RecipientListMembership
 from services.commission.benefits.entitlement.updates import load_benefit_recipients
 from services.commission.benefits.recipient_list.domain import GrantedRecipientBatch
@@ -20,9 +21,11 @@ from services.commission.benefits.recipient_list.shares import (
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.money.benefit_calculation import calculate_benefit
+from shared.case.money.coverage import list_held_months
 from shared.case.money.figures import load_entered_reference_amounts
 from shared.contracts.commission import ApplicationDetermined, Giving, Proposed
 from shared.contracts.intake import ApplicationAdmitted
+from shared.contracts.money import ShareChanged
 from shared.contracts.people import ListedPerson, PeopleGranted, PeopleListed, PeopleProposed, PersonStruck, part_of
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
@@ -116,7 +119,9 @@ async def _grant_to_people_in_batch(
     recipients_by_mark = await load_benefit_recipients(work, registered.provider, [listed.mark for listed in people])
     duplicates = unreserved = _find_people_granted_in_earlier_cases(people, recipients_by_mark, case)
     if gives.once_a_year:
-        on_other_lists = _find_people_already_on_recipient_list(people, recipients_by_mark, case.procedure.code, day)
+        on_other_lists = await _find_people_already_on_recipient_list(
+            work, people, recipients_by_mark, case.procedure.code, day
+        )
         duplicates = on_other_lists | unreserved
     granted = {listed.person: recipients_by_mark[listed.mark] for listed in people if listed.person not in duplicates}
     if freed := len(duplicates) - len(unreserved):
@@ -140,17 +145,37 @@ async def _grant_to_people_in_batch(
         await _add_recipient_to_list(work, recipient, membership)
 
 
-def _find_people_already_on_recipient_list(
-    people: list[ListedPerson], recipients_by_mark: dict[str, BenefitRecipient], procedure: str, day: date
+async def _find_people_already_on_recipient_list(
+    work: UnitOfWork,
+    people: list[ListedPerson],
+    recipients_by_mark: dict[str, BenefitRecipient],
+    procedure: str,
+    day: date,
 ) -> dict[UUID, str]:
     """Return the people who are already on a list of recipients for this procedure and day, each with that list's
     number.
     """
-    return {
-        listed.person: other_list.number
+    memberships = [
+        (listed, other)
         for listed in people
-        if (other_list := recipients_by_mark[listed.mark].find_recipient_list_membership(procedure, day))
+        if (other := recipients_by_mark[listed.mark].find_recipient_list_membership(procedure, day))
+    ]
+    batches = {part_of(other.application, other.part) for _, other in memberships}
+    changed = {batch for batch in batches for row in await work.load_events(batch) if row.type == ShareChanged.name()}
+    return {
+        listed.person: other.number
+        for listed, other in memberships
+        if part_of(other.application, other.part) not in changed
+        or not await _is_share_free(work, recipients_by_mark[listed.mark], other)
     }
+
+
+async def _is_share_free(work: UnitOfWork, recipient: BenefitRecipient, membership: RecipientListMembership) -> bool:
+    """Return whether the person's share of that list holds nothing, and no circumstance would stop a new one."""
+    if recipient.circumstances:
+        return False
+    case, share = await load_listed_person_entitlement(work, membership, recipient.mark)
+    return not (get_payee(case, share).is_personal_data_erased or list_held_months(share.gives, share.payment_status))
 
 
 def _find_people_granted_in_earlier_cases(

@@ -13,7 +13,8 @@ from services.commission.benefits.confirmation.domain import ConfirmationRequest
 from services.commission.benefits.confirmation.handlers import run_or_queue
 from services.commission.benefits.entitlement.chain import BenefitChain, load_chain
 from services.commission.benefits.entitlement.domain import Entitlement
-from services.commission.benefits.entitlement.earlier_grants import require_no_overlapping_grant
+from services.commission.benefits.entitlement.earlier_grants import claim_coverage, is_stopped_sum_granted_again
+from services.commission.benefits.entitlement.grant_coverage import load_coverage
 from services.commission.benefits.entitlement.payee import get_payee
 from services.commission.benefits.entitlement.payer import PayingProvider, load_payer
 from services.commission.benefits.entitlement.payment_handlers import (
@@ -171,11 +172,14 @@ async def resume_all_entitlements(
 ) -> None:
     """Resume every benefit that was stopped for a mistakenly recorded reason, such as a wrong report of death.
 
-    `mistake.by` is the official who cancels that record.
+    `mistake.by` is the official who cancels that record. A one-time sum that the family was granted again stays
+    stopped: a refusal would leave a living person recorded as dead.
     """
     async for case, entitlement in iter_entitlements(work, recipient):
-        with suppress(GrantIsRevoked):
-            await resume_chain(work, await load_chain(work, case, entitlement), mistake, reason)
+        chain = await load_chain(work, case, entitlement)
+        if not await is_stopped_sum_granted_again(work, chain):
+            with suppress(GrantIsRevoked):
+                await resume_chain(work, chain, mistake, reason)
 
 
 async def resume_chain(
@@ -199,11 +203,13 @@ async def resume_chain(
         for case, _, stop in stopped
         for contested in list_quashed_stops_awaiting_resumption(case)
     )
+    before = await load_coverage(work, *chain.grants[-1]) if stopped and chain.grants else None
     for case, entitlement, stop in stopped:
         personal_reason = get_payee(case, entitlement).as_personal_data(reason)
         async with save_entitlement_and_budget_on_exit(work, entitlement):
             entitlement.resume_benefit(stop, personal_reason, mistake.by, work.now, quashed=is_quashed)
-        await require_no_overlapping_grant(work, case, entitlement)
+    if before:
+        await claim_coverage(work, *chain.grants[-1], before)
 
 
 async def load_payer_and_check_benefit_stop_reason(

@@ -11,6 +11,7 @@ from services.commission.benefits.confirmation.handlers import (
     run_or_queue,
 )
 from services.commission.benefits.entitlement.refusals import (
+    BenefitAlreadyGrantedThisYear,
     InsufficientBudget,
     MonthsAlreadyCoveredByLaterGrant,
     OverpaymentAlreadyRepaid,
@@ -21,6 +22,7 @@ from shared.case.case import Case
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 OBSTACLES = (
+    BenefitAlreadyGrantedThisYear,
     InsufficientBudget,
     CallMoneyExceeded,
     MonthsAlreadyCoveredByLaterGrant,

@@ -19,6 +19,7 @@ from services.commission.benefits.entitlement.calculation import (
     validate_benefit_proposal,
 )
 from services.commission.benefits.entitlement.case_benefit import calculate_benefit_of_case
+from services.commission.benefits.entitlement.covered_members import describe_members_covered_elsewhere
 from services.commission.benefits.entitlement.earlier_grants import find_earlier_grants
 from services.commission.benefits.entitlement.eligibility import list_possible_benefits
 from services.commission.benefits.entitlement.handlers import get_yearly_budget_stream_id, set_budget
@@ -255,6 +256,7 @@ async def _build_summary_for_deciding_official(
             if proposed_benefit
             else {}
         ),
+        "covered_elsewhere": await describe_members_covered_elsewhere(work, case, _find_only_benefit(case), language),
         "recorded": await _describe_reasons_to_stop_benefits(work, case, language),
         "unfavourable": unfavourable,
         "granted_before": case.registered.held and case.registered.held.sum,

@@ -10,7 +10,8 @@ from uuid import UUID
 
 from services.commission.benefits.entitlement.calculation import calculate_benefit_as_voted, validate_benefit_proposal
 from services.commission.benefits.entitlement.domain import Entitlement
-from services.commission.benefits.entitlement.earlier_grants import require_restored_benefit_not_granted_since
+from services.commission.benefits.entitlement.earlier_grants import claim_coverage
+from services.commission.benefits.entitlement.grant_coverage import load_coverage_in_force
 from services.commission.benefits.entitlement.handlers import grant_benefit, revoke_benefit
 from services.commission.benefits.entitlement.indexation_queue import load_indexation_queue, queue_for_indexation
 from services.commission.benefits.entitlement.refusals import (
@@ -20,6 +21,7 @@ from services.commission.benefits.entitlement.refusals import (
     UnknownBenefit,
 )
 from services.commission.benefits.entitlement.renewal import RenewableNonCashBenefit, find_renewable_non_cash_benefits
+from services.commission.benefits.entitlement.succession import find_earlier_entitlement
 from services.commission.benefits.entitlement.updates import notify_recipient_if_payment_is_on_hold
 from services.commission.benefits.grant_budget.budget import (
     record_grants_in_budgets,
@@ -205,8 +207,10 @@ async def _begin_official_decision(
         case.require_step_time_not_too_early(mistaken.happened_at, at, case.get_step_action(step.code))
         await withdraw_departure(work, acting, case)
         if mistaken.gives and case.procedure.gives:
-            await revoke_benefit(work, case, case.procedure.gives, mistaken.happened_at)
-            await require_restored_benefit_not_granted_since(work, case)
+            before = await load_coverage_in_force(work, case)
+            await revoke_benefit(work, case)
+            if restored := await find_earlier_entitlement(work, case):
+                await claim_coverage(work, *restored, before)
     return at, case, await load_official_name(work, acting.account)
 
 

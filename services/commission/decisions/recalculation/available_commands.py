@@ -23,7 +23,8 @@ from shared.case.money.recalculations import (
     find_calculation_of_month,
     find_household_of_month,
     get_calculation_of_decision,
-    list_calculations_in_force,
+    list_months_lost_to_late_start,
+    list_period_starts,
 )
 from shared.contracts.calculation import Calculation
 from shared.contracts.commission import Giving
@@ -47,6 +48,7 @@ REFUSALS_OF_EXAMPLE = (
     benefit_refusals.NoPaymentLeft,
     benefit_refusals.RaisedMonthAlreadyRepaid,
     benefit_refusals.ValueAlreadyPaidFor,
+    benefit_refusals.BenefitAlreadyGrantedThisYear,
     benefit_refusals.MonthsAlreadyCoveredByLaterGrant,
     LessThanBefore,
     ObjectionNotAnswered,
@@ -62,8 +64,14 @@ def offer_recalculation(case: Case, today: date, language: Language) -> list[Can
     """Offer one command for each period. The first is for the announced or else the last one, and has no `item`."""
     if not (has_recalculable_benefit(case) and (gives := get_granted_benefit(case))):
         return []
-    hearing, starts = find_open_reduction_hearing(case), list(list_calculations_in_force(case))
-    months = sorted({*_list_months(gives, get_calculation_of_decision(case)), *starts[1:]})
+    hearing, starts = find_open_reduction_hearing(case), list_period_starts(case)
+    months = sorted(
+        {
+            *_list_months(gives, get_calculation_of_decision(case)),
+            *starts[1:],
+            *list_months_lost_to_late_start(case, gives),
+        }
+    )
     periods = [list(run) for _, run in groupby(months, key=partial(bisect_right, starts))]
     main = next((period for period in periods if hearing and hearing.intent.since in period), periods[-1])
     offer = partial(_offer_period, case, gives, hearing, language)

@@ -24,7 +24,8 @@ from shared.case.money.recalculations import (
     find_calculation_of_month,
     find_household_of_month,
     get_calculation_of_decision,
-    list_calculations_in_force,
+    list_months_lost_to_late_start,
+    list_period_starts,
 )
 from shared.contracts.calculation import Calculation
 from shared.contracts.commission import Giving
@@ -52,7 +53,7 @@ async def recalculate_from_month(
     gives, definition = entitlement.gives, get_benefit_definition(case.procedure, entitlement.gives)
     used, decided = find_calculation_of_month(case, since), get_calculation_of_decision(case)
     entered = await load_entered_reference_amounts(work, case.edition.act.code)
-    until = min((month for month in list_calculations_in_force(case) if month > since), default=date.max)
+    until = min((month for month in list_period_starts(case) if month > since), default=date.max)
     create_calculator = partial(
         create_recalculator, case, used, entered=entered, is_month_wanted=lambda month: since <= month < until
     )
@@ -64,12 +65,13 @@ async def recalculate_from_month(
     )
     require_person_in_each_row(answers, household)
     calculator = create_calculator(answers)
-    calculation = calculate_grant(calculator, gives.what, used.starts_on)
+    starts_on = since if since in list_months_lost_to_late_start(case, gives) else used.starts_on
+    calculation = calculate_grant(calculator, gives.what, starts_on)
     if calculation.outcome == "incomplete":
         raise build_answers_missing_error(case.procedure, calculation.missing)
     has_ended = set(calculation.grounds) - set(decided.grounds) or (decided.what and not calculation.what)
-    payments = [] if has_ended else calculate_payments(gives, calculator, used.starts_on, calculation)
-    months = [] if has_ended else calculator.list_payment_months(definition, used.starts_on)
+    payments = [] if has_ended else calculate_payments(gives, calculator, starts_on, calculation)
+    months = [] if has_ended else calculator.list_payment_months(definition, starts_on)
     if since not in list_payment_months(gives) and (isinstance(months, Unknown) or since not in months):
         raise MonthOutsideBenefit
     covered = collect_covered_months(await find_earlier_grants(work, case, definition, answers, household))

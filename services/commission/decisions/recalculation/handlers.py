@@ -6,7 +6,8 @@ from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.confirmation.handlers import is_confirmation_required
 from services.commission.benefits.confirmation.unconfirmed_grants import queue_grant, require_grant_confirmed
 from services.commission.benefits.entitlement.domain import Entitlement
-from services.commission.benefits.entitlement.earlier_grants import require_no_overlapping_grant
+from services.commission.benefits.entitlement.earlier_grants import claim_coverage
+from services.commission.benefits.entitlement.grant_coverage import load_coverage
 from services.commission.benefits.entitlement.indexation import apply_recalculation
 from services.commission.benefits.entitlement.indexation_queue import load_indexation_queue, queue_for_indexation
 from services.commission.benefits.entitlement.payee import get_applicant_name
@@ -22,6 +23,7 @@ from services.commission.duties import require_not_barred_from_deciding_case
 from shared.case.case import Case
 from shared.case.disputes.revocation import find_open_revocation_hearing, is_grant_revoked
 from shared.case.loading import load_case
+from shared.case.money.coverage import Coverage
 from shared.case.money.payment_status import get_granted_benefit, lowers_a_payment
 from shared.case.money.recalculations import (
     find_calculation_of_month,
@@ -52,10 +54,10 @@ async def recalculate_benefit(
     since = command.since.replace(day=1)
     household = accept_household(acting, case, command, since)
     gives, calculation = await recalculate_from_month(work, case, entitlement, since, command.answers, household)
+    await require_members_not_paid_for(work, case, entitlement, gives, since, household)
     present = (before, find_calculation_of_month(case, since).answers, find_household_of_month(case, since))
     if (gives, calculation.answers, household) == present:
         raise refusals.RecalculationChangesNothing
-    await require_members_not_paid_for(work, case, entitlement, gives, since, household)
     _require_stated_sums_kept(acting, case, command, gives, before)
     reasons = Personal(person=case.person, text=command.reasons)
     change = BenefitRecalculated(
@@ -67,9 +69,10 @@ async def recalculate_benefit(
     if command.total_confirmed is False:
         raise refusals.NewTotalNotConfirmed(before=before.total, total=gives.total)
     change = add_outcome_of_hearing(case, before, change, command)
+    covered = await load_coverage(work, case, entitlement)
     change = await apply_recalculation(work, entitlement, change)
     work.record_integration_event(case.subject, await sign_recalculation(work, issuer, case, change, command.signature))
-    await _update_claims(work, case, entitlement)
+    await _update_claims(work, case, entitlement, covered)
     if lowers_a_payment(before, gives) and await is_confirmation_required(work, case.registered.provider):
         await queue_grant(work, case, "raise", get_applicant_name(case), acting.account)
     queue_for_indexation(work, indexation, case, gives, calculation)
@@ -108,7 +111,7 @@ def _require_stated_sums_kept(
         acting.caller.require_service_provider_role(Role.HEAD, provider=office)
 
 
-async def _update_claims(work: UnitOfWork, case: Case, entitlement: Entitlement) -> None:
+async def _update_claims(work: UnitOfWork, case: Case, entitlement: Entitlement, before: Coverage) -> None:
     """Claim the new rows, people and months, and stop a sum that has become due to a person who has died meanwhile."""
-    await require_no_overlapping_grant(work, case, entitlement)
+    await claim_coverage(work, case, entitlement, before)
     await reapply_reasons_to_stop_benefit(work, case, entitlement)

@@ -4,8 +4,8 @@ from collections.abc import Mapping
 from datetime import date
 
 from services.commission.benefits.entitlement.domain import Entitlement
-from services.commission.benefits.entitlement.earlier_grants import find_earlier_grants, find_year_of_once_a_year_grant
-from services.commission.benefits.entitlement.paid_for import list_paid_periods
+from services.commission.benefits.entitlement.earlier_grants import find_earlier_grants
+from services.commission.benefits.entitlement.grant_coverage import get_year_of_grant
 from services.commission.decisions.recalculation.commands import RecalculateBenefit
 from services.commission.decisions.recalculation.refusals import (
     HouseholdDiffersFromRows,
@@ -15,8 +15,9 @@ from services.commission.decisions.recalculation.refusals import (
 from shared.case.answers import move_household_answers
 from shared.case.case import Case
 from shared.case.money.benefit_texts import get_benefit_definition
-from shared.case.money.payment_status import list_covered_months, list_payment_months
-from shared.case.money.recalculations import find_household_of_month, list_period_starts
+from shared.case.money.coverage import list_periods, list_running_months
+from shared.case.money.payment_status import list_payment_months
+from shared.case.money.recalculations import find_household_of_month, list_months_lost_to_late_start, list_period_starts
 from shared.contracts.commission import Giving
 from shared.contracts.intake import Relative
 from shared.contracts.personal import Personal
@@ -68,23 +69,21 @@ async def require_members_not_paid_for(
 ) -> None:
     """Raise MemberAlreadyPaidFor if another grant covers a member in the period of `gives` that begins with `since`.
 
-    A new member must not cost the family a month that it had. A benefit that is given once a year also refuses one who
-    got it in that year.
+    A new member must not cost the family a month that it had. A member who is why `since` has no payment is named too.
     """
     definition = get_benefit_definition(case.procedure, gives)
-    if definition.once_for or not await find_earlier_grants(work, case, definition, household=household):
+    if definition.once_for or not definition.family:
         return
-    months, months_before = (_list_months_of_period(case, one, since) for one in (gives, entitlement.gives))
-    year = find_year_of_once_a_year_grant(case)
-    listed = {member.mark for member in find_household_of_month(case, since)}
-    paid_for = {one.mark for period in await list_paid_periods(work, case, entitlement) for one in period.household}
-    for index, member in enumerate(household if definition.family else ()):
-        needed = months if member.mark in listed else months | months_before
-        for grant in await find_earlier_grants(work, case, definition, household=(member,)):
-            if grant.covered_months & needed or (grant.year == year and member.mark not in paid_for):
-                raise MemberAlreadyPaidFor(number=grant.number).attach_to_field(f"/household/{index}/number")
-
-
-def _list_months_of_period(case: Case, gives: Giving, since: date) -> set[date]:
     until = min((start for start in list_period_starts(case) if start > since), default=date.max)
-    return list_covered_months(gives, (month for month in list_payment_months(gives) if since <= month < until))
+    running = list_running_months(gives, entitlement.benefit_stopped_since)
+    running |= {since}.intersection(list_months_lost_to_late_start(case, gives))
+    listed = {member.mark for member in find_household_of_month(case, since)}
+    grants = await find_earlier_grants(work, case, definition, household=household)
+    for index, member in enumerate(household):
+        months = running if member.mark in listed else running.union(entitlement.months, list_payment_months(gives))
+        needed = list_periods(
+            definition, gives, [one for one in months if since <= one < until], get_year_of_grant(case)
+        )
+        for grant in grants:
+            if grant.list_barred_periods(member.mark) & needed:
+                raise MemberAlreadyPaidFor(number=grant.number).attach_to_field(f"/household/{index}/number")

@@ -13,7 +13,7 @@ from pydantic import BaseModel, Field
 from services.commission.benefits.entitlement.budget import YearlyBudget
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.eligibility import calculate_advice, list_possible_benefits
-from services.commission.benefits.entitlement.paid_for import find_months_paid_for_people
+from services.commission.benefits.entitlement.grant_coverage import load_coverage
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.recipient import BenefitRecipient
 from services.commission.benefits.entitlement.updates import load_benefit_recipients
@@ -188,7 +188,8 @@ async def _list_benefits_granted_in_year(
         )
         if not (benefit and decided and (benefit.family or (applicant and key in applicant.applications))):
             continue
-        if await find_months_paid_for_people(work, earlier, entitlement, marks) is None:
+        held = (await load_coverage(work, earlier, entitlement)).held
+        if not any(benefit.once_for or slot.subject in marks for slot in held):
             continue
         day, rules = earlier.calendar.to_local_date(decided.happened_at), case.procedure.gives
         is_barred = rules and rules.once_a_year and earlier.procedure.code == case.procedure.code

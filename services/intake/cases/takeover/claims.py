@@ -7,11 +7,15 @@ from typing import NamedTuple
 from services.intake.cases.takeover.keys import normalise_old_number
 from shared.case.annulment import is_annulled
 from shared.case.case import Case
+from shared.case.money.benefit_texts import get_benefit_definition
+from shared.case.money.coverage import CoveredPeriod, list_held_months, list_periods
+from shared.case.money.earlier_standing import complete_kept_months
 from shared.case.money.granted_sum import has_ended_with_grant
-from shared.case.money.payment_status import calculate_payment_status, list_covered_months, list_payment_months
+from shared.case.money.payment_status import calculate_payment_status
+from shared.case.money.recalculations import get_current_benefit
 from shared.case.successors import find_grant_replaced_event, get_year_that_grant_counts_for
 from shared.case.takeover import get_old_grant
-from shared.contracts.commission import ApplicationDetermined, ContractSigned, Giving
+from shared.contracts.commission import ApplicationDetermined, ContractSigned
 
 
 class HeldContract(NamedTuple):
@@ -28,13 +32,12 @@ class HeldContract(NamedTuple):
 
 
 class Claim(NamedTuple):
-    """What one case holds. `year` is set for a benefit that is given once a year."""
+    """What one case holds."""
 
     procedure: str
     received_on: date | None
     benefit: str | None = None
-    year: int | None = None
-    months: frozenset[date] = frozenset()
+    periods: frozenset[CoveredPeriod] = frozenset()
     contract: HeldContract | None = None
 
     def repeats(self, other: "Claim") -> bool:
@@ -42,8 +45,7 @@ class Claim(NamedTuple):
             return False
         if self.benefit is None or other.benefit is None:
             return self.received_on is not None and self.received_on == other.received_on
-        is_same_year = self.year is not None and self.year == other.year
-        return self.benefit == other.benefit and (is_same_year or bool(self.months & other.months))
+        return self.benefit == other.benefit and bool(self.periods & other.periods)
 
     def may_repeat_contract(self, earlier: "Claim") -> bool:
         if self.procedure != earlier.procedure or self.contract is None or earlier.contract is None:
@@ -65,13 +67,17 @@ def find_claim(case: Case) -> Claim | None:
     decision = case.get_latest_event(ApplicationDetermined)
     if takeover and grant and grant.gives:  # Commission may not have recorded it yet.
         gives, decided_at = grant.gives, takeover.passed_at
-    elif decision and decision.gives:
-        gives, decided_at = decision.gives, decision.happened_at
+    elif decision and (current := get_current_benefit(case)):
+        gives, decided_at = current, decision.happened_at
     else:
         return claim._replace(contract=_find_contract(case))
     is_once_a_year = case.procedure.gives and case.procedure.gives.once_a_year
     year = get_year_that_grant_counts_for(case, decided_at, gives) if is_once_a_year else None
-    return claim._replace(benefit=gives.what, year=year, months=_list_covered_months(case, gives))
+    standing = complete_kept_months(case, gives, calculate_payment_status(case, gives))
+    periods = list_periods(
+        get_benefit_definition(case.procedure, gives), gives, list_held_months(gives, standing), year
+    )
+    return claim._replace(benefit=gives.what, periods=frozenset(periods))
 
 
 def _find_contract(case: Case) -> HeldContract | None:
@@ -87,9 +93,3 @@ def _find_contract(case: Case) -> HeldContract | None:
     else:
         return None
     return HeldContract(number, Decimal(case.awarded or 0), case.calendar.to_local_date(decided_at).year)
-
-
-def _list_covered_months(case: Case, gives: Giving) -> frozenset[date]:
-    stopped_since = calculate_payment_status(case, gives).since or date.max
-    months = (month for month in list_payment_months(gives) if month < stopped_since)
-    return frozenset(list_covered_months(gives, months))

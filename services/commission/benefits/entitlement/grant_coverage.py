@@ -1,0 +1,133 @@
+"""Loads what a grant covers, and links the grant to those people or values so that other grants find it.
+
+A value of `once_for` has the stream of a `BenefitRecipient` too, named by a digest under the provider's key.
+"""
+
+from collections.abc import Collection, Iterable, Mapping
+from typing import NamedTuple
+from uuid import UUID
+
+from services.commission.benefits.entitlement.claim import YearlyBenefitClaim
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.recipient import BenefitRecipient
+from services.commission.benefits.entitlement.succession import find_earlier_entitlement, iter_earlier_entitlements
+from services.commission.benefits.entitlement.updates import load_benefit_recipients
+from services.commission.benefits.entitlement.values import RecipientListPersonEntry
+from shared.case.case import Case
+from shared.case.money.benefit_texts import get_benefit_definition
+from shared.case.money.coverage import CaseGrant, Coverage, build_coverage, find_all_subjects, list_beneficiaries
+from shared.case.money.recalculations import find_household_of_month, list_period_starts
+from shared.case.successors import get_year_that_grant_counts_for
+from shared.contracts.commission import ApplicationDetermined
+from shared.contracts.personal import derive_provider_encryption_key_id
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.benefits import BenefitDefinition
+
+
+class PendingDecision(NamedTuple):
+    """What the coverage needs from a decision that is not stored yet."""
+
+    year: int
+    answers: Mapping[str, str]
+
+
+async def load_coverage(
+    work: UnitOfWork, case: Case, entitlement: Entitlement, pending: PendingDecision | None = None
+) -> Coverage:
+    if entitlement.annulled or entitlement.replaced_by or entitlement.share or case.is_erased:
+        return Coverage()
+    chain = [entitlement, *[earlier async for _, earlier in iter_earlier_entitlements(work, case)]]
+    is_spared = not entitlement.gives.every and any(
+        not one.is_payment_claimed_back(payment.ordinal) for one in chain for payment in one.unreturned_payments
+    )
+    grants = await load_grants(work, case, entitlement, pending)
+    year = pending.year if pending else get_year_of_grant(case)
+    return build_coverage(grants, entitlement.payment_status, year, is_spared=is_spared)
+
+
+async def load_coverage_in_force(work: UnitOfWork, case: Case) -> Coverage:
+    """Return the coverage of the case's grant or, until it has one, of the grant that it will replace."""
+    own = await work.find_aggregate(Entitlement, Entitlement.create_id(case.application))
+    in_force = (case, own) if own and not own.annulled else await find_earlier_entitlement(work, case)
+    return await load_coverage(work, *in_force) if in_force else Coverage()
+
+
+async def load_grants(
+    work: UnitOfWork, case: Case, entitlement: Entitlement, pending: PendingDecision | None = None
+) -> list[CaseGrant]:
+    """Return the chain's grants up to this one, oldest first."""
+    earlier = [CaseGrant(one, granted.gives) async for one, granted in iter_earlier_entitlements(work, case)]
+    return [*reversed(earlier), CaseGrant(case, entitlement.gives, pending.answers if pending else None)]
+
+
+def get_year_of_grant(case: Case) -> int:
+    decision = case.get_latest_event(ApplicationDetermined)
+    assert decision, "an entitlement is stored together with its decision"
+    return get_year_that_grant_counts_for(case, decision.happened_at)
+
+
+async def link_application_to_beneficiaries(
+    work: UnitOfWork, case: Case, entitlement: Entitlement, pending: PendingDecision | None = None
+) -> BenefitRecipient | None:
+    """Record the application on each person and value that the benefit is for, and return the payee's record.
+
+    Two concurrent grants for one of them then write to the same stream. The second is retried and sees the first.
+    """
+    if entitlement.share:
+        listed = await load_listed_recipient(work, case, entitlement.share)
+        listed.record_missed_payment(entitlement.key)
+        work.save_aggregate(listed)
+        return listed
+    definition = get_benefit_definition(case.procedure, entitlement.gives)
+    subjects = list(find_all_subjects(await load_grants(work, case, entitlement, pending)))
+    marks = subjects
+    if definition.once_for:
+        for stream in await _load_value_streams(work, case, subjects):
+            stream.add_entitlement(case.application)
+            work.save_aggregate(stream)
+        members = (one for since in list_period_starts(case) for one in find_household_of_month(case, since))
+        marks = list_beneficiaries(case, definition, members)
+    applicant = case.registered.applicant.mark
+    recipients = await load_benefit_recipients(work, case.registered.provider, marks)
+    for mark, recipient in recipients.items():
+        (recipient.add_entitlement if mark == applicant else recipient.include_in_household)(case.application)
+        work.save_aggregate(recipient)
+    return recipients[applicant] if applicant else None
+
+
+async def load_listed_recipient(work: UnitOfWork, case: Case, share: RecipientListPersonEntry) -> BenefitRecipient:
+    return (await load_benefit_recipients(work, case.registered.provider, [share.of.mark]))[share.of.mark]
+
+
+async def find_linked_applications(
+    work: UnitOfWork, case: Case, definition: BenefitDefinition, subjects: Collection[str]
+) -> set[UUID]:
+    """Return the applications that were ever granted anything for these people or values."""
+    if definition.once_for:
+        return {one for stream in await _load_value_streams(work, case, subjects) for one in stream.applications}
+    linked = await _find_applications_with_yearly_claim(work, case, definition, subjects)
+    for recipient in (await load_benefit_recipients(work, case.registered.provider, list(subjects))).values():
+        linked |= recipient.applications | (recipient.households if definition.family else set())
+    return linked
+
+
+async def _find_applications_with_yearly_claim(
+    work: UnitOfWork, case: Case, definition: BenefitDefinition, marks: Collection[str]
+) -> set[UUID]:
+    """Earlier releases linked an application to the applicant's relatives only by such a claim."""
+    years = range(case.calendar.to_local_date(case.applied_at).year - 1, case.calendar.to_local_date(work.now).year + 1)
+    streams = [
+        YearlyBenefitClaim.create_id(case.registered.procedure, definition.code, year, mark)
+        for year in years
+        for mark in marks
+    ]
+    await work.prefetch_events((), streams)
+    claims = [await work.find_aggregate(YearlyBenefitClaim, stream) for stream in streams]
+    return {claim.application for claim in claims if claim and claim.is_held}
+
+
+async def _load_value_streams(work: UnitOfWork, case: Case, values: Iterable[str]) -> list[BenefitRecipient]:
+    provider = case.registered.provider
+    await work.load_person_keys([key_id := derive_provider_encryption_key_id(provider)])
+    marks = [work.key_ring.compute_digest(key_id, f"once-for:{case.procedure.code}:{one}").hex for one in values]
+    return list((await load_benefit_recipients(work, provider, sorted(marks))).values())

@@ -1,0 +1,162 @@
+"""A grant holds a person's period while money for it is due or kept. Each person gets 100 tenge."""
+
+from typing import Any
+from uuid import UUID
+
+import pytest
+
+from services.intake.cases.takeover.claims import find_claim
+from tests.commission.calculated import MONTHLY, require_journal_to_agree
+from tests.commission.confirmations import get_waiting_paths
+from tests.commission.district import District
+from tests.commission.families import BENEFITS, CHILD, FIELDS, build_answers, get_sums, grant_family, move
+from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
+from tests.commission.revocations import complain, decide
+from tests.commission.successors import TITLE, get_entitlement, grant, load_current_case, replace_grant
+
+WIDOW = 1
+QUARTER = {
+    "code": "quarter",
+    "amount": "sum(household.share)",
+    "family": True,
+    "until": 'end_of(received, "quarter")',
+    **MONTHLY,
+}
+FIRE = {"code": "fire", "tenge": "5000", "family": True, **TITLE}
+
+
+@pytest.fixture
+async def district(shared_office: CommissionDriver) -> District:
+    shared_office.grants.clear()
+    district = await District(shared_office, applicant_kind="citizen").set_up()
+    await district.publish_edition(False, what=[*BENEFITS, QUARTER], fields=FIELDS, once_a_year=None)
+    return district
+
+
+async def send(district: District, key: UUID, command: str, **fields: object) -> str | None:
+    response = await district.office.post(EXECUTOR, f"/entitlements/{key}/{command}", **fields)
+    return None if response.is_success else str(response.json()["code"])
+
+
+async def list_offers(district: District, application: UUID, name: str) -> list[Any]:
+    offers = await district.office.get_json(HEAD, f"/applications/{application}/commands")
+    return [offer for offer in offers if offer["name"] == name]
+
+
+class TestOnceAYear:
+    @pytest.fixture
+    async def husband(self, district: District) -> UUID:
+        await district.publish_edition(False, what=[*BENEFITS, FIRE], fields=FIELDS, once_a_year={"assumed": True})
+        return await grant_family(district, 0, WIDOW, what="fire")
+
+    async def test_unsent_sum_passes_to_the_widow_for_good(self, district: District, husband: UUID) -> None:
+        await district.record_circumstance(0, "2016-04-19")
+        await grant_family(district, WIDOW, what="fire")
+        assert await send(district, husband, "resumption", ground="death", reason="-") == "given-already"
+        await replace_grant(district, husband, "fire")
+        assert await district.lift_circumstance(0, "mistaken") is None
+        assert await district.issue_pay_list() == [(WIDOW, "5000.00")]
+
+    async def test_year_is_held_until_all_is_repaid(self, district: District, husband: UUID) -> None:
+        await district.issue_pay_list()
+        await district.record_circumstance(0, "2016-04-19")
+        widow = await district.create_application(WIDOW, answers=build_answers(1))
+        for repaid, held_for_import, refusal in (("4999", {2016}, "given-already"), ("1", set(), None)):
+            assert await send(district, husband, "returns", sum=repaid) is None
+            assert find_claim(await load_current_case(district, husband)).periods == held_for_import
+            assert await grant(district, widow, "fire") == refusal
+
+    @pytest.mark.parametrize(("is_granted_again", "owed"), [(False, "0.00"), (True, "5000.00")])
+    async def test_undone_return_is_owed_only_if_the_sum_was_granted_again(
+        self, district: District, husband: UUID, is_granted_again: bool, owed: str
+    ) -> None:
+        await district.issue_pay_list()
+        district.set_date(4, 25)
+        await district.record_circumstance(0, "2016-04-22")
+        assert await send(district, husband, "sent-back", month="2016-04-01", reason="-") is None
+        if is_granted_again:
+            await grant_family(district, WIDOW, what="fire")
+        assert await send(district, husband, "sent-back/undone", payment=1, reason="-") is None
+        assert (await get_entitlement(district, husband))["owed"] == owed
+        assert (
+            await grant(district, await district.create_application(WIDOW, answers=build_answers(1)), "fire")
+            == "given-already"
+        )
+        await require_journal_to_agree(district)
+
+    async def test_quashed_stop_waits_while_the_widow_has_the_sum(self, district: District, husband: UUID) -> None:
+        await district.record_circumstance(0, "2016-04-19", "moved-away")
+        await grant_family(district, WIDOW, what="fire")
+        await decide(district.office, husband, await complain(district.office, husband, "stop"))
+        [request] = await get_waiting_paths(district)
+        assert await district.office.post_refused(EXECUTOR, f"{request}/approval") == "given-already"
+
+    @pytest.mark.usefixtures("husband")
+    async def test_successor_is_granted_without_a_member_who_has_moved(self, district: District) -> None:
+        old = await grant_family(district, 2, CHILD, what="once")
+        assert await move(district, old, 4) is None
+        await grant_family(district, 3, CHILD, what="once")
+        assert await get_sums(district, await replace_grant(district, old, "once")) == {4: 100}
+
+
+class TestRepaidMonth:
+    @pytest.fixture
+    async def husband(self, district: District) -> UUID:
+        husband = await grant_family(district, 0, WIDOW, what="quarter")
+        await district.issue_pay_list()
+        await district.record_circumstance(0, "2016-04-19")
+        return husband
+
+    async def test_widow_keeps_it_when_the_repayment_is_cancelled(self, district: District, husband: UUID) -> None:
+        assert await send(district, husband, "returns", sum="200") is None
+        widow = await grant_family(district, WIDOW, what="quarter")
+        assert await get_sums(district, widow) == {4: 100, 5: 100, 6: 100}
+        assert await send(district, husband, "returns/undone", reason="-") is None
+        assert await move(district, widow, 4, CHILD) is None
+        assert await district.issue_pay_list() == [(WIDOW, "200.00")]
+        assert await send(district, husband, "resumption", ground="death", reason="-") == "months-given-anew"
+        await district.record_circumstance(WIDOW, "2016-04-19")
+        assert await district.lift_circumstance(WIDOW, "mistaken") is None
+
+    async def test_widow_gets_it_after_a_late_repayment(self, district: District, husband: UUID) -> None:
+        widow = await grant_family(district, WIDOW, what="quarter")
+        assert await move(district, widow, 4) == "recalculation-changes-nothing"
+        assert await send(district, husband, "returns", sum="200") is None
+        assert await move(district, widow, 4) is None
+        assert await get_sums(district, widow) == {4: 100, 5: 100, 6: 100}
+
+
+async def test_shared_child_is_left_out_of_one_month(district: District) -> None:
+    parents = await grant_family(district, 0, CHILD, what="quarter")
+    assert await move(district, parents, 5) is None
+    family = await district.create_application(1, 2, CHILD, answers=build_answers(3))
+    [offer] = await list_offers(district, family, "grant-service")
+    [named] = [line["value"] for line in offer["says"] if line["name"] == "covered_elsewhere"]
+    assert (named.count("Омарова"), named.endswith(": 04.2016)")) == (1, True)
+    assert await grant(district, family, "quarter") is None
+    assert "2016-04-01" in [one["item"] for one in await list_offers(district, family, "recalculate-benefit")]
+    assert await move(district, family, 3, 2) == "month-outside-benefit"
+    assert await move(district, family, 4, 2, CHILD) == "member-already-paid-for"
+    assert await move(district, family, 4, 2) is None
+    assert await get_sums(district, family) == {4: 200, 5: 300, 6: 300}
+    assert await move(district, parents, 6, CHILD) == "member-already-paid-for"
+    assert await move(district, family, 6, household=None, answers=None) == "recalculation-changes-nothing"
+    assert await district.issue_pay_list() == [(0, "200.00"), (1, "200.00")]
+    await require_journal_to_agree(district)
+
+
+async def test_fixed_number_of_payments_gains_no_earlier_month(district: District) -> None:
+    assert await move(district, await grant_family(district, 0, CHILD), 5) is None
+    assert await move(district, await grant_family(district, 1, CHILD), 4) == "month-outside-benefit"
+
+
+async def test_stopped_share_passes_to_a_later_list(district: District) -> None:
+    first = await district.create_approved_list([0, 1])
+    await district.record_circumstance(0, "2016-04-19", "moved-away")
+    assert await district.lift_circumstance(0, "no-longer-so", "moved-away") is None
+    second = await district.create_approved_list([0, 1])
+    [share] = (await district.office.get_json(EXECUTOR, f"{district.payments_path}/entitlements?part=stopped"))["items"]
+    assert await send(district, share["id"], "resumption", ground="moved-away", reason="-") == "given-already"
+    district.set_date(5, 5)
+    assert await district.pay_approved_list(first) == [(1, "10605.00")]
+    assert await district.pay_approved_list(second) == [(0, "10605.00")]
