@@ -39,6 +39,7 @@ from services.commission.benefits.stop.registry import BenefitStopTableEntry
 from shared.case.case import Case
 from shared.case.disputes.complaints import list_quashed_stops_awaiting_resumption
 from shared.case.disputes.revocation import is_revoked_in_chain
+from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.refusals import UnknownRefusalGround
 from shared.identity.digests import compute_person_pseudonym
 from shared.identity.names import hash_name_words_for_same_person_check
@@ -177,7 +178,8 @@ async def resume_all_entitlements(
     """
     async for case, entitlement in iter_entitlements(work, recipient):
         chain = await load_chain(work, case, entitlement)
-        if not await is_stopped_sum_granted_again(work, chain):
+        is_for_values = get_benefit_definition(case.procedure, entitlement.gives).once_for
+        if is_for_values or not await is_stopped_sum_granted_again(work, chain):
             with suppress(GrantIsRevoked):
                 await resume_chain(work, chain, mistake, reason)
 
