@@ -14,7 +14,6 @@ from services.commission.benefits.entitlement.refusals import (
     BenefitAlreadyGrantedThisYear,
     InsufficientBudget,
     MonthsAlreadyCoveredByLaterGrant,
-    OverpaymentAlreadyRepaid,
     ValueAlreadyPaidFor,
 )
 from services.commission.benefits.grant_budget.refusals import CallMoneyExceeded
@@ -26,7 +25,6 @@ OBSTACLES = (
     InsufficientBudget,
     CallMoneyExceeded,
     MonthsAlreadyCoveredByLaterGrant,
-    OverpaymentAlreadyRepaid,
     ValueAlreadyPaidFor,
 )
 """An official must remove these first, and sees the error on confirming the request."""
