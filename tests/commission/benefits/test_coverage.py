@@ -118,6 +118,10 @@ class TestRepaidMonth:
         await district.record_circumstance(WIDOW, "2016-04-19")
         assert await district.lift_circumstance(WIDOW, "mistaken") is None
 
+    async def test_written_off_money_is_kept(self, district: District, husband: UUID) -> None:
+        assert await send(district, husband, "write-offs", reason="No heirs") is None
+        assert await get_sums(district, await grant_family(district, WIDOW, what="quarter")) == {5: 100, 6: 100}
+
     async def test_widow_gets_it_after_a_late_repayment(self, district: District, husband: UUID) -> None:
         widow = await grant_family(district, WIDOW, what="quarter")
         assert await move(district, widow, 4) == "recalculation-changes-nothing"
