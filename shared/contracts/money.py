@@ -23,6 +23,9 @@ class Standing(Contract):
     overpayment that are no longer owed. A month in `due` may include a refund of what was repaid in excess.
 
     `is_revoked` is true while one of the stops carries out the head's revocation of the grant.
+
+    `kept` lists the months that are stopped or no longer granted, but whose money was not all given back. Earlier
+    releases left it null.
     """
 
     due: tuple[date, ...]
@@ -30,6 +33,7 @@ class Standing(Contract):
     ground: str | None = None
     since: date | None = None
     sums: tuple[str, ...] = ()
+    kept: tuple[date, ...] | None = None
     repaid: str | None = None
     is_revoked: bool = False
     withheld: str = "0.00"
