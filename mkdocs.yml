@@ -47,6 +47,7 @@ nav:
       - handbook/decisions.md
       - handbook/benefits.md
       - handbook/calculated-benefits.md
+      - handbook/benefit-reviews.md
       - handbook/payments.md
       - handbook/statement.md
       - handbook/takeover.md

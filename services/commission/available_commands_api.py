@@ -51,7 +51,7 @@ async def list_application_commands(
         work, case, caller, offers, build_announce_refusal_commands(case), language
     )
     commands = await filter_available_commands(request, selection.apply(offers, case), case)
-    if has_prefilled_refusal_reasons(commands) or any(command.name == "recalculate-benefit" for command in commands):
+    if has_prefilled_refusal_reasons(commands) or any(map(_shows_household, commands)):
         await log_data_access(request, caller, [application])
     await _log_access_to_personal_data_in_forms(request, caller, commands)
     warned = [
@@ -120,6 +120,11 @@ async def list_sitting_commands(
     commands = await filter_available_commands(request, offers, *cases, zone=ZoneInfo(loaded_sitting.terms.zone))
     await _log_access_to_personal_data_in_forms(request, caller, commands)
     return commands
+
+
+def _shows_household(command: AvailableCommandResponse) -> bool:
+    names = {value.name for value in command.says}
+    return command.name == "recalculate-benefit" or not names.isdisjoint({"review_causes", "review_after_grant"})
 
 
 async def _log_access_to_personal_data_in_forms(

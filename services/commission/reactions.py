@@ -16,6 +16,7 @@ from services.commission.benefits.recipient_list.unbanked import when_list_is_pa
 from services.commission.benefits.stop.cancelled_stops import when_stop_is_cancelled_then_resume_benefit
 from services.commission.chain_updates import when_case_changes_then_update_its_chain
 from services.commission.contract.handlers import close_contract_if_decision_was_cancelled
+from services.commission.decisions.review.raises import when_benefit_is_raised_then_raise_next
 from services.commission.payments.contract.account import (
     when_account_changes_then_update_contract_money,
     when_payment_details_are_corrected_then_change_contract_account,
@@ -105,7 +106,9 @@ REACTIONS_BY_EVENT_NAME: dict[str, Reaction] = {
     GrantRevoked.name(): _combine(when_grant_is_revoked_then_stop_paying),
     ComplaintDecided.name(): _combine(when_complaint_is_decided_then_carry_it_out),
     FigureSet.name(): when_figure_is_entered_then_index_benefits,
-    BenefitRecalculated.name(): when_benefit_is_indexed_then_index_next,
+    BenefitRecalculated.name(): _combine(
+        when_benefit_is_indexed_then_index_next, when_benefit_is_raised_then_raise_next
+    ),
     SpendingTakenOver.name(): when_spending_is_taken_over_then_count_it,
     PeopleGranted.name(): when_recipient_batch_is_granted_then_grant_next,
     **dict.fromkeys((ListPaid.name(), PeopleHeld.name()), when_list_is_paid_then_hold_next_batch),

@@ -661,6 +661,28 @@ class ReceivedBenefitResponse(TypedDict):
 
 
 @final
+class ReviewCauseResponse(TypedDict):
+    kind: Literal["member-reported", "report-withdrawn", "figure-corrected", "recalculation-not-repeated", "answer-not-carried-on"]
+    since: str
+    text: str
+
+
+@final
+class ClosedReviewResponse(TypedDict):
+    reasons: str | None
+    by: str | None
+    at: str
+
+
+@final
+class BenefitReviewResponse(TypedDict):
+    causes: list[ReviewCauseResponse]
+    digest: str
+    can_be_raised: bool
+    closed: list[ClosedReviewResponse]
+
+
+@final
 class CalculatedPayment(TypedDict):
     month: str
     sum: str
@@ -749,40 +771,18 @@ class BenefitReport(TypedDict):
 
 
 @final
-class TrilingualName(TypedDict):
-    kk: str
-    ru: str
-    en: str
-
-
-@final
-class MembershipPeriodResponse(TypedDict):
-    account: str
-    name: str | None
-    seat: Literal["member", "chair", "deputy", "secretary"]
-    since: str
-    until: str | None
-    has_account: bool
-
-
-@final
-class DecidingBodyMembership(TypedDict):
-    members: list[str]
-    chair: str | None
-    deputy: str | None
-    secretary: str | None
-
-
-@final
-class DecidingBodyResponse(TypedDict):
-    id: str
-    kind: str
+class BenefitReviewListItem(TypedDict):
+    application: str
     provider: str
-    title: TrilingualName | None
-    provider_title: TrilingualName | None
-    seats: list[MembershipPeriodResponse]
-    today: DecidingBodyMembership
-    version: int
+    number: str
+    name: str | None
+    kinds: list[Literal["member-reported", "report-withdrawn", "figure-corrected", "recalculation-not-repeated", "answer-not-carried-on"]]
+
+
+@final
+class PageBenefitReviewListItem(TypedDict):
+    items: list[BenefitReviewListItem]
+    next: str | None
 
 
 @final
@@ -835,6 +835,48 @@ class AvailableCommandResponse(TypedDict):
     caution: CommandBlockedReason | None
     says: list[CommandConfirmationValue]
     papers: list[PrintableDocumentListItem]
+
+
+@final
+class BenefitReviewCount(TypedDict):
+    count: int
+
+
+@final
+class TrilingualName(TypedDict):
+    kk: str
+    ru: str
+    en: str
+
+
+@final
+class MembershipPeriodResponse(TypedDict):
+    account: str
+    name: str | None
+    seat: Literal["member", "chair", "deputy", "secretary"]
+    since: str
+    until: str | None
+    has_account: bool
+
+
+@final
+class DecidingBodyMembership(TypedDict):
+    members: list[str]
+    chair: str | None
+    deputy: str | None
+    secretary: str | None
+
+
+@final
+class DecidingBodyResponse(TypedDict):
+    id: str
+    kind: str
+    provider: str
+    title: TrilingualName | None
+    provider_title: TrilingualName | None
+    seats: list[MembershipPeriodResponse]
+    today: DecidingBodyMembership
+    version: int
 
 
 @final
@@ -4942,11 +4984,19 @@ class TypedRoutes:
         @overload
         async def read(self, route: Literal["/api/cabinet/v1/received"], /, *, after: QueryValue = None) -> list[ReceivedBenefitResponse]: ...
         @overload
+        async def read(self, route: Literal["/api/commission/v1/applications/{application}/benefit-review"], /, *, application: PathValue) -> BenefitReviewResponse: ...
+        @overload
         async def read(self, route: Literal["/api/commission/v1/applications/{application}/calculations"], /, *, application: PathValue, current: QueryValue = None) -> list[CaseCalculation]: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/applications/{application}/verdict"], /, *, application: PathValue) -> VerdictResponse: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/benefit-report"], /, *, to: QueryValue = None, provider: QueryValue = None, **reserved_words: QueryValue) -> BenefitReport: ...
+        @overload
+        async def read(self, route: Literal["/api/commission/v1/benefit-reviews"], /, *, cursor: QueryValue = None, limit: QueryValue = None) -> PageBenefitReviewListItem: ...
+        @overload
+        async def read(self, route: Literal["/api/commission/v1/benefit-reviews/commands"], /) -> list[AvailableCommandResponse]: ...
+        @overload
+        async def read(self, route: Literal["/api/commission/v1/benefit-reviews/count"], /) -> BenefitReviewCount: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/bodies"], /) -> list[DecidingBodyResponse]: ...
         @overload

@@ -22,6 +22,7 @@ from services.portal.offices.operator.system import system_status_page
 from services.portal.offices.overview.pages import overview_page
 from services.portal.offices.selection.actions import STEP_KINDS_WITH_BULK_ACTION
 from services.portal.outages import none_if_refused_or_down
+from services.portal.payments.benefit_reviews import count_benefit_reviews
 from services.portal.regulations.catalogue import catalogue_page
 from services.portal.role_reads import (
     CONFIRMING_ROLES,
@@ -145,7 +146,14 @@ async def _render_work_queue(visit: PortalRequestContext) -> Response:
 
 async def _fetch_sections_beside_queue(visit: PortalRequestContext) -> dict[str, object]:
     read = visit.api.read
-    sittings, payers, applications, (counter_requests, imports), switched_off, unanswered = await asyncio.gather(
+    (
+        sittings,
+        payers,
+        applications,
+        (counter_requests, imports, reviews),
+        switched_off,
+        unanswered,
+    ) = await asyncio.gather(
         # Sittings are listed latest first, so the first page includes the upcoming ones.
         fetch_if_role_allows(
             visit, SITTING_READER_ROLES, read("/api/commission/v1/sittings", mine="true", unfinished="true")
@@ -155,6 +163,7 @@ async def _fetch_sections_beside_queue(visit: PortalRequestContext) -> dict[str,
         asyncio.gather(
             fetch_if_role_allows(visit, CONFIRMING_ROLES, read("/api/intake/v1/counter-requests")),
             fetch_waiting_imports(visit),
+            count_benefit_reviews(visit),
         ),
         fetch_recently_switched_off_policies(visit),
         _count_cases_with_unanswered_message(visit),
@@ -167,6 +176,7 @@ async def _fetch_sections_beside_queue(visit: PortalRequestContext) -> dict[str,
         "payers": payers or [],
         "counter_requests": counter_requests,
         "imports": imports,
+        "reviews": reviews,
         "switched_off": switched_off,
         "applications": applications["items"],
     }

@@ -71,6 +71,7 @@ PAGE_PATHS_WITH_COMMAND_FORMS = (
     "/drafts/{draft:uuid}",
     "/payments/{provider}",
     "/budgets/{provider}",
+    "/benefit-reviews",
     "/entitlements/{entitlement:uuid}",
     "/confirmations/{confirmation:uuid}",
     "/people",

@@ -26,6 +26,8 @@ def fetch_resource_commands(
             return api.read("/api/commission/v1/bodies/{body}/commands", body=body)
         case ["payments", provider]:
             return api.read("/api/commission/v1/payments/{provider}/commands", provider=provider)
+        case ["benefit-reviews"]:
+            return api.read("/api/commission/v1/benefit-reviews/commands")
         case ["budgets", provider]:
             return api.read("/api/commission/v1/budgets/{provider}/commands", provider=provider)
         case ["entitlements", entitlement]:

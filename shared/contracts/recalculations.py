@@ -45,6 +45,7 @@ class ReductionIntended(CaseFact, SensitiveModel):
     - `told_at`: when the announcement reached the applicant. The periods are counted from this day.
     - `object_until`: the end of the applicant's time to object.
     - `reduce_from`: the first instant at which the reduction is possible without a waiver.
+    - `follows_cancellation`: the decision had been cancelled, but its successor ended without replacing the benefit.
     """
 
     since: Annotated[date | None, Sensitive(None)] = None
@@ -55,3 +56,4 @@ class ReductionIntended(CaseFact, SensitiveModel):
     told_at: Instant
     object_until: Instant
     reduce_from: Instant
+    follows_cancellation: bool = Field(default=False, exclude_if=lambda follows: not follows)

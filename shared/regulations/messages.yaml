@@ -363,9 +363,9 @@ benefit-indexed:
   values: [sum, owed]
   title: {kk: Көмек жаңа көрсеткіш бойынша қайта есептелді, ru: Помощь пересчитана по новому показателю, en: Your benefit follows the new figure}
   text:
-    kk: "Алдын ала есептелген айлар нақтыланды. Енді төлемдер мынадай: {sum}. Артық төленген, қайтарылуға тиіс сома: {owed} теңге."
-    ru: "Предварительно рассчитанные месяцы уточнены. Теперь выплаты такие: {sum}. Излишне выплачено и подлежит возврату: {owed} тенге."
-    en: "The provisional months have been recalculated. The payments are now: {sum}. Overpaid, to be repaid: {owed} tenge."
+    kk: "Есепте қолданылған көрсеткіш нақтыланды. Енді төлемдер мынадай: {sum}. Артық төленген, қайтарылуға тиіс сома: {owed} теңге."
+    ru: "Показатель, взятый для расчёта, уточнён. Теперь выплаты такие: {sum}. Излишне выплачено и подлежит возврату: {owed} тенге."
+    en: "A figure that the calculation used has been updated. The payments are now: {sum}. Overpaid, to be repaid: {owed} tenge."
 grant-stopped:
   values: [ground, owed]
   title: {kk: Төлем тоқтатылды, ru: Выплаты прекращены, en: The payments have stopped}

@@ -391,6 +391,12 @@ commission:
   POST /determinations/{application}/announcements: officials
   POST /determinations/{application}/referral: officials
   GET /applications/{application}/calculations: applicant officials auditor
+  GET /applications/{application}/benefit-review: officials auditor
+  POST /applications/{application}/benefit-review/closure: officials
+  GET /benefit-reviews: officials*
+  GET /benefit-reviews/count: officials*
+  GET /benefit-reviews/commands: officials*
+  POST /payments/{provider}/figure-corrections: head
   POST /determinations/{application}/recalculations: officials
   GET /determinations/{application}/recalculations/{ordinal}/paper: applicant officials auditor no-example
   POST /determinations/{application}/corrections/grant: officials

@@ -6,6 +6,7 @@ from tests.architecture.sources import list_sources
 
 RUN_COMMANDS_WITHOUT_GUARD = {
     "services.commission.benefits.entitlement.indexation": "the system indexes benefits at its start; no official acts",
+    "services.commission.decisions.review.api": "the system indexes all benefits alike; the head chooses no case",
     "shared.web.command_request": "it applies the guard",
     "shared.web.command_execution": "it is called by the modules listed here",
     "services.intake.agencies.disclosure.api": "the system records that an agency was given names",

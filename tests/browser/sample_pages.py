@@ -111,6 +111,7 @@ SAMPLE_PAGES = (
     SamplePage("pay-list-order", "executor", "/orders/pay-lists/sozak-social/{pay_list}"),
     SamplePage("imports", "head", "/imports/sozak-social"),
     SamplePage("import", "head", "/imports/sozak-social/{imported}"),
+    SamplePage("benefit-reviews", "head", "/benefit-reviews"),
     SamplePage("payment-review", "head", "/payments/sozak-social/review"),
     SamplePage("statement", "head", "/payments/sozak-social/statement?year=2016"),
     SamplePage("statement-entries", "head", "/payments/sozak-social/statement/entries?year=2016&figure=due"),

@@ -10,6 +10,9 @@ from services.commission.decisions.result import api as result_api
 from services.commission.decisions.result import domain as result_domain
 from services.commission.decisions.result import handlers as result_handlers
 from services.commission.decisions.result.publish import result_event_to_integration_events
+from services.commission.decisions.review import api as review_api
+from services.commission.decisions.review import domain as review_domain
+from services.commission.decisions.review import handlers as review_handlers
 from shared.web.area import Area
 
 AREA = Area(
@@ -20,10 +23,16 @@ AREA = Area(
         referral.router,
         recalculation_handlers.router,
         recalculation_api.router,
+        review_api.router,
+        review_handlers.router,
         result_api.router,
         result_handlers.router,
     ),
-    event_classes=(determination_domain.EVENT_CLASSES_BY_STORED_NAME, result_domain.EVENT_CLASSES_BY_STORED_NAME),
+    event_classes=(
+        determination_domain.EVENT_CLASSES_BY_STORED_NAME,
+        result_domain.EVENT_CLASSES_BY_STORED_NAME,
+        review_domain.EVENT_CLASSES_BY_STORED_NAME,
+    ),
     publishers={
         determination_domain.OfficialDecision: decision_event_to_integration_events,
         result_domain.ResultDocuments: result_event_to_integration_events,

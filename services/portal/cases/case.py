@@ -26,6 +26,7 @@ from services.portal.cases.person import fetch_applicant_and_office
 from services.portal.cases.state import CaseState, fetch_case_commands, fetch_case_state
 from services.portal.disputes.complaint import COMPLAINT_COMMANDS, fetch_complaints
 from services.portal.disputes.hearing import HEARING_COMMANDS
+from services.portal.payments.benefit_reviews import fetch_benefit_review, is_review_command
 from services.portal.payments.contracts import CONTRACT_MONEY_COMMANDS, fetch_contract_money
 from services.portal.visit import PortalRequestContext
 
@@ -71,6 +72,7 @@ class _CaseView:
             "expertise": fetch_case_expertise(visit, application, may_be_concluded=may_be_concluded),
             "verdict": self._fetch_commission_verdict(state),
             "calculations": fetch_calculations(visit, application, state),
+            "review": fetch_benefit_review(visit, application, state),
             "contract": self._fetch_signed_contract(state),
             "granting": self._fetch_list_granting_progress(state),
         }
@@ -149,11 +151,13 @@ async def _prepare_command_sections(
     barred, hearing_commands, step_commands, others = _group_commands(commands)
     complaints = await fetch_complaints(visit, application, others)
     money_commands = [c for c in others if money and c["name"] in CONTRACT_MONEY_COMMANDS]
-    others = [c for c in others if c["name"] not in COMPLAINT_COMMANDS and c not in money_commands]
+    review_commands = list(filter(is_review_command, others))
+    others = [c for c in others if c["name"] not in COMPLAINT_COMMANDS and c not in money_commands + review_commands]
     return {
         "barred": barred,
         "mine": step_commands,
         "hearing_commands": hearing_commands,
+        "review_commands": review_commands,
         "complaints": complaints,
         "money": {"found": money, "commands": money_commands},
         "forms": await prepare_inline_forms(visit, others),

@@ -50,6 +50,8 @@ GUIDE_SECTIONS_BY_PATH: dict[str, dict[str, str]] = {
     "/examinations": {ANY_ROLE: "expert#register"},
     "/cases/*/convene": {ANY_ROLE: "executor#convene"},
     "/cases/*/intend-refusal*": {ANY_ROLE: "head#refuse"},
+    "/benefit-reviews*": {ANY_ROLE: "head#benefit-review"},
+    "/cases/*/keep-benefit": {ANY_ROLE: "head#benefit-review"},
     "/cases/*/recalculate-benefit": {ANY_ROLE: "head#recalculate"},
     "/cases/*/refuse-service": {ANY_ROLE: "head#refuse"},
     "/cases/*/object": {ANY_ROLE: "applicant#object"},

@@ -12,6 +12,7 @@ from starlette.responses import Response
 
 from services.portal.api_client import JSON_MEDIA_TYPE, none_if_forbidden_or_not_found
 from services.portal.api_types import PaymentsOverviewResponse, QueryValue
+from services.portal.payments.benefit_reviews import benefit_reviews_page
 from services.portal.visit import PageRoute, PortalRequestContext
 
 PAYMENTS_PATH = "/api/commission/v1/payments"
@@ -128,6 +129,7 @@ ROUTES: tuple[PageRoute, ...] = (
     ("/payments/{provider}/review", payment_review_page, ()),
     ("/orders/pay-lists/{provider}/{number:number}", payment_order_page, ()),
     ("/orders/lists/{application:uuid}", payment_order_page, ()),
+    ("/benefit-reviews", benefit_reviews_page, ()),
     ("/confirmations/{confirmation:uuid}", confirmation_page, ()),
     ("/entitlements/{entitlement:uuid}", benefit_entitlement_page, ()),
 )

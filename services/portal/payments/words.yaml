@@ -66,6 +66,22 @@ original-returned: {kk: "Түпнұсқамен салыстырылды, түп
 income-positive: {kk: "табыс шектен аспайды", ru: "доход не выше порога", en: "the income is within the threshold"}
 income-negative: {kk: "табыс шектен асады", ru: "доход выше порога", en: "the income is above the threshold"}
 can-be-given: {kk: "Не берілуі мүмкін", ru: "Что можно получить", en: "Available benefits"}
+benefit-review: {kk: "Осы көмекті қайта қараңыз", ru: "Пересмотрите эту помощь", en: "Review this benefit"}
+benefit-review-by-other: {kk: "Оны осындай істер бойынша шешім қабылдайтын қызметкер қайта қарайды.", ru: "Её пересматривает сотрудник, который принимает решения по таким делам.", en: "The official who decides such cases reviews it."}
+benefit-review-raise-all: {kk: "Осындай көмектің бәрін бірден арттыру", ru: "Повысить всю такую помощь сразу", en: "Raise all such benefits at once"}
+benefit-reviews: {kk: "Қайта қаралатын көмек", ru: "Помощь на пересмотр", en: "Benefits to review"}
+benefit-reviews-count: {kk: "Қайта қаралатын көмек: {0}", ru: "Помощь на пересмотр: {0}", en: "Benefits to review: {0}"}
+benefit-reviews-how:
+  kk: "Есепте қолданылған деректер өзгерді. Қайта есептелгенше бұрынғы сомалар төленеді."
+  ru: "Данные, взятые для расчёта, изменились. До перерасчёта выплачиваются прежние суммы."
+  en: "Something that the calculation used has changed. The old sums are paid until they are recalculated."
+benefit-reviews-none: {kk: "Қайта қарауды күтіп тұрған көмек жоқ.", ru: "Помощи, которая ждёт пересмотра, нет.", en: "No benefit waits for a review."}
+benefit-reviews-closed: {kk: "Қайта қаралып, өзгеріссіз қалдырылды", ru: "Пересмотрено и оставлено без изменений", en: "Reviewed and left unchanged"}
+review-cause-member-reported: {kk: "Отбасы мүшесі туралы мән-жай", ru: "Обстоятельство о члене семьи", en: "A circumstance about a family member"}
+review-cause-report-withdrawn: {kk: "Отбасы мүшесі туралы мән-жай алынып тасталды", ru: "Обстоятельство о члене семьи снято", en: "A family member's circumstance was lifted"}
+review-cause-figure-corrected: {kk: "Көрсеткіш өзгерді", ru: "Показатель изменился", en: "A figure has changed"}
+review-cause-recalculation-not-repeated: {kk: "Жаңа шешімде бұрынғы қайта есептеу жоқ", ru: "В новом решении нет прежнего перерасчёта", en: "The new decision lacks an earlier recalculation"}
+review-cause-answer-not-carried-on: {kk: "Кейінгі айларда бұрынғы жауаптар қалды", ru: "В следующих месяцах остались прежние ответы", en: "Later months still have the old answers"}
 unconfirmed-count: {kk: "Растауды күтіп тұр: {0}", ru: "Ждут подтверждения: {0}", en: "Waiting for confirmation: {0}"}
 passed-for-confirmation: {kk: "растауға жіберілді, әзірге күшіне енген жоқ", ru: "передано на подтверждение, пока не действует", en: "passed on for confirmation; it does not count yet"}
 recently-rejected: {kk: "Жақында расталмағандар", ru: "Недавно отклонено", en: "Recently rejected"}

@@ -34,7 +34,8 @@ def find_reduction_hearing(case: Case) -> ReductionHearing | None:
     last_ended = max((e.version for e in endings if e.version < announcement.version), default=0)
     replaced = {event.id for event, _ in intents if last_ended < event.version}
     decided = next((e.body for e in decisions if getattr(e.body, "announcement", None) == announcement.id), None)
-    state: HearingState = "lapsed" if find_standing_revocation(case) or find_decision_cancelled_event(case) else "open"
+    is_cancelled = find_decision_cancelled_event(case) and not intent.follows_cancellation
+    state: HearingState = "lapsed" if find_standing_revocation(case) or is_cancelled else "open"
     answers = decided.answers if isinstance(decided, BenefitRecalculated) else None
     return ReductionHearing(
         intent=intent, **collect_replies_to_announcement(case, announcement, intent, state, answers, replaced)

@@ -32,7 +32,7 @@ def get_current_benefit(case: Case) -> Giving | None:
     decision = case.get_latest_event(ApplicationDetermined)
     if decision is None or decision.gives is None:
         return None
-    recalculations = list_recalculations(case) if decision.gives.schedule else []
+    recalculations = list_recalculations(case) if decision.gives.schedule or decision.gives.figure else []
     return recalculations[-1].gives or decision.gives if recalculations else decision.gives
 
 

@@ -13,9 +13,9 @@ fields:
   granted_before: {title: {kk: "Шағымға дейін тағайындалғаны (азайтуға болмайды), теңге", ru: "Назначено до жалобы (меньше нельзя), тенге", en: "Granted before the complaint (the least allowed), tenge"}, format: money}
   recalculated_before:
     title:
-      kk: "Бұрынғы қайта есептеулер ескерілмейді. Тағайындаған соң оларды мына айлардан бастап қайталаңыз"
-      ru: "Прежние перерасчёты не учтены. После назначения повторите их с этих месяцев"
-      en: "Earlier recalculations are left out. After granting, repeat them from these months"
+      kk: "Күші жойылған шешім мына айлардан бастап қайта есептелген"
+      ru: "Отменённое решение пересчитано с этих месяцев"
+      en: "The cancelled decision was recalculated from these months"
 
 problems:
   case-not-ended-yet:

@@ -22,7 +22,7 @@ async def hide_benefit_stop_reasons_of_erased_people(work: UnitOfWork, recipient
 
     Only reasons recorded before the erasure are removed, and only from the objects in memory.
     """
-    by_mark = {recipient.mark: recipient for recipient in recipients if recipient.circumstances}
+    by_mark = {recipient.mark: recipient for recipient in recipients if recipient.circumstances or recipient.lifted}
     if not by_mark:
         return
     applicants = await work.store.pool.fetch(APPLICANTS_BY_PSEUDONYM_SQL, list(by_mark))

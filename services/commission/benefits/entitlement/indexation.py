@@ -29,6 +29,7 @@ from shared.case.money.payment_status import list_covered_months
 from shared.case.money.recalculations import find_household_of_month, list_calculations_in_force
 from shared.contracts.calculation import CalculatedPayment, Calculation
 from shared.contracts.recalculations import BenefitRecalculated
+from shared.kernel.commands.aggregate import Aggregate
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventRow
@@ -43,7 +44,16 @@ async def when_figure_is_entered_then_index_benefits(work: UnitOfWork, row: Even
 
 
 async def when_benefit_is_indexed_then_index_next(work: UnitOfWork, row: EventRow) -> None:
-    await _index_next_benefits(work, (await load_case(work, row.subject or "")).edition.act.code)
+    act = (await load_case(work, row.subject or "")).edition.act.code
+    if not has_batch_in_commit(work, await load_indexation_queue(work, act)):
+        await _index_next_benefits(work, act)
+
+
+def has_batch_in_commit(work: UnitOfWork, queue: Aggregate) -> bool:
+    """The reactions to a batch's events share one commit, which would grow if each of them took another batch."""
+    return any(row.stream == queue.id for row in work.pending_rows) and any(
+        row.type == BenefitRecalculated.name() for row in work.pending_rows
+    )
 
 
 async def run_indexation_at_start(node: ServiceNode) -> None:
@@ -62,10 +72,15 @@ async def index_by_figures_in_files(node: ServiceNode) -> None:
         await node.execute_command(partial(_index_if_files_have_changed, act=act), SYSTEM_ACTOR)
 
 
-async def _index_if_files_have_changed(work: UnitOfWork, act: str) -> str:
-    queue, figures = await load_indexation_queue(work, act), load_reference_amounts()
+def compute_digest_of_figure_files() -> str:
+    figures = load_reference_amounts()
     values = sorted(f"{code} {day} {one.tenge}" for code in figures for day, one in figures[code].since.items())
-    if queue.waiting and (digest := sha256("\n".join(values).encode()).hexdigest()) != queue.files_digest:
+    return sha256("\n".join(values).encode()).hexdigest()
+
+
+async def _index_if_files_have_changed(work: UnitOfWork, act: str) -> str:
+    queue = await load_indexation_queue(work, act)
+    if queue.waiting and (digest := compute_digest_of_figure_files()) != queue.files_digest:
         queue.change_files(digest)
         work.save_aggregate(queue)
         await _index_next_benefits(work, act)

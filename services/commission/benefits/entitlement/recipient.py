@@ -29,6 +29,11 @@ class ReasonToStopBenefits(NamedTuple):
 BLANK_REASON_TO_STOP_BENEFITS = ReasonToStopBenefits("", date.min, UUID(int=0))
 
 
+class Lifting(NamedTuple):
+    mistaken: bool
+    at: datetime
+
+
 class RecipientListMembership(NamedTuple):
     application: UUID
     part: int
@@ -99,6 +104,7 @@ class BenefitRecipient(Aggregate):
         self.applications: set[UUID] = set()
         self.households: set[UUID] = set()
         self.lists: list[RecipientListMembership] = []
+        self.lifted: dict[ReasonToStopBenefits, Lifting] = {}
         self._recorded_at: dict[ReasonToStopBenefits, datetime] = {}
         self._name_words: dict[ReasonToStopBenefits, tuple[str, ...]] = {}
 
@@ -113,6 +119,7 @@ class BenefitRecipient(Aggregate):
     def forget_stop_reasons_recorded_before(self, erased_at: datetime) -> None:
         """Ignore the reasons that were recorded before the person's data was erased. No event is written."""
         self._recorded_at = {reason: at for reason, at in self._recorded_at.items() if at >= erased_at}
+        self.lifted = {reason: lifting for reason, lifting in self.lifted.items() if lifting.at >= erased_at}
 
     def find_recipient_list_membership(self, procedure: str, day: date) -> RecipientListMembership | None:
         """Return the person's entry in a list of benefit recipients for this procedure and day (such as a holiday).
@@ -211,3 +218,5 @@ class BenefitRecipient(Aggregate):
         self, circumstance: ReasonToStopBenefits, mistaken: bool, by: UUID, at: datetime
     ) -> None:
         self._recorded_at.pop(circumstance, None)
+        if circumstance != BLANK_REASON_TO_STOP_BENEFITS:
+            self.lifted[circumstance] = Lifting(mistaken, at)

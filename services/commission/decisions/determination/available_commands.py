@@ -41,6 +41,7 @@ from services.commission.decisions.determination.handlers import (
 )
 from services.commission.decisions.determination.referral import find_advisory_commission_sitting, send_application_back
 from services.commission.decisions.determination.refusals import SumDiffersFromVote
+from services.commission.decisions.review.review import find_causes_before_grant
 from shared.case.case import Case
 from shared.case.eligibility import list_usable_ground_titles
 from shared.case.money.benefit_texts import (
@@ -259,13 +260,14 @@ async def _build_summary_for_deciding_official(
         "unfavourable": unfavourable,
         "granted_before": case.registered.held and case.registered.held.sum,
         "recalculated_before": await _list_months_recalculated_before(work, case, language),
+        "review_after_grant": " ".join(one.describe(language) for one in await find_causes_before_grant(work, case)),
         "left": budget and f"{budget.available_amount:.2f}",
     }
     return {name: value for name, value in summary.items() if value}
 
 
 async def _list_months_recalculated_before(work: UnitOfWork, case: Case, language: Language) -> tuple[str, ...]:
-    """A successor starts from the application's answers, so the official must repeat the recalculations that still apply."""
+    """A successor starts from the application's answers, without these recalculations."""
     if not (case.procedure.is_calculated and (earlier := await find_earlier_entitlement(work, case))):
         return ()
     return describe_recalculated_months(earlier[0], language)

@@ -1,33 +1,33 @@
 """Offers the recalculation of a running benefit, with the answers that are in force in each period or were announced."""
 
-from bisect import bisect_right
 from dataclasses import replace
 from datetime import date
 from functools import partial
-from itertools import groupby
 from typing import Any
 
 from services.commission.benefits.entitlement import refusals as benefit_refusals
 from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTACLES
 from services.commission.decisions.recalculation import refusals
-from services.commission.decisions.recalculation.calculation import list_all_answering_steps
-from services.commission.decisions.recalculation.handlers import has_recalculable_benefit, recalculate_benefit
+from services.commission.decisions.recalculation.calculation import (
+    list_all_answering_steps,
+    list_recalculable_months,
+    split_into_periods,
+)
+from services.commission.decisions.recalculation.handlers import recalculate_benefit
 from shared.case.case import Case
 from shared.case.disputes.hearing_refusals import ObjectionNotAnswered
 from shared.case.disputes.reduction import ReductionHearing, find_open_reduction_hearing
 from shared.case.money.benefit_texts import describe_benefit
 from shared.case.money.held_grant import LessThanBefore
-from shared.case.money.payment_status import get_granted_benefit, list_payment_months
+from shared.case.money.payment_status import get_granted_benefit
 from shared.case.money.recalculations import (
     describe_recalculated_months,
     find_calculation_of_month,
     find_household_of_month,
-    get_calculation_of_decision,
-    list_calculations_in_force,
 )
 from shared.contracts.calculation import Calculation
 from shared.contracts.commission import Giving
-from shared.procedure.calculator import list_months_through
+from shared.contracts.intake import Relative
 from shared.procedure.field_conditions import FieldConditions
 from shared.procedure.form_fields import HOUSEHOLD_ROWS_CODE
 from shared.texts.commands import load_command_texts
@@ -60,11 +60,10 @@ REFUSALS_OF_EXAMPLE = (
 
 def offer_recalculation(case: Case, today: date, language: Language) -> list[CandidateCommand]:
     """Offer one command for each period. The first is for the announced or else the last one, and has no `item`."""
-    if not (has_recalculable_benefit(case) and (gives := get_granted_benefit(case))):
-        return []
-    hearing, starts = find_open_reduction_hearing(case), list(list_calculations_in_force(case))
-    months = sorted({*_list_months(gives, get_calculation_of_decision(case)), *starts[1:]})
-    periods = [list(run) for _, run in groupby(months, key=partial(bisect_right, starts))]
+    gives = get_granted_benefit(case)
+    assert gives
+    hearing = find_open_reduction_hearing(case)
+    periods = split_into_periods(case, list_recalculable_months(case, gives))
     main = next((period for period in periods if hearing and hearing.intent.since in period), periods[-1])
     offer = partial(_offer_period, case, gives, hearing, language)
     title = load_command_texts().commands["recalculate-benefit"].title
@@ -95,7 +94,7 @@ def _offer_period(
         if intent.since in months:
             answers, household = intent.calculation.answers, household if intent.household is None else intent.household
             present = {"since": str(intent.since), "answers": answers, "reasons": intent.reasons.text}
-    present["household"] = [{"number": member.number.text, "name": member.name.text} for member in household]
+    present["household"] = present_household(household)
     schema = _build_fields(case, hearing, used, language)
     is_stated = any(payment.stated and payment.month in months for payment in gives.schedule or ())
     omitted = [name for name in ("answers", "household", "replies") if name not in schema]
@@ -117,16 +116,8 @@ def _offer_period(
     )
 
 
-def _list_months(gives: Giving, calculation: Calculation) -> list[date]:
-    """Include the months of the decision that have no payment now, because new answers may give them one."""
-    months = list_payment_months(gives)
-    if gives.every is None:
-        return months
-    return list_months_through(
-        (calculation.starts_on or gives.first).replace(day=1),
-        max(months[-1], calculation.payments[-1].month if calculation.payments else date.min),
-        gives.every,
-    )
+def present_household(household: tuple[Relative, ...]) -> list[dict[str, str | None]]:
+    return [{"number": member.number.text, "name": member.name.text} for member in household]
 
 
 def _build_fields(

@@ -1,8 +1,10 @@
 """Calculates a running benefit again, from one month until the next recalculation, with changed answers."""
 
-from collections.abc import Mapping
+from bisect import bisect_right
+from collections.abc import Iterable, Mapping
 from datetime import date
 from functools import partial
+from itertools import groupby
 
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.earlier_grants import collect_covered_months, find_earlier_grants
@@ -32,6 +34,7 @@ from shared.contracts.intake import Relative
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.answers import CalculatorFactory, check_answers
 from shared.procedure.calculation import calculate_grant
+from shared.procedure.calculator import list_months_through
 from shared.procedure.format import Procedure
 from shared.rules.evaluation import Unknown
 
@@ -76,6 +79,21 @@ async def recalculate_from_month(
     payable = select_payable_months(case, definition, payments, covered - entitlement.months_covered_by_benefit)
     kept = (payment for payment in gives.schedule or () if not since <= payment.month < until)
     return replace_schedule(gives, [*kept, *payable]), calculation
+
+
+def list_recalculable_months(case: Case, gives: Giving) -> list[date]:
+    """Include the months of the decision that have no payment now, because new answers may give them one."""
+    decided = get_calculation_of_decision(case)
+    months = {gives.first, *list_payment_months(gives), *list(list_calculations_in_force(case))[1:]}
+    if gives.every:
+        last = max([*months, *(payment.month for payment in decided.payments)])
+        months.update(list_months_through((decided.starts_on or gives.first).replace(day=1), last, gives.every))
+    return sorted(months)
+
+
+def split_into_periods(case: Case, months: Iterable[date]) -> list[list[date]]:
+    starts = list(list_calculations_in_force(case))
+    return [list(run) for _, run in groupby(months, key=partial(bisect_right, starts))]
 
 
 def list_all_answering_steps(procedure: Procedure) -> set[str | None]:

@@ -18,17 +18,15 @@ from services.commission.decisions.recalculation.commands import RecalculateBene
 from services.commission.decisions.recalculation.documents import sign_recalculation
 from services.commission.decisions.recalculation.hearing import add_outcome_of_hearing, announce_unheard_reduction
 from services.commission.decisions.recalculation.household import accept_household, require_members_not_paid_for
+from services.commission.decisions.recalculation.in_force import has_recalculable_benefit
 from services.commission.duties import require_not_barred_from_deciding_case
 from shared.case.case import Case
-from shared.case.disputes.revocation import find_open_revocation_hearing, is_grant_revoked
 from shared.case.loading import load_case
-from shared.case.money.payment_status import get_granted_benefit, lowers_a_payment
+from shared.case.money.payment_status import lowers_a_payment
 from shared.case.money.recalculations import (
     find_calculation_of_month,
     find_household_of_month,
-    list_calculations_in_force,
 )
-from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.commission import Giving
 from shared.contracts.personal import Personal
 from shared.contracts.recalculations import BenefitRecalculated
@@ -76,22 +74,20 @@ async def recalculate_benefit(
     return case.subject
 
 
-def has_recalculable_benefit(case: Case) -> bool:
-    gives = get_granted_benefit(case)
-    if not (gives and gives.schedule and list_calculations_in_force(case)) or case.is_erased:
-        return False
-    return not (find_decision_cancelled_event(case) or is_grant_revoked(case) or find_open_revocation_hearing(case))
-
-
-async def _load_benefit_as_deciding_official(
-    work: UnitOfWork, acting: ActorContext, application: UUID
-) -> tuple[Case, Entitlement]:
+async def load_case_as_deciding_official(work: UnitOfWork, acting: ActorContext, application: UUID) -> Case:
     case = await load_case(work, application)
     step = case.get_current_step(OFFICIAL_DECISION_STEP_KIND)
     acting.caller.require_service_provider_role(step.role, provider=case.get_step_office(step))
     await acting.set_event_actor_for_procedure_step(work, case, step, work.now)
     await require_not_barred_from_deciding_case(work, case, acting.account)
-    if not has_recalculable_benefit(case):
+    return case
+
+
+async def _load_benefit_as_deciding_official(
+    work: UnitOfWork, acting: ActorContext, application: UUID
+) -> tuple[Case, Entitlement]:
+    case = await load_case_as_deciding_official(work, acting, application)
+    if not await has_recalculable_benefit(work, case):
         raise refusals.NothingToRecalculate
     await require_grant_confirmed(work, case, ["departure"])  # A raise that waits can be put right.
     return case, await work.load_aggregate(Entitlement, Entitlement.create_id(application))

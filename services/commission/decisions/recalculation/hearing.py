@@ -9,6 +9,7 @@ from shared.case.disputes.hearing_guard import collect_answers
 from shared.case.disputes.hearing_periods import calculate_hearing_periods
 from shared.case.disputes.reduction import find_open_reduction_hearing
 from shared.case.money.payment_status import lowers_a_payment
+from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.commission import Giving
 from shared.contracts.recalculations import BenefitRecalculated, ReductionIntended
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -71,4 +72,5 @@ def _build_announcement(case: Case, rule: HearingRule, change: BenefitRecalculat
         told_at=change.happened_at,
         object_until=periods.object_until,
         reduce_from=periods.refuse_from,
+        follows_cancellation=find_decision_cancelled_event(case) is not None,
     )

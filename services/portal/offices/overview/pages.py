@@ -23,6 +23,7 @@ from services.portal.offices.overview.benefits import BENEFIT_FIGURES, add_benef
 from services.portal.offices.overview.chart import CASE_OUTCOMES_IN_CHART, build_chart
 from services.portal.offices.overview.periods import Period, list_preset_periods, parse_period
 from services.portal.outages import none_if_refused_or_down, none_if_service_down
+from services.portal.payments.benefit_reviews import count_benefit_reviews
 from services.portal.regulations.diagrams.load import fetch_public_service_workload
 from services.portal.role_reads import CONFIRMING_ROLES, SITTING_PARTICIPANT_ROLES, fetch_if_role_allows
 from services.portal.visit import FILE_RESPONSE_HEADERS, PageRoute, PortalRequestContext
@@ -43,12 +44,12 @@ class OwnWork(TypedDict):
 async def overview_page(visit: PortalRequestContext) -> Response:
     query = visit.request.query_params
     scope = {"provider": query["provider"]} if query.get("provider") else {}
-    running, unanswered, complaints, payers, own_work, switched_off = await asyncio.gather(
+    running, unanswered, complaints, payers, (own_work, reviews), switched_off = await asyncio.gather(
         visit.api.read("/api/intake/v1/register/report", **scope, outcome="running"),
         visit.api.read("/api/intake/v1/register/counts", **scope, unanswered="true"),
         visit.api.read("/api/intake/v1/register/complaints/overdue", **scope),
         none_if_refused_or_down(visit.api.read("/api/commission/v1/payments")),
-        _count_users_own_tasks(visit),
+        asyncio.gather(_count_users_own_tasks(visit), count_benefit_reviews(visit)),
         fetch_recently_switched_off_policies(visit),
     )
     _add_payments_to_confirm(visit, own_work, payers or [])
@@ -75,6 +76,7 @@ async def overview_page(visit: PortalRequestContext) -> Response:
         benefit_period=period.widen_to_months(),
         benefit_figures=BENEFIT_FIGURES,
         own_work=own_work,
+        reviews=reviews,
         period=period,
         presets=list_preset_periods(today),
         is_period_invalid=is_period_invalid,

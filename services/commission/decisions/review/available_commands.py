@@ -1,0 +1,55 @@
+"""Offers the recalculations of a benefit, and the two ways to end its review."""
+
+from dataclasses import replace
+from datetime import date
+
+from services.commission.decisions.recalculation.available_commands import offer_recalculation, present_household
+from services.commission.decisions.recalculation.in_force import has_recalculable_benefit
+from services.commission.decisions.review.facts import build_answers, list_members
+from services.commission.decisions.review.handlers import keep_benefit
+from services.commission.decisions.review.review import Review, load_review
+from shared.case.case import Case
+from shared.case.disputes.reduction import find_open_reduction_hearing
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.texts.languages import Language
+from shared.texts.texts import get_display_name_for_code
+from shared.web.available_commands.offer import CandidateCommand
+
+REVIEW_ITEM = "review"
+
+
+async def offer_recalculation_and_review(
+    work: UnitOfWork, case: Case, today: date, language: Language
+) -> list[CandidateCommand]:
+    offers = offer_recalculation(case, today, language) if await has_recalculable_benefit(work, case) else []
+    review = await load_review(work, case)
+    if not review.causes:
+        return offers
+    summary = {"review_causes": " ".join(cause.describe(language) for cause in review.causes)}
+    offers = [replace(offer, summary_values={**summary, **offer.summary_values}) for offer in offers]
+    keep = CandidateCommand(
+        "keep-benefit",
+        keep_benefit,
+        {"application": case.application},
+        preset_fields={"causes_digest": review.digest},
+        summary_values=summary,
+    )
+    return [*offers, _fill_in_changes(case, review, offers, language), keep] if offers else [keep]
+
+
+def _fill_in_changes(
+    case: Case, review: Review, offers: list[CandidateCommand], language: Language
+) -> CandidateCommand:
+    """Fill in the earliest outdated month. An announced reduction comes first, because another would replace it."""
+    title = get_display_name_for_code("review-causes", "recalculate", language)
+    if find_open_reduction_hearing(case):
+        return replace(offers[0], item=REVIEW_ITEM, title=title)
+    since = min(cause.since for cause in review.causes)
+    offer = next(offer for offer in offers if since.isoformat() in offer.choices["since"])
+    present = {
+        "since": since.isoformat(),
+        "answers": build_answers(case.procedure.form, review.facts[since]),
+        "household": present_household(list_members(review.facts[since])),
+    }
+    summary = {**offer.summary_values, "filled_in": get_display_name_for_code("review-causes", "filled-in", language)}
+    return replace(offer, item=REVIEW_ITEM, title=title, present_values=present, summary_values=summary)

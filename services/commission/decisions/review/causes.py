@@ -1,0 +1,40 @@
+"""Why a benefit needs a review. Causes are derived from what the office knows, and are never stored."""
+
+from dataclasses import dataclass, field
+from datetime import date
+from typing import Literal
+
+from services.commission.decisions.review.facts import Edits
+from shared.texts.languages import Language
+from shared.texts.texts import format_month_run, load_display_names
+
+CauseKind = Literal[
+    "member-reported", "report-withdrawn", "figure-corrected", "recalculation-not-repeated", "answer-not-carried-on"
+]
+
+
+@dataclass(frozen=True, slots=True)
+class Cause:
+    """One change that a benefit does not reflect.
+
+    - `origin`: identifies the change, so that it stays closed once an official has kept the benefit.
+    - `edits`: the months concerned, each with the edits that would bring its facts up to date.
+    - `params`: the placeholders of its text.
+    """
+
+    kind: CauseKind
+    origin: str
+    edits: dict[date, Edits]
+    params: dict[str, object] = field(default_factory=dict)
+
+    @property
+    def key(self) -> str:
+        return f"{self.kind} {self.origin}"
+
+    @property
+    def since(self) -> date:
+        return min(self.edits)
+
+    def describe(self, language: Language) -> str:
+        months = format_month_run(sorted(self.edits), language)
+        return load_display_names("review-causes")[self.kind].render(language, {**self.params, "months": months})

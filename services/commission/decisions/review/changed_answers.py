@@ -1,0 +1,103 @@
+"""Finds the changes of answers that did not reach a later period, or a successor."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import date, datetime
+from itertools import takewhile
+from typing import NamedTuple
+
+from services.commission.decisions.review.causes import Cause, CauseKind
+from services.commission.decisions.review.facts import Edits, FactKey, Facts, FactValue, apply_edits, find_edits
+from shared.contracts.intake import Relative
+from shared.procedure.form import ApplicationFormDefinition
+
+INHERITED = 0
+"""Stands for the number of a recalculation, if the change was made in the cancelled case."""
+
+
+class Recalculation(NamedTuple):
+    since: date
+    facts: Facts
+    at: datetime
+
+
+class _Expected(NamedTuple):
+    value: FactValue | None
+    recalculation: int
+
+
+class AnswerHistory:
+    """Replays a benefit's recalculations. It keeps each month's facts, and the values that the month should have got."""
+
+    def __init__(self, form: ApplicationFormDefinition, months: Sequence[date], decided: Facts) -> None:
+        self._form = form
+        self.decided = decided
+        self.facts = dict.fromkeys(months, decided)
+        self.changes: list[tuple[Facts, Recalculation]] = []
+        self._starts: list[date] = []
+        self._expected: dict[date, dict[FactKey, _Expected]] = {month: {} for month in months}
+
+    def inherit(self, earlier: "AnswerHistory", final: Mapping[date, Facts]) -> None:
+        """Expect what the cancelled case had changed since its decision. `final` holds its facts by month.
+
+        If an answer was corrected for the whole benefit, and the successor found yet another value, that one stands.
+        """
+        self.changes += earlier.changes
+        first = final[min(final)]
+        changed: dict[FactKey, object] = {}
+        for month, expected in self._expected.items():
+            facts = final[max((one for one in final if one <= month), default=min(final))]
+            changed |= find_edits(earlier.decided, facts)
+            for key in changed:
+                is_found_anew = self.decided.get(key) != earlier.decided.get(key) and facts.get(key) == first.get(key)
+                expected[key] = _Expected((self.decided if is_found_anew else facts).get(key), INHERITED)
+
+    def recalculate(self, change: Recalculation) -> None:
+        until = min((start for start in self._starts if start > change.since), default=date.max)
+        own = [month for month in self.facts if change.since <= month < until]
+        before = self.facts[change.since]
+        self._starts.append(change.since)
+        self.changes.append((before, change))
+        for key, value in find_edits(before, change.facts).items():
+            is_repeated = self._expected[change.since].get(key) == _Expected(value, INHERITED)
+            self._settle(key, own)
+            if not is_repeated:
+                self._expect_from(until, key, before.get(key), value)
+        self.facts |= dict.fromkeys(own, change.facts)
+
+    def _settle(self, key: FactKey, months: list[date]) -> None:
+        """The official's value stands, up to the first month that expects another one than the months before it."""
+        first = self._expected[months[0]].get(key)
+        for month in list(takewhile(lambda one: self._expected[one].get(key) == first, months)):
+            self._expected[month].pop(key, None)
+
+    def _expect_from(self, since: date, key: FactKey, old: FactValue | None, new: FactValue | None) -> None:
+        """Expect the new value up to the first month that has a value of its own."""
+        for month in (month for month in self.facts if month >= since):
+            expected = self._expected[month].get(key)
+            if self.facts[month].get(key) != old and not (expected and expected.value == old):
+                return
+            self._expected[month][key] = _Expected(new, len(self._starts))
+
+    def iter_causes(self) -> Iterator[Cause]:
+        for number in sorted({one.recalculation for month in self._expected.values() for one in month.values()}):
+            edits = {}
+            for month, expected in self._expected.items():
+                facts = self.facts[month]
+                missing = find_edits(facts, apply_edits(facts, {key: one.value for key, one in expected.items()}))
+                own = {key: one.value for key, one in expected.items() if one.recalculation == number}
+                if own.keys() & missing.keys():
+                    edits[month] = {key: value for key, value in own.items() if key in missing}
+            kind: CauseKind = "recalculation-not-repeated" if number == INHERITED else "answer-not-carried-on"
+            yield Cause(kind, str(number), edits, {"changes": self._name_changes(edits)})
+
+    def _name_changes(self, edits_by_month: Mapping[date, Edits]) -> list[object]:
+        """Name the changed fields, and the people who came or left. The cells of such a row are not named."""
+        names: dict[str, object] = {}
+        for month, edits in edits_by_month.items():
+            for key, value in edits.items():
+                if isinstance(member := value or self.facts[month].get(key), Relative):
+                    names[member.mark] = member.name.text
+                elif not (key.column and key._replace(column="") in edits):
+                    code = key.column or key.field
+                    names[code] = self._form.fields_by_code[code].field.title
+        return list(names.values())

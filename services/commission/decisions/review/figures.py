@@ -1,0 +1,138 @@
+"""Finds the months of a benefit whose sums rest on a figure that has been corrected since."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
+
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTACLES, replace_schedule
+from services.commission.decisions.recalculation.calculation import recalculate_from_month, split_into_periods
+from services.commission.decisions.recalculation.refusals import MonthOutsideBenefit
+from services.commission.decisions.review.causes import Cause
+from shared.case.case import Case
+from shared.case.money.figures import load_entered_reference_amounts
+from shared.case.money.payment_status import get_granted_sum_by_month
+from shared.case.money.recalculations import find_calculation_of_month, find_household_of_month, list_recalculations
+from shared.contracts.calculation import CalculatedPayment, FigureUsed
+from shared.contracts.commission import ApplicationDetermined, Giving
+from shared.contracts.recalculations import BenefitRecalculated
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE
+from shared.procedure.figures import (
+    OperatorEnteredReferenceAmounts,
+    find_reference_amount,
+    get_reference_amount_title,
+)
+from shared.procedure.shorthands import calculate_payment_of_count
+
+
+@dataclass(slots=True)
+class FigureCheck:
+    """`indexations` would bring the benefit to today's figures. They may be applied only if that `only_raises` it."""
+
+    causes: dict[str, Cause] = field(default_factory=dict)
+    indexations: list[BenefitRecalculated] = field(default_factory=list)
+    only_raises: bool = True
+
+    def add_cause(self, used: FigureUsed, tenge: Decimal, months: Iterable[date]) -> None:
+        origin = f"{used.code} {used.tenge} {tenge:.2f}"
+        params = {"figure": get_reference_amount_title(used.code), "old": used.tenge, "new": f"{tenge:.2f}"}
+        cause = self.causes.setdefault(origin, Cause("figure-corrected", origin, {}, params))
+        cause.edits.update({month: {} for month in months})
+
+
+async def check_figures(work: UnitOfWork, case: Case, entitlement: Entitlement, months: Sequence[date]) -> FigureCheck:
+    entered = await load_entered_reference_amounts(work, case.edition.act.code)
+    if entitlement.gives.schedule is None:
+        return _check_multiple_of_index(work, case, entitlement.gives, months, entered)
+    check = FigureCheck()
+    for period in split_into_periods(case, months):
+        changed = {month: _find_changed_figures(case, month, entered) for month in period}
+        if any(changed.values()):
+            await _check_period(work, case, entitlement, changed, check)
+    return check
+
+
+def _check_multiple_of_index(
+    work: UnitOfWork, case: Case, gives: Giving, months: Sequence[date], entered: OperatorEnteredReferenceAmounts
+) -> FigureCheck:
+    check = FigureCheck()
+    day = get_day_of_decision(case)
+    index = find_reference_amount(MONTHLY_CALCULATION_INDEX_CODE, day, entered)
+    if not (gives.figure and index) or index.tenge == Decimal(gives.figure):
+        return check
+    used = FigureUsed(code=MONTHLY_CALCULATION_INDEX_CODE, day=day, tenge=gives.figure, source=gives.source or "")
+    each = calculate_payment_of_count(Decimal(gives.count), index.tenge)
+    sums = {"sum": f"{each:.2f}", "total": f"{each * gives.payments:.2f}"}
+    indexed = gives.model_copy(update={"figure": f"{index.tenge:.2f}", "source": index.source.en, **sums})
+    check.add_cause(used, index.tenge, months)
+    check.only_raises = each > Decimal(gives.sum)
+    check.indexations.append(
+        BenefitRecalculated(happened_at=work.now, since=gives.first, gives=indexed, is_indexation=True)
+    )
+    return check
+
+
+def get_day_of_decision(case: Case) -> date:
+    decision = case.get_latest_event(ApplicationDetermined)
+    assert decision
+    return case.calendar.to_local_date(decision.happened_at)
+
+
+def _find_changed_figures(
+    case: Case, month: date, entered: OperatorEnteredReferenceAmounts
+) -> dict[FigureUsed, Decimal]:
+    """Return the figures behind a month's sum that have another value today, with that value."""
+    used = find_calculation_of_month(case, month)
+    for calculation in reversed([one.calculation for one in list_recalculations(case) if one.calculation]):
+        if calculation is used or any(payment.month == month for payment in calculation.payments):
+            used = calculation
+            break
+    current = {figure: find_reference_amount(figure.code, figure.day, entered) for figure in used.figures}
+    changed = {figure: now.tenge for figure, now in current.items() if now and now.tenge != Decimal(figure.tenge)}
+    return {figure: tenge for figure, tenge in changed.items() if figure.day == month} or changed
+
+
+async def _check_period(
+    work: UnitOfWork,
+    case: Case,
+    entitlement: Entitlement,
+    changed: dict[date, dict[FigureUsed, Decimal]],
+    check: FigureCheck,
+) -> None:
+    """Provisional figures are left to the indexation, unless the formula fails with their final values."""
+    since = min(changed)
+    household = find_household_of_month(case, since)
+    try:
+        gives, calculation = await recalculate_from_month(work, case, entitlement, since, None, household)
+    except (*CALCULATION_OBSTACLES, MonthOutsideBenefit):
+        check.only_raises = False
+        for month, figures in changed.items():
+            for figure, tenge in figures.items():
+                check.add_cause(figure, tenge, [month])
+        return
+    present = (check.indexations[-1].gives if check.indexations else None) or entitlement.gives
+    payments = {payment.month: payment for payment in present.schedule or ()}
+    sums = get_granted_sum_by_month(gives)
+    for month, figures in changed.items():
+        corrected = [figure for figure in figures if not figure.provisional]
+        if corrected and (difference := _find_difference(payments.get(month), sums.get(month, Decimal(0)))):
+            check.only_raises &= difference > 0
+            payments |= {payment.month: payment for payment in gives.schedule or () if payment.month == month}
+            for figure in corrected:
+                check.add_cause(figure, figures[figure], [month])
+    if (indexed := replace_schedule(present, payments.values())) != present:
+        check.indexations.append(
+            BenefitRecalculated(
+                happened_at=work.now, since=since, gives=indexed, calculation=calculation, is_indexation=True
+            )
+        )
+
+
+def _find_difference(payment: CalculatedPayment | None, calculated: Decimal) -> Decimal:
+    """A stated sum rests on no figure. A sum that a successor has kept is a minimum."""
+    if payment is None:
+        return calculated
+    difference = calculated - Decimal(payment.sum)
+    return Decimal(0) if payment.stated or (payment.kept and difference < 0) else difference

@@ -1,0 +1,30 @@
+"""The command that ends a benefit's review without a recalculation."""
+
+from uuid import UUID
+
+from services.commission.access import COMMISSION_API_PREFIX
+from services.commission.decisions.recalculation.handlers import load_case_as_deciding_official
+from services.commission.decisions.review.commands import KeepBenefit
+from services.commission.decisions.review.refusals import NothingToReview, ReviewCausesChanged
+from services.commission.decisions.review.review import load_review
+from shared.contracts.personal import Personal
+from shared.identity.roles import OFFICIAL_ROLES
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.command_router import CommandRouter
+from shared.web.commands import ActorContext
+
+router = CommandRouter(prefix=COMMISSION_API_PREFIX + "/applications/{application}", tags=["determinations"])
+
+
+@router.command("/benefit-review/closure", "End a benefit's review without changing it", roles=OFFICIAL_ROLES)
+async def keep_benefit(work: UnitOfWork, acting: ActorContext, application: UUID, command: KeepBenefit) -> str:
+    case = await load_case_as_deciding_official(work, acting, application)
+    review = await load_review(work, case)
+    if not review.causes:
+        raise NothingToReview
+    if command.causes_digest not in (None, review.digest):
+        raise ReviewCausesChanged
+    reasons = Personal(person=case.person, text=command.reasons)
+    review.log.keep_benefit(tuple(cause.key for cause in review.causes), reasons, acting.account, work.now)
+    work.save_aggregate(review.log)
+    return case.subject

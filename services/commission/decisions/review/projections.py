@@ -1,0 +1,141 @@
+"""The read model of the benefits that can come to need a review, with the kinds of their open causes."""
+
+from collections.abc import Sequence
+from datetime import date
+from typing import NamedTuple
+from uuid import UUID
+
+from asyncpg import UndefinedTableError
+
+from services.commission.benefits.entitlement.chain import load_chain
+from services.commission.benefits.entitlement.indexation import compute_digest_of_figure_files
+from services.commission.benefits.entitlement.recipient import BenefitRecipient
+from services.commission.decisions.determination.handlers import OFFICIAL_DECISION_STEP_KIND
+from services.commission.decisions.review.causes import CauseKind
+from services.commission.decisions.review.domain import ReviewLog
+from services.commission.decisions.review.figures import get_day_of_decision
+from services.commission.decisions.review.review import find_reviewable_benefit, load_review
+from shared.case.loading import load_case
+from shared.case.money.figures import build_subject_id_for_reference_amounts
+from shared.case.successors import find_decision_cancelled_event
+from shared.contracts.commission import ApplicationDetermined, PaymentMade
+from shared.contracts.intake import ApplicantErased, FigureSet
+from shared.contracts.payment_orders import PaymentConfirmed
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.projections.sequential import SequentialTables
+from shared.kernel.store.event_store import EventRow, EventStore
+
+CREATE_TABLE_SQL = """drop table if exists views.benefit_reviews;
+create table views.benefit_reviews(
+  subject text primary key, provider text not null, office text not null, number text not null, kinds text[] not null,
+  can_be_raised boolean not null, sources text[] not null, figures text not null, figure_entries int not null,
+  last_figure_day date not null, files_digest text not null
+);
+create index on views.benefit_reviews(provider, number) where kinds <> '{}';
+create index on views.benefit_reviews using gin(sources) with (fastupdate = off);
+create index on views.benefit_reviews(figures, last_figure_day)"""
+REVIEW_TABLES = SequentialTables("benefit_reviews", 1, CREATE_TABLE_SQL)
+DELETE_ROWS_SQL = "delete from views.benefit_reviews where subject = any($1::text[])"
+INSERT_ROW_SQL = "insert into views.benefit_reviews values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)"
+COUNT_ROWS_SQL = "select count(*) from views.benefit_reviews"
+PAGE_OF_ROWS_SQL = "select subject, kinds from views.benefit_reviews where subject > $1 order by subject limit $2"
+BY_SOURCE_SQL = "select subject from views.benefit_reviews where sources && $1::text[]"
+BY_FIGURE_SQL = (
+    "select subject from views.benefit_reviews where figures = $1 and last_figure_day >= $2 and figure_entries < $3"
+)
+BY_OTHER_FILES_SQL = "select subject from views.benefit_reviews where files_digest <> $1"
+ABOUT_MEMBERS_SQL = (
+    "select subject from views.benefit_reviews where kinds <> '{}' and kinds && '{member-reported,report-withdrawn}'"
+)
+FROM_OPEN_SQL = "from views.benefit_reviews where kinds <> '{}' and array[provider, office] && $1::text[]"
+TO_RAISE_SQL = (
+    "select subject from views.benefit_reviews where kinds <> '{}' and provider = $1 and can_be_raised"
+    " order by number, subject limit $2"
+)
+MAX_BENEFITS_PER_ORDER = 10_000
+FREQUENT_EVENTS_WITHOUT_EFFECT = frozenset({PaymentMade.name(), PaymentConfirmed.name()})
+
+
+class ReviewRow(NamedTuple):
+    """`sources` are the subjects and streams whose events can change the row. The fields after it say which figures can."""
+
+    subject: str
+    provider: str
+    office: str
+    number: str
+    kinds: list[CauseKind]
+    can_be_raised: bool
+    sources: list[str]
+    figures: str
+    figure_entries: int
+    last_figure_day: date
+    files_digest: str
+
+
+async def project_review(work: UnitOfWork, subject: str) -> ReviewRow | None:
+    case = await load_case(work, subject)
+    if find_reviewable_benefit(case) is None:
+        return None
+    figures = build_subject_id_for_reference_amounts(case.edition.act.code)
+    entries = len(await work.load_events(figures))  # Counted first, so that the review has seen at least these.
+    review = await load_review(work, case)
+    cancellations = (find_decision_cancelled_event(link.case) for link in (await load_chain(work, case)).links)
+    return ReviewRow(
+        subject=subject,
+        provider=case.registered.provider,
+        office=case.get_step_office(case.get_current_step(OFFICIAL_DECISION_STEP_KIND)),
+        number=case.registered.number,
+        kinds=sorted({cause.kind for cause in review.causes}),
+        can_be_raised=bool(review.indexations),
+        sources=[
+            subject,
+            str(case.person),
+            ReviewLog.create_id(case.application),
+            *(str(cancellation.successor) for cancellation in cancellations if cancellation),
+            *(BenefitRecipient.create_id(case.registered.provider, mark) for mark in review.members),
+        ],
+        figures=figures,
+        figure_entries=entries,
+        last_figure_day=max([get_day_of_decision(case), *review.facts]),
+        files_digest=compute_digest_of_figure_files(),
+    )
+
+
+async def find_touched_subjects(store: EventStore, events: Sequence[EventRow]) -> set[str]:
+    """Return the applications whose rows these events may change. An erasure also hides what was reported of a member."""
+    sources = {event.subject or event.stream for event in events if event.type not in FREQUENT_EVENTS_WITHOUT_EFFECT}
+    rows = list(await store.pool.fetch(BY_SOURCE_SQL, list(sources)))
+    for event in (event for event in events if event.type == FigureSet.name()):
+        since = FigureSet.model_validate_json(event.data).since
+        rows += await store.pool.fetch(BY_FIGURE_SQL, event.subject, since, await _count_entries(store, event))
+    if any(event.type == ApplicantErased.name() for event in events):
+        rows += await store.pool.fetch(ABOUT_MEMBERS_SQL)
+    decided = {event.subject for event in events if event.subject and event.type == ApplicationDetermined.name()}
+    return decided | {row["subject"] for row in rows}
+
+
+async def _count_entries(store: EventStore, figure: EventRow) -> int:
+    return len(await store.read_integration_events_for_subjects([figure.subject or ""]))
+
+
+async def query_open_reviews(
+    store: EventStore, offices: list[str], limit: int, skip: int
+) -> dict[UUID, list[CauseKind]]:
+    query = f"select subject, kinds {FROM_OPEN_SQL} order by number, subject limit $2 offset $3"
+    return {UUID(row["subject"]): row["kinds"] for row in await _fetch(store, query, offices, limit, skip)}
+
+
+async def count_open_reviews(store: EventStore, offices: list[str]) -> int:
+    return sum(row["count"] for row in await _fetch(store, f"select count(*) {FROM_OPEN_SQL}", offices))
+
+
+async def query_benefits_to_raise(store: EventStore, provider: str) -> tuple[UUID, ...]:
+    return tuple(UUID(row["subject"]) for row in await _fetch(store, TO_RAISE_SQL, provider, MAX_BENEFITS_PER_ORDER))
+
+
+async def _fetch(store: EventStore, query: str, *args: object) -> Sequence[EventRow]:
+    """The table is missing until the subscription has started for the first time."""
+    try:
+        return await store.pool.fetch(query, *args)
+    except UndefinedTableError:
+        return []

@@ -1,0 +1,144 @@
+"""Compares a benefit with what the office knows today. The task to review it is open while there is a cause."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date
+from hashlib import sha256
+
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.eligibility import calculate_advice
+from services.commission.benefits.entitlement.succession import find_earlier_entitlement
+from services.commission.decisions.recalculation.calculation import list_recalculable_months
+from services.commission.decisions.recalculation.in_force import is_benefit_in_force
+from services.commission.decisions.review.causes import Cause
+from services.commission.decisions.review.changed_answers import AnswerHistory, Recalculation
+from services.commission.decisions.review.domain import ReviewLog
+from services.commission.decisions.review.facts import Facts, apply_edits, collect_facts
+from services.commission.decisions.review.figures import check_figures, get_day_of_decision
+from services.commission.decisions.review.members import collect_members, find_member_causes
+from shared.case.case import Case
+from shared.case.money.payment_status import list_payment_months
+from shared.case.money.recalculations import (
+    get_calculation_of_decision,
+    get_current_benefit,
+    is_recalculation_by_official,
+    list_calculations_in_force,
+    list_recalculations,
+)
+from shared.case.takeover import has_taken_over_grant
+from shared.contracts.commission import Giving
+from shared.contracts.recalculations import BenefitRecalculated
+from shared.kernel.commands.unit_of_work import UnitOfWork
+
+
+@dataclass(slots=True)
+class Review:
+    """A benefit's open causes.
+
+    - `facts`: each month's facts as they would be with the edits of these causes.
+    - `members`: the pseudonyms of the people whose circumstances matter.
+    - `indexations`: would apply the corrected figures. It is empty unless they are the only cause, and only raise sums.
+    """
+
+    log: ReviewLog
+    causes: list[Cause] = field(default_factory=list)
+    facts: dict[date, Facts] = field(default_factory=dict)
+    members: list[str] = field(default_factory=list)
+    indexations: list[BenefitRecalculated] = field(default_factory=list)
+    stopped_since: date = date.max
+
+    @property
+    def digest(self) -> str:
+        return sha256("\n".join(sorted(cause.key for cause in self.causes)).encode()).hexdigest()
+
+    def add_causes(self, causes: Iterable[Cause]) -> None:
+        for cause in causes:
+            edits = {month: one for month, one in cause.edits.items() if month < self.stopped_since}
+            if edits and not self.log.is_closed(cause.key):
+                self.causes.append(replace(cause, edits=edits))
+                self.facts |= {month: apply_edits(self.facts[month], one) for month, one in edits.items() if one}
+
+
+def find_reviewable_benefit(case: Case) -> Giving | None:
+    """Return the case's benefit if its sums were worked out here, from answers or from a figure."""
+    gives = get_current_benefit(case)
+    if gives is None or case.is_erased or case.procedure.people or has_taken_over_grant(case):
+        return None
+    return gives if (gives.figure if gives.schedule is None else list_calculations_in_force(case)) else None
+
+
+async def load_review(work: UnitOfWork, case: Case) -> Review:
+    if not (find_reviewable_benefit(case) and await is_benefit_in_force(work, case)):
+        return Review(ReviewLog(case.application))
+    entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(case.application))
+    gives = entitlement.gives
+    review = Review(await load_review_log(work, case), stopped_since=entitlement.benefit_stopped_since or date.max)
+    if gives.schedule is not None:
+        history = await _replay_answers(work, case, gives)
+        await _add_changed_facts(work, case, review, history, date.max if gives.every else get_day_of_decision(case))
+    has_changed_facts = bool(review.causes)
+    figures = await check_figures(work, case, entitlement, list(review.facts) or list_payment_months(gives))
+    review.add_causes(figures.causes.values())
+    if review.causes and figures.only_raises and not has_changed_facts:
+        review.indexations = figures.indexations
+    return review
+
+
+async def find_causes_before_grant(work: UnitOfWork, case: Case) -> list[Cause]:
+    """Return the causes that a grant would leave, if it were made today for the first benefit that applies."""
+    if not (case.procedure.gives and any(benefit.has_schedule for benefit in case.procedure.gives.what)):
+        return []
+    if not (case.household or case.registered.predecessors):
+        return []
+    today = case.calendar.to_local_date(work.now)
+    advice = await calculate_advice(work, case, None, work.now, may_fail=True)
+    months = [payment.month for payment in advice.payments] or [today.replace(day=1)]
+    history = await _begin_history(work, case, months, advice.answers)
+    review = Review(ReviewLog(case.application))
+    await _add_changed_facts(work, case, review, history, today)
+    return review.causes
+
+
+async def load_review_log(work: UnitOfWork, case: Case) -> ReviewLog:
+    return await work.find_aggregate(ReviewLog, ReviewLog.create_id(case.application)) or ReviewLog(case.application)
+
+
+async def _add_changed_facts(
+    work: UnitOfWork, case: Case, review: Review, history: AnswerHistory, last_day: date
+) -> None:
+    """Causes can cancel each other out, for example if the cancelled case removed a member who is alive after all."""
+    review.facts = dict(history.facts)
+    review.members = list(collect_members(history))
+    review.add_causes(history.iter_causes())
+    review.add_causes(await find_member_causes(work, case, history, review.facts, last_day))
+    outdated = {month for month, facts in review.facts.items() if facts != history.facts[month]}
+    review.causes = [
+        replace(cause, edits={month: edits for month, edits in cause.edits.items() if month in outdated})
+        for cause in review.causes
+        if outdated & cause.edits.keys()
+    ]
+
+
+async def _replay_answers(work: UnitOfWork, case: Case, gives: Giving) -> AnswerHistory:
+    months = list_recalculable_months(case, gives)
+    history = await _begin_history(work, case, months, get_calculation_of_decision(case).answers)
+    for change in filter(is_recalculation_by_official, list_recalculations(case)):
+        if change.calculation and change.since:
+            household = case.household if change.household is None else change.household
+            facts = collect_facts(case.procedure.form, change.calculation.answers, household)
+            history.recalculate(Recalculation(change.since, facts, change.happened_at))
+    return history
+
+
+async def _begin_history(
+    work: UnitOfWork, case: Case, months: Sequence[date], answers: dict[str, str]
+) -> AnswerHistory:
+    """A successor also inherits the changes that its predecessor had yet to make."""
+    history = AnswerHistory(case.procedure.form, months, collect_facts(case.procedure.form, answers, case.household))
+    earlier = await find_earlier_entitlement(work, case)
+    if earlier and (gives := find_reviewable_benefit(earlier[0])) and gives.schedule is not None:
+        inherited = await _replay_answers(work, earlier[0], gives)
+        review = Review(await load_review_log(work, earlier[0]), facts=dict(inherited.facts))
+        review.add_causes(inherited.iter_causes())
+        history.inherit(inherited, review.facts)
+    return history

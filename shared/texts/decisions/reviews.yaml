@@ -1,0 +1,41 @@
+fields:
+  review_causes: {title: {kk: "Көмекті қайта қарау себебі", ru: "Почему помощь нужно пересмотреть", en: "Why the benefit needs a review"}}
+  review_after_grant:
+    title:
+      kk: "Есепте ескерілмеген. Тағайындаған соң көмекті қайта қарау тапсырмасы ашылады"
+      ru: "Не учтено в расчёте. После назначения появится задача пересмотреть помощь"
+      en: "Not in the calculation. After granting, you get a task to review the benefit"
+  filled_in: {title: {kk: "Осы нысан", ru: "Эта форма", en: "This form"}}
+
+commands:
+  keep-benefit:
+    title: {kk: "Көмекті өзгеріссіз қалдыру", ru: "Оставить помощь без изменений", en: "Leave the benefit unchanged"}
+    effect:
+      kk: "Қайта қарау аяқталады, төлемдер өзгермейді. Жаңа өзгеріс болса, ол қайта ашылады."
+      ru: "Пересмотр завершится, выплаты не изменятся. Новое изменение откроет его снова."
+      en: "The review ends, and the payments stay as they are. A new change opens it again."
+    done: {kk: "Қайта қарау аяқталды", ru: "Пересмотр завершён", en: "The review has ended"}
+    fields:
+      reasons: {title: {kk: "Қайта есептеу неге қажет емес", ru: "Почему перерасчёт не нужен", en: "Why no recalculation is needed"}}
+      causes_digest: {title: {kk: "Көрсетілген себептер", ru: "Показанные причины", en: "The causes that were shown"}}
+  apply-corrected-figures:
+    title: {kk: "Көмекті түзетілген көрсеткіштер бойынша арттыру", ru: "Повысить помощь по исправленным показателям", en: "Raise benefits to the corrected figures"}
+    effect:
+      kk: "Түзетілген көрсеткіш тек арттыратын әр көмек қайта есептеледі, алушыларға хабарланады. Бюджет жетпесе де, айырма төленуге тиіс болады. Алдымен істердің бірінде жаңа мәнді тексеріңіз."
+      ru: "Каждую помощь, которую исправленный показатель только повышает, пересчитают, а получателям сообщат. Разница будет подлежать выплате, даже если бюджета не хватает. Сначала проверьте новое значение в одном из дел."
+      en: "Each benefit that a corrected figure only raises is recalculated, and its recipient is told. The difference becomes due even if it overdraws the budget. First check the new value in one of the cases."
+    done: {kk: "Қайта есептеу басталды. Арттырылған көмек тізімнен шығады", ru: "Перерасчёт начат. Повышенная помощь уходит из списка", en: "The recalculation has begun. Each raised benefit leaves the list"}
+    fields:
+      payer: {title: {kk: "Кім төлейді", ru: "Кто выплачивает", en: "Paid by"}}
+      benefits: {title: {kk: "Істер саны", ru: "Число дел", en: "Number of cases"}}
+
+problems:
+  nothing-to-review:
+    title: {kk: "Бұл көмекті қайта қарауға себеп жоқ", ru: "Причин пересматривать эту помощь нет", en: "This benefit has no cause for a review"}
+    fix: {kk: "Істі қайта ашыңыз: қайта қарау аяқталған болуы мүмкін.", ru: "Откройте дело заново: возможно, пересмотр уже завершён.", en: "Open the case again. The review may have ended already."}
+  review-causes-changed:
+    title: {kk: "Қайта қарау себептері өзгерді", ru: "Причины пересмотра изменились", en: "The causes of the review have changed"}
+    fix: {kk: "Істі қайта ашып, оларды оқыңыз.", ru: "Откройте дело заново и прочтите их.", en: "Open the case again and read them."}
+  no-benefit-to-raise:
+    title: {kk: "Түзетілген көрсеткіш тек арттыратын көмек жоқ", ru: "Нет помощи, которую исправленный показатель только повышает", en: "No benefit is only raised by a corrected figure"}
+    fix: {kk: "Тізімде қалған істерді бір-бірден қараңыз.", ru: "Оставшиеся в списке дела пересмотрите по одному.", en: "Review the cases that are still listed one by one."}

@@ -1,0 +1,26 @@
+# Why a benefit needs a review, and the words of the form that answers it.
+member-reported:
+  kk: "Отбасы мүшесі {name} туралы {day} бастап «{ground}» негізі бойынша мән-жай тіркелген. Есепте бұл адам әлі бар: {months}."
+  ru: "О члене семьи ({name}) записано обстоятельство по основанию «{ground}» с {day}, но в расчёте этот человек учтён: {months}."
+  en: "A circumstance was recorded about the family member {name}, on the ground “{ground}”, from {day}. The calculation still includes this person: {months}."
+report-withdrawn:
+  kk: "{name} туралы «{ground}» негізі бойынша мән-жай ({day}) алынып тасталды. Есепте бұл адам жоқ: {months}."
+  ru: "Обстоятельство о члене семьи ({name}) по основанию «{ground}» с {day} снято, но в расчёте этого человека нет: {months}."
+  en: "The circumstance about {name}, on the ground “{ground}”, from {day}, was lifted. The calculation still leaves this person out: {months}."
+figure-corrected:
+  kk: "«{figure}» көрсеткіші қазір {new:money} теңге, ал есепте {old:money} теңге алынған: {months}."
+  ru: "Показатель «{figure}» теперь равен {new:money} тенге, а в расчёте взято {old:money} тенге: {months}."
+  en: "The figure “{figure}” is now {new:money} tenge, but the calculation used {old:money} tenge: {months}."
+recalculation-not-repeated:
+  kk: "Күші жойылған шешім қайта есептелген еді, ал жаңа шешімде бұл өзгерістер жоқ ({changes}): {months}."
+  ru: "По отменённому решению был перерасчёт, а в новом решении этих изменений нет ({changes}): {months}."
+  en: "The cancelled decision was recalculated, and the new one lacks these changes ({changes}): {months}."
+answer-not-carried-on:
+  kk: "Қайта есептеу ертерек айлардың жауаптарын өзгертті ({changes}), ал мына айларда бұрынғылары қалды: {months}."
+  ru: "Перерасчёт изменил ответы за более ранние месяцы ({changes}), а здесь остались прежние: {months}."
+  en: "A recalculation changed answers for earlier months ({changes}), and these months still have the old ones: {months}."
+recalculate: {kk: "Өзгерістерді ескеріп қайта есептеу", ru: "Пересчитать с учётом изменений", en: "Recalculate with these changes"}
+filled-in:
+  kk: "Таңдалған айдың өзгерістері енгізіліп қойған. Оларды тексеріңіз."
+  ru: "Изменения для выбранного месяца уже внесены. Проверьте их."
+  en: "The changes for the chosen month are already entered. Check them."

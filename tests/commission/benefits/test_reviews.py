@@ -1,0 +1,235 @@
+"""Three people with 180,000 tenge of income in a quarter get 60,000 a month from April to June, at a line of 40,000."""
+
+from datetime import date
+from pathlib import Path
+from typing import Any
+from uuid import UUID
+
+import pytest
+
+from services.commission.benefits.entitlement import indexation
+from services.commission.decisions.review import subscription
+from shared.case.money.payment_status import get_granted_sum_by_month
+from shared.case.money.recalculations import get_current_benefit
+from shared.contracts.intake import FigureSet
+from tests.commission.calculated import MONTHLY, NAMED, require_journal_to_agree
+from tests.commission.district import IINS, District
+from tests.commission.lists import load_memorial_days_edition
+from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
+from tests.commission.successors import TITLE, create_successor, grant, load_current_case, replace_grant
+from tests.support.waiting import eventually
+
+COLUMNS = [{"code": "income", "type": "tenge", **NAMED}, {"code": "home", "type": "yes-no", **NAMED}]
+FIELDS = [{"code": "household", "type": "rows", "fields": COLUMNS, **NAMED}]
+SHORTFALL = "count(household.home) * poverty_line - sum(household.income) / 3"
+BENEFITS = [
+    {"code": "help", "amount": SHORTFALL, "family": True, "indexed": True, "times": 3, **MONTHLY},
+    {"code": "fixed", "mci": "10", **TITLE},
+]
+SPOUSE, CHILD, NEWBORN = 1, 2, 3
+
+
+@pytest.fixture
+async def district(shared_office: CommissionDriver, monkeypatch: pytest.MonkeyPatch) -> District:
+    monkeypatch.setattr(subscription, "PAUSE_BETWEEN_BATCHES_SECONDS", 0)
+    shared_office.grants.clear()
+    district = await District(shared_office, applicant_kind="citizen").set_up()
+    await district.publish_edition(False, what=BENEFITS, fields=FIELDS, once_a_year=None)
+    await enter_figure(district, "40000.00")
+    return district
+
+
+async def enter_figure(district: District, tenge: str, code: str = "poverty-line") -> None:
+    figure = FigureSet(
+        happened_at=district.office.clock.at, figure=code, since=date(2016, 4, 1), tenge=tenge, source="-"
+    )
+    await district.office.deliver_event("intake", f"figures:{load_memorial_days_edition().edition.act.code}", figure)
+
+
+def build_answers(members: int, income: int = 180_000) -> dict[str, str]:
+    incomes = {f"household.{row}.income": f"{tenge}.00" for row, tenge in enumerate([income, *[0] * members], 1)}
+    return incomes | {path.replace("income", "home"): "true" for path in incomes}
+
+
+async def grant_family(district: District, applicant: int = 0, what: str = "help") -> UUID:
+    family = await district.create_application(*range(applicant, applicant + 3), answers=build_answers(2))
+    assert await grant(district, family, what) is None
+    return family
+
+
+async def recalculate(district: District, family: UUID, month: int, *members: int, income: int = 180_000) -> None:
+    await district.office.post_ok(
+        HEAD,
+        f"/determinations/{family}/recalculations",
+        since=f"2016-{month:02}-01",
+        answers=build_answers(len(members), income),
+        household=[{"number": IINS[member], "name": "Айгүл Серікқызы Омарова"} for member in members],
+        reasons="-",
+    )
+
+
+async def list_causes(district: District) -> list[str]:
+    await eventually(lambda: subscription.get_review_list(district.office.node).wait_until_current(1))
+    page = await district.office.get_json(EXECUTOR, "/benefit-reviews")
+    return [kind for item in page["items"] for kind in item["kinds"]]
+
+
+async def get_thousands(district: District, family: UUID) -> list[float]:
+    gives = get_current_benefit(await load_current_case(district, family))
+    assert gives
+    return [float(tenge / 1000) for tenge in get_granted_sum_by_month(gives).values()]
+
+
+async def follow_review(district: District, family: UUID) -> list[float]:
+    """Send the review's form as it is filled in, until the task has ended. Return the sums in thousands of tenge."""
+    for _ in range(3):
+        offers = await district.office.get_json(HEAD, f"/applications/{family}/commands?command=recalculate-benefit")
+        if not (offer := next((one for one in offers if one["item"] == "review"), None)):
+            break
+        form = offer["form"]["properties"]
+        cells = form["answers"]["properties"]["household"]["default"]
+        await district.office.post_ok(
+            HEAD,
+            f"/determinations/{family}/recalculations",
+            since=form["since"].get("default") or form["since"]["const"],
+            answers={f"household.{cell}": text for cell, text in cells.items() if cell},
+            household=form["household"]["default"],
+            reasons="-",
+        )
+    assert await list_causes(district) == []
+    return await get_thousands(district, family)
+
+
+async def keep(district: District, family: UUID, **fields: Any) -> str | None:
+    path = f"/applications/{family}/benefit-review/closure"
+    response = await district.office.post(HEAD, path, reasons="Checked at home", **fields)
+    return None if response.is_success else str(response.json()["code"])
+
+
+@pytest.mark.parametrize(
+    ("ground", "why", "restored"), [("death", "mistaken", [60, 60, 60]), ("moved-away", "no-longer-so", [60, 20, 60])]
+)
+async def test_benefit_follows_a_members_circumstance(
+    district: District, ground: str, why: str, restored: list[int]
+) -> None:
+    family = await grant_family(district)
+    district.set_date(6, 2)
+    assert await list_causes(district) == []
+    await district.record_circumstance(SPOUSE, "2016-05-10", ground)
+    assert await list_causes(district) == ["member-reported"]
+    assert await follow_review(district, family) == [60, 20, 20]
+    assert await district.lift_circumstance(SPOUSE, why, ground) is None
+    assert await list_causes(district) == ["report-withdrawn"]
+    assert await follow_review(district, family) == restored
+
+
+async def test_official_may_remove_a_member_from_the_next_month(district: District) -> None:
+    family = await grant_family(district)
+    await district.record_circumstance(SPOUSE, "2016-04-19")
+    await recalculate(district, family, 5, CHILD)
+    assert await list_causes(district) == []
+
+
+async def test_only_a_permanent_circumstance_from_before_the_application_counts(district: District) -> None:
+    await district.record_circumstance(SPOUSE, "2016-03-05")
+    await district.record_circumstance(CHILD, "2016-03-05", "moved-away")
+    family = await district.create_application(0, SPOUSE, CHILD, answers=build_answers(2))
+    assert "review_after_grant" in str(await district.office.get_json(HEAD, f"/applications/{family}/commands"))
+    assert await grant(district, family, "help") is None
+    assert await follow_review(district, family) == [20, 20, 20]
+
+
+async def test_stopped_months_need_no_review_until_they_are_resumed(district: District) -> None:
+    await grant_family(district)
+    for person in (SPOUSE, 0):
+        await district.record_circumstance(person, "2016-04-15")
+    assert await list_causes(district) == []
+    await district.lift_circumstance(0, "mistaken")
+    assert await list_causes(district) == ["member-reported"]
+
+
+async def test_keeping_a_benefit_closes_only_the_causes_that_were_seen(district: District) -> None:
+    family = await grant_family(district)
+    assert await keep(district, family) == "nothing-to-review"
+    await district.record_circumstance(SPOUSE, "2016-04-15", "moved-away")
+    seen = await district.office.get_json(HEAD, f"/applications/{family}/benefit-review")
+    assert await list_causes(district) == ["member-reported"]
+    assert await keep(district, family, causes_digest=seen["digest"]) is None
+    assert await list_causes(district) == []
+    await enter_figure(district, "39000.00")
+    assert await keep(district, family, causes_digest=seen["digest"]) == "review-causes-changed"
+    assert await follow_review(district, family) == [57, 57, 57]
+
+
+async def test_corrected_income_reaches_the_later_periods(district: District) -> None:
+    family = await grant_family(district)
+    await recalculate(district, family, 5, SPOUSE, CHILD, NEWBORN)
+    await recalculate(district, family, 4, SPOUSE, CHILD, income=270_000)
+    assert await list_causes(district) == ["answer-not-carried-on"]
+    assert await follow_review(district, family) == [30, 70, 70]
+
+
+async def test_later_period_keeps_an_income_of_its_own(district: District) -> None:
+    family = await grant_family(district)
+    await recalculate(district, family, 5, SPOUSE, CHILD, income=90_000)
+    await recalculate(district, family, 4, SPOUSE, CHILD, income=270_000)
+    assert await follow_review(district, family) == [30, 90, 90]
+
+
+async def test_second_successor_repeats_a_members_coming_and_going(district: District) -> None:
+    family = await grant_family(district)
+    await recalculate(district, family, 5, SPOUSE, CHILD, NEWBORN)
+    await recalculate(district, family, 6, SPOUSE, CHILD)
+    successor = await create_successor(district, await replace_grant(district, family, "help"))
+    assert "review_after_grant" in str(await district.office.get_json(HEAD, f"/applications/{successor}/commands"))
+    assert await grant(district, successor, "help") is None
+    assert await list_causes(district) == ["recalculation-not-repeated"]
+    assert await follow_review(district, successor) == [60, 100, 60]
+
+
+async def test_head_raises_all_benefits_in_batches(district: District, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(indexation, "MAX_BENEFITS_INDEXED_PER_COMMIT", 1)
+    monkeypatch.setattr(subscription, "MAX_BENEFITS_PER_COMMIT", 2)
+    await enter_figure(district, "44000.00")
+    overpaid = await grant_family(district, 20)
+    await enter_figure(district, "34000.00")
+    grown = await grant_family(district)
+    await recalculate(district, grown, 6, SPOUSE, CHILD, NEWBORN)
+    plain = await grant_family(district, 10)
+    await enter_figure(district, "43000.00")
+    assert await list_causes(district) == ["figure-corrected"] * 3
+    await district.office.post_ok(HEAD, f"{district.payments_path}/figure-corrections")
+    await require_journal_to_agree(district)
+    sums = [await get_thousands(district, family) for family in (plain, grown, overpaid)]
+    assert sums == [[69, 69, 69], [69, 69, 112], [72, 72, 72]]
+    assert await list_causes(district) == ["figure-corrected"]
+    refused = await district.office.post(HEAD, f"{district.payments_path}/figure-corrections")
+    assert refused.json()["code"] == "no-benefit-to-raise"
+
+
+async def test_index_that_a_file_corrects_raises_a_fixed_benefit(
+    district: District, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    await grant_family(district, what="fixed")
+    assert await district.issue_pay_list() == [(0, "21210.00")]
+    assert await list_causes(district) == []
+    figures = tmp_path / "figures.yaml"
+    figures.write_text("mci: {title: {kk: a, ru: a, en: a}, since: {2016-01-01: {tenge: '2211', source: a}}}")
+    monkeypatch.setenv("REGLAMENT_FIGURES", str(figures))
+    await subscription.get_review_list(district.office.node).follow_figure_files()
+    await district.office.post_ok(HEAD, f"{district.payments_path}/figure-corrections")
+    assert await district.issue_pay_list() == [(0, "900.00")]
+    assert await list_causes(district) == []
+    await require_journal_to_agree(district)
+
+
+async def test_building_the_list_changes_no_benefit(district: District) -> None:
+    family = await grant_family(district)
+    await enter_figure(district, "43000.00")
+    reviews = subscription.get_review_list(district.office.node)
+    await reviews.rebuild()
+    assert await list_causes(district) == ["figure-corrected"]
+    assert await get_thousands(district, family) == [60, 60, 60]
+    await reviews.store.pool.execute("update views.benefit_reviews set kinds = '{}' where subject = $1", str(family))
+    problems, _ = await reviews.check("", 100)
+    assert [problem.subject for problem in problems] == [f"benefit_reviews/{family}"]
