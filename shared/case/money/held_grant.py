@@ -9,7 +9,7 @@ from decimal import Decimal
 
 from shared.case.case import Case
 from shared.case.competition import find_call_for_applications
-from shared.case.money.payment_status import get_granted_benefit
+from shared.case.money.payment_status import ZERO_TENGE, get_granted_benefit
 from shared.case.successors import (
     find_last_decision,
     find_revocation_that_closed_contract,
@@ -87,9 +87,10 @@ def _do_applicants_compete_for_money(case: Case) -> bool:
 def forbid_refusal_if_granted_before_complaint(case: Case) -> None:
     """Check that the application may be refused.
 
-    Raise RefusalAfterOwnComplaint if it had been granted by an earlier decision that a complaint then cancelled.
+    Raise RefusalAfterOwnComplaint if it had been granted by an earlier decision that a complaint then cancelled,
+    unless a recalculation had left nothing of that grant.
     """
-    if case.registered.held:
+    if case.registered.held and case.registered.held.sum != ZERO_TENGE:
         raise RefusalAfterOwnComplaint(number=case.registered.predecessors[-1].number)
 
 

@@ -86,6 +86,8 @@ async def calculate_benefit_as_voted(work: UnitOfWork, case: Case, benefit: Givi
     gives, day = case.procedure.gives, find_day_of_vote(case)
     if gives is None or day is None or case.procedure.people or benefit.schedule or not benefit.payments:
         return None
+    if case.registered.held and benefit.figure is None:  # No index can have changed it, and it may be the old sum.
+        return None
     entered = await _load_amounts_known_at_vote(work, case, day) if benefit.figure else None
     try:
         voted = calculate_benefit(gives, benefit, benefit.first, day, entered=entered)

@@ -1,6 +1,6 @@
 """Calculates the sums and months of a case's benefit, leaving out what earlier grants cover."""
 
-from datetime import date
+from datetime import date, datetime
 from decimal import Decimal
 from itertools import takewhile
 
@@ -23,6 +23,8 @@ from shared.case.successors import get_year_that_grant_counts_for
 from shared.contracts.calculation import Calculation
 from shared.contracts.commission import Giving, Proposed
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.calculator import Calculator
+from shared.procedure.figures import OperatorEnteredReferenceAmounts
 
 
 async def calculate_benefit_of_case(
@@ -50,7 +52,26 @@ async def calculate_benefit_of_case(
         calculator = create_case_calculator(case, day, entered)
         first = await find_first_calculated_month(work, case, proposal.what, covered)
         scheduled = calculate_scheduled_benefit(case, proposal, calculator, first, covered, stated, advice)
-        return scheduled if stated else await _keep_held_sum(work, case, scheduled)
+        if stated or not case.registered.held:
+            return scheduled
+        return await _keep_held_sum(work, case, scheduled, is_highest=_reaches_ceiling(proposal, calculator, first))
+    equal = _calculate_equal_payments(case, proposal, earlier_grants, day, people, entered, work.now)
+    is_highest = Decimal(proposal.count) >= gives.get_benefit(proposal.what).max_amount
+    return await _keep_held_sum(work, case, equal, is_highest=is_highest)
+
+
+def _calculate_equal_payments(
+    case: Case,
+    proposal: Proposed,
+    earlier_grants: list[EarlierGrant],
+    day: date,
+    people: int | None,
+    entered: OperatorEnteredReferenceAmounts,
+    now: datetime,
+) -> Giving:
+    gives = case.procedure.gives
+    assert gives
+    covered = collect_covered_months(earlier_grants)
     starts_on = _get_benefit_start_date(case, earlier_grants)
     ordinary = calculate_benefit(gives, proposal, starts_on, day, people, entered, find_day_of_vote(case))
     if not (case.registered.anew_of and ordinary.every):
@@ -60,7 +81,7 @@ async def calculate_benefit_of_case(
     free = list(takewhile(lambda month: covered.isdisjoint(list_covered_months(ordinary, [month])), months))
     if gives.get_benefit(proposal.what).times:
         return benefit if len(free) == benefit.payments else ordinary
-    payments = sum(month.year <= get_year_that_grant_counts_for(case, work.now) for month in free)
+    payments = sum(month.year <= get_year_that_grant_counts_for(case, now) for month in free)
     return benefit.model_copy(update={"payments": payments, "total": f"{Decimal(benefit.sum) * payments:.2f}"})
 
 
@@ -76,15 +97,33 @@ async def find_first_calculated_month(work: UnitOfWork, case: Case, what: str | 
     return find_first_free_month(case, covered)
 
 
-async def _keep_held_sum(work: UnitOfWork, case: Case, benefit: Giving) -> Giving:
+def _reaches_ceiling(proposal: Proposed, calculator: Calculator, first: date) -> bool:
+    definition = get_benefit_definition(calculator.procedure, proposal)
+    if not definition.up_to or definition.amount is None:
+        return Decimal(proposal.count) >= definition.max_amount
+    ceilings = calculator.calculate_payments(definition, first)
+    return isinstance(ceilings, list) and all(Decimal(one.sum) <= Decimal(proposal.count) for one in ceilings)
+
+
+async def _keep_held_sum(work: UnitOfWork, case: Case, benefit: Giving, *, is_highest: bool) -> Giving:
     """Raise a successor's benefit to the total of the cancelled grant, which a complaint must not lower.
 
-    With `up_to`, the official must enter a sum that is high enough instead.
+    The old sum is kept only if the new one `is_highest`, so that nobody could have proposed more. The old months are
+    kept even if another grant has taken some: those were stopped, and the successor inherits the stop.
     """
-    held, definition = case.registered.held, get_benefit_definition(case.procedure, benefit)
-    if not (held and held.sum) or definition.up_to or not (earlier := await find_earlier_entitlement(work, case)):
+    held = case.registered.held
+    if not (held and held.sum) or Decimal(benefit.total) >= Decimal(held.sum):
         return benefit
-    return raise_to_cancelled_grant(benefit, earlier[1].gives, Decimal(held.sum))
+    if not (earlier := await find_earlier_entitlement(work, case)) or earlier[1].gives.what != benefit.what:
+        return benefit
+    cancelled = earlier[1].gives
+    if benefit.schedule is not None:
+        return raise_to_cancelled_grant(benefit, cancelled, Decimal(held.sum)) if is_highest else benefit
+    if benefit.payments < cancelled.payments:
+        benefit = benefit.model_copy(update={"first": cancelled.first, "payments": cancelled.payments})
+    if is_highest and Decimal(benefit.sum) < Decimal(cancelled.sum):
+        benefit = benefit.model_copy(update={"sum": cancelled.sum, "figure": None, "source": None})
+    return benefit.model_copy(update={"total": f"{Decimal(benefit.sum) * benefit.payments:.2f}"})
 
 
 def _get_benefit_start_date(case: Case, earlier_grants: list[EarlierGrant]) -> date:
