@@ -18,7 +18,10 @@ from services.commission.contract.available_commands import (
 from services.commission.contract.domain import GrantContract, contract_stream_id
 from services.commission.decisions.determination.available_commands import offer_grant_or_refuse_commands
 from services.commission.decisions.result.available_commands import offer_result_document_commands
-from services.commission.decisions.review.available_commands import offer_recalculation_and_review
+from services.commission.decisions.review.available_commands import (
+    offer_recalculation_and_review,
+    show_causes_on_grant_forms,
+)
 from services.commission.payments.contract.available_commands import offer_contract_money_commands
 from services.commission.payments.payment.confirmation_commands import add_confirmation_commands
 from services.commission.payments.payment.entitlement_available_commands import offer_entitlement_commands
@@ -86,6 +89,7 @@ async def _offer_decision_and_benefit_commands(
     """
     today, gives = case.calendar.to_local_date(work.now), case.procedure.gives
     offers = await offer_grant_or_refuse_commands(work, case, language)
+    offers = await show_causes_on_grant_forms(work, case, offers, language)
     entitlement = await work.find_aggregate(Entitlement, Entitlement.create_id(case.application)) if gives else None
     if entitlement:
         offers += offer_entitlement_commands(await load_chain(work, case, entitlement), entitlement, today, language)

@@ -111,6 +111,7 @@ The number of a case, a protocol or a document: >
 
 The code of an office, a role or a settlement: >
   AbsencesRecorded.provider AccountRoleGrant.provider ActionDueSoon.to ActionEscalated.to AnyRegistered.provider
+  CorrectionQueue.QueueOpened.provider
   AnyRegistered.received_by AnyRegistered.unit BenefitRecipient.RecipientRegistered.provider
   ConfirmationQueue.QueueOpened.provider ContractDrawn.parties ContractSigned.parties
   DecidingBody.DecidingBodyFormed.kind DecidingBody.DecidingBodyFormed.provider Entitlement.BenefitGranted.budget

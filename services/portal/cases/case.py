@@ -72,7 +72,7 @@ class _CaseView:
             "expertise": fetch_case_expertise(visit, application, may_be_concluded=may_be_concluded),
             "verdict": self._fetch_commission_verdict(state),
             "calculations": fetch_calculations(visit, application, state),
-            "review": fetch_benefit_review(visit, application, state),
+            "review": fetch_benefit_review(visit, application, is_granted=bool(state.get("given"))),
             "contract": self._fetch_signed_contract(state),
             "granting": self._fetch_list_granting_progress(state),
         }

@@ -7,7 +7,6 @@ from starlette.responses import Response
 
 from services.portal.api_client import none_if_unavailable
 from services.portal.api_types import AvailableCommandResponse
-from services.portal.cases.state import CaseState
 from services.portal.outages import none_if_refused_or_down
 from services.portal.visit import PortalRequestContext
 
@@ -31,8 +30,8 @@ async def count_benefit_reviews(visit: PortalRequestContext) -> int:
     return found["count"] if found else 0
 
 
-async def fetch_benefit_review(visit: PortalRequestContext, application: UUID, state: CaseState) -> object:
-    if not (visit.is_official and state.get("given")):
+async def fetch_benefit_review(visit: PortalRequestContext, application: UUID, *, is_granted: bool) -> object:
+    if not (visit.is_official and is_granted):
         return None
     return await none_if_unavailable(
         visit.api.read("/api/commission/v1/applications/{application}/benefit-review", application=application)

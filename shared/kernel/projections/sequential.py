@@ -15,6 +15,13 @@ from shared.kernel.subscriptions.notify import wait_for_wakeup
 
 READER_POLL_SECONDS = 0.05
 STALL_TIMEOUT_SECONDS = 30.0
+PAUSE_BETWEEN_BATCHES_SECONDS = 0.25
+"""The pause makes batches larger, so that a case's consecutive commands are processed together."""
+
+
+async def find_newest_position(store: EventStore) -> EventStorePosition:
+    row = await store.pool.fetchrow("select tx, position from events order by tx desc, position desc limit 1")
+    return row.global_position if row else START_POSITION
 
 
 class SequentialTables:

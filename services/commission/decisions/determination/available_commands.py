@@ -41,7 +41,6 @@ from services.commission.decisions.determination.handlers import (
 )
 from services.commission.decisions.determination.referral import find_advisory_commission_sitting, send_application_back
 from services.commission.decisions.determination.refusals import SumDiffersFromVote
-from services.commission.decisions.review.review import find_causes_before_grant
 from shared.case.case import Case
 from shared.case.eligibility import list_usable_ground_titles
 from shared.case.money.benefit_texts import (
@@ -260,7 +259,6 @@ async def _build_summary_for_deciding_official(
         "unfavourable": unfavourable,
         "granted_before": case.registered.held and case.registered.held.sum,
         "recalculated_before": await _list_months_recalculated_before(work, case, language),
-        "review_after_grant": " ".join(one.describe(language) for one in await find_causes_before_grant(work, case)),
         "left": budget and f"{budget.available_amount:.2f}",
     }
     return {name: value for name, value in summary.items() if value}

@@ -7,7 +7,7 @@ from services.commission.decisions.recalculation.available_commands import offer
 from services.commission.decisions.recalculation.in_force import has_recalculable_benefit
 from services.commission.decisions.review.facts import build_answers, list_members
 from services.commission.decisions.review.handlers import keep_benefit
-from services.commission.decisions.review.review import Review, load_review
+from services.commission.decisions.review.review import Review, find_causes_before_grant, load_review
 from shared.case.case import Case
 from shared.case.disputes.reduction import find_open_reduction_hearing
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -16,6 +16,19 @@ from shared.texts.texts import get_display_name_for_code
 from shared.web.available_commands.offer import CandidateCommand
 
 REVIEW_ITEM = "review"
+GRANTING_COMMANDS = frozenset({"grant-service", "grant-instead", "grant-departing"})
+
+
+async def show_causes_on_grant_forms(
+    work: UnitOfWork, case: Case, offers: list[CandidateCommand], language: Language
+) -> list[CandidateCommand]:
+    if not (offers and (causes := await find_causes_before_grant(work, case))):
+        return offers
+    summary = {"review_after_grant": " ".join(cause.describe(language) for cause in causes)}
+    return [
+        replace(offer, summary_values={**offer.summary_values, **summary}) if offer.name in GRANTING_COMMANDS else offer
+        for offer in offers
+    ]
 
 
 async def offer_recalculation_and_review(

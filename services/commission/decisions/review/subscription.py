@@ -7,12 +7,11 @@ from contextlib import suppress
 from services.commission.benefits.entitlement.indexation import compute_digest_of_figure_files
 from services.commission.decisions.review import projections
 from services.commission.decisions.review.projections import REVIEW_TABLES, ReviewRow, project_review
-from services.commission.payments.journal.subscription import NEWEST_POSITION_SQL, PAUSE_BETWEEN_BATCHES_SECONDS
 from shared.kernel.checks.finding import ConsistencyProblem
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
-from shared.kernel.projections.sequential import CheckpointWatcher
-from shared.kernel.store.event_store import START_POSITION, EventStorePosition
+from shared.kernel.projections.sequential import PAUSE_BETWEEN_BATCHES_SECONDS, CheckpointWatcher, find_newest_position
+from shared.kernel.store.event_store import EventStorePosition
 from shared.kernel.subscriptions import held_events
 from shared.kernel.subscriptions.held_events import EventHoldBackRequest
 from shared.kernel.subscriptions.subscription import (
@@ -59,7 +58,7 @@ class ReviewList:
         return True
 
     async def wait_until_current(self, timeout_seconds: float) -> bool:
-        return await self.checkpoint.wait_for(await self._find_newest_position(), timeout_seconds)
+        return await self.checkpoint.wait_for(await find_newest_position(self.store), timeout_seconds)
 
     async def rebuild(self) -> int:
         """Raises DatabaseUnavailable if no worker makes progress."""
@@ -89,11 +88,7 @@ class ReviewList:
         return differing, subjects[-1] if len(subjects) == limit else None
 
     async def _catch_up(self) -> bool:
-        return await self.checkpoint.wait_unless_stalled(await self._find_newest_position())
-
-    async def _find_newest_position(self) -> EventStorePosition:
-        row = await self.store.pool.fetchrow(NEWEST_POSITION_SQL)
-        return row.global_position if row else START_POSITION
+        return await self.checkpoint.wait_unless_stalled(await find_newest_position(self.store))
 
     async def _process_batch(self, batch: SubscriptionBatch) -> None:
         """The checkpoint moves last, so that a crash only repeats the work."""

@@ -19,9 +19,8 @@ from shared.kernel.commands.cache import BYPASS_CACHE
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
 from shared.kernel.node import ServiceNode
 from shared.kernel.postgres.pool import DbConnection
-from shared.kernel.projections.sequential import CheckpointWatcher
+from shared.kernel.projections.sequential import PAUSE_BETWEEN_BATCHES_SECONDS, CheckpointWatcher, find_newest_position
 from shared.kernel.sequential_read_model import trace_recent_events
-from shared.kernel.store.event_store import START_POSITION, EventStorePosition
 from shared.kernel.subscriptions import held_events
 from shared.kernel.subscriptions.held_events import EventHoldBackRequest
 from shared.kernel.subscriptions.subscription import (
@@ -34,9 +33,6 @@ from shared.kernel.subscriptions.subscription import (
 )
 from shared.refusal import DatabaseUnavailable, Refused
 
-PAUSE_BETWEEN_BATCHES_SECONDS = 0.25
-"""The pause makes batches larger, so that a case's consecutive commands are posted together."""
-NEWEST_POSITION_SQL = "select tx, position from events order by tx desc, position desc limit 1"
 LOCK_CHECKPOINT_SQL = f"{JOURNAL_TABLES.select_checkpoint_sql} and tx = $1 and position = $2 for update of cursors"
 RELEASE_HOLDS_SQL = f"delete from held where reader = '{JOURNAL_NAME}' and subject = any($1::text[])"
 ERASED_PERSONS_SQL = f"select subject from events where subject = any($1::text[]) and type = '{ApplicantErased.name()}'"
@@ -60,7 +56,7 @@ class Journal:
 
     async def wait_until_current(self, timeout_seconds: float) -> bool:
         """Return whether the journal reaches, before the timeout, every event that is committed now."""
-        return await self.checkpoint.wait_for(await self._find_newest_position(), timeout_seconds)
+        return await self.checkpoint.wait_for(await find_newest_position(self.store), timeout_seconds)
 
     async def rebuild(self) -> int:
         """Raises DatabaseUnavailable if no worker makes progress.
@@ -83,13 +79,9 @@ class Journal:
     async def _catch_up(self) -> bool:
         """Wait twice, because on its way the journal may write the kept totals of erased people."""
         for _ in range(2):
-            if not await self.checkpoint.wait_unless_stalled(await self._find_newest_position()):
+            if not await self.checkpoint.wait_unless_stalled(await find_newest_position(self.store)):
                 return False
         return True
-
-    async def _find_newest_position(self) -> EventStorePosition:
-        row = await self.store.pool.fetchrow(NEWEST_POSITION_SQL)
-        return row.global_position if row else START_POSITION
 
     async def _process_batch(self, batch: SubscriptionBatch) -> None:
         is_behind = len(batch.rows) == BATCH_SIZE
