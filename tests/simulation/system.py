@@ -66,7 +66,7 @@ class SimulatedSystem(EmbeddedSystem):
             self.loops += [
                 SteppedLoop(f"{service} {name}", loop)
                 for name, loop in sorted(node.loops.items())
-                if name.startswith(("views:", "view:journal", "reactions"))
+                if name.startswith(("views:", "view:journal", "view:benefit_reviews", "reactions"))
             ]
         self.network = Network({service: node.store for service, node in self.nodes.items()})
         await publish_calendars(self.nodes["intake"])
@@ -175,6 +175,8 @@ async def run_simulated_system(folder: Path) -> AsyncIterator[SimulatedSystem]:
             "shared.kernel.subscriptions.subscription.wait_for_wakeup": wait_for_turn,
             "shared.kernel.runtime.failpoints.trigger_test_failpoint": system.crash_if_chosen,
             "services.intake.agencies.feed.subscription.PAUSE_BETWEEN_BATCHES_SECONDS": 0,
+            "services.commission.decisions.review.subscription.PAUSE_BETWEEN_BATCHES_SECONDS": 0,
+            "services.commission.decisions.review.api.MAX_WAIT_SECONDS": 0,
             "services.commission.payments.journal.subscription.PAUSE_BETWEEN_BATCHES_SECONDS": 0,
             "services.portal.http_client.PooledTransport.handle_async_request": None,  # There is no socket to call.
             **{f"{module}.run_in_subprocess": run_job_in_thread for module in MODULES_THAT_START_JOBS},

@@ -20,7 +20,7 @@ from services.portal.offices.selection.actions import (
 
 REFUSAL_COMMANDS = ("refuse-service", "intend-refusal")
 COMMANDS_BY_TABLE = {"decide": ("grant-service", *REFUSAL_COMMANDS), "notify": ("notify",)}
-WARNING_NAMES = ("recorded", "unfavourable", "other_name", "apply_by")
+WARNING_NAMES = ("recorded", "unfavourable", "other_name", "apply_by", "review_after_grant")
 """The values that speak against a grant. A row with one of them is not ticked at first."""
 BUDGET_VALUE_NAME = "left"
 """The value that every grant changes, so that it belongs to the table and not to a row."""
