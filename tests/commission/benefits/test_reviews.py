@@ -11,7 +11,7 @@ from services.commission.benefits.entitlement import indexation
 from services.commission.decisions.review import subscription
 from shared.case.money.payment_status import get_granted_sum_by_month
 from shared.case.money.recalculations import get_current_benefit
-from shared.contracts.intake import FigureSet
+from shared.contracts.intake import ApplicantErased, FigureSet
 from tests.commission.calculated import MONTHLY, NAMED, require_journal_to_agree
 from tests.commission.district import IINS, District
 from tests.commission.lists import load_memorial_days_edition
@@ -233,3 +233,16 @@ async def test_building_the_list_changes_no_benefit(district: District) -> None:
     await reviews.store.pool.execute("update views.benefit_reviews set kinds = '{}' where subject = $1", str(family))
     problems, _ = await reviews.check("", 100)
     assert [problem.subject for problem in problems] == [f"benefit_reviews/{family}"]
+
+
+async def test_erasure_ends_the_review(district: District) -> None:
+    family = await grant_family(district)
+    await enter_figure(district, "43000.00")
+    assert await keep(district, family) is None
+    await district.record_circumstance(SPOUSE, "2016-04-15")
+    assert await list_causes(district) == ["member-reported"]
+    await district.office.vault.delete_key(family)
+    await district.office.deliver_event("intake", str(family), ApplicantErased(happened_at=district.office.clock.at))
+    assert await list_causes(district) == []
+    review = await district.office.get_json(HEAD, f"/applications/{family}/benefit-review")
+    assert (review["causes"], [one["reasons"] for one in review["closed"]]) == ([], [None])
