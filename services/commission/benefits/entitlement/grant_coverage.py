@@ -42,7 +42,11 @@ async def load_coverage(
     )
     grants = await load_grants(work, case, entitlement, pending)
     year = pending.year if pending else get_year_of_grant(case)
-    return build_coverage(grants, entitlement.payment_status, year, is_spared=is_spared)
+    standing = entitlement.payment_status
+    if entitlement.gives.every:  # Only the case that sent a month's money knows whether it was all given back.
+        kept = (month for one in chain if one.gives.what == entitlement.gives.what for month in one.balance.unsettled)
+        standing = standing.model_copy(update={"kept": tuple(kept)})
+    return build_coverage(grants, standing, year, is_spared=is_spared)
 
 
 async def load_coverage_in_force(work: UnitOfWork, case: Case) -> Coverage:

@@ -267,7 +267,7 @@ async def _build_summary_for_deciding_official(
 
 
 async def _list_months_recalculated_before(work: UnitOfWork, case: Case, language: Language) -> tuple[str, ...]:
-    """A successor starts from the application's answers, so the official must repeat the recalculations that still apply."""
+    """A successor starts from the application's answers, without these recalculations."""
     if not (case.procedure.is_calculated and (earlier := await find_earlier_entitlement(work, case))):
         return ()
     return describe_recalculated_months(earlier[0], language)
