@@ -9,6 +9,7 @@ from uuid import UUID
 from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.eligibility import list_possible_benefits
+from services.commission.benefits.entitlement.payout import plan_payout
 from services.commission.body.access import load_deciding_body
 from services.commission.contract.access import is_contract_visible
 from services.commission.contract.available_commands import (
@@ -17,8 +18,11 @@ from services.commission.contract.available_commands import (
 )
 from services.commission.contract.domain import GrantContract, contract_stream_id
 from services.commission.decisions.determination.available_commands import offer_grant_or_refuse_commands
-from services.commission.decisions.recalculation.available_commands import offer_recalculation
 from services.commission.decisions.result.available_commands import offer_result_document_commands
+from services.commission.decisions.review.available_commands import (
+    offer_recalculation_and_review,
+    show_causes_on_grant_forms,
+)
 from services.commission.payments.contract.available_commands import offer_contract_money_commands
 from services.commission.payments.payment.confirmation_commands import add_confirmation_commands
 from services.commission.payments.payment.entitlement_available_commands import offer_entitlement_commands
@@ -86,10 +90,12 @@ async def _offer_decision_and_benefit_commands(
     """
     today, gives = case.calendar.to_local_date(work.now), case.procedure.gives
     offers = await offer_grant_or_refuse_commands(work, case, language)
+    offers = await show_causes_on_grant_forms(work, case, offers, language)
     entitlement = await work.find_aggregate(Entitlement, Entitlement.create_id(case.application)) if gives else None
     if entitlement:
-        offers += offer_entitlement_commands(await load_chain(work, case, entitlement), entitlement, today, language)
-        offers += offer_recalculation(case, today, language)
+        payout = await plan_payout(work, case, entitlement, today)
+        offers += offer_entitlement_commands(await load_chain(work, case, entitlement), payout, language)
+        offers += await offer_recalculation_and_review(work, case, today, language)
     return offers
 
 

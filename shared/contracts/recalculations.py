@@ -23,6 +23,7 @@ class BenefitRecalculated(BenefitEvent):
     - `is_indexation`: a figure that provisional months had waited for was entered. Otherwise an official decided.
     - `announcement`: the id of the ReductionIntended event whose hearing this decision ends.
     - `answers`: the official's answers to the objections in that hearing.
+    - `owed_in_all`: the debt in this case and in those that it replaces. Earlier releases left it null.
     """
 
     since: Annotated[date | None, Sensitive(None)] = None
@@ -34,6 +35,7 @@ class BenefitRecalculated(BenefitEvent):
     announcement: UUID | None = None
     answers: tuple[ObjectionAnswer, ...] = ()
     codes: PaperCodes = Field(default_factory=dict)
+    owed_in_all: Annotated[str | None, Sensitive(None)] = None
 
 
 class ReductionIntended(CaseFact, SensitiveModel):
@@ -45,6 +47,7 @@ class ReductionIntended(CaseFact, SensitiveModel):
     - `told_at`: when the announcement reached the applicant. The periods are counted from this day.
     - `object_until`: the end of the applicant's time to object.
     - `reduce_from`: the first instant at which the reduction is possible without a waiver.
+    - `follows_cancellation`: the decision had been cancelled, but its successor ended without replacing the benefit.
     """
 
     since: Annotated[date | None, Sensitive(None)] = None
@@ -55,3 +58,4 @@ class ReductionIntended(CaseFact, SensitiveModel):
     told_at: Instant
     object_until: Instant
     reduce_from: Instant
+    follows_cancellation: bool = Field(default=False, exclude_if=lambda follows: not follows)

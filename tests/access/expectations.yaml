@@ -391,6 +391,12 @@ commission:
   POST /determinations/{application}/announcements: officials
   POST /determinations/{application}/referral: officials
   GET /applications/{application}/calculations: applicant officials auditor
+  GET /applications/{application}/benefit-review: officials auditor
+  POST /applications/{application}/benefit-review/closure: officials
+  GET /benefit-reviews: officials*
+  GET /benefit-reviews/count: officials*
+  GET /benefit-reviews/commands: officials*
+  POST /payments/{provider}/figure-corrections: head
   POST /determinations/{application}/recalculations: officials
   GET /determinations/{application}/recalculations/{ordinal}/paper: applicant officials auditor no-example
   POST /determinations/{application}/corrections/grant: officials
@@ -470,6 +476,10 @@ commission:
   POST /entitlements/{entitlement}/sent-back/confirmation: executor
   POST /entitlements/{entitlement}/sent-back/undone: executor
   POST /entitlements/{entitlement}/stop: executor
+  POST /entitlements/{entitlement}/write-offs: executor
+  POST /entitlements/{entitlement}/write-offs/undone: executor
+  POST /entitlements/{entitlement}/balance-correction: executor
+  GET /applications/{application}/balance: applicant officials auditor
 
   GET /confirmations/{confirmation}: account-readers
   GET /confirmations/{confirmation}/commands: account-readers

@@ -106,11 +106,12 @@ The number of a case, a protocol or a document: >
   ProtocolSigning.ProtocolDrafted.number RecipientListMembership.number ResultDocumentData.number
   ResultDocumentData.protocol_number ResultDocuments.DocumentsRegistered.numbers ResultIssued.numbers
   Application.DecisionCancelled.number DecisionCancelled.number GrantReplaced.number Predecessor.number
-  Entitlement.BenefitHandedOver.number
+  Entitlement.BenefitHandedOver.number Entitlement.DebtRecovered.number Entitlement.PaymentWithheld.number PaymentWithheld.number
   ResultRegistered.numbers ShareChanged.number StoredApplicationRegistration.number
 
 The code of an office, a role or a settlement: >
   AbsencesRecorded.provider AccountRoleGrant.provider ActionDueSoon.to ActionEscalated.to AnyRegistered.provider
+  CorrectionQueue.QueueOpened.provider
   AnyRegistered.received_by AnyRegistered.unit BenefitRecipient.RecipientRegistered.provider
   ConfirmationQueue.QueueOpened.provider ContractDrawn.parties ContractSigned.parties
   DecidingBody.DecidingBodyFormed.kind DecidingBody.DecidingBodyFormed.provider Entitlement.BenefitGranted.budget

@@ -9,8 +9,8 @@ UNCOMPARED_MEDIA_TYPES = ("application/pdf", "application/vnd.", "text/html", "i
 """For these media types, only the status and the type are compared, not the content."""
 ANY_VALUE = "(any)"
 """Stands in a recorded response for a value that depends on a running clock, or that the release got wrong."""
-VOLATILE_PATH_PATTERN = re.compile(r"\.(correlation|cursor)$")
-"""Matches fields whose values differ from one request to the next."""
+VOLATILE_PATH_PATTERN = re.compile(r"\.(correlation|cursor|recovery_codes_left)$")
+"""Matches fields whose values differ from one request to the next. The test logs in with a recovery code."""
 DTSTAMP_PATTERN = re.compile(r"^DTSTAMP:.*\n?", re.MULTILINE)
 PROSE_PATH_PATTERN = re.compile(
     r"because|\.role_name$|\.status\.title$|\.messages\[\d+\]\.(title|text)$|^\[2\]\.(title|detail|fix)$"
@@ -32,11 +32,12 @@ def find_differences(
     new: Any,
     path: str = "",
     translated: Collection[str] = (),
-    is_closed: Callable[[str], bool] = lambda _: False,
+    is_closed: Callable[[str], bool] | None = None,
 ) -> Iterator[str]:
     """Yield each changed or removed value. Added keys, named rows and calendar lines are allowed.
 
-    `is_closed` tells whether the list at a path may gain no rows, such as a queue or a payment order.
+    `is_closed` tells whether the list at a path may gain no rows, such as a queue or a payment order. A release that
+    names such lists also lets a command's summary (`says`) gain rows.
     """
     if (
         old in (new, ANY_VALUE)
@@ -45,11 +46,13 @@ def find_differences(
         or is_reworded(old, new, path, translated)
     ):
         return
+    if is_closed and path.endswith(".says") and isinstance(old, list) and len(old) < len(new or ()):
+        new = [row for row in new if row["title"] in {one["title"] for one in old}]
     if isinstance(old, dict) and isinstance(new, dict):
         yield from (f"{path}.{key} is gone; was {_abbreviate(old[key])}" for key in old.keys() - new.keys())
         for key in old.keys() & new.keys():
             yield from find_differences(old[key], new[key], f"{path}.{key}", translated, is_closed)
-    elif isinstance(old, list) and isinstance(new, list) and len(old) != len(new) and is_closed(path):
+    elif isinstance(old, list) and isinstance(new, list) and len(old) != len(new) and is_closed and is_closed(path):
         yield f"{path}: was {len(old)} rows, is {len(new)}; gone {_name_rows(old, new)}, added {_name_rows(new, old)}"
     elif isinstance(old, list) and isinstance(new, list) and len(old) == len(new := _filter_to_old_rows(old, new)):
         for index, (before, today) in enumerate(zip(old, new, strict=True)):
@@ -96,6 +99,8 @@ def _row_id(row: Any) -> Any:
         return None
     if {"name", "href", "method"} <= row.keys():
         return row["name"], row["href"]
+    if {"provider", "name", "on"} <= row.keys():  # a policy
+        return row["provider"], row["name"]
     return next((row[key] for key in ("code", "id", "application") if key in row), None)
 
 

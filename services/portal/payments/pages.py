@@ -12,6 +12,7 @@ from starlette.responses import Response
 
 from services.portal.api_client import JSON_MEDIA_TYPE, none_if_forbidden_or_not_found
 from services.portal.api_types import PaymentsOverviewResponse, QueryValue
+from services.portal.payments.benefit_reviews import benefit_reviews_page
 from services.portal.visit import PageRoute, PortalRequestContext
 
 PAYMENTS_PATH = "/api/commission/v1/payments"
@@ -87,6 +88,12 @@ async def benefit_entitlement_page(visit: PortalRequestContext) -> Response:
     return visit.render_page("payments/entitlement.html", found=details, commands=commands, reports=reports)
 
 
+async def benefit_balance_page(visit: PortalRequestContext) -> Response:
+    application = visit.request.path_params["application"]
+    balance = await visit.api.read("/api/commission/v1/applications/{application}/balance", application=application)
+    return visit.render_page("payments/balance.html", found=balance, application=application)
+
+
 async def payment_order_page(visit: PortalRequestContext) -> Response:
     params = visit.request.path_params
     page: dict[str, QueryValue] = {"cursor": visit.request.query_params.get("from"), "limit": ROWS_PER_PAGE}
@@ -128,6 +135,8 @@ ROUTES: tuple[PageRoute, ...] = (
     ("/payments/{provider}/review", payment_review_page, ()),
     ("/orders/pay-lists/{provider}/{number:number}", payment_order_page, ()),
     ("/orders/lists/{application:uuid}", payment_order_page, ()),
+    ("/benefit-reviews", benefit_reviews_page, ()),
     ("/confirmations/{confirmation:uuid}", confirmation_page, ()),
+    ("/cases/{application:uuid}/balance", benefit_balance_page, ()),
     ("/entitlements/{entitlement:uuid}", benefit_entitlement_page, ()),
 )

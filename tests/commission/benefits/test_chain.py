@@ -240,19 +240,6 @@ class TestStops:
         await stop(district, grant, "moved-away", "2016-05-16")
         assert not list_quashed_stops_awaiting_resumption(await load_current_case(district, grant))
 
-    async def test_return_is_not_offered_once_a_successor_has_its_repayment(self, district: District) -> None:
-        office, old = district.office, await district.create_grant(0, "once", count="1000")
-        await district.issue_pay_list()
-        await office.post_ok(EXECUTOR, f"/entitlements/{old}/sent-back", month="2016-04-01", reason="-")
-        new = await replace_grant(district, old, "once", count="1000")
-        await office.put(EXECUTOR, f"/entitlements/{new}/account", iban=IBAN)
-        await district.issue_pay_list()
-        await office.post_ok(EXECUTOR, f"/entitlements/{old}/sent-back/undone", payment=1, reason="-")
-        for is_offered in (True, False):
-            offers = await office.get_json(EXECUTOR, f"/entitlements/{old}/commands")
-            assert ("record-sent-back" in [offer["name"] for offer in offers]) == is_offered
-            await office.post_ok(EXECUTOR, f"/entitlements/{new}/returns", sum="100")
-
     async def test_another_services_reaction_to_a_ruling_does_not_carry_it_out(self, district: District) -> None:
         case, ruling = await load_current_case(district, await district.create_grant(0, "index")), uuid4()
         work, handled = await district.office.node.begin_unit_of_work(), {}
@@ -266,12 +253,12 @@ class TestStops:
         office, grant = district.office, await district.create_grant(0, "monthly", count="100")
         await district.issue_pay_list()
         await stop(district, grant, "moved-away", "2016-04-15")
-        await office.post_ok(EXECUTOR, f"/entitlements/{grant}/returns", sum="100")
+        await district.set_budget("100")
         await decide(office, grant, await complain(office, grant, "stop"))
         [request] = await get_waiting_paths(district)
-        assert await office.post_refused(EXECUTOR, f"{request}/approval") == "given-back-already"
+        assert await office.post_refused(EXECUTOR, f"{request}/approval") == "budget-spent"
         await office.post_ok(EXECUTOR, f"{request}/rejection", reason="-")
-        await office.post_ok(EXECUTOR, f"/entitlements/{grant}/returns/undone", reason="-")
+        await district.set_budget("900")
         await office.wait_until_processed()
         problems, _ = await find_missing_event_handler_results(office.node, str(UUID(int=grant.int - 1)), 1)
         assert problems == []

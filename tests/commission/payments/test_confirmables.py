@@ -13,6 +13,7 @@ from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetai
 from shared.contracts.personal import derive_provider_encryption_key_id
 from tests.commission.confirmations import get_waiting_paths, set_policy
 from tests.commission.contracts import OTHER_IBAN, win_grant
+from tests.commission.debts import lose_debt_as_earlier_release
 from tests.commission.district import IINS, District
 from tests.commission.office import CLERK, EXECUTOR, HEAD, CommissionDriver
 from tests.commission.revocations import quash_revocation, revoke
@@ -25,6 +26,8 @@ ACTIONS_BEFORE_KIND = {
     "sent-back-confirmed": ["pay-list", "sent-back", "report"],
     "repayment": ["payment", "death"],
     "repayment-undone": ["payment", "death", "repayment", "other-repayment"],
+    "write-off": ["payment", "death"],
+    "write-off-undone": ["payment", "death", "write-off"],
     "resumption": ["death"],
     "lifting": ["death", "later-death"],
     "contract-repayment": ["contract-payment", "revocation"],
@@ -59,9 +62,17 @@ async def prepare_benefit(office: CommissionDriver) -> tuple[District, Actions]:
         "repayment": partial(post, f"{path}/returns", sum="100", reference="7"),
         "other-repayment": partial(post, f"{path}/returns", sum="200", reference="8"),
         "repayment-undone": partial(post, f"{path}/returns/undone", reason="-"),
+        "write-off": partial(post, f"{path}/write-offs", sum="100", reason="-"),
+        "write-off-undone": partial(post, f"{path}/write-offs/undone", write_off=1, reason="-"),
         "resumption": partial(post, f"{path}/resumption", ground="death", reason="-"),
         "lifting": partial(district.lift_circumstance, 0, "mistaken"),
     }
+
+
+async def prepare_wrong_balance(office: CommissionDriver) -> tuple[District, Actions]:
+    district = await open_district(office)
+    path = f"/entitlements/{await lose_debt_as_earlier_release(district)}/balance-correction"
+    return district, {"balance-correction": partial(office.post_ok, EXECUTOR, path, reason="-")}
 
 
 async def prepare_list(office: CommissionDriver) -> tuple[District, Actions]:
@@ -106,7 +117,8 @@ async def test_request_cannot_be_confirmed_after_its_command_ran_without_it(
     office: CommissionDriver, monkeypatch: pytest.MonkeyPatch, kind: ConfirmationKind
 ) -> None:
     """The first request escapes being replaced, as a differently worded one or that of an earlier release can."""
-    prepare = {"contract": prepare_contract, "list": prepare_list}.get(kind.partition("-")[0], prepare_benefit)
+    preparers = {"contract": prepare_contract, "list": prepare_list, "balance": prepare_wrong_balance}
+    prepare = preparers.get(kind.partition("-")[0], prepare_benefit)
     district, actions = await prepare(office)
     for name in ACTIONS_BEFORE_KIND.get(kind, ()):
         await actions[name]()

@@ -7,11 +7,11 @@ from functools import partial
 from hashlib import sha256
 from uuid import UUID
 
+from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.earlier_grants import collect_covered_months, find_earlier_grants
 from services.commission.benefits.entitlement.indexation_queue import list_provisional_months, load_indexation_queue
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
-from services.commission.benefits.entitlement.refusals import NoPaymentLeft, RaisedMonthAlreadyRepaid
 from services.commission.benefits.entitlement.schedule import (
     CALCULATION_OBSTACLES,
     calculate_payments,
@@ -24,11 +24,11 @@ from shared.case.case import Case
 from shared.case.loading import load_case, load_regulation_edition_contents
 from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.figures import build_subject_id_for_reference_amounts, collect_reference_amounts
-from shared.case.money.held_grant import LessThanBefore
 from shared.case.money.payment_status import list_covered_months
 from shared.case.money.recalculations import find_household_of_month, list_calculations_in_force
 from shared.contracts.calculation import CalculatedPayment, Calculation
 from shared.contracts.recalculations import BenefitRecalculated
+from shared.kernel.commands.aggregate import Aggregate
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventRow
@@ -43,7 +43,16 @@ async def when_figure_is_entered_then_index_benefits(work: UnitOfWork, row: Even
 
 
 async def when_benefit_is_indexed_then_index_next(work: UnitOfWork, row: EventRow) -> None:
-    await _index_next_benefits(work, (await load_case(work, row.subject or "")).edition.act.code)
+    act = (await load_case(work, row.subject or "")).edition.act.code
+    if not has_batch_in_commit(work, await load_indexation_queue(work, act)):
+        await _index_next_benefits(work, act)
+
+
+def has_batch_in_commit(work: UnitOfWork, queue: Aggregate) -> bool:
+    """The reactions to a batch's events share one commit, which would grow if each of them took another batch."""
+    return any(row.stream == queue.id for row in work.pending_rows) and any(
+        row.type == BenefitRecalculated.name() for row in work.pending_rows
+    )
 
 
 async def run_indexation_at_start(node: ServiceNode) -> None:
@@ -62,10 +71,15 @@ async def index_by_figures_in_files(node: ServiceNode) -> None:
         await node.execute_command(partial(_index_if_files_have_changed, act=act), SYSTEM_ACTOR)
 
 
-async def _index_if_files_have_changed(work: UnitOfWork, act: str) -> str:
-    queue, figures = await load_indexation_queue(work, act), load_reference_amounts()
+def compute_digest_of_figure_files() -> str:
+    figures = load_reference_amounts()
     values = sorted(f"{code} {day} {one.tenge}" for code in figures for day, one in figures[code].since.items())
-    if queue.waiting and (digest := sha256("\n".join(values).encode()).hexdigest()) != queue.files_digest:
+    return sha256("\n".join(values).encode()).hexdigest()
+
+
+async def _index_if_files_have_changed(work: UnitOfWork, act: str) -> str:
+    queue = await load_indexation_queue(work, act)
+    if queue.waiting and (digest := compute_digest_of_figure_files()) != queue.files_digest:
         queue.change_files(digest)
         work.save_aggregate(queue)
         await _index_next_benefits(work, act)
@@ -98,7 +112,7 @@ async def _index_benefit(
     A month that cannot be recalculated stays provisional, so that one benefit does not hold up the others.
     """
     case, entitlement = await load_entitlement_with_case(work, application)
-    if entitlement.annulled or not entitlement.gives.schedule:
+    if entitlement.annulled or entitlement.gives.schedule is None:
         return False, False
     if entitlement.replaced_by:  # The successor's decision can still be taken back.
         return False, True
@@ -106,12 +120,8 @@ async def _index_benefit(
     for (since, used), until in zip(calculations.items(), [*list(calculations)[1:], date.max], strict=False):
         months = {month for month in list_provisional_months(entitlement.gives, used) if since <= month < until}
         is_settled = not months
-        with suppress(*CALCULATION_OBSTACLES, RaisedMonthAlreadyRepaid, NoPaymentLeft, LessThanBefore):
-            try:
-                is_settled = is_settled or await _index_months(work, case, entitlement, used, months, entered)
-            except RaisedMonthAlreadyRepaid:
-                without_debt = {month for month in months if not entitlement.reduced_sums.get(month)}
-                await _index_months(work, case, entitlement, used, without_debt, entered)
+        with suppress(*CALCULATION_OBSTACLES):
+            is_settled = is_settled or await _index_months(work, case, entitlement, used, months, entered)
         is_waiting |= not is_settled
     return entitlement.gives != before, is_waiting
 
@@ -156,4 +166,6 @@ async def apply_recalculation(
     assert change.gives
     async with save_entitlement_and_budget_on_exit(work, entitlement, may_overdraw=change.is_indexation):
         entitlement.recalculate(change.gives, work.actor.account, work.now)
-    return change.model_copy(update={"standing": entitlement.payment_status})
+    chain = await load_chain(work, await load_case(work, entitlement.application), entitlement)
+    owed = sum(member.overpaid_amount for member in chain.entitlements)
+    return change.model_copy(update={"standing": entitlement.payment_status, "owed_in_all": f"{owed:.2f}"})

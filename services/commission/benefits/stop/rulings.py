@@ -11,9 +11,9 @@ from services.commission.benefits.confirmation.handlers import (
     run_or_queue,
 )
 from services.commission.benefits.entitlement.refusals import (
+    BenefitAlreadyGrantedThisYear,
     InsufficientBudget,
     MonthsAlreadyCoveredByLaterGrant,
-    OverpaymentAlreadyRepaid,
     ValueAlreadyPaidFor,
 )
 from services.commission.benefits.grant_budget.refusals import CallMoneyExceeded
@@ -21,10 +21,10 @@ from shared.case.case import Case
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 OBSTACLES = (
+    BenefitAlreadyGrantedThisYear,
     InsufficientBudget,
     CallMoneyExceeded,
     MonthsAlreadyCoveredByLaterGrant,
-    OverpaymentAlreadyRepaid,
     ValueAlreadyPaidFor,
 )
 """An official must remove these first, and sees the error on confirming the request."""

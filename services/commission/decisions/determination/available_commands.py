@@ -19,6 +19,7 @@ from services.commission.benefits.entitlement.calculation import (
     validate_benefit_proposal,
 )
 from services.commission.benefits.entitlement.case_benefit import calculate_benefit_of_case
+from services.commission.benefits.entitlement.covered_members import describe_members_covered_elsewhere
 from services.commission.benefits.entitlement.earlier_grants import find_earlier_grants
 from services.commission.benefits.entitlement.eligibility import list_possible_benefits
 from services.commission.benefits.entitlement.handlers import get_yearly_budget_stream_id, set_budget
@@ -255,6 +256,7 @@ async def _build_summary_for_deciding_official(
             if proposed_benefit
             else {}
         ),
+        "covered_elsewhere": await describe_members_covered_elsewhere(work, case, _find_only_benefit(case), language),
         "recorded": await _describe_reasons_to_stop_benefits(work, case, language),
         "unfavourable": unfavourable,
         "granted_before": case.registered.held and case.registered.held.sum,
@@ -265,7 +267,7 @@ async def _build_summary_for_deciding_official(
 
 
 async def _list_months_recalculated_before(work: UnitOfWork, case: Case, language: Language) -> tuple[str, ...]:
-    """A successor starts from the application's answers, so the official must repeat the recalculations that still apply."""
+    """A successor starts from the application's answers, without these recalculations."""
     if not (case.procedure.is_calculated and (earlier := await find_earlier_entitlement(work, case))):
         return ()
     return describe_recalculated_months(earlier[0], language)

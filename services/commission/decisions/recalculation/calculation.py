@@ -1,8 +1,10 @@
 """Calculates a running benefit again, from one month until the next recalculation, with changed answers."""
 
-from collections.abc import Mapping
+from bisect import bisect_right
+from collections.abc import Iterable, Mapping
 from datetime import date
 from functools import partial
+from itertools import groupby
 
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.earlier_grants import collect_covered_months, find_earlier_grants
@@ -24,7 +26,8 @@ from shared.case.money.recalculations import (
     find_calculation_of_month,
     find_household_of_month,
     get_calculation_of_decision,
-    list_calculations_in_force,
+    list_months_lost_to_late_start,
+    list_period_starts,
 )
 from shared.contracts.calculation import Calculation
 from shared.contracts.commission import Giving
@@ -32,6 +35,7 @@ from shared.contracts.intake import Relative
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.answers import CalculatorFactory, check_answers
 from shared.procedure.calculation import calculate_grant
+from shared.procedure.calculator import list_months_through
 from shared.procedure.format import Procedure
 from shared.rules.evaluation import Unknown
 
@@ -52,7 +56,7 @@ async def recalculate_from_month(
     gives, definition = entitlement.gives, get_benefit_definition(case.procedure, entitlement.gives)
     used, decided = find_calculation_of_month(case, since), get_calculation_of_decision(case)
     entered = await load_entered_reference_amounts(work, case.edition.act.code)
-    until = min((month for month in list_calculations_in_force(case) if month > since), default=date.max)
+    until = min((month for month in list_period_starts(case) if month > since), default=date.max)
     create_calculator = partial(
         create_recalculator, case, used, entered=entered, is_month_wanted=lambda month: since <= month < until
     )
@@ -64,18 +68,35 @@ async def recalculate_from_month(
     )
     require_person_in_each_row(answers, household)
     calculator = create_calculator(answers)
-    calculation = calculate_grant(calculator, gives.what, used.starts_on)
+    starts_on = since if since in list_months_lost_to_late_start(case, gives) else used.starts_on
+    calculation = calculate_grant(calculator, gives.what, starts_on)
     if calculation.outcome == "incomplete":
         raise build_answers_missing_error(case.procedure, calculation.missing)
     has_ended = set(calculation.grounds) - set(decided.grounds) or (decided.what and not calculation.what)
-    payments = [] if has_ended else calculate_payments(gives, calculator, used.starts_on, calculation)
-    months = [] if has_ended else calculator.list_payment_months(definition, used.starts_on)
+    payments = [] if has_ended else calculate_payments(gives, calculator, starts_on, calculation)
+    months = [] if has_ended else calculator.list_payment_months(definition, starts_on)
     if since not in list_payment_months(gives) and (isinstance(months, Unknown) or since not in months):
         raise MonthOutsideBenefit
     covered = collect_covered_months(await find_earlier_grants(work, case, definition, answers, household))
     payable = select_payable_months(case, definition, payments, covered - entitlement.months_covered_by_benefit)
     kept = (payment for payment in gives.schedule or () if not since <= payment.month < until)
     return replace_schedule(gives, [*kept, *payable]), calculation
+
+
+def list_recalculable_months(case: Case, gives: Giving) -> list[date]:
+    """Include the months of the decision that have no payment now, because new answers may give them one."""
+    decided = get_calculation_of_decision(case)
+    months = {gives.first, *list_payment_months(gives), *list_period_starts(case)[1:]}
+    months.update(list_months_lost_to_late_start(case, gives))
+    if gives.every:
+        last = max([*months, *(payment.month for payment in decided.payments)])
+        months.update(list_months_through((decided.starts_on or gives.first).replace(day=1), last, gives.every))
+    return sorted(months)
+
+
+def split_into_periods(case: Case, months: Iterable[date]) -> list[list[date]]:
+    starts = list_period_starts(case)
+    return [list(run) for _, run in groupby(months, key=partial(bisect_right, starts))]
 
 
 def list_all_answering_steps(procedure: Procedure) -> set[str | None]:
