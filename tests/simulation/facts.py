@@ -1,12 +1,13 @@
 """Tells the model what was entered.
 
 It learns from the product only how the procedure went, such as that a contract was signed or a request waits, and what
-money moved. No sum that the product granted, owes or claims reaches it.
+money moved. The sums that the product grants or claims are only compared.
 """
 
 import json
 from dataclasses import dataclass, field
 from datetime import date, datetime
+from decimal import Decimal
 from typing import Any
 
 from shared.case.disputes.complaints import list_complaints
@@ -165,12 +166,15 @@ class Reporter:
     async def _report_event(self, case: KnownCase, row: EventRow, data: Json) -> None:
         if row.type == "ApplicationRegistered":
             if earlier := self.world.find_case(data.get("anew_of")):
-                self.tell("register_successor", case.name, of=earlier.name)
+                self.tell("register_successor", case.name, of=earlier.name, after_complaint=data["after_complaint"])
             else:
                 name, body = self._registration
                 self.tell(name, case.name, **body | {"of": case.kind})
         elif name := FACT_BY_EVENT.get(row.type):
             self.tell(name, case.name, is_late=row.source_service != "commission")
+            if name == "vote" and case.kind != "benefit" and data["step"]["outcome"] == "granted":
+                voted = {"voted": Decimal((await self.world.load(case)).awarded)}
+                self.oracle.compare(Fact(name, self.world.today, case.name, voted))
         elif row.type in (*FACT_BY_MONEY_EVENT, "PaymentWithheld"):
             await self._report_money(case, row)
         elif row.type == "BenefitRecalculated":

@@ -101,6 +101,8 @@ class LifeEvents:
     def _report_death(self) -> Iterator[Move]:
         enter = {"number": self.random.choice(RELATIVES), "ground": "death"}
         yield Move("tell-circumstance", at="payments", enter=enter)
+        if self.random.random() < 0.5:
+            yield Move("keep-benefit", at=f"commission {self.case.name}")
 
     def _enter_figure(self) -> Iterator[Move]:
         enter = {"days": self.random.choice((0, 0, 60, 90)), "tenge": self.random.choice(POVERTY_LINES)}

@@ -1,6 +1,5 @@
 """Backs a history's installation up, restores it on a new server, and checks the copy."""
 
-import os
 from dataclasses import replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -25,9 +24,9 @@ async def check_restored_copy(world: World) -> None:
     system = world.office.system
     before = await _read_money(world)
     with TemporaryDirectory() as temporary:
-        os.chmod(temporary, 0o755)  # PostgreSQL does not run as root, and must reach its folder.
         backup = Path(temporary, "backup")
         home = Path(temporary, "home")
+        home.parent.chmod(0o755)  # PostgreSQL does not run as root, and must reach its folder.
         await create_backup(system.postgres.home, backup)
         await restore_full_backup(home, backup)
         with run_postgres_without_fsync(home) as postgres:

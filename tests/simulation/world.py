@@ -92,6 +92,8 @@ class World:
         kind, _, name = place.partition(" ")
         if kind in ("payments", "budgets"):
             return f"{COMMISSION}/{kind}/{PROVIDER}"
+        if kind == "reviews":
+            return f"{COMMISSION}/benefit-reviews"
         if kind == "evaluation":
             return f"{SCORING}/evaluations/{self.office.evaluation}"
         if kind == "counter":

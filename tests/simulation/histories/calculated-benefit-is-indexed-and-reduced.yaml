@@ -7,3 +7,10 @@
 - {do: recalculate-benefit, at: commission A, enter: {answers.income: '50000.50', announce: true}}
 - {do: wait, enter: {days: 7}}
 - {do: recalculate-benefit, at: commission A}
+- {do: write-off-debt, at: benefit A}
+- {do: undo-write-off, at: benefit A}
+- {do: wait, enter: {days: 30}}
+- {do: draw-pay-list, at: payments}
+- {do: complain, by: applicant, at: intake A, enter: {about: reduction}}
+- {do: satisfy-complaint, at: intake A}
+- {do: undo-reduction, at: commission A}

@@ -3,3 +3,6 @@
 - {do: grant-service, at: commission A}
 - {do: notify, at: notification A}
 - {do: tell-circumstance, at: payments, enter: {number: person-4, ground: death}}
+- {do: keep-benefit, at: commission A}
+- {do: figure, enter: {days: 0, tenge: '39000.50'}}
+- {do: apply-corrected-figures, at: reviews}

@@ -53,8 +53,6 @@ def check_benefit(ledger: Ledger, shown: Fact) -> None:
 def check_contract(ledger: Ledger, shown: Fact) -> None:
     """The bank pays an order at once, but the office counts a withheld one only when it learns the outcome."""
     chain = ledger.get_chain(shown)
-    if chain.decisions and shown.body["signed"] in _list_fallback_sums(ledger, shown):
-        chain.decisions[-1].sums[ONCE] = shown.body["signed"]
     _require_sum(shown, "signed", sum(chain.decisions[-1].sums.values()) if chain.decisions else ZERO)
     excess = shown.body["received"] - chain.entitled.total()
     if not excess - shown.body["withheld"] <= shown.body["owed"] <= max(excess, ZERO) or shown.body["is_final"]:
@@ -62,11 +60,15 @@ def check_contract(ledger: Ledger, shown: Fact) -> None:
     require(excess >= 0 or not shown.body["is_final"], "not-paid-in-full", f"{shown.case} still lacks {-excess}")
 
 
-def _list_fallback_sums(ledger: Ledger, shown: Fact) -> list[Decimal]:
+def check_vote(ledger: Ledger, shown: Fact) -> None:
     """A winner who complains keeps the earlier sum if the call's money runs out. The model does not rank."""
+    application = ledger.cases[shown.case]
     competitors = [name for name, chain in ledger.chains.items() if chain.kind == "competition"]
-    sums = {name: [one.voted_sum for case, one in ledger.cases.items() if case[0] == name] for name in competitors}
-    return sums.get(shown.case, []) if sum(map(max, sums.values())) > law.CALL_TENGE else []
+    wanted = [max(one.proposed_sum for case, one in ledger.cases.items() if case[0] == name) for name in competitors]
+    may_run_out = shown.case[0] in competitors and sum(wanted) > law.CALL_TENGE
+    falls_back = may_run_out and shown.body["voted"] == application.earlier_sum
+    application.voted_sum = application.earlier_sum if falls_back else application.proposed_sum
+    _require_sum(shown, "voted", application.voted_sum)
 
 
 def check_list(ledger: Ledger, shown: Fact) -> None:

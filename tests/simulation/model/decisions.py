@@ -129,9 +129,12 @@ class Decider:
         months = [month for month in months if since <= month < end]
         were_taken = [month for month in months if self.is_taken(decision, month)]
         decision.overlooked.clear()
-        if (later := decision.families.get(end)) and since >= min(decision.granted):
-            if later.repeat_change(decision.get_family(since), family).describe_people() != later.describe_people():
-                decision.overlooked.add(end)
+        later = decision.families.get(end) if since >= min(decision.granted) else None
+        if (
+            later
+            and later.repeat_change(decision.get_family(since), family).describe_people() != later.describe_people()
+        ):
+            decision.overlooked.add(end)
         decision.families[since] = family
         decision.kept_people = {slot: people for slot, people in decision.kept_people.items() if slot not in months}
         self.calculate(decision, months)

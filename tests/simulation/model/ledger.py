@@ -29,15 +29,21 @@ class Fact:
 
 @dataclass
 class Application:
-    """What was entered in one case. `year` is that of its vote or decision."""
+    """What was entered in one case. `year` is that of its vote or decision.
+
+    `earlier_sum` was voted in the cancelled case. A successor that is not scored again keeps its `ranked_sum`.
+    """
 
     family: Family
     proposal: dict[str, Any] = field(default_factory=dict)
     year: int = 0
+    voted_sum: Decimal = ZERO
+    earlier_sum: Decimal = ZERO
+    ranked_sum: Decimal = ZERO
 
     @property
-    def voted_sum(self) -> Decimal:
-        return Decimal(self.proposal.get("sum") or self.family.answers["amount"])
+    def proposed_sum(self) -> Decimal:
+        return Decimal(self.proposal.get("sum") or self.ranked_sum or self.family.answers["amount"])
 
 
 def name_chain(case: str) -> str:
@@ -144,6 +150,7 @@ class Ledger:
         chain = self.get_chain(fact)
         application = self.cases[fact.case]
         application.year = day.year
+        application.voted_sum = Decimal(row["sum"])
         chain.decisions = [Decision(fact.case, row.get("benefit", ""), day, day.year, sums, {ONCE: application.family})]
         if "benefit" in row:
             chain.payments[fact.case, 1] = Payment(max([day, *paid]), Counter({slot: sums[slot] for slot in paid}))
@@ -152,6 +159,9 @@ class Ledger:
         earlier = self.cases[fact.body["of"]]
         answers = {path: answer for path, answer in earlier.family.answers.items() if not path.endswith(".income")}
         self.cases[fact.case] = Application(replace(earlier.family, answers=answers), year=earlier.year)
+        self.cases[fact.case].earlier_sum = earlier.voted_sum or earlier.earlier_sum
+        if self.get_chain(fact).kind == "competition" and not fact.body["after_complaint"]:
+            self.cases[fact.case].ranked_sum = earlier.proposed_sum
 
     def enter_answers(self, fact: Fact) -> None:
         application = self.cases[fact.case]

@@ -10,7 +10,12 @@ from tests.simulation.model.decisions import Objection
 from tests.simulation.model.ledger import Fact, Ledger, name_chain
 from tests.simulation.violations import Violation
 
-CHECK_BY_KIND = {"list": checks.check_list, "competition": checks.check_contract, "grant": checks.check_contract}
+CHECK_BY_KIND = {
+    "vote": checks.check_vote,
+    "list": checks.check_list,
+    "competition": checks.check_contract,
+    "grant": checks.check_contract,
+}
 
 
 @dataclass
