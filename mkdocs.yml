@@ -49,6 +49,7 @@ nav:
       - handbook/calculated-benefits.md
       - handbook/benefit-reviews.md
       - handbook/payments.md
+      - handbook/debts.md
       - handbook/statement.md
       - handbook/takeover.md
       - handbook/new-year.md
