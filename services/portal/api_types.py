@@ -3129,6 +3129,7 @@ class ProcedureProcedureStop(TypedDict):
     code: str
     title: TrilingualName
     for_good: bool
+    claims_paid_sum: bool | None
 
 
 @final

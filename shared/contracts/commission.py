@@ -227,7 +227,8 @@ class GrantStopped(BenefitEvent):
     """A granted benefit was stopped: from the day `since`, no money is paid and a granted right is no longer valid.
 
     `ground` is the code of the legal reason for stopping, as defined in the procedure. `owed` is the overpaid amount.
-    `entered_at` is before `happened_at` if the stop comes into force because another was undone. Earlier releases lack it.
+    `entered_at` is before `happened_at` if the stop comes into force because another was undone. Earlier releases lack it,
+    and also `stop`, the decision's id. A stop that comes into force again keeps its id.
     """
 
     ground: SensitiveText
@@ -235,6 +236,7 @@ class GrantStopped(BenefitEvent):
     owed: SensitiveText
     explains_complaint: ExplainsComplaint = False
     entered_at: Instant | None = None
+    stop: Annotated[UUID | None, Sensitive(None)] = None
 
 
 class MoneyReturned(BenefitEvent):

@@ -58,12 +58,18 @@ class Stop(RuleWithLegalSource):
     """A legal ground for stopping a periodic benefit early.
 
     `for_good` marks a permanent ground, such as death. It stops all of the person's benefits, including those applied
-    for later.
+    for later. `claims_paid_sum` says whether a one-time sum is owed even if it was paid before the ground arose. If it is
+    left out, that is assumed only of the ground `unreliable-data`.
     """
 
     code: Code
     title: TrilingualName
     for_good: bool = False
+    claims_paid_sum: bool | None = None
+
+    @property
+    def is_paid_sum_claimed(self) -> bool:
+        return self.code == "unreliable-data" if self.claims_paid_sum is None else self.claims_paid_sum
 
 
 class StatedAmount(RuleWithLegalSource):

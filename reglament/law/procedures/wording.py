@@ -45,6 +45,7 @@ LABEL_BY_FIELD = {
     "caveat": "caveat",
     "channels": "filing channels",
     "checklist": "checklist question",
+    "claims_paid_sum": "a paid one-time sum is claimed back",
     "closes": "closing time",
     "code": "code",
     "contradictions": "contradiction",

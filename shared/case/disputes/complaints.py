@@ -8,7 +8,7 @@ from uuid import UUID
 from shared.calendar.calendar import Calendar
 from shared.calendar.deadline import CalculatedDeadline, compute_deadline
 from shared.case.case import Case, decode_deadline_reasons
-from shared.case.events import CaseEvent
+from shared.case.disputes.stops import get_stop_id
 from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.commission import GrantStopped
 from shared.contracts.common import CaseFact
@@ -180,13 +180,6 @@ def list_complaint_file_digests(case: Case) -> list[str]:
     ]
 
 
-def find_active_decision_to_stop_benefit(case: Case) -> CaseEvent | None:
-    """Return the latest event that stopped the case's benefit, or None if it was never stopped or has been resumed."""
-    events = (event for event in case.events.values() if isinstance(event.body, GrantStopped | GrantResumed))
-    latest = max(events, key=lambda event: event.version, default=None)
-    return latest if latest and isinstance(latest.body, GrantStopped) else None
-
-
 def find_contested_decision_to_stop_benefit(case: Case, complaint: CaseComplaint) -> GrantStopped | None:
     event = case.events.get(complaint.registered.contested) if complaint.registered.contested else None
     return event.body if event and isinstance(event.body, GrantStopped) else None
@@ -195,19 +188,19 @@ def find_contested_decision_to_stop_benefit(case: Case, complaint: CaseComplaint
 def is_benefit_resumption_awaited(case: Case, complaint: CaseComplaint) -> bool:
     """Return whether a complaint against stopping a benefit was upheld, but the benefit has not been resumed yet.
 
-    Return False while a different stop is in force, or one that was entered after the ruling. A revocation only postpones
-    the resumption until it is undone. A complaint against a revocation counts too.
+    Return False while a different stop is in force. A revocation only postpones the resumption until it is undone.
+    A complaint against a revocation counts too.
     """
     if complaint.about == "revocation":
         return complaint.outcome == "cancelled" and _is_still_revoked(case, complaint)
     if (stop := find_stop_quashed_before_resumption(case, complaint)) is None or is_money_revoked(case):
         return False
     later = [one for one in _list_changes_since_contested_stop(case, complaint) if isinstance(one, GrantStopped)]
-    if later and (entered_at := later[-1].entered_at):
-        if entered_at > complaint.decisions[-1].happened_at:
-            return False
+    if later and later[-1].entered_at:
+        if later[-1].entered_at > complaint.decisions[-1].happened_at and not later[-1].stop:
+            return False  # Without a stored id, only its time tells a new stop from the contested one.
         later = later[-1:]  # The contested stop may be in force again, after one that had replaced it.
-    return all((one.ground, one.since) == (stop.ground, stop.since) for one in later)
+    return all(get_stop_id(one) == get_stop_id(stop) for one in later)
 
 
 def find_stop_quashed_before_resumption(case: Case, complaint: CaseComplaint) -> GrantStopped | None:

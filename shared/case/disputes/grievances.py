@@ -13,8 +13,9 @@ from shared.case.disputes.complaint_period import (
     find_contestable_decision_to_stop_benefit,
     find_decision_event,
 )
-from shared.case.disputes.complaints import find_active_decision_to_stop_benefit, is_money_revoked
+from shared.case.disputes.complaints import is_money_revoked
 from shared.case.disputes.revocation import find_standing_revocation
+from shared.case.disputes.stops import find_active_decision_to_stop_benefit
 from shared.case.successors import find_decision_cancelled_event, find_grant_replaced_event
 from shared.contracts.complaints import ComplaintSubject
 

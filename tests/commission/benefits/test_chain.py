@@ -32,7 +32,14 @@ from tests.commission.confirmations import get_waiting_paths, set_policy
 from tests.commission.district import District
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
 from tests.commission.revocations import complain, decide, quash_revocation, revoke
-from tests.commission.successors import BENEFITS, create_successor, get_entitlement, load_current_case, replace_grant
+from tests.commission.successors import (
+    BENEFITS,
+    TITLE,
+    create_successor,
+    get_entitlement,
+    load_current_case,
+    replace_grant,
+)
 from tests.commission.treasury import IBAN
 
 ON_EITHER_CASE = pytest.mark.parametrize("entered_on", [0, 1], ids=["old", "successor"])
@@ -140,10 +147,69 @@ class TestStops:
         await district.issue_pay_list()
         district.set_date(6, 20)
         assert await stop(district, chain[entered_on], "unreliable-data", "2016-06-01") == "nothing-to-stop"
-        assert await stop(district, chain[entered_on], "unreliable-data", "2016-04-25") is None
+        assert await stop(district, chain[entered_on], "moved-away", "2016-04-25") is None
         assert await district.get_reserved_and_owed() == ("1500.00", "500.00")
         assert await stop(district, chain[entered_on], "unreliable-data", "2016-05-25") is None
         assert await district.get_reserved_and_owed() == ("1500.00", "1500.00")
+
+    @pytest.mark.parametrize(
+        ("ground", "stated", "owed"),
+        [
+            ("moved-away", {}, "0.00"),
+            ("unreliable-data", {}, "1000.00"),
+            ("moved-away", {"claims_paid_sum": True}, "1000.00"),
+            ("unreliable-data", {"claims_paid_sum": False}, "0.00"),
+        ],
+    )
+    async def test_ground_decides_whether_a_paid_sum_is_claimed_by_either_form(
+        self, district: District, ground: str, stated: dict[str, bool], owed: str
+    ) -> None:
+        await district.publish_edition(False, what=BENEFITS, stops=[{"code": ground, **TITLE, **stated}])
+        grants = [await district.create_grant(person, "once", count="1000") for person in (0, 1)]
+        await district.issue_pay_list()
+        district.set_date(4, 23)
+        assert await stop(district, grants[0], ground, "2016-04-23") is None
+        await district.record_circumstance(1, "2016-04-23", ground)
+        assert [(await get_entitlement(district, grant))["owed"] for grant in grants] == [owed, owed]
+
+    async def test_complaint_reaches_the_stop_that_claimed_the_sum(self, district: District) -> None:
+        old, new = await create_half_paid_chain(district)
+        await stop(district, new, "moved-away", "2016-05-10")
+        await stop(district, new, "unreliable-data", "2016-05-15")
+        assert await district.get_reserved_and_owed() == ("1000.00", "1000.00")
+        await decide(district.office, new, await complain(district.office, new, "stop"))
+        assert await district.get_reserved_and_owed() == ("1000.00", "0.00")
+        assert await list_stopped(district, old, new) == [True, True]
+
+    async def test_earlier_ground_of_a_month_stays_in_force(self, district: District) -> None:
+        grant = await district.create_grant(0, "monthly", count="100")
+        await stop(district, grant, "moved-away", "2016-04-15")
+        await stop(district, grant, "institution", "2016-04-18")
+        case = await load_current_case(district, grant)
+        assert [e.body.ground for e in case.events.values() if isinstance(e.body, GrantStopped)] == ["moved-away"]
+        assert case.get_latest_event(StandingChanged).standing.ground == "moved-away"
+
+    async def test_complaint_undoes_every_report_of_its_stop_only(self, district: District) -> None:
+        grant = await district.create_grant(0, "monthly", count="100")
+        district.set_date(7, 20)
+        for day in ("2016-05-15", "2016-05-12", "2016-07-01"):
+            await stop(district, grant, "moved-away", day)
+        await decide(district.office, grant, await complain(district.office, grant, "stop"))
+        assert (await get_entitlement(district, grant))["since"] == "2016-07-01"
+
+    async def test_later_stop_on_the_same_ground_is_undone_by_its_id(self, district: District) -> None:
+        grant = await district.create_grant(0, "monthly", count="100")
+        district.set_date(7, 20)
+        for day in ("2016-05-15", "2016-07-01"):
+            await stop(district, grant, "moved-away", day)
+        offers = await district.office.get_json(EXECUTOR, f"/entitlements/{grant}/commands")
+        [later] = [offer["form"]["properties"]["stop"]["const"] for offer in offers if offer["item"]]
+        body = {"ground": "moved-away", "stop": later, "reason": "-"}
+        await district.office.post_ok(EXECUTOR, f"/entitlements/{grant}/resumption", **body)
+        assert (await get_entitlement(district, grant))["since"] == "2016-05-01"
+        assert (
+            await district.office.post_refused(EXECUTOR, f"/entitlements/{grant}/resumption", **body) == "not-stopped"
+        )
 
     async def test_later_stop_does_not_publish_the_earlier_one_again(self, district: District) -> None:
         grant = await district.create_grant(0, "monthly", count="100")

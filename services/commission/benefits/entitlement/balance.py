@@ -11,6 +11,7 @@ from services.commission.benefits.entitlement.values import (
     PaymentStop,
     Repayment,
     SentPayment,
+    StopEntry,
 )
 from shared.case.money.payment_status import list_covered_months
 from shared.contracts.commission import Giving
@@ -65,6 +66,7 @@ class EntitlementBalance:
     unreturned_payments: list[SentPayment]
     stops: list[PaymentStop]
     spared_payments: dict[PaymentStop, tuple[int, ...]]
+    stop_entries: dict[PaymentStop, StopEntry]
     revocation_stop: PaymentStop | None
     recorded_repayments: list[Repayment]
     earlier_sums: dict[date, Decimal]
@@ -329,7 +331,7 @@ class EntitlementBalance:
 
     @property
     def payment_status(self) -> Standing:
-        ground = min(self.stops).ground if self.stops else None
+        ground = self.stop_in_force.ground if self.stop_in_force else None
         due, unpaid = self.get_months_due_for_payment(date.max), self.unpaid_sum_by_month
         return Standing(
             due=due,
@@ -361,11 +363,22 @@ class EntitlementBalance:
             return arose
         return min(arose.replace(day=1), date.max if self.gives.every else self.gives.first)
 
-    def is_stop_redundant(self, stop: PaymentStop) -> bool:
-        """Return whether an earlier stop already has all the effects of this one."""
-        others = [other for other in self.stops if other != stop]
-        overpaid = self._calculate_overpayment(self.unreturned_payments, others, self.earlier_sums)
-        return min(self.stops) < stop and overpaid == self.overpaid_amount + self.repaid_amount
+    @property
+    def stop_in_force(self) -> PaymentStop | None:
+        """The stop that takes the most. Among equals, it is the one whose ground arose first, or else was entered first."""
+
+        def rank(stop: PaymentStop) -> tuple[date, bool, int, date]:
+            return stop.since, not self.stop_entries[stop].claims_paid_sum, len(self.spared_payments[stop]), stop.arose
+
+        return min(self.stops, key=rank, default=None)
+
+    @property
+    def ordinary_stops(self) -> list[PaymentStop]:
+        """The stops other than a revocation's."""
+        return [stop for stop in self.stops if stop != self.revocation_stop]
+
+    def list_reports_of_stop(self, stop_id: UUID) -> list[PaymentStop]:
+        return [stop for stop in self.ordinary_stops if self.stop_entries[stop].id == stop_id]
 
     def find_payment_stop(self, ground: str, arose: date | None = None) -> PaymentStop | None:
         """Return the stop of payments that has this reason code (`ground`) and arose on the given day.

@@ -11,7 +11,7 @@ from uuid import UUID
 
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import get_payee, list_payment_details_changes
-from services.commission.benefits.entitlement.values import PaymentDetailsChange, PaymentStop, SentPayment
+from services.commission.benefits.entitlement.values import PaymentDetailsChange, PaymentStop, SentPayment, StopEntry
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.refusals import UnknownApplication
@@ -52,6 +52,10 @@ class BenefitChain:
         if not payments or self.entitlements[-1].gives.every or self.entitlements[-1].unpaid_sum_by_month:
             return False
         return all(self.case.calendar.to_local_date(payment.at) <= day for payment in payments)
+
+    def has_sent_one_time_sum_by(self, day: date) -> bool:
+        payments = (payment for one in self.entitlements if not one.gives.every for payment in one.sent_payments)
+        return any(self.case.calendar.to_local_date(payment.at) <= day for payment in payments)
 
     def ends_before(self, day: date) -> bool:
         """Return whether a ground that arose on this day comes too late to stop anything."""
@@ -96,19 +100,26 @@ class BenefitChain:
 
         A successor's new entitlement needs this, and so does one that an earlier release left out of a change.
         """
-        for stop, author in self._iter_missing_stops(entitlement):
+        for stop, entry in self._iter_missing_stops(entitlement):
             if any(stop == other.revocation_stop for other in self.entitlements):
-                entitlement.stop_for_revocation(stop.ground, stop.arose, author, work.now)
+                entitlement.stop_for_revocation(stop.ground, stop.arose, entry.by, work.now)
             else:
-                entitlement.stop_benefit(stop.ground, stop.arose, author, work.now, case.calendar.zone)
+                entitlement.stop_benefit(
+                    stop.ground,
+                    stop.arose,
+                    entry.by,
+                    work.now,
+                    case.calendar.zone,
+                    claims_paid_sum=entry.claims_paid_sum,
+                )
         if change := self.find_newer_details(case, entitlement):
             entitlement.set_payment_details(change)
 
-    def _iter_missing_stops(self, entitlement: Entitlement) -> Iterator[tuple[PaymentStop, UUID]]:
+    def _iter_missing_stops(self, entitlement: Entitlement) -> Iterator[tuple[PaymentStop, StopEntry]]:
         for other in self.entitlements:
             for stop in other.stops:
                 if not entitlement.find_payment_stop(stop.ground, stop.arose):
-                    yield stop, other.stop_authors[stop]
+                    yield stop, other.stop_entries[stop]
 
     def find_newer_details(self, case: Case, entitlement: Entitlement) -> PaymentDetailsChange | None:
         """Return the chain's latest change of payment details, unless the entitlement already has those details.

@@ -2,6 +2,7 @@
 
 from decimal import Decimal
 from typing import Annotated
+from uuid import UUID
 
 from pydantic import BeforeValidator, Field
 
@@ -85,9 +86,12 @@ class StopPayments(Command):
 
 
 class ResumePayments(Command):
-    """Resumes payments that were stopped by mistake. It cancels the earliest stop that has the reason code `ground`."""
+    """Resumes payments that were stopped by mistake. It cancels a stop that has the reason code `ground`."""
 
     ground: PaymentStopReasonCode
+    stop: UUID | None = Field(
+        None, description="The stop's id, from the offered command. Defaults to the earliest stop"
+    )
     reason: NonEmptyInputText
 
 

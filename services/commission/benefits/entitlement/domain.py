@@ -7,7 +7,7 @@ from copy import copy
 from datetime import date, datetime, tzinfo
 from decimal import Decimal
 from typing import Annotated
-from uuid import UUID
+from uuid import UUID, uuid4
 
 from eventsourcing.domain import event
 
@@ -37,8 +37,10 @@ from services.commission.benefits.entitlement.values import (
     Repayment,
     ReturnedAccount,
     SentPayment,
+    StopEntry,
     make_entitlement_key,
 )
+from shared.case.disputes.stops import derive_stop_id
 from shared.case.money.held_grant import LessThanBefore
 from shared.case.money.payment_status import get_granted_sum_by_month
 from shared.contracts.commission import Giving
@@ -220,7 +222,7 @@ class Entitlement(EntitlementBalance, Aggregate):
         """The benefit was stopped, for example because the recipient died.
 
         `spared` holds the ordinals of the parts of a one-time benefit that were paid before then, and so need not be
-        repaid.
+        repaid. Earlier releases stored neither `stop_id` nor `claims_paid_sum`.
         """
 
         stop: Annotated[PaymentStop, Sensitive(BLANK_PAYMENT_STOP)]
@@ -228,6 +230,8 @@ class Entitlement(EntitlementBalance, Aggregate):
         at: datetime
         spared: tuple[int, ...] = ()
         is_revocation: bool = False
+        stop_id: Annotated[UUID | None, Sensitive(None)] = None
+        claims_paid_sum: Annotated[bool, Sensitive(False)] = False
 
     class BenefitResumed(Aggregate.Event, SensitiveModel):
         """The benefit was resumed because it had been stopped by mistake. `quashed` is true after a complaint."""
@@ -305,8 +309,7 @@ class Entitlement(EntitlementBalance, Aggregate):
         self.last_settled_contradiction: BankReport | None = None
         self.stops: list[PaymentStop] = []
         self.spared_payments: dict[PaymentStop, tuple[int, ...]] = {}
-        self.stop_authors: dict[PaymentStop, UUID] = {}
-        self.stop_times: dict[PaymentStop, datetime] = {}
+        self.stop_entries: dict[PaymentStop, StopEntry] = {}
         self.revocation_stop: PaymentStop | None = None
         self.undone_stops: set[tuple[str, date]] = set()
         self.quashed_stops: set[tuple[str, date]] = set()
@@ -430,13 +433,15 @@ class Entitlement(EntitlementBalance, Aggregate):
         if not self.find_payment_stop(ground, arose):
             spared = () if claims_paid_sum else self._list_payment_ordinals_recipient_may_keep(arose, zone)
             stop = PaymentStop(self.calculate_benefit_stop_date(arose), ground, arose)
-            self._record_benefit_stopped(stop, by, at, spared, is_revocation=False)
+            alike = [other for other in self.ordinary_stops if other.ground == ground and other.since == stop.since]
+            stop_id = self.stop_entries[alike[0]].id if alike else uuid4()
+            self._record_benefit_stopped(stop, by, at, spared, stop_id, claims_paid_sum, is_revocation=False)
 
     def stop_for_revocation(self, ground: str, arose: date, by: UUID, at: datetime) -> None:
         """Record the stop that carries out a revocation, and claims all that was paid. No other stop may have its day."""
         if self.revocation_stop is None:
             stop = PaymentStop(self.calculate_benefit_stop_date(arose), ground, arose)
-            self._record_benefit_stopped(stop, by, at, (), is_revocation=True)
+            self._record_benefit_stopped(stop, by, at, (), uuid4(), claims_paid_sum=True, is_revocation=True)
 
     def resume_benefit(self, stop: PaymentStop, reason: Personal, by: UUID, at: datetime, *, quashed: bool) -> None:
         """Resume a benefit that was stopped by mistake.
@@ -634,12 +639,20 @@ class Entitlement(EntitlementBalance, Aggregate):
 
     @event(BenefitStopped)
     def _record_benefit_stopped(
-        self, stop: PaymentStop, by: UUID, at: datetime, spared: tuple[int, ...], is_revocation: bool
+        self,
+        stop: PaymentStop,
+        by: UUID,
+        at: datetime,
+        spared: tuple[int, ...],
+        stop_id: UUID | None,
+        claims_paid_sum: bool,
+        is_revocation: bool,
     ) -> None:
         self.stops.append(stop)
         if is_revocation:
             self.revocation_stop = stop
-        self.spared_payments[stop], self.stop_authors[stop], self.stop_times[stop] = spared, by, at
+        self.spared_payments[stop] = spared
+        self.stop_entries[stop] = StopEntry(stop_id or derive_stop_id(stop.ground, stop.since), by, at, claims_paid_sum)
 
     @event(BenefitResumed)
     def _record_benefit_resumed(

@@ -4,6 +4,7 @@ displays.
 
 from collections.abc import Iterable
 from datetime import datetime
+from decimal import Decimal
 
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import (
@@ -12,6 +13,7 @@ from services.commission.benefits.entitlement.payee import (
 )
 from services.commission.benefits.entitlement.values import BankReport, SentPayment
 from shared.case.case import Case
+from shared.case.disputes.stops import find_active_decision_to_stop_benefit, get_stop_id
 from shared.case.loading import get_loaded_case
 from shared.case.money.payment_status import find_money_movement, is_granted_in_kind
 from shared.contracts.commission import GrantStopped, MoneyReturned, PaymentMade, PaymentSentBack
@@ -46,6 +48,8 @@ def entitlement_event_to_integration_events(
     case, share = get_loaded_case(work, entitlement.application), entitlement.share
     if share:
         yield part_of(case.application, share.part), _describe_share(case, entitlement, event, translated)
+    elif isinstance(translated, GrantStopped) and _repeats_last_notice(case, translated):
+        yield case.subject, StandingChanged(happened_at=translated.happened_at, standing=translated.standing)
     elif isinstance(translated, GrantStopped):
         yield case.subject, _mark_if_stop_notice_explains_complaint(translated, case)
     else:
@@ -94,6 +98,16 @@ def _describe_share(case: Case, entitlement: Entitlement, event: DomainEvent, tr
         reports_return=isinstance(event, Entitlement.PaymentReturnedByBank),
         movement=find_money_movement(translated),
     )
+
+
+def _repeats_last_notice(case: Case, stopped: GrantStopped) -> bool:
+    """Return whether the recipient knows that this stop is in force, and owes no more than before."""
+    told = find_active_decision_to_stop_benefit(case)
+    if not (told and isinstance(told.body, GrantStopped) and get_stop_id(told.body) == stopped.stop):
+        return False
+    latest = case.get_latest_event(BenefitEvent)
+    owed = latest.standing.owed if latest and latest.standing else told.body.owed
+    return Decimal(stopped.owed) <= Decimal(owed or 0)
 
 
 def _mark_if_stop_notice_explains_complaint(stopped: GrantStopped, case: Case) -> GrantStopped:
@@ -150,17 +164,14 @@ def _translate_movement(event: DomainEvent, entitlement: Entitlement, owed: str)
 
 
 def _translate_change(event: DomainEvent, entitlement: Entitlement, now: datetime) -> BenefitEvent | None:
-    """Translate an event that moves no money. A stop that stays in force is not published again."""
-    standing = entitlement.payment_status
-    ground, since = standing.ground, standing.since
+    """Translate an event that moves no money."""
     match event:
-        case Entitlement.BenefitStopped(at=at, stop=added) if entitlement.is_stop_redundant(added):
-            return StandingChanged(happened_at=at)
-        case Entitlement.BenefitResumed(at=at, stop=undone) if ground and since and (since, ground) <= undone[:2]:
-            return StandingChanged(happened_at=at)
-        case Entitlement.BenefitStopped(at=at) | Entitlement.BenefitResumed(at=at) if ground and since:
-            entered_at = entitlement.stop_times[min(entitlement.stops)]
-            return GrantStopped(happened_at=at, ground=ground, since=since, owed=standing.owed, entered_at=entered_at)
+        case Entitlement.BenefitStopped(at=at) | Entitlement.BenefitResumed(at=at) if stop := entitlement.stop_in_force:
+            entry = entitlement.stop_entries[stop]
+            owed = entitlement.payment_status.owed
+            return GrantStopped(
+                happened_at=at, ground=stop.ground, since=stop.since, owed=owed, entered_at=entry.at, stop=entry.id
+            )
         case Entitlement.BenefitResumed(at=at):
             return GrantResumed(happened_at=at)
         case Entitlement.BenefitGrantedAgain():

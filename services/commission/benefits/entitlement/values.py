@@ -97,7 +97,7 @@ class ReturnedAccount(NamedTuple):
 
 
 class PaymentStop(NamedTuple):
-    """A stop of a benefit's payments, identified by `ground` and `arose` together.
+    """A report that stops a benefit's payments. Its `ground` and `arose` are the same in all cases of a chain.
 
     - `since`: the first day for which no payment is due.
     - `ground`: the code of the legal reason, such as death.
@@ -107,6 +107,19 @@ class PaymentStop(NamedTuple):
     since: date
     ground: str
     arose: date
+
+
+class StopEntry(NamedTuple):
+    """Who entered a `PaymentStop`, and the `id` of the decision that a complaint contests.
+
+    Reports of one ground that stop the benefit from the same day are one decision, because the recipient cannot tell them
+    apart.
+    """
+
+    id: UUID
+    by: UUID
+    at: datetime
+    claims_paid_sum: bool
 
 
 BLANK_PAYMENT_STOP = PaymentStop(date.min, "", date.min)

@@ -10,7 +10,7 @@ from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.handlers import get_yearly_budget_stream_id
 from services.commission.benefits.entitlement.recipient import ReasonToStopBenefits, RecipientListMembership
-from services.commission.benefits.entitlement.updates import is_chain_stopped_by, stop_chain
+from services.commission.benefits.entitlement.updates import is_chain_stopped_by, is_paid_sum_claimed_by, stop_chain
 from services.commission.benefits.entitlement.values import RecipientListPersonEntry
 from services.commission.benefits.recipient_list.domain import RecipientListPayment
 from shared.case.case import Case
@@ -62,14 +62,15 @@ async def stop_benefit_for_recorded_reasons(
     If the person is on a list of recipients that is not paid yet, also exclude them from its payment.
     """
     chain = await load_chain(work, case, entitlement)
-    applicable = [circumstance for circumstance in circumstances if is_chain_stopped_by(chain, circumstance)]
+    claims = {one: is_paid_sum_claimed_by(chain, one) for one in circumstances}
+    applicable = [one for one in circumstances if is_chain_stopped_by(chain, one, claims_paid_sum=claims[one])]
     if entitlement.share and applicable:
         payment = await load_recipient_list_payment(work, case)
         if payment.paid_at is None:
             payment.exclude_person_from_payment(entitlement.share.of.person)
             work.save_aggregate(payment)
     for circumstance in applicable:
-        await stop_chain(work, chain, circumstance)
+        await stop_chain(work, chain, circumstance, claims_paid_sum=claims[circumstance])
     return bool(applicable)
 
 

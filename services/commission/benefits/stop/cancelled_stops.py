@@ -18,6 +18,7 @@ from shared.case.disputes.complaints import (
     find_stop_quashed_before_resumption,
     is_benefit_resumption_awaited,
 )
+from shared.case.disputes.stops import get_stop_id
 from shared.case.loading import load_case
 from shared.contracts.commission import GrantStopped
 from shared.contracts.complaints import ComplaintDecided
@@ -37,7 +38,7 @@ async def when_stop_is_cancelled_then_resume_benefit(work: UnitOfWork, row: Even
     if not (stop and author) or case.is_erased or await was_ruling_handled(work, [case], row.id):
         return
     if is_benefit_resumption_awaited(case, complaint):
-        command = ResumePayments(ground=stop.ground, reason=complaint.number)
+        command = ResumePayments(ground=stop.ground, stop=get_stop_id(stop), reason=complaint.number)
         resume = partial(_load_and_resume_benefit, application=case.application, command=command, by=author)
         if complaint.registered.covers_chain or not await has_obstacle(work, resume):
             _, entitlement = await load_entitlement_with_case(work, case.application)
@@ -64,9 +65,10 @@ async def _undo_replaced_stop(
     """
     case, entitlement = await load_entitlement_with_case(work, application)
     is_only_for_chain = await is_confirmation_required(work, case.registered.provider)
-    for stop in sorted(other for other in entitlement.stops if other != entitlement.revocation_stop)[1:]:
-        is_contested = (stop.ground, stop.since) == (quashed.ground, quashed.since)
-        if is_contested and entitlement.stop_times[stop] <= complaint.decisions[-1].happened_at:
+    reports = entitlement.list_reports_of_stop(get_stop_id(quashed))
+    is_replaced = any(other not in reports and other.since <= quashed.since for other in entitlement.ordinary_stops)
+    for stop in reports if is_replaced else ():
+        if quashed.stop or entitlement.stop_entries[stop].at <= complaint.decisions[-1].happened_at:
             mistake = ReasonToStopBenefits(stop.ground, stop.arose, by)
             await resume_chain(
                 work, await load_chain(work, case, entitlement), mistake, complaint.number, is_quashed=True

@@ -42,6 +42,7 @@ from services.commission.benefits.stop.registry import BenefitStopTableEntry
 from shared.case.case import Case
 from shared.case.disputes.complaints import list_quashed_stops_awaiting_resumption
 from shared.case.disputes.revocation import is_revoked_in_chain
+from shared.case.disputes.stops import get_stop_id
 from shared.case.refusals import UnknownRefusalGround
 from shared.identity.digests import compute_person_pseudonym
 from shared.identity.names import hash_name_words_for_same_person_check
@@ -201,8 +202,8 @@ async def resume_chain(
     if is_revocation and await is_revoked_in_chain(work, chain.case):
         raise GrantIsRevoked
     is_quashed |= any(
-        (contested.ground, contested.since) == (stop.ground, stop.since)
-        for case, _, stop in stopped
+        get_stop_id(contested) == entitlement.stop_entries[stop].id
+        for case, entitlement, stop in stopped
         for contested in list_quashed_stops_awaiting_resumption(case)
     )
     for case, entitlement, stop in stopped:

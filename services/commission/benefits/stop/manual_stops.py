@@ -22,6 +22,7 @@ from services.commission.benefits.entitlement.refusals import (
 from services.commission.benefits.entitlement.updates import (
     find_stop_ground,
     get_payee_pseudonym,
+    is_paid_sum_claimed_by,
     load_benefit_recipients,
     save_recipient_with_changed_stop_reasons,
     stop_chain,
@@ -31,6 +32,7 @@ from services.commission.benefits.recipient_list.shares import stop_benefit_for_
 from services.commission.benefits.stop.handlers import resume_all_entitlements, resume_chain, stop_all_entitlements
 from shared.case.case import Case
 from shared.case.disputes.complaints import list_quashed_stops_awaiting_resumption
+from shared.case.disputes.stops import get_stop_id
 from shared.case.refusals import UnknownRefusalGround
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
@@ -60,7 +62,7 @@ async def stop_payments(work: UnitOfWork, acting: ActorContext, key: UUID, comma
     if ground.for_good:
         await stop_benefit_for_recorded_reasons(work, case, entitlement, [reason])
     elif not chain.ends_before(command.since):
-        await stop_chain(work, chain, reason, claims_paid_sum=chain.was_paid_in_full_by(command.since))
+        await stop_chain(work, chain, reason, claims_paid_sum=is_paid_sum_claimed_by(chain, reason))
     if recipient := await _load_recipient_if_stop_is_permanent(work, case, entitlement, command.ground):
         await stop_all_entitlements(work, recipient, reason)
     if len(work.pending_rows) == rows_before:
@@ -83,25 +85,26 @@ async def resume_payments(work: UnitOfWork, acting: ActorContext, key: UUID, com
 async def resume_stopped_benefit(
     work: UnitOfWork, case: Case, entitlement: Entitlement, command: ResumePayments, by: UUID
 ) -> None:
-    """Resume a stopped benefit in the name of the official `by`. Raises the same errors as `resume_payments`.
-
-    Of several stops on the ground, a revocation's is meant, or else the earliest.
-    """
-    revoked = entitlement.revocation_stop
-    stop = revoked if revoked and revoked.ground == command.ground else entitlement.find_payment_stop(command.ground)
-    if stop is None:
+    """Resume a stopped benefit in the name of the official `by`. Raises the same errors as `resume_payments`."""
+    if not (reports := _select_reports_to_undo(case, entitlement, command)):
         raise BenefitStopReasonNotRecorded
-    for undone in (stop, *_list_stops_quashed_with(case, entitlement, stop)):
+    for undone in reports:
         mistake = ReasonToStopBenefits(undone.ground, undone.arose, by)
         await resume_chain(work, await load_chain(work, case, entitlement), mistake, command.reason)
         await retract_ground_if_permanent(work, case, entitlement, mistake, command.reason)
 
 
-def _list_stops_quashed_with(case: Case, entitlement: Entitlement, stop: PaymentStop) -> list[PaymentStop]:
-    """A complaint contests a ground from a month on, which reports of several days may each have stopped."""
-    quashed = {(contested.ground, contested.since) for contested in list_quashed_stops_awaiting_resumption(case)}
-    others = (other for other in entitlement.stops if other not in (stop, entitlement.revocation_stop))
-    return [other for other in others if other.ground == stop.ground and (other.ground, other.since) in quashed]
+def _select_reports_to_undo(case: Case, entitlement: Entitlement, command: ResumePayments) -> list[PaymentStop]:
+    """Without an id, the command means a revocation's stop, or else the quashed one, or else the ground's earliest report."""
+    if command.stop:
+        return [report for report in entitlement.list_reports_of_stop(command.stop) if report.ground == command.ground]
+    if (revoked := entitlement.revocation_stop) and revoked.ground == command.ground:
+        return [revoked]
+    for quashed in list_quashed_stops_awaiting_resumption(case):
+        if quashed.ground == command.ground and (reports := entitlement.list_reports_of_stop(get_stop_id(quashed))):
+            return reports
+    earliest = entitlement.find_payment_stop(command.ground)
+    return [earliest] if earliest else []
 
 
 async def retract_ground_if_permanent(

@@ -15,6 +15,7 @@ from services.commission.benefits.stop import api as circumstances
 from shared.case.case import Case
 from shared.case.money.payment_status import get_titles_of_reasons_to_stop_benefit, is_granted_in_kind
 from shared.texts.amounts import format_money
+from shared.texts.commands import load_command_texts
 from shared.texts.languages import Language
 from shared.web.available_commands.offer import CandidateCommand
 
@@ -42,6 +43,7 @@ def offer_entitlement_commands(
         yield _offer_to_record_returned_payment(chain, entitlement, returnable, today)
     yield from _offer_to_settle_returns(case, entitlement)
     yield from _offer_stop_commands(entitlement, grounds, today)
+    yield from _offer_to_undo_later_stops(entitlement, grounds, language)
     yield from _offer_repayment_commands(case, entitlement)
 
 
@@ -62,8 +64,27 @@ def _offer_stop_commands(entitlement: Entitlement, grounds: dict[str, str], toda
             circumstances.resume_benefit_payments,
             path_params,
             choices={"ground": {stop.ground: grounds[stop.ground] for stop in entitlement.stops}},
+            omitted_fields=("stop",),
             explain_any_refusal=True,
         )
+
+
+def _offer_to_undo_later_stops(
+    entitlement: Entitlement, grounds: dict[str, str], language: Language
+) -> Iterator[CandidateCommand]:
+    """A ground alone means its earliest stop, so each later one gets a command that names it."""
+    title = getattr(load_command_texts().commands["take-stop-back"].title, language)
+    stops = {entitlement.stop_entries[stop].id: stop for stop in entitlement.ordinary_stops}
+    for stop_id, stop in stops.items():
+        if any(other.ground == stop.ground and other.since < stop.since for other in stops.values()):
+            yield CandidateCommand(
+                "take-stop-back",
+                circumstances.resume_benefit_payments,
+                {"entitlement": entitlement.key},
+                item=f"stop-{list(entitlement.stop_entries).index(stop) + 1}",  # A derived id would put the ground into URLs.
+                title=f"{title}: {grounds[stop.ground]}, {stop.arose:%d.%m.%Y}",
+                preset_fields={"ground": stop.ground, "stop": str(stop_id)},
+            )
 
 
 def _offer_to_record_returned_payment(

@@ -1,0 +1,27 @@
+"""Identifies the decisions to stop a case's benefit."""
+
+from datetime import date
+from uuid import UUID, uuid5
+
+from shared.case.case import Case
+from shared.case.events import CaseEvent
+from shared.contracts.commission import GrantStopped
+from shared.contracts.money import GrantResumed
+
+STOP_ID_NAMESPACE = UUID("6f0d3c0e-52b1-4f5e-9a55-0c1f7f6a2d84")
+
+
+def derive_stop_id(ground: str, since: date) -> UUID:
+    """Return the id of a stop that an earlier release stored without one. It reveals the ground, so store it encrypted."""
+    return uuid5(STOP_ID_NAMESPACE, f"{ground}:{since}")
+
+
+def get_stop_id(stopped: GrantStopped) -> UUID:
+    return stopped.stop or derive_stop_id(stopped.ground, stopped.since)
+
+
+def find_active_decision_to_stop_benefit(case: Case) -> CaseEvent | None:
+    """Return the latest event that stopped the case's benefit, or None if it was never stopped or has been resumed."""
+    events = (event for event in case.events.values() if isinstance(event.body, GrantStopped | GrantResumed))
+    latest = max(events, key=lambda event: event.version, default=None)
+    return latest if latest and isinstance(latest.body, GrantStopped) else None
