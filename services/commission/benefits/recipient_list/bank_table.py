@@ -20,6 +20,7 @@ from openpyxl.worksheet.worksheet import Worksheet
 from starlette.responses import StreamingResponse
 
 from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.payee import get_paid_in_cash_label
 from services.commission.benefits.entitlement.skipped_payments import is_bound_for_replaced_account
 from services.commission.benefits.recipient_list.banks import (
     Bank,
@@ -79,11 +80,6 @@ async def find_reason_not_to_pay(work: UnitOfWork, entitlement: Entitlement, ord
     if await is_bound_for_replaced_account(work, entitlement, ordinal):
         return "account-replaced"
     return "sent-back" if entitlement.list_returned_parts_of_payment(ordinal) else None
-
-
-def get_paid_in_cash_label(language: Language) -> str:
-    """Return the text that stands in place of the account of a person who is paid in cash."""
-    return get_display_name_for_code("pay-list", "cash", language)
 
 
 def build_bank_spreadsheet_response(
