@@ -1402,7 +1402,7 @@ class Commitment(TypedDict):
 
 @final
 class UnsettledChain(TypedDict):
-    finding: Literal["stopped-in-part", "two-accounts", "sent-too-much", "successor-annulled"]
+    finding: Literal["stopped-in-part", "two-accounts", "sent-too-much", "successor-annulled", "claimed-without-ground", "granted-above-proposal"]
     application: str
     number: str
 

@@ -106,6 +106,14 @@ unsettled-stopped-in-part:
   kk: Төлем өтініштің бір ісінде тоқтатылған, ал екіншісінде тоқтатылмаған. Екіншісінде де тоқтатыңыз немесе төлемді қайта бастаңыз.
   ru: Выплата прекращена в одном деле по заявлению, а в другом нет. Прекратите её и там или возобновите.
   en: The benefit is stopped in one case of the application, but not in another. Stop it there too, or resume it.
+unsettled-claimed-without-ground:
+  kk: Біржолғы сома тоқтату негізі туындағанға дейін төленген, ал бұл негіз оны қайтаруды талап етпейді. Тоқтатудың күшін жойып, оны қайта енгізіңіз.
+  ru: Единовременная сумма выплачена до возникновения основания, а это основание не требует её возврата. Отмените прекращение и введите его заново.
+  en: A one-time sum is claimed back, although it was paid before the ground arose and this ground does not claim it. Undo the stop, and enter it again.
+unsettled-granted-above-proposal:
+  kk: Шағымнан кейін отырыста ұсынылғаннан көп сома берілген. Хаттамамен салыстырып, басшыға хабарлаңыз.
+  ru: После жалобы назначено больше, чем было предложено на заседании. Сверьте с протоколом и сообщите руководителю.
+  en: After a complaint, more was granted than had been proposed at the sitting. Check the protocol, and tell the head.
 unsettled-two-accounts:
   kk: Өтініштің істерінде әртүрлі шоттар көрсетілген. Шотты алушыдан нақтылап, қайта енгізіңіз.
   ru: В делах по заявлению указаны разные счета. Уточните счёт у получателя и введите его заново.

@@ -17,6 +17,7 @@ from openpyxl import load_workbook
 
 from reglament.demo.environment import make_fictional_iban
 from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.stop import manual_stops
 from services.commission.decisions.determination import handlers as determinations
 from services.commission.payments.contract.money import load_contract_money, save_contract_money
 from services.commission.payments.journal import fold
@@ -211,6 +212,19 @@ class TestBenefits:
         await district.create_grant(0, "once", count="1000")
         statement = await get_statement(district)
         assert (statement["unbudgeted"], statement["available"]) == ("1000.00", "1000000.00")
+
+    async def test_sum_that_an_earlier_release_claimed_for_a_move_is_listed_until_settled(
+        self, district: District, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        grant = await district.create_grant(0, "once", count="1000")
+        await district.issue_pay_list()
+        with monkeypatch.context() as earlier_release:
+            earlier_release.setattr(manual_stops, "is_paid_sum_claimed_by", lambda *_: True)
+            await send(district, grant, "stop", ground="moved-away", since="2016-04-20")
+        assert [one["finding"] for one in (await get_statement(district))["unsettled"]] == ["claimed-without-ground"]
+        await send(district, grant, "resumption", ground="moved-away", reason="-")
+        await send(district, grant, "stop", ground="moved-away", since="2016-04-20")
+        assert (await get_statement(district))["unsettled"] == []
 
     async def test_chain_that_an_earlier_release_stopped_in_part_is_listed_until_settled(
         self, district: District

@@ -7,6 +7,7 @@ from uuid import UUID
 
 import pytest
 
+from services.commission.sitting.competition.contest import CompetitionEntry
 from services.commission.sitting.model.refusals import ProtocolAlreadyApproved
 from services.notification.cabinet.standing import StandingResponse, describe_competition_result
 from services.notification.cabinet.succession import (
@@ -367,6 +368,22 @@ async def test_too_small_a_signed_grant_is_made_up_from_the_calls_money(competit
     await competition.sign_contract(successor)
     order = find_payment_order_of_case(await competition.office.load_case(successor))
     assert (order and order.sum, (await competition.get_call())["free"]) == ("200000.00", "0.00")
+
+
+@pytest.mark.parametrize("findings", [[], ["granted-above-proposal"]], ids=["today", "earlier-release"])
+async def test_grant_above_the_proposal_is_listed(
+    competition: Competition, monkeypatch: pytest.MonkeyPatch, findings: list[str]
+) -> None:
+    [first] = await grant_less_than_asked(competition)
+    successor = await competition.satisfy_complaint(first)
+    sitting = await competition.begin_sitting(successor)
+    await competition.office.post_ok(FARIDA, f"/sittings/{sitting}/items/{successor}/proposal", sum="1100000")
+    if findings:
+        monkeypatch.setattr(CompetitionEntry, "get_sum_competed_for", lambda entry, _: entry.case.requested_amount)
+    assert (await competition.close(sitting)).is_success
+    await competition.office.wait_until_processed()
+    statement = await competition.office.get_json(HEAD, f"/payments/{competition.provider}/statement?year=2026")
+    assert [one["finding"] for one in statement["unsettled"]] == findings
 
 
 async def test_withdrawn_successor_frees_the_sum_that_was_kept_for_it(competition: Competition) -> None:

@@ -4,15 +4,27 @@ from collections.abc import Iterable, Iterator
 from typing import Literal
 
 from services.commission.benefits.entitlement.chain import BenefitChain
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.updates import find_stop_ground
 from services.commission.payments.contract.balance import ContractBalance
 from shared.case.annulment import is_annulled
+from shared.case.case import Case
 
-FindingKind = Literal["stopped-in-part", "two-accounts", "sent-too-much", "successor-annulled"]
+FindingKind = Literal[
+    "stopped-in-part",
+    "two-accounts",
+    "sent-too-much",
+    "successor-annulled",
+    "claimed-without-ground",
+    "granted-above-proposal",
+]
 
 
 def iter_findings(chain: BenefitChain, contracts: Iterable[ContractBalance]) -> Iterator[FindingKind]:
     if _has_sent_too_much(chain) or any(contract.outstanding > contract.granted for contract in contracts):
         yield "sent-too-much"
+    if any(_is_claimed_without_ground(case, entitlement) for case, entitlement in chain.grants):
+        yield "claimed-without-ground"
     if not chain.case.registered.predecessors:
         return
     if is_annulled(chain.case):
@@ -28,3 +40,14 @@ def _has_sent_too_much(chain: BenefitChain) -> bool:
         return False
     kept = sum(sum(one.paid_sum_by_month.values()) - one.repaid_amount for one in entitlements)
     return kept > sum(entitlements[-1].granted_sums.values())
+
+
+def _is_claimed_without_ground(case: Case, entitlement: Entitlement) -> bool:
+    """Return whether a stop claims a one-time sum that was sent in time, although its ground does not allow that."""
+    return not entitlement.gives.every and any(
+        case.calendar.to_local_date(payment.at) <= stop.arose
+        and payment.ordinal not in entitlement.spared_payments[stop]
+        for stop in entitlement.ordinary_stops
+        if (ground := find_stop_ground(case, stop.ground)) and not ground.is_paid_sum_claimed
+        for payment in entitlement.unreturned_payments
+    )

@@ -20,6 +20,7 @@ from services.commission.payments.journal.domain import KeptTotals
 from services.commission.payments.journal.entries import ZERO, Entry
 from services.commission.payments.journal.findings import iter_findings
 from services.commission.payments.journal.posting import Fund, Ledger, build_entry, get_fund_of_budget
+from services.commission.payments.journal.proposals import is_granted_above_proposal
 from services.commission.payments.journal.sources import Sources
 from shared.calendar.today import DEFAULT_TIME_ZONE
 from shared.case.case import Case
@@ -142,6 +143,8 @@ def _post_chain(sources: Sources, subject: str) -> tuple[list[Entry], list[dict[
         entries += ledger.entries
     kinds = iter_findings(BenefitChain(cases[-1], links), contracts)
     notes = [{"finding": kind, **_describe_case(cases[-1])} for kind in kinds]
+    if any(is_granted_above_proposal(sources, case) for case in cases):
+        notes.append({"finding": "granted-above-proposal", **_describe_case(cases[-1])})
     if earlier and (years := [entry.year for entry in entries if entry.kind == "committed"]):
         notes += [{**one._asdict(), **_describe_case(cases[-1])} for one in iter_carried_sums(earlier, years[0])]
     return entries, notes

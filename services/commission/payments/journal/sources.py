@@ -55,6 +55,8 @@ MONEY_EVENTS_SQL = f"""({READ_STREAMS_SQL})
   union all {SELECT_EVENTS_SQL} where type in {BUDGET_SHARE_EVENTS}
     and data::json ->> 'application' = any((select $3::text[])::text[])
   order by position"""
+PROPOSALS_SQL = f"""{SELECT_EVENTS_SQL} where stream = any($1::text[])
+  and type in ('sitting.sum-proposed', 'sitting.ranked') and data::json ->> 'application' = any($2::text[]) order by position"""
 STREAM_STARTS_SQL = "select stream, position from events where stream = any($1::text[]) and version = 1"
 PAY_LISTS_PATH = f"{ORDERS_PATH}/pay-lists/"
 
@@ -69,6 +71,7 @@ class Sources:
     """The events of some subjects.
 
     `rows` holds domain events by stream, and a budget's events about one application under `shares:<application>`.
+    A ranked successor's proposed sums are under `proposals:<application>`.
     `pay_list_positions` is keyed by the path of the order, and `zones` by provider.
     """
 
@@ -163,6 +166,8 @@ async def load_sources(node: ServiceNode, database: DbPoolOrConnection, subjects
     rows_by_case = defaultdict[str, list[EventRow]](list)
     for row in case_rows:
         rows_by_case[row.subject].append(row)
+    for row in await _load_proposals(database, [one for one in case_rows if one.subject not in applications]):
+        rows_by_name.setdefault(f"proposals:{from_json(row.data)['application']}", []).append(row)
     editions = await load_regulation_edition_contents(node.store) if budgets else []
     return Sources(
         node.service.event_registry,
@@ -173,6 +178,12 @@ async def load_sources(node: ServiceNode, database: DbPoolOrConnection, subjects
         await _load_pay_list_positions(database, rows),
         {edition.procedure.provider.code: ZoneInfo(edition.act.zone) for edition in reversed(editions)},
     )
+
+
+async def _load_proposals(database: DbPoolOrConnection, successor_rows: Iterable[EventRow]) -> list[EventRow]:
+    ranked = [row for row in successor_rows if row.type == "ApplicationDecided" and from_json(row.data).get("place")]
+    sittings = [f"sitting:{from_json(row.data)['sitting']}" for row in ranked]
+    return await database.fetch(PROPOSALS_SQL, sittings, [row.subject for row in ranked]) if ranked else []
 
 
 def _group_money_events(rows: Iterable[EventRow]) -> dict[str, list[EventRow]]:
