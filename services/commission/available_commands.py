@@ -17,6 +17,7 @@ from services.commission.contract.available_commands import (
 )
 from services.commission.contract.domain import GrantContract, contract_stream_id
 from services.commission.decisions.determination.available_commands import offer_grant_or_refuse_commands
+from services.commission.decisions.reduction.available_commands import offer_to_undo_reductions
 from services.commission.decisions.result.available_commands import offer_result_document_commands
 from services.commission.decisions.review.available_commands import offer_recalculation_and_review
 from services.commission.payments.contract.available_commands import offer_contract_money_commands
@@ -88,6 +89,7 @@ async def _offer_decision_and_benefit_commands(
     offers = await offer_grant_or_refuse_commands(work, case, language)
     entitlement = await work.find_aggregate(Entitlement, Entitlement.create_id(case.application)) if gives else None
     if entitlement:
+        offers += await offer_to_undo_reductions(work, case, entitlement, language)
         offers += offer_entitlement_commands(await load_chain(work, case, entitlement), entitlement, today, language)
         offers += await offer_recalculation_and_review(work, case, today, language)
     return offers

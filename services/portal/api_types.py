@@ -2489,7 +2489,7 @@ class ComplaintDecisionResponse(TypedDict):
 class ComplaintResponse(TypedDict):
     id: str
     number: str
-    about: Literal["decision", "stop", "revocation", "silence"]
+    about: Literal["decision", "stop", "revocation", "silence", "reduction"]
     about_title: str
     state: Literal["registered", "passed-on", "decided"]
     text: str | None
@@ -3708,7 +3708,7 @@ class RegisterChoices(TypedDict):
 class ComplaintRegisterRow(TypedDict):
     id: str
     number: str
-    about: Literal["decision", "stop", "revocation", "silence"]
+    about: Literal["decision", "stop", "revocation", "silence", "reduction"]
     application: str
     application_number: str
     applicant: str | None

@@ -10,8 +10,8 @@ from uuid import UUID
 from shared.contracts.common import Because, CaseFact, Digest, Instant
 from shared.contracts.personal import Personal
 
-ComplaintSubject = Literal["decision", "stop", "revocation", "silence"]
-"""The subject of a complaint: a refusal or too small a grant, a stopped benefit, a revoked grant, or no decision in time."""
+ComplaintSubject = Literal["decision", "stop", "revocation", "silence", "reduction"]
+"""The subject of a complaint: a refusal or too small a grant, a stop, a revocation, no decision in time, or a reduction."""
 ComplaintOutcome = Literal["dismissed", "unconsidered", "cancelled"]
 """How a complaint ended. `cancelled` means that the complaint succeeded, whatever its subject was."""
 ComplaintDecider = Literal["provider", "higher-body", "court", "applicant"]
@@ -21,7 +21,7 @@ ComplaintDecider = Literal["provider", "higher-body", "court", "applicant"]
 class ComplaintRegistered(CaseFact):
     """The applicant complained. The time limits run from `received_at`.
 
-    - `contested`: the id of the event that decided the case, or stopped or revoked the grant. It is null for silence.
+    - `contested`: the id of the event that decided the case, or stopped, reduced or revoked the grant. It is null for silence.
     - `complain_by`: the end of the time to complain, if it is known. A `late` complaint came after it.
     - `pass_on_by`: by when the provider must satisfy the complaint or pass it to the higher body.
     - `answer_by`: by when the complaint must be answered.

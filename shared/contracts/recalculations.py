@@ -23,6 +23,9 @@ class BenefitRecalculated(BenefitEvent):
     - `is_indexation`: a figure that provisional months had waited for was entered. Otherwise an official decided.
     - `announcement`: the id of the ReductionIntended event whose hearing this decision ends.
     - `answers`: the official's answers to the objections in that hearing.
+    - `undoes`: the id of the BenefitRecalculated event whose reduction this one takes back after a complaint.
+    - `is_carried_on`: an undoing also changed this later period. The event with its document follows in the same commit.
+    - `explains_complaint`: it is a reduction, and its message says how to complain.
     """
 
     since: Annotated[date | None, Sensitive(None)] = None
@@ -33,6 +36,9 @@ class BenefitRecalculated(BenefitEvent):
     reasons: Personal | None = None
     announcement: UUID | None = None
     answers: tuple[ObjectionAnswer, ...] = ()
+    undoes: UUID | None = None
+    is_carried_on: bool = False
+    explains_complaint: bool = False
     codes: PaperCodes = Field(default_factory=dict)
 
 

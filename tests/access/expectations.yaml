@@ -398,6 +398,7 @@ commission:
   GET /benefit-reviews/commands: officials*
   POST /payments/{provider}/figure-corrections: head
   POST /determinations/{application}/recalculations: officials
+  POST /determinations/{application}/reductions/{reduction}/undoing: officials
   GET /determinations/{application}/recalculations/{ordinal}/paper: applicant officials auditor no-example
   POST /determinations/{application}/corrections/grant: officials
   POST /determinations/{application}/corrections/refusal: officials

@@ -7,6 +7,7 @@ from shared.contracts.commission import GrantStopped
 from shared.contracts.common import CaseFact
 from shared.contracts.complaints import ComplaintDecided, ComplaintOutcome, ComplaintRegistered, ComplaintSubject
 from shared.contracts.personal import Personal
+from shared.contracts.recalculations import BenefitRecalculated
 from shared.contracts.revocations import GrantRevoked
 from tests.commission.office import HEAD, CommissionDriver
 
@@ -25,9 +26,9 @@ async def revoke(office: CommissionDriver, application: UUID) -> None:
 
 
 async def complain(office: CommissionDriver, application: UUID, about: ComplaintSubject) -> ComplaintRegistered:
-    """Complain about the case's latest stop or revocation."""
+    """Complain about the case's latest stop, recalculation or revocation."""
     events = (await office.load_case(application)).events.values()
-    kind = GrantStopped if about == "stop" else GrantRevoked
+    kind = {"stop": GrantStopped, "reduction": BenefitRecalculated, "revocation": GrantRevoked}[about]
     contested = max((event for event in events if isinstance(event.body, kind)), key=lambda event: event.version)
     times = dict.fromkeys(("happened_at", "received_at", "pass_on_by", "answer_by"), AT)
     fields = {"complaint": uuid4(), "number": "1", "about": about, "contested": contested.id, "covers_chain": True}

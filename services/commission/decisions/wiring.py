@@ -6,6 +6,7 @@ from services.commission.decisions.determination import explanation_api, hearing
 from services.commission.decisions.determination.publish import decision_event_to_integration_events
 from services.commission.decisions.recalculation import api as recalculation_api
 from services.commission.decisions.recalculation import handlers as recalculation_handlers
+from services.commission.decisions.reduction import handlers as reduction_handlers
 from services.commission.decisions.result import api as result_api
 from services.commission.decisions.result import domain as result_domain
 from services.commission.decisions.result import handlers as result_handlers
@@ -25,6 +26,7 @@ AREA = Area(
         recalculation_api.router,
         review_api.router,
         review_handlers.router,
+        reduction_handlers.router,
         result_api.router,
         result_handlers.router,
     ),

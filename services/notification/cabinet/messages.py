@@ -370,7 +370,7 @@ def _build_message_about_commission_event(
             return "case-closed", {"reason": body.reason.text}
         case GrantStopped():
             return _build_benefit_stopped_message(case, body)
-        case BenefitRecalculated():
+        case BenefitRecalculated(is_carried_on=False):
             return _build_recalculation_message(case, body)
         case GrantResumed():
             return "grant-resumed", {}
@@ -389,7 +389,8 @@ def _build_recalculation_message(case: Case, body: BenefitRecalculated) -> tuple
     }
     if body.is_indexation:
         return "benefit-indexed", params
-    return "benefit-recalculated", {**params, "reasons": body.reasons and body.reasons.text}
+    note = build_how_to_complain_params(case, body)
+    return "benefit-recalculated", {**params, "reasons": body.reasons and body.reasons.text, **note}
 
 
 def _build_debt_message(

@@ -18,6 +18,7 @@ from shared.contracts.common import CaseFact
 from shared.contracts.intake import (
     ApplicationRefused,
 )
+from shared.contracts.recalculations import BenefitRecalculated
 from shared.texts.amounts import format_money
 from shared.texts.languages import LANGUAGES
 from shared.texts.standard_reasons import translate_standard_reasons
@@ -80,14 +81,14 @@ def _build_objection_answers_params(case: Case) -> dict[str, Any]:
     return {"answers": text} if answers else {}
 
 
-def build_how_to_complain_params(case: Case, stop: GrantStopped) -> dict[str, Any]:
-    """Return the message parameter `complaint_note`, which says how to complain about a stopped benefit.
+def build_how_to_complain_params(case: Case, decision: GrantStopped | BenefitRecalculated) -> dict[str, Any]:
+    """Return the message parameter `complaint_note`, which says how to complain about a stopped or reduced benefit.
 
     It is appended to the message even if the regulation defines its own text for that message.
     """
-    if not stop.explains_complaint:
+    if not decision.explains_complaint:
         return {}
-    texts = describe_how_to_complain_in_document(case, stop.happened_at, stop.happened_at).values()
+    texts = describe_how_to_complain_in_document(case, decision.happened_at, decision.happened_at).values()
     return {"complaint_note": {language: " ".join(text[language] for text in texts) for language in LANGUAGES}}
 
 

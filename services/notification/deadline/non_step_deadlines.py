@@ -30,6 +30,7 @@ class ComplaintOrPaymentDeadline:
     - `roles`: the provider's officials who can do what is due. Each of these roles gets a task.
     - `causes`: the events that gave the office this work, such as the registration of a complaint.
     - `is_held`: the office waits for the applicant, so the deadline cannot be missed.
+    - `office`: where those officials work, if not at the provider.
     """
 
     action: DeadlineBesideStepsCode
@@ -40,6 +41,7 @@ class ComplaintOrPaymentDeadline:
     causes: tuple[CaseEvent, ...]
     complaint: CaseComplaint | None = None
     is_held: bool = False
+    office: str | None = None
 
     @property
     def due(self) -> datetime:
@@ -80,7 +82,7 @@ def _iter_complaint_deadlines(case: Case, complaint: CaseComplaint) -> Iterator[
 
 
 def _find_benefit_resumption_deadline(case: Case, complaint: CaseComplaint) -> ComplaintOrPaymentDeadline | None:
-    """Return the deadline for resuming a stopped benefit after a successful complaint.
+    """Return the deadline for resuming a stopped benefit, or undoing its reduction, after a successful complaint.
 
     Return None if no resumption is pending. That is usual, because most benefits are resumed automatically.
     """
@@ -91,8 +93,11 @@ def _find_benefit_resumption_deadline(case: Case, complaint: CaseComplaint) -> C
         return None
     since, causes = decided.happened_at, tuple(e for e in case.events.values() if e.body is decided)
     deadline = compute_deadline(since, rule.term, case.calendar)
+    step = case.get_current_step("determine") if complaint.about == "reduction" else None
+    role = step.role if step else Role.EXECUTOR
+    office = case.get_step_office(step) if step else None
     return ComplaintOrPaymentDeadline(
-        "resume_benefit", (Role.EXECUTOR,), since, deadline, rule.paragraph, causes, complaint
+        "resume_benefit", (role,), since, deadline, rule.paragraph, causes, complaint, office=office
     )
 
 

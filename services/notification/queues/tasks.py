@@ -227,7 +227,7 @@ def _iter_complaint_and_payment_task_rows(case: Case, recorded: Mapping[UUID, da
                 "step": task.action,
                 "part": f"{role}/{task.complaint_id or ''}",
                 "role": role,
-                "office": case.registered.provider,
+                "office": task.office or case.registered.provider,
                 "holder": UNASSIGNED_ACCOUNT_ID,
                 "due": None if task.is_held else task.due,
                 **dict.fromkeys(("first", "earliest"), FAR_FUTURE_DEADLINE if task.is_held else task.due),

@@ -51,6 +51,7 @@ GUIDE_SECTIONS_BY_PATH: dict[str, dict[str, str]] = {
     "/cases/*/convene": {ANY_ROLE: "executor#convene"},
     "/cases/*/intend-refusal*": {ANY_ROLE: "head#refuse"},
     "/benefit-reviews*": {ANY_ROLE: "head#benefit-review"},
+    "/cases/*/undo-reduction": {ANY_ROLE: "head#recalculate"},
     "/cases/*/keep-benefit": {ANY_ROLE: "head#benefit-review"},
     "/cases/*/recalculate-benefit": {ANY_ROLE: "head#recalculate"},
     "/cases/*/refuse-service": {ANY_ROLE: "head#refuse"},

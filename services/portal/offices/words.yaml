@@ -92,6 +92,7 @@ complaints-late: {kk: "Мерзімі бұзылды", ru: "Срок наруш�
 complaints-about: {kk: "Неге шағым", ru: "На что", en: "About"}
 complaints-about-decision: {kk: "Шешімге", ru: "На решение", en: "A decision"}
 complaints-about-stop: {kk: "Көмектің тоқтатылуына", ru: "На прекращение помощи", en: "A stopped benefit"}
+complaints-about-reduction: {kk: "Көмектің азайтылуына", ru: "На уменьшение помощи", en: "A reduced benefit"}
 complaints-about-revocation: {kk: "Берілгеннің күшін жоюға", ru: "На отмену назначенного", en: "A cancelled grant"}
 complaints-about-silence: {kk: "Шешімнің кешігуіне", ru: "На отсутствие решения", en: "No decision in time"}
 complaints-filed-late: {kk: "Мерзімнен кейін берілген", ru: "Подана позже срока", en: "Filed late"}

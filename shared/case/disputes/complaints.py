@@ -9,6 +9,7 @@ from shared.calendar.calendar import Calendar
 from shared.calendar.deadline import CalculatedDeadline, compute_deadline
 from shared.case.case import Case, decode_deadline_reasons
 from shared.case.disputes.stops import get_stop_id
+from shared.case.money.reductions import Reduction, iter_reductions, list_standing_reductions
 from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.commission import GrantStopped
 from shared.contracts.common import CaseFact
@@ -26,10 +27,12 @@ from shared.contracts.payment_orders import ContractBalanceChanged
 from shared.contracts.revocations import GrantRevoked
 from shared.contracts.successors import DebtDisputeChanged
 from shared.procedure.general_law import ComplaintRule, find_complaint_time_limits
-from shared.texts.languages import LANGUAGES
-from shared.texts.texts import load_display_names
+from shared.texts.languages import LANGUAGES, Language
+from shared.texts.texts import get_display_name_for_code, load_display_names
 
 ComplaintState = Literal["registered", "passed-on", "decided"]
+ADVERSE_DECISIONS: tuple[ComplaintSubject, ...] = ("stop", "reduction", "revocation")
+"""The decisions that take from a grant, and so can cause a debt."""
 COMPLAINT_EVENT_TYPES = (
     ComplaintRegistered,
     ComplaintPassedOn,
@@ -155,6 +158,12 @@ def find_complaint(case: Case, complaint: UUID) -> CaseComplaint | None:
     return next((found for found in list_complaints(case) if found.id == complaint), None)
 
 
+def describe_complaint_subject(case: Case, complaint: CaseComplaint, language: Language) -> str:
+    reduction = next((one for one in iter_reductions(case) if one.id == complaint.registered.contested), None)
+    title = get_display_name_for_code("complaints", f"about-{complaint.about}", language)
+    return f"{title} ({reduction.describe(language)})" if reduction else title
+
+
 def describe_complaint_decision(case: Case, decision: ComplaintDecided) -> dict[str, dict[str, str]]:
     """Return the texts `title`, `decider` and `next_step` of a decision on a complaint, each by language."""
     kind: str = "withdrawn" if decision.decided_by == "applicant" else decision.outcome
@@ -189,8 +198,11 @@ def is_benefit_resumption_awaited(case: Case, complaint: CaseComplaint) -> bool:
     """Return whether a complaint against stopping a benefit was upheld, but the benefit has not been resumed yet.
 
     Return False while a different stop is in force. A revocation only postpones the resumption until it is undone.
-    A complaint against a revocation counts too.
+    A complaint against a revocation or a reduction counts too.
     """
+    if complaint.about == "reduction":
+        quashed = list_reductions_to_undo(case) if complaint.outcome == "cancelled" else []
+        return any(reduction.id == complaint.registered.contested for reduction in quashed)
     if complaint.about == "revocation":
         return complaint.outcome == "cancelled" and _is_still_revoked(case, complaint)
     if (stop := find_stop_quashed_before_resumption(case, complaint)) is None or is_money_revoked(case):
@@ -239,6 +251,14 @@ def list_quashed_stops_awaiting_resumption(case: Case) -> list[GrantStopped]:
     return [stop for complaint in awaited if (stop := find_contested_decision_to_stop_benefit(case, complaint))]
 
 
+def list_reductions_to_undo(case: Case) -> list[Reduction]:
+    """Return the reductions that a satisfied complaint has quashed. They wait while a revocation stands."""
+    satisfied = (one for one in list_complaints(case) if one.about == "reduction" and one.outcome == "cancelled")
+    if not (quashed := {complaint.registered.contested for complaint in satisfied}) or is_money_revoked(case):
+        return []
+    return [reduction for reduction in list_standing_reductions(case) if reduction.id in quashed]
+
+
 def _is_still_revoked(case: Case, complaint: CaseComplaint) -> bool:
     """Return whether the contested revocation is the case's latest, and still stops its contract or benefit."""
     contested = case.events.get(complaint.registered.contested) if complaint.registered.contested else None
@@ -248,8 +268,8 @@ def _is_still_revoked(case: Case, complaint: CaseComplaint) -> bool:
 def is_overpayment_debt_disputed(case: Case) -> bool:
     """Return whether the applicant's debt for an overpaid benefit is disputed, so that the office may not collect it.
 
-    A complaint against the stop or the revocation of a grant makes the debt disputed. That lasts while the complaint is open
-    and, if it succeeds, until the benefit has been resumed (Administrative Procedural and Process-Related Code, article
+    A complaint against a stop, a reduction or a revocation makes the debt disputed. That lasts while the complaint is open
+    and, if it succeeds, until that decision has been undone (Administrative Procedural and Process-Related Code, article
     96). The complaint may be in another case of the application.
     """
     elsewhere = case.get_latest_event(DebtDisputeChanged)
@@ -257,5 +277,5 @@ def is_overpayment_debt_disputed(case: Case) -> bool:
 
 
 def list_complaints_that_suspend_debt(case: Case) -> list[CaseComplaint]:
-    stop_complaints = (complaint for complaint in list_complaints(case) if complaint.about in ("stop", "revocation"))
-    return [c for c in stop_complaints if c.is_open or is_benefit_resumption_awaited(case, c)]
+    adverse = (complaint for complaint in list_complaints(case) if complaint.about in ADVERSE_DECISIONS)
+    return [c for c in adverse if c.is_open or is_benefit_resumption_awaited(case, c)]

@@ -13,10 +13,12 @@ from shared.case.disputes.complaint_period import (
     find_contestable_decision_to_stop_benefit,
     find_decision_event,
 )
-from shared.case.disputes.complaints import is_money_revoked
+from shared.case.disputes.complaints import is_money_revoked, list_reductions_to_undo
 from shared.case.disputes.revocation import find_standing_revocation
-from shared.case.disputes.stops import find_active_decision_to_stop_benefit
+from shared.case.disputes.stops import find_active_decision_to_stop_benefit, get_stop_id
+from shared.case.money.reductions import list_standing_reductions
 from shared.case.successors import find_decision_cancelled_event, find_grant_replaced_event
+from shared.contracts.commission import GrantStopped
 from shared.contracts.complaints import ComplaintSubject
 
 
@@ -31,10 +33,18 @@ class Grievance(NamedTuple):
     complain_by: datetime | None = None
 
 
-def list_contestable_decisions(case: Case) -> list[Grievance]:
-    """Return the decisions that the applicant can complain against now: stopping the benefit, and deciding the application.
+def identify_matter(case: Case, about: ComplaintSubject, contested: UUID | None) -> UUID | ComplaintSubject:
+    """Return what complaints about the same matter share. A case can have several stops and reductions at once."""
+    event = case.events.get(contested) if contested else None
+    if event and isinstance(event.body, GrantStopped):
+        return get_stop_id(event.body)
+    return contested if contested and about == "reduction" else about
 
-    Each is included only if it is in force and the applicant has been told of it. A revocation stands in for both.
+
+def list_contestable_decisions(case: Case) -> list[Grievance]:
+    """Return the decisions that the applicant can complain against now: a stop, reductions (newest first) and the decision.
+
+    Each is included only if it is in force and the applicant has been told of it. A revocation stands in for all.
     """
     if case.is_erased or is_annulment_pending_or_done(case):
         return []
@@ -48,6 +58,10 @@ def list_contestable_decisions(case: Case) -> list[Grievance]:
         and not (find_grant_replaced_event(case) or is_money_revoked(case))
     ):
         acts.append(Grievance("stop", stopped.id, calculate_complaint_deadline(case, stop)))
+    for reduction in [] if is_money_revoked(case) else list_standing_reductions(case):
+        if all(reduction.id != quashed.id for quashed in list_reductions_to_undo(case)):
+            reduced = ContestableDecision(reduction.event.at, reduction.event.at, explains_complaint=True)
+            acts.append(Grievance("reduction", reduction.id, calculate_complaint_deadline(case, reduced)))
     is_withdrawn = case.progress.ended is not None and case.progress.ended.outcome == "withdrawn"
     decided, decision = find_decision_event(case), find_contestable_decision(case)
     if decided and decision and decision.told_at and not (is_withdrawn or find_decision_cancelled_event(case)):

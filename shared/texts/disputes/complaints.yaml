@@ -8,6 +8,7 @@ commands:
     done: {kk: "Шағымыңыз тіркелді", ru: "Ваша жалоба принята", en: "Your complaint is received"}
     fields:
       about: &about {title: {kk: "Шағым не туралы", ru: "На что жалоба", en: "What the complaint is about"}}
+      reduction: &reduction {title: {kk: "Шағым азайту туралы болса, қайсысы", ru: "Если на уменьшение, то на какое", en: "If it is about a reduction, which one"}}
       text:
         title: {kk: "Немен келіспейсіз?", ru: "С чем вы не согласны?", en: "What do you disagree with?"}
         hint:
@@ -24,6 +25,7 @@ commands:
     done: {kk: "Шағым тіркелді. Қолхатты басып беріңіз", ru: "Жалоба зарегистрирована. Распечатайте расписку", en: "The complaint is registered. Print the receipt"}
     fields:
       about: *about
+      reduction: *reduction
       text:
         title: {kk: "Шағымның қысқаша мазмұны", ru: "Суть жалобы", en: "The complaint in short"}
         hint: {kk: "Ауызша шағымды толық жазып алыңыз.", ru: "Устную жалобу запишите полностью.", en: "Write a spoken complaint down in full."}

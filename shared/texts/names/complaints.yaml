@@ -2,6 +2,11 @@
 # Documents print them, and their word for an application depends on the service. So those texts speak of the case.
 about-decision: {kk: Іс бойынша шешім, ru: Решение по делу, en: The decision in the case}
 about-stop: {kk: Көмектің тоқтатылуы, ru: Прекращение помощи, en: The stop of the benefit}
+about-reduction: {kk: Көмектің азайтылуы, ru: Уменьшение помощи, en: The reduction of the benefit}
+reduction:
+  kk: "{day} шешімі; бірінші айы – {month}; жаңа жалпы сома – {total:money} теңге"
+  ru: "решение от {day}; первый месяц – {month}; новая общая сумма – {total:money} тенге"
+  en: "decided on {day}, from {month}, with a new total of {total:money} tenge"
 about-revocation: {kk: "Берілгеннің күшін жою", ru: "Отмена назначенного", en: "The cancellation of the grant"}
 about-silence: {kk: Жауаптың мерзімінде берілмеуі, ru: Отсутствие ответа в срок, en: No answer within the time limit}
 cancelled: {kk: Шағым қанағаттандырылды, ru: Жалоба удовлетворена, en: The complaint was satisfied}
@@ -21,6 +26,10 @@ after-cancelled-stop:
   kk: Тоқтатудың күші жойылды. Көмек қайта жалғасады, осы тоқтату бойынша ештеңе қайтарудың қажеті жоқ.
   ru: Прекращение отменено. Помощь возобновляется, возвращать из-за этого прекращения ничего не нужно.
   en: The stop is cancelled. The benefit is resumed, and you do not have to repay anything because of this stop.
+after-cancelled-reduction:
+  kk: Азайтудың күші жойылды. Мекеме көмекті онсыз қайта есептеуге міндетті, осы азайту бойынша ештеңе қайтарудың қажеті жоқ.
+  ru: Уменьшение отменено. Учреждение обязано пересчитать помощь без него, возвращать из-за этого уменьшения ничего не нужно.
+  en: The reduction is cancelled. The office must recalculate the benefit without it, and you do not have to repay anything because of this reduction.
 after-cancelled-revocation:
   kk: "Күшін жою туралы шешім алынып тасталды. Мекеме берілгенді қалпына келтіруге міндетті, осы шешім бойынша ештеңе қайтарудың қажеті жоқ. Қол қойылмаған шарт жабылған болса, өтініш жаңа істе қаралады және сома азаймайды."
   ru: "Решение об отмене снято. Учреждение обязано восстановить назначенное, возвращать из-за этой отмены ничего не нужно. Если неподписанный договор был закрыт, заявление рассмотрят в новом деле, и сумма не уменьшится."
@@ -54,6 +63,10 @@ effect-on-stop:
   kk: Көмек қайта жалғасады, осы тоқтатудан туған берешек жойылады.
   ru: Помощь возобновится, а долг, возникший из-за этого прекращения, будет снят.
   en: The benefit is resumed, and the debt that came from this stop goes.
+effect-on-reduction:
+  kk: Шешім қабылдайтын қызметкерге азайтудың күшін жою тапсырылады. Оған дейін берешек талап етілмейді.
+  ru: Сотрудник, принимающий решение, получит задачу отменить уменьшение. До тех пор долг не требуют.
+  en: The deciding official gets the task to undo the reduction. Until then, the debt is not collected.
 effect-on-revocation:
   kk: "Берілгені қалпына келтіріледі, берешек жойылады. Шарт жабылған болса, жаңа іс тіркеледі."
   ru: "Назначенное восстановится, а долг будет снят. Если договор был закрыт, будет зарегистрировано новое дело."

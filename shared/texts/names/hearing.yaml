@@ -13,3 +13,4 @@ our-answer:
   ru: "Ответ на ваше возражение от {day}: {answer}"
   en: "Our answer to your objection of {day}: {answer}"
 nothing-to-add: {kk: "Қосарым жоқ", ru: "Мне нечего добавить", en: "I have nothing to add"}
+recalculate-for-another-change: {kk: "Басқа өзгеріс бойынша қайта есептеу", ru: "Пересчитать из-за другого изменения", en: "Recalculate for another change"}

@@ -7,6 +7,7 @@ from uuid import UUID
 
 import pytest
 
+from services.commission.payments.journal.subscription import get_journal
 from services.commission.sitting.competition.contest import CompetitionEntry
 from services.commission.sitting.model.refusals import ProtocolAlreadyApproved
 from services.notification.cabinet.standing import StandingResponse, describe_competition_result
@@ -19,6 +20,7 @@ from shared.contracts.successors import DecisionCancelled, HeldGrant
 from tests.commission.competitions import CALL_CLOSES, JURY, Competition, open_competition, split_total
 from tests.commission.office import ASEL, BOLAT, CHINGIZ, EXECUTOR, FARIDA, HEAD, CommissionDriver
 from tests.documents.pdf_text import extract_pdf_text
+from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 
 @pytest.fixture
@@ -381,7 +383,7 @@ async def test_grant_above_the_proposal_is_listed(
     if findings:
         monkeypatch.setattr(CompetitionEntry, "get_sum_competed_for", lambda entry, _: entry.case.requested_amount)
     assert (await competition.close(sitting)).is_success
-    await competition.office.wait_until_processed()
+    assert await get_journal(competition.office.node).wait_until_current(TEST_TIMEOUT_SECONDS)
     statement = await competition.office.get_json(HEAD, f"/payments/{competition.provider}/statement?year=2026")
     assert [one["finding"] for one in statement["unsettled"]] == findings
 

@@ -123,3 +123,44 @@ async def test_reduction_waits_for_the_hearing_and_an_increase_does_not(installa
     await chain.send("head", f"{INTAKE}/applications/{chain.application}/revocation/dropping")
     assert (await get_state(chain))["messages"][-1]["template"] == "reduction-dropped"
     assert await chain.send_refused("head", path, **richest) == "reduction-not-announced"
+
+
+async def test_late_reduction_has_its_own_hearing_and_complaint(installation: Installation) -> None:
+    """30,000 more in the quarter takes 10,000 from March, and a birth adds 37,060 to it."""
+    chain = await grant_assistance(installation, "contested-reduction")
+    path = f"{COMMISSION}/determinations/{chain.application}/recalculations"
+    case = f"{INTAKE}/applications/{chain.application}"
+    head = await chain.driver.stage.get_client("head")
+    await draw_pay_list(chain, "2026-03-02")
+    await chain.driver.stage.move_demo_clock(local_time("2026-09-07 10:00"))
+    richer = {"since": "2026-03-01", "answers": build_answers("330000"), "reasons": "Табыс өсті."}
+    await chain.send("head", path, **richer, announce=True)
+    household = [*(await get_recalculation_form(chain))["household"]["default"], NEWBORN]
+    born = build_answers("300000", "2026-02-25")
+    await chain.send("head", path, since="2026-03-01", answers=born, household=household, reasons="Бала туды.")
+    assert (await get_state(chain))["hearing"]["state"] == "open"
+    assert await draw_pay_list(chain, "2026-09-14") == ["37060.00"]
+    assert (await get_recalculation_form(chain))["household"]["default"] == household
+    await chain.send("head", path, **richer | {"answers": build_answers("330000", "2026-02-25")})
+    assert "14.12.2026" in (await get_state(chain))["messages"][-1]["text"]
+
+    page = await open_path(
+        installation, await chain.driver.get_applicant_client(), f"/cases/{chain.application}/complain"
+    )
+    assert "The reduction of the benefit" in page.text
+    await send_as_applicant(chain, "complaints", text="Келіспеймін.")
+    [complaint] = (await chain.get("head", f"{case}/complaints"))["items"]
+    assert (complaint["about"], complaint["complain_by"], complaint["late"]) == ("reduction", "2026-12-14", False)
+    await chain.send("head", f"{case}/complaints/{complaint['id']}/satisfaction", reasons="Дұрыс.")
+    given = (await get_state(chain))["given"]
+    assert (given["owed"], given["disputed"]) == ("10000.00", True)
+    assert "after a complaint has succeeded" in (await open_path(installation, head, "/work")).text
+    assert "Undo the reduction" in (await open_path(installation, head, f"/cases/{chain.application}")).text
+
+    commands = await chain.get("head", f"{COMMISSION}/applications/{chain.application}/commands")
+    [offer] = [command for command in commands if command["name"] == "undo-reduction"]
+    page = await open_path(installation, head, f"/cases/{chain.application}/undo-reduction?item={offer['item']}")
+    assert "48\N{NO-BREAK SPACE}240" in page.text
+    await chain.send("head", offer["href"], reasons="Шағым.")
+    given = (await get_state(chain))["given"]
+    assert (given["owed"], given["disputed"]) == ("0.00", False)

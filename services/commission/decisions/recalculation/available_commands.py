@@ -2,7 +2,6 @@
 
 from dataclasses import replace
 from datetime import date
-from functools import partial
 from typing import Any
 
 from services.commission.benefits.entitlement import refusals as benefit_refusals
@@ -14,6 +13,8 @@ from services.commission.decisions.recalculation.calculation import (
     split_into_periods,
 )
 from services.commission.decisions.recalculation.handlers import recalculate_benefit
+from services.commission.decisions.recalculation.hearing import apply_announced_change
+from services.commission.decisions.review.facts import build_answers, list_members
 from shared.case.case import Case
 from shared.case.disputes.hearing_refusals import ObjectionNotAnswered
 from shared.case.disputes.reduction import ReductionHearing, find_open_reduction_hearing
@@ -32,7 +33,7 @@ from shared.procedure.field_conditions import FieldConditions
 from shared.procedure.form_fields import HOUSEHOLD_ROWS_CODE
 from shared.texts.commands import load_command_texts
 from shared.texts.languages import Language
-from shared.texts.texts import format_month, format_month_run
+from shared.texts.texts import format_month, format_month_run, load_display_names
 from shared.web.available_commands.hearing import build_schema_for_answering_objections
 from shared.web.available_commands.offer import CandidateCommand
 from shared.web.available_commands.typed_fields import TypedForm, build_typed_answers_rules
@@ -59,24 +60,30 @@ REFUSALS_OF_EXAMPLE = (
 
 
 def offer_recalculation(case: Case, today: date, language: Language) -> list[CandidateCommand]:
-    """Offer one command for each period. The first is for the announced or else the last one, and has no `item`."""
+    """Offer one command for each period. The first is for the announced or else the last one, and has no `item`.
+
+    Only the first decides a hearing. Its period then has a second command, for a change that has nothing to do with it.
+    """
     gives = get_granted_benefit(case)
     assert gives
     hearing = find_open_reduction_hearing(case)
     periods = split_into_periods(case, list_recalculable_months(case, gives))
     main = next((period for period in periods if hearing and hearing.intent.since in period), periods[-1])
-    offer = partial(_offer_period, case, gives, hearing, language)
     title = load_command_texts().commands["recalculate-benefit"].title
+    if hearing:
+        title = load_display_names("hearing")["recalculate-for-another-change"]
     return [
-        offer(main, max([main[0], *(month for month in main if month <= today)])),
+        _offer_period(
+            case, gives, hearing, language, main, max([main[0], *(month for month in main if month <= today)])
+        ),
         *(
             replace(
-                offer(period, period[0]),
+                _offer_period(case, gives, None, language, period, period[0]),
                 item=period[0].isoformat(),
                 title=f"{getattr(title, language)}: {format_month_run(period, language)}",
             )
             for period in periods
-            if period is not main
+            if period is not main or hearing
         ),
     ]
 
@@ -92,7 +99,9 @@ def _offer_period(
     if hearing and (intent := hearing.intent).gives and intent.calculation:
         summary["announced"] = describe_benefit(case.procedure, intent.gives)["sum"][language]
         if intent.since in months:
-            answers, household = intent.calculation.answers, household if intent.household is None else intent.household
+            facts = apply_announced_change(case, hearing)
+            answers = build_answers(case.procedure.form, facts)
+            household = list_members(facts)
             present = {"since": str(intent.since), "answers": answers, "reasons": intent.reasons.text}
     present["household"] = present_household(household)
     schema = _build_fields(case, hearing, used, language)

@@ -51,7 +51,7 @@ async def sign_recalculation(
 
 def _list_signed_recalculations(case: Case) -> list[tuple[BenefitRecalculated, UUID | None]]:
     events = sorted(case.events.values(), key=lambda event: event.version)
-    return [(e.body, e.author) for e in events if is_recalculation_by_official(e.body)]
+    return [(e.body, e.author) for e in events if is_recalculation_by_official(e.body) and not e.body.is_carried_on]
 
 
 def build_recalculation_location(case: Case, ordinal: int) -> str:

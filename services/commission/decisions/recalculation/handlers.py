@@ -65,13 +65,29 @@ async def recalculate_benefit(
     if command.total_confirmed is False:
         raise refusals.NewTotalNotConfirmed(before=before.total, total=gives.total)
     change = add_outcome_of_hearing(case, before, change, command)
-    change = await apply_recalculation(work, entitlement, change)
-    work.record_integration_event(case.subject, await sign_recalculation(work, issuer, case, change, command.signature))
-    await _update_claims(work, case, entitlement)
-    if lowers_a_payment(before, gives) and await is_confirmation_required(work, case.registered.provider):
-        await queue_grant(work, case, "raise", get_applicant_name(case), acting.account)
+    await decide_recalculations(work, acting, issuer, case, entitlement, [change], command.signature)
     queue_for_indexation(work, indexation, case, gives, calculation)
     return case.subject
+
+
+async def decide_recalculations(
+    work: UnitOfWork,
+    acting: ActorContext,
+    issuer: DocumentIssuer,
+    case: Case,
+    entitlement: Entitlement,
+    changes: list[BenefitRecalculated],
+    signature: str | None,
+) -> None:
+    """Apply the changes of one decision in order. The last one has the whole result, and is signed."""
+    before = entitlement.gives
+    for change in changes[:-1]:
+        work.record_integration_event(case.subject, await apply_recalculation(work, entitlement, change))
+    change = await apply_recalculation(work, entitlement, changes[-1])
+    work.record_integration_event(case.subject, await sign_recalculation(work, issuer, case, change, signature))
+    await _update_claims(work, case, entitlement)
+    if lowers_a_payment(before, entitlement.gives) and await is_confirmation_required(work, case.registered.provider):
+        await queue_grant(work, case, "raise", get_applicant_name(case), acting.account)
 
 
 async def load_case_as_deciding_official(work: UnitOfWork, acting: ActorContext, application: UUID) -> Case:

@@ -4,16 +4,24 @@ from datetime import datetime
 
 from services.commission.decisions.recalculation import refusals
 from services.commission.decisions.recalculation.commands import RecalculateBenefit
+from services.commission.decisions.review.facts import (
+    Facts,
+    apply_edits,
+    collect_facts,
+    collect_facts_of_month,
+    find_edits,
+)
 from shared.case.case import Case
 from shared.case.disputes.hearing_guard import collect_answers
 from shared.case.disputes.hearing_periods import calculate_hearing_periods
-from shared.case.disputes.reduction import find_open_reduction_hearing
+from shared.case.disputes.reduction import ReductionHearing, find_open_reduction_hearing
 from shared.case.money.payment_status import lowers_a_payment
+from shared.case.money.recalculations import find_household_of_month
 from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.commission import Giving
 from shared.contracts.recalculations import BenefitRecalculated, ReductionIntended
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.general_law import HearingRule, find_hearing_time_limits
+from shared.procedure.general_law import HearingRule, find_complaint_time_limits, find_hearing_time_limits
 
 
 def announce_unheard_reduction(
@@ -42,11 +50,31 @@ def add_outcome_of_hearing(
     assert change.gives
     hearing = find_open_reduction_hearing(case)
     is_answered = bool(hearing and command.replies and change.since == hearing.intent.since)
-    is_decided = is_answered or lowers_a_payment(change.gives, before)
+    is_reduction = lowers_a_payment(change.gives, before)
+    is_decided = is_answered or is_reduction
     objections = [one for one in (hearing.objections if hearing else ()) if is_decided or one.id in command.replies]
     answers = collect_answers(case, objections, command.replies, is_required=True)
     announcement = hearing.announcement.id if hearing and is_decided else None
-    return change.model_copy(update={"announcement": announcement, "answers": answers})
+    has_remedy = is_reduction and bool(find_complaint_time_limits(case.calendar.to_local_date(change.happened_at)))
+    return change.model_copy(
+        update={"announcement": announcement, "answers": answers, "explains_complaint": has_remedy}
+    )
+
+
+def apply_announced_change(case: Case, hearing: ReductionHearing) -> Facts:
+    """Return the announced month's facts with the announced change, so that a birth entered since then is not lost."""
+    intent = hearing.intent
+    assert intent.since
+    assert intent.calculation
+    then = case.copy_with_events(
+        event
+        for event in case.events.values()
+        if not isinstance(event.body, BenefitRecalculated) or event.version < hearing.announcement.version
+    )
+    household = find_household_of_month(then, intent.since) if intent.household is None else intent.household
+    announced = collect_facts(case.procedure.form, intent.calculation.answers, household)
+    edits = find_edits(collect_facts_of_month(then, intent.since), announced)
+    return apply_edits(collect_facts_of_month(case, intent.since), edits)
 
 
 def _was_reduction_heard(case: Case, gives: Giving, before: Giving, now: datetime) -> bool:

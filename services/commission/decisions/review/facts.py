@@ -2,8 +2,11 @@
 
 from collections import Counter
 from collections.abc import Mapping
+from datetime import date
 from typing import NamedTuple
 
+from shared.case.case import Case
+from shared.case.money.recalculations import find_calculation_of_month, find_household_of_month
 from shared.contracts.intake import Relative
 from shared.procedure.form import ApplicationFormDefinition
 from shared.procedure.form_fields import HOUSEHOLD_ROWS_CODE
@@ -47,6 +50,11 @@ def collect_facts(
                 if text := answers.get(f"{field.code}.{number}.{column.code}"):
                     facts[FactKey(field.code, row, column.code)] = text
     return facts
+
+
+def collect_facts_of_month(case: Case, month: date) -> Facts:
+    answers = find_calculation_of_month(case, month).answers
+    return collect_facts(case.procedure.form, answers, find_household_of_month(case, month))
 
 
 def _name_rows(first_answers: list[str]) -> list[str]:

@@ -13,12 +13,12 @@ from shared.contracts.complaints import ComplaintSubject
 class ComplaintsSummaryResponse(BaseModel):
     registered: int = Field(description="The number of complaints. `GET …/complaints` lists them")
     last_days: dict[ComplaintSubject, date] = Field(
-        description="The last day to complain about the decision and about a stopped benefit, if known"
+        description="The last day to complain about the decision, a stop and the latest reduction, if known"
     )
 
 
 def build_complaints_summary(case: Case) -> ComplaintsSummaryResponse | None:
     """Return the case's number of complaints and the last days to complain, or None if it has neither."""
     acts, registered = list_contestable_decisions(case), len(list_complaints(case))
-    last_days = {act.about: case.calendar.to_local_date(act.complain_by) for act in acts if act.complain_by}
+    last_days = {act.about: case.calendar.to_local_date(act.complain_by) for act in reversed(acts) if act.complain_by}
     return ComplaintsSummaryResponse(registered=registered, last_days=last_days) if registered or last_days else None

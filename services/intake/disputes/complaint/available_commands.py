@@ -8,7 +8,8 @@ from services.intake.access import INTAKE_API_PREFIX
 from services.intake.disputes.complaint import handlers
 from services.intake.disputes.complaint.subjects import list_subjects_allowed_for_new_complaint
 from shared.case.case import Case
-from shared.case.disputes.complaints import CaseComplaint, list_complaints
+from shared.case.disputes.complaints import CaseComplaint, describe_complaint_subject, list_complaints
+from shared.case.money.reductions import list_standing_reductions
 from shared.case.people.representation import can_act_for_applicant
 from shared.contracts.complaints import ComplaintOutcome
 from shared.documents.scans import SCAN_LIMITS_SCHEMA
@@ -62,6 +63,17 @@ def _iter_file_complaint_command(
         "summary_values": {"about": titles[only]} if only else {},
         "example": {"text": "–", "scans": []},
     }
+    contestable = {grievance.contested for grievance in grievances}
+    reductions = {
+        str(one.id): one.describe(language) for one in list_standing_reductions(case) if one.id in contestable
+    }
+    if len(reductions) > 1:
+        form["choices"]["reduction"] = reductions
+        form["present_values"] = {"reduction": next(iter(reductions))}
+    elif reductions:
+        form["preset_fields"]["reduction"] = next(iter(reductions))
+    else:
+        form["omitted_fields"] = ("reduction",)
     if is_online:
         yield CandidateCommand("complain", handlers.file_complaint, **form)
     else:
@@ -96,7 +108,7 @@ def _build_common_command_arguments(case: Case, complaint: CaseComplaint, langua
         "item": str(complaint.id),
         "summary_values": {
             "complaint": complaint.number,
-            "about": _get_complaint_form_label(f"about-{complaint.about}", language),
+            "about": describe_complaint_subject(case, complaint, language),
         },
     }
 

@@ -1,6 +1,7 @@
 """Request bodies of the commands on a complaint."""
 
 from typing import Annotated, Literal
+from uuid import UUID
 
 from pydantic import Field
 
@@ -24,6 +25,9 @@ class FileComplaint(BackdatableCommand):
     """
 
     about: ComplaintSubject | None = Field(None, description="Needed only if several things can be complained of")
+    reduction: UUID | None = Field(
+        None, description="Which reduction, from the offered command. Defaults to the latest"
+    )
     text: MessageInputText | None = Field(None, examples=["Табысым қате есептелген."])
     scans: ScanDigests = ()
 

@@ -16,7 +16,13 @@ from services.intake.cases.application.complaint_links import (
 from services.intake.disputes.complaint.refusals import ComplaintNoticeRetracted, UnknownComplaint
 from services.intake.identity.account.accounts import find_account_holder_name
 from shared.case.case import Case
-from shared.case.disputes.complaints import CaseComplaint, describe_complaint_decision, find_complaint
+from shared.case.disputes.complaints import (
+    ADVERSE_DECISIONS,
+    CaseComplaint,
+    describe_complaint_decision,
+    describe_complaint_subject,
+    find_complaint,
+)
 from shared.case.people.representation import get_representative, get_representative_name
 from shared.contracts.complaints import ComplaintDecided, ComplaintRegistered
 from shared.documents.issuing import DocumentToStore, build_document_location
@@ -31,7 +37,6 @@ from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.display_names import get_display_names, get_participant_title
 from shared.refusal import NotFound
-from shared.texts.texts import get_display_name_for_code
 from shared.web.documents import is_demo_installation
 from shared.web.documents_by_code import DocumentFinder, load_case_and_log_anonymous_access
 
@@ -46,7 +51,7 @@ async def load_complaint_receipt(work: UnitOfWork, case: Case, complaint_id: UUI
         "text": registered.text and registered.text.text,
         "files": len(registered.scans),
         "late": registered.late,
-        "halts_debt": complaint.about in ("stop", "revocation"),
+        "halts_debt": complaint.about in ADVERSE_DECISIONS,
         "pass_on_by": format_datetime_in_case_time_zone(case, registered.pass_on_by),
         "answer_by": format_datetime_in_case_time_zone(case, registered.answer_by),
         "signers": [] if is_online else [await _load_event_author_as_signer(work, case, registered, Role.CHANCELLERY)],
@@ -88,13 +93,12 @@ def _get_complaint(case: Case, complaint_id: UUID) -> CaseComplaint:
 
 
 def _build_common_template_values(case: Case, complaint: CaseComplaint) -> dict[str, Any]:
-    about = f"about-{complaint.about}"
     return {
         "number": complaint.number,
         "application": case.registered.number,
         "service": to_bilingual_text(get_display_names(case.edition).service),
         "applicant": build_applicant_template_values(case),
-        "about": {language: get_display_name_for_code("complaints", about, language) for language in ("kk", "ru")},
+        "about": {language: describe_complaint_subject(case, complaint, language) for language in ("kk", "ru")},
         "received": format_datetime_in_case_time_zone(case, complaint.registered.received_at),
     }
 

@@ -39,7 +39,7 @@ router = CommandRouter(prefix=f"{INTAKE_API_PREFIX}/applications/{{application}}
 
 @router.command(
     "",
-    "Complain of a decision, a stopped benefit or an overdue answer",
+    "Complain of a decision, a stopped or reduced benefit, or an overdue answer",
     roles=[Role.APPLICANT, Role.CHANCELLERY],
     status_code=201,
     description="Register a complaint, even after the time to complain has passed. The response's `id` is the "
@@ -57,7 +57,9 @@ async def file_complaint(
     _require_case_accepts_complaints(case)
     case.require_time_not_in_future(received_at, work.now)
     rule = _get_complaint_law_in_force(case, received_at)
-    grievance = choose_complaint_subject(case, command.about, received_at, is_online=channel == "cabinet")
+    grievance = choose_complaint_subject(
+        case, command.about, received_at, is_online=channel == "cabinet", reduction=command.reduction
+    )
     if not (command.text or command.scans):
         raise refusals.EmptyComplaint
     ordinal = len(list_complaints(case)) + 1
@@ -110,7 +112,8 @@ async def extend_complaint(
     "Satisfy the complaint in full",
     roles=[Role.HEAD],
     description="Uphold the complaint. The effect depends on what the complaint is about.\n\nA decision is cancelled, "
-    "and a new case is registered to decide the application again. A stopped or revoked grant is restored. For an "
+    "and a new case is registered to decide the application again. A stopped or revoked grant is restored. "
+    "An official gets the task to undo a reduction. For an "
     "overdue answer, the delay is only acknowledged.",
 )
 async def satisfy_complaint(

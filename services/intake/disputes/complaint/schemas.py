@@ -13,12 +13,12 @@ from shared.case.disputes.complaints import (
     CaseComplaint,
     ComplaintState,
     describe_complaint_decision,
+    describe_complaint_subject,
     is_benefit_resumption_awaited,
     list_complaints,
 )
 from shared.contracts.complaints import ComplaintDecided, ComplaintDecider, ComplaintOutcome, ComplaintSubject
 from shared.texts.languages import Language
-from shared.texts.texts import get_display_name_for_code
 
 
 class ComplaintDecisionResponse(BaseModel):
@@ -55,7 +55,7 @@ class ComplaintResponse(BaseModel):
     extension_reason: PersonalText
     outcome: ComplaintOutcome | None = Field(description="The outcome of the latest decision")
     decisions: list[ComplaintDecisionResponse] = Field(description="Oldest first, without the retracted ones")
-    awaits_resumption: bool = Field(description="The stop was cancelled, but the benefit has not been resumed yet")
+    awaits_resumption: bool = Field(description="The complaint was satisfied, but the benefit is not restored yet")
     receipt: str | None = Field(description="The URL of the receipt; null after an erasure")
 
 
@@ -74,7 +74,7 @@ def _build_complaint_response(case: Case, complaint: CaseComplaint, language: La
         id=complaint.id,
         number=complaint.number,
         about=complaint.about,
-        about_title=get_display_name_for_code("complaints", f"about-{complaint.about}", language),
+        about_title=describe_complaint_subject(case, complaint, language),
         state=complaint.state,
         text=registered.text.text if registered.text else None,
         scans=[] if case.is_erased else list(registered.scans),

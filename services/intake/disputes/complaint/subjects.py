@@ -1,6 +1,6 @@
 """Rules for what a new complaint can be about, when it is accepted, and when a decision on one can be retracted.
 
-A grievance is a thing that an applicant can complain about: a decision, a stopped benefit or an overdue answer.
+A grievance is a thing that an applicant can complain about: a decision, a stopped or reduced benefit, or an overdue answer.
 """
 
 from collections.abc import Collection
@@ -10,8 +10,8 @@ from uuid import UUID
 from services.intake.disputes.complaint import refusals
 from shared.case.case import Case
 from shared.case.deadlines.limits import OVERALL_TIME_LIMIT_CODE, list_time_limits
-from shared.case.disputes.complaints import list_complaints
-from shared.case.disputes.grievances import Grievance, list_contestable_decisions
+from shared.case.disputes.complaints import CaseComplaint, list_complaints
+from shared.case.disputes.grievances import Grievance, identify_matter, list_contestable_decisions
 from shared.contracts.complaints import ComplaintSubject
 from shared.identity.roles import Role
 
@@ -40,15 +40,24 @@ def list_subjects_allowed_for_new_complaint(case: Case, at: datetime, *, is_onli
     ]
 
 
-def choose_complaint_subject(case: Case, about: ComplaintSubject | None, at: datetime, *, is_online: bool) -> Grievance:
+def choose_complaint_subject(
+    case: Case, about: ComplaintSubject | None, at: datetime, *, is_online: bool, reduction: UUID | None = None
+) -> Grievance:
     """Return the decision or delay that a new complaint is about. `about` may be None if there is only one candidate.
 
     A candidate with an open complaint is still matched, and then refused. If it were skipped, a command that is
     sent twice could become a complaint about something else.
+
+    Clients that know of no reductions leave `about` out, so then a reduction is meant only if the other candidate is late.
     """
     matching = [
         grievance for grievance in list_contestable_decisions_or_delay(case, at) if about in (None, grievance.about)
     ]
+    reductions = [one for one in matching if one.about == "reduction" and reduction in (None, one.contested)]
+    matching = [one for one in matching if one.about != "reduction"]
+    is_too_late = all(one.complain_by and one.complain_by < at for one in matching)
+    if (reduction and about is None) or (reductions and is_too_late):
+        matching = reductions[:1]
     if not matching:
         raise refusals.NothingToComplainOf
     if len(matching) > 1:
@@ -68,14 +77,22 @@ def require_retractable_decision(case: Case, complaint_id: UUID) -> None:
     latest = next(event for event in case.events.values() if event.body is complaint.decisions[-1])
     if latest.author_role != Role.CHANCELLERY:
         raise refusals.ComplaintDecisionNotRetractable
-    other = next((c for c in complaints if c.about == complaint.about and c.is_open), None)
+    same = _list_complaints_about(case, complaint.about, complaint.registered.contested)
+    other = next((one for one in same if one.is_open), None)
     if other and len(complaint.decisions) == 1:
         raise refusals.ComplaintAlreadyOpen(number=other.number)
 
 
+def _list_complaints_about(case: Case, about: ComplaintSubject, contested: UUID | None) -> list[CaseComplaint]:
+    matter = identify_matter(case, about, contested)
+    return [
+        one for one in list_complaints(case) if identify_matter(case, one.about, one.registered.contested) == matter
+    ]
+
+
 def _find_reason_to_refuse_complaint(case: Case, grievance: Grievance, is_online: bool) -> Exception | None:
     complaints = list_complaints(case)
-    same = [complaint for complaint in complaints if complaint.about == grievance.about]
+    same = _list_complaints_about(case, grievance.about, grievance.contested)
     if number := next((complaint.number for complaint in same if complaint.is_open), None):
         return refusals.ComplaintAlreadyOpen(number=number)
     was_dismissed = grievance.contested and any(

@@ -9,7 +9,7 @@ from services.intake.disputes.revocation import commands, documents, refusals
 from services.intake.disputes.successor.refusals import DecisionAlreadyCancelled
 from shared.case.annulment import require_no_annulment_request
 from shared.case.case import Case
-from shared.case.disputes.complaints import is_benefit_resumption_awaited, list_complaints
+from shared.case.disputes.complaints import list_complaints, list_complaints_that_suspend_debt
 from shared.case.disputes.hearing_guard import collect_answers, resolve_announcement_delivery_time
 from shared.case.disputes.hearing_periods import calculate_hearing_periods
 from shared.case.disputes.reduction import find_open_hearing_on_grant
@@ -43,7 +43,7 @@ async def announce_revocation(
     """Open the hearing, which is held whether or not the policy `hearing` is on."""
     case = await _load_case_as_head(work, acting, application)
     rule = _require_revocable_grant(case, work.now)
-    await _require_no_contested_stop(work, case)
+    await _require_no_disputed_debt(work, case)
     if find_open_revocation_hearing(case):
         raise refusals.RevocationAlreadyAnnounced
     hearing_rule = find_hearing_time_limits(case.calendar.to_local_date(work.now))
@@ -83,7 +83,7 @@ async def revoke_grant(
 ) -> str:
     case = await _load_case_as_head(work, acting, application)
     _require_revocable_grant(case, work.now)
-    await _require_no_contested_stop(work, case)
+    await _require_no_disputed_debt(work, case)
     hearing = _require_open_hearing(case)
     if work.now < hearing.earliest_refusal_time:
         raise refusals.RevocationNotHeardYet(revoke_from=case.format_local_time(hearing.earliest_refusal_time))
@@ -126,10 +126,10 @@ def _require_revocable_grant(case: Case, now: datetime) -> RevocationRule:
     return rule
 
 
-async def _require_no_contested_stop(work: UnitOfWork, case: Case) -> None:
+async def _require_no_disputed_debt(work: UnitOfWork, case: Case) -> None:
     """The benefit, and so the complaint, is in an earlier case if this one ended without a decision."""
     earlier = [await load_case(work, predecessor.application) for predecessor in case.registered.predecessors]
     for one in (*earlier, case):
-        for complaint in list_complaints(one):
-            if complaint.about == "stop" and (complaint.is_open or is_benefit_resumption_awaited(one, complaint)):
+        for complaint in list_complaints_that_suspend_debt(one):
+            if complaint.about != "revocation":
                 raise refusals.GrantContested(number=complaint.number)
