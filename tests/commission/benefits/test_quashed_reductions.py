@@ -1,4 +1,4 @@
-"""A benefit pays its rate for each animal from April to June 2016. It starts with one animal at 1,000, and April is paid."""
+"""A benefit pays its rate plus the sum in each row from April to June 2016. It starts at 1,000, and April is paid."""
 
 from uuid import UUID
 
@@ -7,7 +7,7 @@ import pytest
 from shared.case.money.payment_status import get_granted_sum_by_month
 from shared.case.money.recalculations import get_current_benefit
 from shared.contracts.complaints import ComplaintRegistered
-from tests.commission.calculated import FIELDS, MONTHLY, apply, recalculate, require_journal_to_agree
+from tests.commission.calculated import FIELDS, MONTHLY, NAMED, apply, recalculate, require_journal_to_agree
 from tests.commission.confirmations import get_waiting_paths, set_policy
 from tests.commission.district import District
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
@@ -19,21 +19,22 @@ from tests.commission.successors import get_entitlement, grant, load_current_cas
 async def district(shared_office: CommissionDriver) -> District:
     shared_office.grants.clear()
     district = await District(shared_office, applicant_kind="citizen").set_up()
-    benefit = {"code": "upkeep", "amount": "rate * count(animals.tag)", "times": 3, **MONTHLY}
-    await district.publish_edition(False, what=[benefit], fields=FIELDS, once_a_year=None)
+    animals = FIELDS[1] | {"fields": [{"code": "tag", "type": "tenge", **NAMED}]}
+    benefit = {"code": "upkeep", "amount": "rate + sum(animals.tag)", "times": 3, **MONTHLY}
+    await district.publish_edition(False, what=[benefit], fields=[FIELDS[0], animals], once_a_year=None)
     return district
 
 
 @pytest.fixture
 async def paid(district: District) -> UUID:
-    application = await apply(district, 0, "A")
+    application = await apply(district, 0, "0.00", rate="1000.00")
     assert await grant(district, application, "upkeep") is None
     await district.issue_pay_list()
     return application
 
 
 async def reduce_and_complain(district: District, application: UUID, month: int, rate: str) -> ComplaintRegistered:
-    assert await recalculate(district, application, f"2016-{month:02}-01", "A", rate=rate) is None
+    assert await recalculate(district, application, f"2016-{month:02}-01", "0", rate=rate) is None
     return await complain(district.office, application, "reduction")
 
 
@@ -51,7 +52,7 @@ async def quash(district: District, application: UUID, filed: ComplaintRegistere
 
 async def test_undoing_keeps_a_later_change(district: District, paid: UUID) -> None:
     filed = await reduce_and_complain(district, paid, 4, "400")
-    assert await recalculate(district, paid, "2016-06-01", "A", "B", rate="400") is None
+    assert await recalculate(district, paid, "2016-06-01", "0", "1000", rate="400") is None
     assert await quash(district, paid, filed) == [1000, 1000, 2000]
     assert await district.get_reserved_and_owed() == ("4000.00", "0.00")
     assert (await district.office.get_json(HEAD, f"/applications/{paid}/benefit-review"))["causes"] == []
@@ -59,7 +60,7 @@ async def test_undoing_keeps_a_later_change(district: District, paid: UUID) -> N
 
 
 async def test_undoing_keeps_an_earlier_reduction_of_a_later_month(district: District, paid: UUID) -> None:
-    assert await recalculate(district, paid, "2016-06-01", "A", rate="400") is None
+    assert await recalculate(district, paid, "2016-06-01", "0", rate="400") is None
     assert await quash(district, paid, await reduce_and_complain(district, paid, 4, "400")) == [1000, 1000, 400]
 
 
@@ -89,5 +90,5 @@ async def test_undoing_is_a_raise_under_four_eyes(district: District, paid: UUID
 async def test_dispute_lasts_until_the_old_answers_are_back(district: District, paid: UUID) -> None:
     await decide(district.office, paid, await reduce_and_complain(district, paid, 4, "400"))
     for rate, is_disputed in (("900", True), ("1000", False)):
-        assert await recalculate(district, paid, "2016-04-01", "A", rate=rate) is None
+        assert await recalculate(district, paid, "2016-04-01", "0", rate=rate) is None
         assert (await get_entitlement(district, paid))["disputed"] == is_disputed

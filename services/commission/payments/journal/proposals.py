@@ -18,7 +18,7 @@ def is_granted_above_proposal(sources: Sources, case: Case) -> bool:
     for row, event in sources.parse(Sitting, f"proposals:{case.application}"):
         if row.stream != Sitting.create_id(decided.sitting):
             continue
-        if isinstance(event, Sitting.AgendaItemRanked):
+        if row.type == "sitting.ranked":
             ranked_version = row.version
         elif row.version != ranked_version + 1:
             proposed = event.sum
