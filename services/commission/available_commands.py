@@ -9,6 +9,7 @@ from uuid import UUID
 from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.eligibility import list_possible_benefits
+from services.commission.benefits.entitlement.payout import plan_payout
 from services.commission.body.access import load_deciding_body
 from services.commission.contract.access import is_contract_visible
 from services.commission.contract.available_commands import (
@@ -90,7 +91,8 @@ async def _offer_decision_and_benefit_commands(
     entitlement = await work.find_aggregate(Entitlement, Entitlement.create_id(case.application)) if gives else None
     if entitlement:
         offers += await offer_to_undo_reductions(work, case, entitlement, language)
-        offers += offer_entitlement_commands(await load_chain(work, case, entitlement), entitlement, today, language)
+        payout = await plan_payout(work, case, entitlement, today)
+        offers += offer_entitlement_commands(await load_chain(work, case, entitlement), payout, language)
         offers += await offer_recalculation_and_review(work, case, today, language)
     return offers
 

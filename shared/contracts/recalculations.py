@@ -26,6 +26,7 @@ class BenefitRecalculated(BenefitEvent):
     - `undoes`: the id of the BenefitRecalculated event whose reduction this one takes back after a complaint.
     - `is_carried_on`: an undoing also changed this later period. The event with its document follows in the same commit.
     - `explains_complaint`: it is a reduction, and its message says how to complain.
+    - `owed_in_all`: the debt in this case and in those that it replaces. Earlier releases left it null.
     """
 
     since: Annotated[date | None, Sensitive(None)] = None
@@ -40,6 +41,7 @@ class BenefitRecalculated(BenefitEvent):
     is_carried_on: bool = False
     explains_complaint: bool = False
     codes: PaperCodes = Field(default_factory=dict)
+    owed_in_all: Annotated[str | None, Sensitive(None)] = None
 
 
 class ReductionIntended(CaseFact, SensitiveModel):

@@ -53,13 +53,6 @@ problems:
   recalculation-changes-nothing:
     title: {kk: "Жауаптар да, төлемдер де өзгермейді", ru: "Ни ответы, ни выплаты не меняются", en: "Neither the answers nor the payments change"}
     fix: {kk: "Өзгерген жауаптарды енгізіңіз.", ru: "Внесите изменившиеся ответы.", en: "Enter the answers that have changed."}
-  raised-month-already-repaid:
-    title: {kk: "Алушы жаңа есеп бойынша тиістіден көп қайтарып қойған", ru: "Получатель уже вернул больше, чем был бы должен по новому расчёту", en: "The recipient has already repaid more than they would owe"}
-    detail: {kk: "Айырмасы: {excess:money} теңге.", ru: "Разница: {excess:money} тенге.", en: "The difference is {excess:money} tenge."}
-    fix:
-      kk: "Айырманы алушыға бухгалтерия арқылы қайтарыңыз. Содан кейін қайтару жазбасының күшін жойып, көмекті қайта есептеңіз де, мекемеде қалған соманы қайта жазыңыз."
-      ru: "Верните разницу получателю через бухгалтерию. Затем отмените запись о возврате, пересчитайте помощь и заново запишите сумму, которая осталась у учреждения."
-      en: "Have the accounts office refund the difference. Then cancel the repayment, recalculate, and record the part that the office has kept."
   stated-sum-would-be-replaced:
     title: {kk: "Бұл айлардың сомасын басшы белгілеген", ru: "Сумму за эти месяцы установил руководитель", en: "The head stated the sum of these months"}
     fix:
@@ -68,7 +61,7 @@ problems:
       en: "A recalculation replaces it with the formula's. If that is right, the head ticks the box and sends the form again."
   raise-not-confirmed:
     title: {kk: "Төлемнің артуы әлі расталмаған", ru: "Увеличение выплаты ещё не подтверждено", en: "The raised payment is not confirmed yet"}
-    detail: {kk: "Қайта есептеу {number} ісінде. Төлем күтіп тұр.", ru: "Перерасчёт сделан в деле {number}. Выплата ждёт.", en: "The recalculation is in case {number}. Payments wait."}
+    detail: {kk: "Қайта есептеу {number} ісінде. Үстеме күтіп тұр.", ru: "Перерасчёт сделан в деле {number}. Прибавка ждёт.", en: "The recalculation is in case {number}. The raise waits."}
     fix: {kk: "Оны екінші қызметкер «Төлемдер» бетінде растауы керек.", ru: "Его должен подтвердить второй сотрудник на странице «Выплаты».", en: "A second official must confirm it on the Payments page."}
   raise-still-grants:
     title: {kk: "Қайта есептеу әлі күшінде", ru: "Перерасчёт ещё действует", en: "The recalculation still stands"}

@@ -59,7 +59,6 @@ async def recalculate_benefit(
     change = BenefitRecalculated(
         happened_at=work.now, since=since, gives=gives, calculation=calculation, household=household, reasons=reasons
     )
-    entitlement.require_may_recalculate(gives)
     if announce_unheard_reduction(work, case, before, change, command):
         return case.subject
     if command.total_confirmed is False:
@@ -81,13 +80,14 @@ async def decide_recalculations(
 ) -> None:
     """Apply the changes of one decision in order. The last one has the whole result, and is signed."""
     before = entitlement.gives
+    version = entitlement.version
     for change in changes[:-1]:
         work.record_integration_event(case.subject, await apply_recalculation(work, entitlement, change))
     change = await apply_recalculation(work, entitlement, changes[-1])
     work.record_integration_event(case.subject, await sign_recalculation(work, issuer, case, change, signature))
     await _update_claims(work, case, entitlement)
     if lowers_a_payment(before, entitlement.gives) and await is_confirmation_required(work, case.registered.provider):
-        await queue_grant(work, case, "raise", get_applicant_name(case), acting.account)
+        await queue_grant(work, case, "raise", get_applicant_name(case), acting.account, version)
 
 
 async def load_case_as_deciding_official(work: UnitOfWork, acting: ActorContext, application: UUID) -> Case:
