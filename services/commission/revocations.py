@@ -63,8 +63,10 @@ async def _stop_benefit_from_its_beginning(work: UnitOfWork, case: Case, ground:
     )
     while any(benefit.find_payment_stop(ground, since) for benefit in chain.entitlements):
         since -= ONE_DAY
-    for benefit in chain.entitlements:
-        async with save_entitlement_and_budget_on_exit(work, benefit):
+    if not chain.entitlements:
+        return
+    async with save_entitlement_and_budget_on_exit(work, chain.entitlements[-1]):
+        for benefit in chain.entitlements:
             benefit.stop_for_revocation(ground, since, by, work.now)
 
 

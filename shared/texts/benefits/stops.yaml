@@ -62,6 +62,7 @@ commands:
       en: Everything granted in this case is valid again, including the missed months.
     done: {kk: "Тоқтатудың күші жойылды", ru: "Прекращение отменено", en: "The stop is undone"}
     fields:
+      stop: {title: {kk: "Тоқтату", ru: "Прекращение", en: "The stop"}}
       ground: *ground
 
 problems:

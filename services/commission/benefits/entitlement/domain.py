@@ -5,7 +5,7 @@
 from datetime import date, datetime, tzinfo
 from decimal import Decimal
 from typing import Annotated
-from uuid import UUID, uuid4
+from uuid import UUID, uuid5
 
 from eventsourcing.domain import event
 
@@ -514,14 +514,19 @@ class Entitlement(EntitlementBalance, Aggregate):
             spared = () if claims_paid_sum else self._list_payment_ordinals_recipient_may_keep(arose, zone)
             stop = PaymentStop(self.calculate_benefit_stop_date(arose), ground, arose)
             alike = [other for other in self.ordinary_stops if other.ground == ground and other.since == stop.since]
-            stop_id = self.stop_entries[alike[0]].id if alike else uuid4()
+            stop_id = self.stop_entries[alike[0]].id if alike else self._make_stop_id()
             self._record_benefit_stopped(stop, by, at, spared, stop_id, claims_paid_sum, is_revocation=False)
 
     def stop_for_revocation(self, ground: str, arose: date, by: UUID, at: datetime) -> None:
         """Record the stop that carries out a revocation, and claims all that was paid. No other stop may have its day."""
         if self.revocation_stop is None:
             stop = PaymentStop(self.calculate_benefit_stop_date(arose), ground, arose)
-            self._record_benefit_stopped(stop, by, at, (), uuid4(), claims_paid_sum=True, is_revocation=True)
+            self._record_benefit_stopped(
+                stop, by, at, (), self._make_stop_id(), claims_paid_sum=True, is_revocation=True
+            )
+
+    def _make_stop_id(self) -> UUID:
+        return uuid5(self.key, f"stop-{self.version}")
 
     def resume_benefit(self, stop: PaymentStop, reason: Personal, by: UUID, at: datetime, *, quashed: bool) -> None:
         """Undo a stop. What the recipient has repaid because of it becomes due."""

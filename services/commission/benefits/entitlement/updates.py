@@ -166,8 +166,8 @@ async def stop_chain(
     work: UnitOfWork, chain: BenefitChain, reason: ReasonToStopBenefits, *, claims_paid_sum: bool = False
 ) -> None:
     """Stop every benefit of a chain. With `claims_paid_sum`, even a one-time sum that was paid in time is owed."""
-    for case, entitlement in chain.grants:
-        async with save_entitlement_and_budget_on_exit(work, entitlement):
+    async with save_entitlement_and_budget_on_exit(work, chain.entitlements[-1]):
+        for case, entitlement in chain.grants:
             entitlement.stop_benefit(*reason, work.now, case.calendar.zone, claims_paid_sum=claims_paid_sum)
 
 

@@ -200,10 +200,15 @@ async def resume_chain(
         for case, entitlement, stop in stopped
         for contested in list_quashed_stops_awaiting_resumption(case)
     )
-    for case, entitlement, stop in stopped:
-        personal_reason = get_payee(case, entitlement).as_personal_data(reason)
-        async with save_entitlement_and_budget_on_exit(work, entitlement):
+    if not stopped:
+        return
+    async with save_entitlement_and_budget_on_exit(work, (chain.entitlements or [stopped[-1][1]])[-1]):
+        for case, entitlement, stop in stopped:
+            personal_reason = get_payee(case, entitlement).as_personal_data(reason)
             entitlement.resume_benefit(stop, personal_reason, mistake.by, work.now, quashed=is_quashed)
+    for case, entitlement, _ in stopped:
+        if entitlement.annulled:
+            work.save_aggregate(entitlement)
         await require_no_overlapping_grant(work, case, entitlement)
 
 
