@@ -707,28 +707,6 @@ class BenefitBalance(TypedDict):
 
 
 @final
-class ReviewCauseResponse(TypedDict):
-    kind: Literal["member-reported", "report-withdrawn", "figure-corrected", "recalculation-not-repeated", "answer-not-carried-on"]
-    since: str
-    text: str
-
-
-@final
-class ClosedReviewResponse(TypedDict):
-    reasons: str | None
-    by: str | None
-    at: str
-
-
-@final
-class BenefitReviewResponse(TypedDict):
-    causes: list[ReviewCauseResponse]
-    digest: str
-    can_be_raised: bool
-    closed: list[ClosedReviewResponse]
-
-
-@final
 class CalculatedPayment(TypedDict):
     month: str
     sum: str
@@ -817,18 +795,40 @@ class BenefitReport(TypedDict):
 
 
 @final
-class BenefitReviewListItem(TypedDict):
-    application: str
-    provider: str
-    number: str
-    name: str | None
-    kinds: list[Literal["member-reported", "report-withdrawn", "figure-corrected", "recalculation-not-repeated", "answer-not-carried-on"]]
+class TrilingualName(TypedDict):
+    kk: str
+    ru: str
+    en: str
 
 
 @final
-class PageBenefitReviewListItem(TypedDict):
-    items: list[BenefitReviewListItem]
-    next: str | None
+class MembershipPeriodResponse(TypedDict):
+    account: str
+    name: str | None
+    seat: Literal["member", "chair", "deputy", "secretary"]
+    since: str
+    until: str | None
+    has_account: bool
+
+
+@final
+class DecidingBodyMembership(TypedDict):
+    members: list[str]
+    chair: str | None
+    deputy: str | None
+    secretary: str | None
+
+
+@final
+class DecidingBodyResponse(TypedDict):
+    id: str
+    kind: str
+    provider: str
+    title: TrilingualName | None
+    provider_title: TrilingualName | None
+    seats: list[MembershipPeriodResponse]
+    today: DecidingBodyMembership
+    version: int
 
 
 @final
@@ -881,48 +881,6 @@ class AvailableCommandResponse(TypedDict):
     caution: CommandBlockedReason | None
     says: list[CommandConfirmationValue]
     papers: list[PrintableDocumentListItem]
-
-
-@final
-class BenefitReviewCount(TypedDict):
-    count: int
-
-
-@final
-class TrilingualName(TypedDict):
-    kk: str
-    ru: str
-    en: str
-
-
-@final
-class MembershipPeriodResponse(TypedDict):
-    account: str
-    name: str | None
-    seat: Literal["member", "chair", "deputy", "secretary"]
-    since: str
-    until: str | None
-    has_account: bool
-
-
-@final
-class DecidingBodyMembership(TypedDict):
-    members: list[str]
-    chair: str | None
-    deputy: str | None
-    secretary: str | None
-
-
-@final
-class DecidingBodyResponse(TypedDict):
-    id: str
-    kind: str
-    provider: str
-    title: TrilingualName | None
-    provider_title: TrilingualName | None
-    seats: list[MembershipPeriodResponse]
-    today: DecidingBodyMembership
-    version: int
 
 
 @final
@@ -1504,7 +1462,7 @@ class Commitment(TypedDict):
 
 @final
 class UnsettledChain(TypedDict):
-    finding: Literal["stopped-in-part", "two-accounts", "sent-too-much", "successor-annulled", "wrong-balance", "claimed-without-ground", "granted-above-proposal"]
+    finding: Literal["stopped-in-part", "two-accounts", "sent-too-much", "successor-annulled", "wrong-balance"]
     application: str
     number: str
 
@@ -2549,7 +2507,7 @@ class ComplaintDecisionResponse(TypedDict):
 class ComplaintResponse(TypedDict):
     id: str
     number: str
-    about: Literal["decision", "stop", "revocation", "silence", "reduction"]
+    about: Literal["decision", "stop", "revocation", "silence"]
     about_title: str
     state: Literal["registered", "passed-on", "decided"]
     text: str | None
@@ -3231,7 +3189,6 @@ class ProcedureProcedureStop(TypedDict):
     code: str
     title: TrilingualName
     for_good: bool
-    claims_paid_sum: bool | None
 
 
 @final
@@ -3775,7 +3732,7 @@ class RegisterChoices(TypedDict):
 class ComplaintRegisterRow(TypedDict):
     id: str
     number: str
-    about: Literal["decision", "stop", "revocation", "silence", "reduction"]
+    about: Literal["decision", "stop", "revocation", "silence"]
     application: str
     application_number: str
     applicant: str | None
@@ -5055,19 +5012,11 @@ class TypedRoutes:
         @overload
         async def read(self, route: Literal["/api/commission/v1/applications/{application}/balance"], /, *, application: PathValue) -> BenefitBalance: ...
         @overload
-        async def read(self, route: Literal["/api/commission/v1/applications/{application}/benefit-review"], /, *, application: PathValue) -> BenefitReviewResponse: ...
-        @overload
         async def read(self, route: Literal["/api/commission/v1/applications/{application}/calculations"], /, *, application: PathValue, current: QueryValue = None) -> list[CaseCalculation]: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/applications/{application}/verdict"], /, *, application: PathValue) -> VerdictResponse: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/benefit-report"], /, *, to: QueryValue = None, provider: QueryValue = None, **reserved_words: QueryValue) -> BenefitReport: ...
-        @overload
-        async def read(self, route: Literal["/api/commission/v1/benefit-reviews"], /, *, cursor: QueryValue = None, limit: QueryValue = None) -> PageBenefitReviewListItem: ...
-        @overload
-        async def read(self, route: Literal["/api/commission/v1/benefit-reviews/commands"], /) -> list[AvailableCommandResponse]: ...
-        @overload
-        async def read(self, route: Literal["/api/commission/v1/benefit-reviews/count"], /) -> BenefitReviewCount: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/bodies"], /) -> list[DecidingBodyResponse]: ...
         @overload

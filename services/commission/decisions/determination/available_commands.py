@@ -19,6 +19,7 @@ from services.commission.benefits.entitlement.calculation import (
     validate_benefit_proposal,
 )
 from services.commission.benefits.entitlement.case_benefit import calculate_benefit_of_case
+from services.commission.benefits.entitlement.covered_members import describe_members_covered_elsewhere
 from services.commission.benefits.entitlement.earlier_grants import find_earlier_grants
 from services.commission.benefits.entitlement.eligibility import list_possible_benefits
 from services.commission.benefits.entitlement.handlers import get_yearly_budget_stream_id, set_budget
@@ -41,7 +42,6 @@ from services.commission.decisions.determination.handlers import (
 )
 from services.commission.decisions.determination.referral import find_advisory_commission_sitting, send_application_back
 from services.commission.decisions.determination.refusals import SumDiffersFromVote
-from services.commission.decisions.review.review import find_causes_before_grant
 from shared.case.case import Case
 from shared.case.eligibility import list_usable_ground_titles
 from shared.case.money.benefit_texts import (
@@ -256,11 +256,11 @@ async def _build_summary_for_deciding_official(
             if proposed_benefit
             else {}
         ),
+        "covered_elsewhere": await describe_members_covered_elsewhere(work, case, _find_only_benefit(case), language),
         "recorded": await _describe_reasons_to_stop_benefits(work, case, language),
         "unfavourable": unfavourable,
         "granted_before": case.registered.held and case.registered.held.sum,
         "recalculated_before": await _list_months_recalculated_before(work, case, language),
-        "review_after_grant": " ".join(one.describe(language) for one in await find_causes_before_grant(work, case)),
         "left": budget and f"{budget.available_amount:.2f}",
     }
     return {name: value for name, value in summary.items() if value}

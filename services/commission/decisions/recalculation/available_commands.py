@@ -46,6 +46,7 @@ REFUSALS_OF_EXAMPLE = (
     refusals.ReductionNotHeardYet,
     benefit_refusals.InsufficientBudget,
     benefit_refusals.ValueAlreadyPaidFor,
+    benefit_refusals.BenefitAlreadyGrantedThisYear,
     benefit_refusals.MonthsAlreadyCoveredByLaterGrant,
     LessThanBefore,
     ObjectionNotAnswered,
