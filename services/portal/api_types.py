@@ -707,6 +707,28 @@ class BenefitBalance(TypedDict):
 
 
 @final
+class ReviewCauseResponse(TypedDict):
+    kind: Literal["member-reported", "report-withdrawn", "figure-corrected", "recalculation-not-repeated", "answer-not-carried-on"]
+    since: str
+    text: str
+
+
+@final
+class ClosedReviewResponse(TypedDict):
+    reasons: str | None
+    by: str | None
+    at: str
+
+
+@final
+class BenefitReviewResponse(TypedDict):
+    causes: list[ReviewCauseResponse]
+    digest: str
+    can_be_raised: bool
+    closed: list[ClosedReviewResponse]
+
+
+@final
 class CalculatedPayment(TypedDict):
     month: str
     sum: str
@@ -795,40 +817,18 @@ class BenefitReport(TypedDict):
 
 
 @final
-class TrilingualName(TypedDict):
-    kk: str
-    ru: str
-    en: str
-
-
-@final
-class MembershipPeriodResponse(TypedDict):
-    account: str
-    name: str | None
-    seat: Literal["member", "chair", "deputy", "secretary"]
-    since: str
-    until: str | None
-    has_account: bool
-
-
-@final
-class DecidingBodyMembership(TypedDict):
-    members: list[str]
-    chair: str | None
-    deputy: str | None
-    secretary: str | None
-
-
-@final
-class DecidingBodyResponse(TypedDict):
-    id: str
-    kind: str
+class BenefitReviewListItem(TypedDict):
+    application: str
     provider: str
-    title: TrilingualName | None
-    provider_title: TrilingualName | None
-    seats: list[MembershipPeriodResponse]
-    today: DecidingBodyMembership
-    version: int
+    number: str
+    name: str | None
+    kinds: list[Literal["member-reported", "report-withdrawn", "figure-corrected", "recalculation-not-repeated", "answer-not-carried-on"]]
+
+
+@final
+class PageBenefitReviewListItem(TypedDict):
+    items: list[BenefitReviewListItem]
+    next: str | None
 
 
 @final
@@ -881,6 +881,48 @@ class AvailableCommandResponse(TypedDict):
     caution: CommandBlockedReason | None
     says: list[CommandConfirmationValue]
     papers: list[PrintableDocumentListItem]
+
+
+@final
+class BenefitReviewCount(TypedDict):
+    count: int
+
+
+@final
+class TrilingualName(TypedDict):
+    kk: str
+    ru: str
+    en: str
+
+
+@final
+class MembershipPeriodResponse(TypedDict):
+    account: str
+    name: str | None
+    seat: Literal["member", "chair", "deputy", "secretary"]
+    since: str
+    until: str | None
+    has_account: bool
+
+
+@final
+class DecidingBodyMembership(TypedDict):
+    members: list[str]
+    chair: str | None
+    deputy: str | None
+    secretary: str | None
+
+
+@final
+class DecidingBodyResponse(TypedDict):
+    id: str
+    kind: str
+    provider: str
+    title: TrilingualName | None
+    provider_title: TrilingualName | None
+    seats: list[MembershipPeriodResponse]
+    today: DecidingBodyMembership
+    version: int
 
 
 @final
@@ -1462,7 +1504,7 @@ class Commitment(TypedDict):
 
 @final
 class UnsettledChain(TypedDict):
-    finding: Literal["stopped-in-part", "two-accounts", "sent-too-much", "successor-annulled", "wrong-balance"]
+    finding: Literal["stopped-in-part", "two-accounts", "sent-too-much", "successor-annulled", "wrong-balance", "claimed-without-ground", "granted-above-proposal"]
     application: str
     number: str
 
@@ -2507,7 +2549,7 @@ class ComplaintDecisionResponse(TypedDict):
 class ComplaintResponse(TypedDict):
     id: str
     number: str
-    about: Literal["decision", "stop", "revocation", "silence"]
+    about: Literal["decision", "stop", "revocation", "silence", "reduction"]
     about_title: str
     state: Literal["registered", "passed-on", "decided"]
     text: str | None
@@ -3189,6 +3231,7 @@ class ProcedureProcedureStop(TypedDict):
     code: str
     title: TrilingualName
     for_good: bool
+    claims_paid_sum: bool | None
 
 
 @final
@@ -3732,7 +3775,7 @@ class RegisterChoices(TypedDict):
 class ComplaintRegisterRow(TypedDict):
     id: str
     number: str
-    about: Literal["decision", "stop", "revocation", "silence"]
+    about: Literal["decision", "stop", "revocation", "silence", "reduction"]
     application: str
     application_number: str
     applicant: str | None
@@ -5012,11 +5055,19 @@ class TypedRoutes:
         @overload
         async def read(self, route: Literal["/api/commission/v1/applications/{application}/balance"], /, *, application: PathValue) -> BenefitBalance: ...
         @overload
+        async def read(self, route: Literal["/api/commission/v1/applications/{application}/benefit-review"], /, *, application: PathValue) -> BenefitReviewResponse: ...
+        @overload
         async def read(self, route: Literal["/api/commission/v1/applications/{application}/calculations"], /, *, application: PathValue, current: QueryValue = None) -> list[CaseCalculation]: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/applications/{application}/verdict"], /, *, application: PathValue) -> VerdictResponse: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/benefit-report"], /, *, to: QueryValue = None, provider: QueryValue = None, **reserved_words: QueryValue) -> BenefitReport: ...
+        @overload
+        async def read(self, route: Literal["/api/commission/v1/benefit-reviews"], /, *, cursor: QueryValue = None, limit: QueryValue = None) -> PageBenefitReviewListItem: ...
+        @overload
+        async def read(self, route: Literal["/api/commission/v1/benefit-reviews/commands"], /) -> list[AvailableCommandResponse]: ...
+        @overload
+        async def read(self, route: Literal["/api/commission/v1/benefit-reviews/count"], /) -> BenefitReviewCount: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/bodies"], /) -> list[DecidingBodyResponse]: ...
         @overload

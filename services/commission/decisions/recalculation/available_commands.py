@@ -12,9 +12,9 @@ from services.commission.decisions.recalculation.calculation import (
     list_recalculable_months,
     split_into_periods,
 )
+from services.commission.decisions.recalculation.facts import build_answers, list_members
 from services.commission.decisions.recalculation.handlers import recalculate_benefit
 from services.commission.decisions.recalculation.hearing import apply_announced_change
-from services.commission.decisions.review.facts import build_answers, list_members
 from shared.case.case import Case
 from shared.case.disputes.hearing_refusals import ObjectionNotAnswered
 from shared.case.disputes.reduction import ReductionHearing, find_open_reduction_hearing

@@ -4,7 +4,7 @@ from datetime import datetime
 
 from services.commission.decisions.recalculation import refusals
 from services.commission.decisions.recalculation.commands import RecalculateBenefit
-from services.commission.decisions.review.facts import (
+from services.commission.decisions.recalculation.facts import (
     Facts,
     apply_edits,
     collect_facts,

@@ -7,7 +7,7 @@ from itertools import pairwise
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.schedule import replace_schedule
 from services.commission.decisions.recalculation.calculation import recalculate_from_month
-from services.commission.decisions.review.facts import (
+from services.commission.decisions.recalculation.facts import (
     Facts,
     apply_edits,
     build_answers,

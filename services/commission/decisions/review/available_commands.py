@@ -4,8 +4,8 @@ from dataclasses import replace
 from datetime import date
 
 from services.commission.decisions.recalculation.available_commands import offer_recalculation, present_household
+from services.commission.decisions.recalculation.facts import build_answers, list_members
 from services.commission.decisions.recalculation.in_force import has_recalculable_benefit
-from services.commission.decisions.review.facts import build_answers, list_members
 from services.commission.decisions.review.handlers import keep_benefit
 from services.commission.decisions.review.review import Review, find_causes_before_grant, load_review
 from shared.case.case import Case
@@ -61,8 +61,8 @@ def _fill_in_changes(
     offer = next(offer for offer in offers if since.isoformat() in offer.choices["since"])
     present = {
         "since": since.isoformat(),
-        "answers": build_answers(case.procedure.form, review.facts[since]),
-        "household": present_household(list_members(review.facts[since])),
+        "answers": build_answers(case.procedure.form, recalculation.facts[since]),
+        "household": present_household(list_members(recalculation.facts[since])),
     }
     summary = {**offer.summary_values, "filled_in": get_display_name_for_code("review-causes", "filled-in", language)}
     return replace(offer, item=REVIEW_ITEM, title=title, present_values=present, summary_values=summary)

@@ -4,7 +4,7 @@ from dataclasses import dataclass, field
 from datetime import date
 from typing import Literal
 
-from services.commission.decisions.review.facts import Edits
+from services.commission.decisions.recalculation.facts import Edits
 from shared.texts.languages import Language
 from shared.texts.texts import format_month_run, load_display_names
 

@@ -5,8 +5,8 @@ from datetime import date, datetime
 from itertools import takewhile
 from typing import NamedTuple
 
+from services.commission.decisions.recalculation.facts import Edits, FactKey, Facts, FactValue, apply_edits, find_edits
 from services.commission.decisions.review.causes import Cause, CauseKind
-from services.commission.decisions.review.facts import Edits, FactKey, Facts, FactValue, apply_edits, find_edits
 from shared.contracts.intake import Relative
 from shared.procedure.form import ApplicationFormDefinition
 

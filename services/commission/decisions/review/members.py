@@ -7,9 +7,9 @@ from datetime import date
 from services.commission.benefits.entitlement.payer import PayingProvider, load_payer
 from services.commission.benefits.entitlement.recipient import BenefitRecipient, ReasonToStopBenefits
 from services.commission.benefits.entitlement.updates import load_benefit_recipients
+from services.commission.decisions.recalculation.facts import Edits, FactKey, Facts, list_members
 from services.commission.decisions.review.causes import Cause, CauseKind
 from services.commission.decisions.review.changed_answers import AnswerHistory
-from services.commission.decisions.review.facts import Edits, FactKey, Facts, list_members
 from shared.calendar.deadline import add_months
 from shared.case.case import Case
 from shared.contracts.intake import Relative
