@@ -11,6 +11,7 @@ from services.commission.benefits.entitlement.values import (
     PaymentStop,
     Repayment,
     SentPayment,
+    StopEntry,
     WriteOff,
 )
 from shared.case.money.coverage import list_held_months, list_running_months
@@ -41,6 +42,7 @@ class EntitlementBalance:
     unreturned_payments: list[SentPayment]
     stops: list[PaymentStop]
     spared_payments: dict[PaymentStop, tuple[int, ...]]
+    stop_entries: dict[PaymentStop, StopEntry]
     revocation_stop: PaymentStop | None
     recorded_repayments: list[Repayment]
     earlier_reservations: dict[str, Decimal]
@@ -266,7 +268,7 @@ class EntitlementBalance:
 
     @property
     def payment_status(self) -> Standing:
-        ground = min(self.stops).ground if self.stops else None
+        ground = self.stop_in_force.ground if self.stop_in_force else None
         balance = self.balance
         return Standing(
             due=tuple(balance.due),
@@ -301,11 +303,22 @@ class EntitlementBalance:
             return arose
         return min(arose.replace(day=1), date.max if self.gives.every else self.gives.first)
 
-    def is_stop_redundant(self, stop: PaymentStop) -> bool:
-        """Return whether an earlier stop already has all the effects of this one."""
-        others = [other for other in self.stops if other != stop]
-        claimed = (payment for payment in self.unreturned_payments if self._is_stopped(payment, [stop]))
-        return min(self.stops) < stop and all(self._is_stopped(payment, others) for payment in claimed)
+    @property
+    def stop_in_force(self) -> PaymentStop | None:
+        """The stop that takes the most. Among equals, it is the one whose ground arose first, or else was entered first."""
+
+        def rank(stop: PaymentStop) -> tuple[date, bool, int, date]:
+            return stop.since, not self.stop_entries[stop].claims_paid_sum, len(self.spared_payments[stop]), stop.arose
+
+        return min(self.stops, key=rank, default=None)
+
+    @property
+    def ordinary_stops(self) -> list[PaymentStop]:
+        """The stops other than a revocation's."""
+        return [stop for stop in self.stops if stop != self.revocation_stop]
+
+    def list_reports_of_stop(self, stop_id: UUID) -> list[PaymentStop]:
+        return [stop for stop in self.ordinary_stops if self.stop_entries[stop].id == stop_id]
 
     def find_payment_stop(self, ground: str, arose: date | None = None) -> PaymentStop | None:
         """Return the stop of payments that has this reason code (`ground`) and arose on the given day.

@@ -49,7 +49,6 @@ async def recalculate_benefit(
     case, entitlement = await _load_benefit_as_deciding_official(work, acting, application)
     indexation = await load_indexation_queue(work, case.edition.act.code)
     before = entitlement.gives
-    version = entitlement.version
     since = command.since.replace(day=1)
     household = accept_household(acting, case, command, since)
     gives, calculation = await recalculate_from_month(work, case, entitlement, since, command.answers, household)
@@ -67,14 +66,31 @@ async def recalculate_benefit(
     if command.total_confirmed is False:
         raise refusals.NewTotalNotConfirmed(before=before.total, total=gives.total)
     change = add_outcome_of_hearing(case, before, change, command)
-    covered = await load_coverage(work, case, entitlement)
-    change = await apply_recalculation(work, entitlement, change)
-    work.record_integration_event(case.subject, await sign_recalculation(work, issuer, case, change, command.signature))
-    await _update_claims(work, case, entitlement, covered)
-    if lowers_a_payment(before, gives) and await is_confirmation_required(work, case.registered.provider):
-        await queue_grant(work, case, "raise", get_applicant_name(case), acting.account, version)
+    await decide_recalculations(work, acting, issuer, case, entitlement, [change], command.signature)
     queue_for_indexation(work, indexation, case, gives, calculation)
     return case.subject
+
+
+async def decide_recalculations(
+    work: UnitOfWork,
+    acting: ActorContext,
+    issuer: DocumentIssuer,
+    case: Case,
+    entitlement: Entitlement,
+    changes: list[BenefitRecalculated],
+    signature: str | None,
+) -> None:
+    """Apply the changes of one decision in order. The last one has the whole result, and is signed."""
+    before = entitlement.gives
+    version = entitlement.version
+    covered = await load_coverage(work, case, entitlement)
+    for change in changes[:-1]:
+        work.record_integration_event(case.subject, await apply_recalculation(work, entitlement, change))
+    change = await apply_recalculation(work, entitlement, changes[-1])
+    work.record_integration_event(case.subject, await sign_recalculation(work, issuer, case, change, signature))
+    await _update_claims(work, case, entitlement, covered)
+    if lowers_a_payment(before, entitlement.gives) and await is_confirmation_required(work, case.registered.provider):
+        await queue_grant(work, case, "raise", get_applicant_name(case), acting.account, version)
 
 
 async def load_case_as_deciding_official(work: UnitOfWork, acting: ActorContext, application: UUID) -> Case:
