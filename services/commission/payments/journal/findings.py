@@ -13,6 +13,7 @@ from services.commission.benefits.entitlement.updates import find_stop_ground
 from services.commission.payments.contract.balance import ContractBalance
 from shared.case.annulment import is_annulled
 from shared.case.case import Case
+from shared.case.disputes.stops import derive_stop_id
 
 FindingKind = Literal[
     "stopped-in-part",
@@ -51,11 +52,12 @@ def _has_sent_too_much(chain: BenefitChain) -> bool:
 
 
 def _is_claimed_without_ground(case: Case, entitlement: Entitlement) -> bool:
-    """Return whether a stop claims a one-time sum that was sent in time, although its ground does not allow that."""
+    """Return whether an earlier release's stop claims a one-time sum that was sent in time, against its ground."""
     return not entitlement.gives.every and any(
         case.calendar.to_local_date(payment.at) <= stop.arose
         and payment.ordinal not in entitlement.spared_payments[stop]
         for stop in entitlement.ordinary_stops
+        if entitlement.stop_entries[stop].id == derive_stop_id(stop.ground, stop.since)
         if (ground := find_stop_ground(case, stop.ground)) and not ground.is_paid_sum_claimed
         for payment in entitlement.unreturned_payments
     )
