@@ -10,7 +10,8 @@ from datetime import date, datetime
 from decimal import Decimal
 from typing import Any
 
-from shared.case.disputes.complaints import list_complaints
+from shared.case.case import Case
+from shared.case.disputes.complaints import CaseComplaint, is_benefit_resumption_awaited, list_complaints
 from shared.kernel.store.event_store import EventRow
 from tests.simulation.forms import PEOPLE
 from tests.simulation.model.ledger import Fact
@@ -73,7 +74,7 @@ class Reporter:
     was_four_eyes_on: bool = False
     _registration: tuple[str, Json] = ("", {})
     _payment_entered_on: date | None = None
-    _has_quashing: bool = False
+    _case_by_won_complaint: dict[str, KnownCase] = field(default_factory=dict)
     _struck: set[tuple[str, str]] = field(default_factory=set)
     _number_by_account: dict[str, str] = field(default_factory=dict)
     _share_by_entitlement: dict[str, str] = field(default_factory=dict)
@@ -157,11 +158,23 @@ class Reporter:
             self.oracle.deliver_some()
             return
         self._is_raising_to_figures = False
-        requests = await self.world.list_waiting_requests() if self._has_quashing else []
-        resumptions = [one for one in requests if one["kind"] in ("resumption", "contract-restoration")]
-        waiting = {self.world.find_case(one["application"]).chain for one in resumptions}
-        self._has_quashing = bool(waiting)
-        self.oracle.deliver_all(waiting, may_wait=self.was_four_eyes_on or self.is_budget_cut)
+        may_wait = self.was_four_eyes_on or self.is_budget_cut
+        self.oracle.deliver_all(await self._list_waiting_complaints(may_wait), may_wait)
+
+    async def _list_waiting_complaints(self, may_wait: bool) -> set[str]:
+        """Return the won complaints whose undoing is an official's task."""
+        requests = await self.world.list_waiting_requests() if may_wait and self._case_by_won_complaint else []
+        resumptions = [one for one in requests if one["kind"] == "resumption" and one["id"] not in self.requests]
+        chains = {self.world.find_case(one["application"]).chain for one in resumptions}
+        return {
+            key
+            for key, case in self._case_by_won_complaint.items()
+            if case.chain in chains or is_benefit_resumption_awaited(*await self._load_complaint(case, key))
+        }
+
+    async def _load_complaint(self, case: KnownCase, key: str) -> tuple[Case, CaseComplaint]:
+        loaded = await self.world.load(case, "intake")
+        return loaded, next(one for one in list_complaints(loaded) if str(one.registered.complaint) == key)
 
     async def _report_event(self, case: KnownCase, row: EventRow, data: Json) -> None:
         if row.type == "ApplicationRegistered":
@@ -197,8 +210,7 @@ class Reporter:
             self.tell("pay", case.name, entered_on=entered_on, sum="0", payment=0)
 
     async def _report_complaint(self, case: KnownCase, event: str, key: str) -> None:
-        loaded = await self.world.load(case, "intake")
-        [complaint] = [one for one in list_complaints(loaded) if str(one.registered.complaint) == key]
+        loaded, complaint = await self._load_complaint(case, key)
         if complaint.about in ("decision", "silence"):
             return
         if event == "ComplaintRegistered":
@@ -210,7 +222,7 @@ class Reporter:
         is_won = complaint.outcome == "cancelled"
         self.tell("mark_complaint", case.name, is_late=True, complaint=key, is_pending=complaint.is_open or is_won)
         if is_won and complaint.about != "reduction":
-            self._has_quashing = True
+            self._case_by_won_complaint[key] = case
             self.tell("quash", case.name, is_late=True, complaint=key)
 
     async def _report_list_event(self, case: KnownCase, row: EventRow, data: Json) -> None:

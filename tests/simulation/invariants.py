@@ -4,8 +4,6 @@ from collections import Counter
 from dataclasses import dataclass
 from decimal import Decimal
 
-from shared.case.disputes.stops import find_active_decision_to_stop_benefit
-
 from services.intake.agencies.feed.projections import FEED_NAME
 from shared.case.annulment import is_annulled
 from shared.case.case import Case
@@ -13,6 +11,7 @@ from shared.case.disputes.complaints import (
     is_benefit_resumption_awaited,
     list_complaints,
 )
+from shared.case.disputes.stops import find_active_decision_to_stop_benefit
 from shared.case.money.payment_status import get_granted_benefit
 from shared.contracts.topics import SERVICES
 from tests.simulation.facts import FACT_BY_COMMAND
@@ -173,8 +172,9 @@ async def _compare_with_model(player: Player, chain: Chain, is_final: bool) -> N
     first = chain[0].known
     office = player.world.office
     received = player.bank.received[first.chain]
-    require(received >= 0, "more-returned-than-sent", f"{first.chain} has received {received}")
     orders = [order for audited in chain if audited.contract for order in audited.contract["orders"]]
+    entries = [entry for audited in chain if audited.contract for entry in audited.contract["entries"]]
+    write_offs = [entry["sum"] for entry in entries if entry["kind"] == "written-off" and not entry["reversal"]]
     shares = [await office.find("official", f"{COMMISSION}/entitlements/{s}") for a in chain for s in a.known.shares]
     benefits = [audited.benefit for audited in chain if audited.benefit]
     is_payable = chain[-1].case.progress.ended and not any(benefit["held"] for benefit in benefits)
@@ -184,7 +184,7 @@ async def _compare_with_model(player: Player, chain: Chain, is_final: bool) -> N
         "granted": _find_granted_sum(chain) if chain[-1].case.progress.ended else None,
         "signed": _find_granted_sum(chain),
         "stops": [(name, stop.body.ground, stop.body.since) for name, stop in stops.items() if stop],
-        "written_off": sum(Decimal(share["written_off"]) for share in shares),
+        "written_off": sum(map(Decimal, [*write_offs, *(share["written_off"] for share in shares)])),
         "received": received,
         "owed": sum(audited.owed for audited in chain) + sum(Decimal(share["owed"]) for share in shares),
         "due": sum(Decimal(benefit["due"]) for benefit in benefits) if is_payable else None,

@@ -39,6 +39,8 @@ class LifeEvents:
             events += [self._pay, self._stop, self._let_relative_apply]
         if self.case.is_granted and self.case.kind == "calculated":
             events += [self._recalculate] * 4 + [self._report_death, self._enter_figure]
+        if self.case.kind in ("competition", "grant"):
+            events += [self._win_complaint, self._revoke_contract]
         for move in self.random.choice(events)():
             yield move, None
 
@@ -46,6 +48,14 @@ class LifeEvents:
         if len(self.world.chains[self.case.chain]) < MAX_CASES_PER_CHAIN:
             yield Move("complain", "applicant", f"intake {self.case.name}")
             yield Move("satisfy-complaint", at=f"intake {self.case.name}")
+
+    def _revoke_contract(self) -> Iterator[Move]:
+        yield Move("record-contract-payment", at=f"commission {self.case.name}")
+        yield Move("intend-revocation", at=f"intake {self.case.name}")
+        yield Move("waive-hearing", "applicant", f"intake {self.case.name}")
+        yield Move("revoke-grant", at=f"intake {self.case.name}")
+        command = self.random.choice(("record-contract-repayment", "write-off-contract-debt"))
+        yield Move(command, at=f"commission {self.case.name}")
 
     def _pay(self) -> Iterator[Move]:
         yield Move("draw-pay-list", at="payments")

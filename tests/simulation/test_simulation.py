@@ -7,7 +7,9 @@ import pytest
 
 from services.commission.benefits.entitlement import earlier_grants
 from services.commission.benefits.entitlement.chain import BenefitChain
+from services.commission.benefits.entitlement.domain import Entitlement
 from tests.simulation.history import History, play_seed, replay
+from tests.simulation.model.law import add_months
 from tests.simulation.moves import Move, format_history, parse_history
 from tests.simulation.office import Office
 from tests.simulation.player import Player
@@ -64,7 +66,7 @@ async def test_fault_is_found_and_shrunk(office: Office, monkeypatch: pytest.Mon
     monkeypatch.setattr(BenefitChain, "was_stop_quashed", lambda *_: False)
     register, *rest = needed = load_history("quashed-stop-stays-undone")
     history = await replay(office, [register, LAGGING_NOTE, *rest], "moves")
-    assert history.violation.invariant == "quashed-stop-is-back"
+    assert history.violation.invariant == "wrong-due"
     if exhaustive:
         assert (await Shrinker(office, history).shrink()).moves == needed
 
@@ -80,7 +82,15 @@ async def test_person_who_is_paid_for_twice_is_found(office: Office, monkeypatch
     second = [replace(register, name="B"), *(replace(move, at=move.at.replace(" A", " B")) for move in rest)]
     monkeypatch.setattr(earlier_grants, "_load_other_coverages", find_no_grants)
     history = await replay(office, [*first, Move("wait", enter={"days": 1}), *second], "moves")
-    assert history.violation.invariant == "paid-for-twice"
+    assert history.violation.invariant == "must-not-grant"
+
+
+async def test_payment_of_a_stops_month_is_found(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
+    """The product is made to start each stop a month late, which keeps all its own books in agreement."""
+    monkeypatch.setattr(Entitlement, "calculate_benefit_stop_date", lambda _, arose: add_months(arose, 1))
+    stop = Move("stop-payments", at="benefit A", enter={"ground": "moved-away"})
+    history = await replay(office, [*load_history("calculated-benefit-is-indexed-and-reduced")[:4], stop], "moves")
+    assert str(history.violation) == "wrong-due: A has 33727.00 instead of 0"
 
 
 async def test_shrinking_keeps_only_the_needed_moves(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -4,3 +4,5 @@
 - {do: notify, at: notification A}
 - {do: policy, enter: {four-eyes: true}}
 - {do: recalculate-benefit, at: commission A, enter: {replace_stated: true}}
+- {do: policy, enter: {four-eyes: false}}
+- {do: draw-pay-list, at: payments}

@@ -119,6 +119,9 @@ class Chain:
         standing = {*self.stops, *(change for decision in self.decisions[-1:] for change in decision.changes)}
         return any(self.contested[complaint] & standing for complaint in self.pending_complaints)
 
+    def is_behind_revocation(self, complaint: str) -> bool:
+        return REVOKED in self.stops - self.contested[complaint]
+
     def is_reached_by(self, report: Stop) -> bool:
         is_listed = report.ground in (*COMMON_GROUNDS, OWN_GROUND_BY_KIND.get(self.kind))
         is_in_time = report.ground == "death" or report.day >= self.received or self.kind == "list"
@@ -180,10 +183,17 @@ class Chain:
         number = 1 + sum(earlier == case for earlier, _ in self.write_offs)
         self.write_offs[case, number] = take(dict(sorted(claimed.items(), reverse=True)), total)
 
+    def find_due(self, today: date) -> Counter[date]:
+        lacking = self._find_gaps()[0]
+        months = Counter({slot: lacking[slot] for slot in sorted(lacking) if slot <= today})
+        return months + Counter({REFUND: -self.kept_excess})
+
     def find_payable(self, today: date) -> Counter[date]:
-        lacking = self._find_gaps()[0] - self.unconfirmed
-        payable = Counter({slot: lacking[slot] for slot in sorted(lacking) if slot <= today})
-        return payable if self.unconfirmed else payable + Counter({REFUND: -self.kept_excess})
+        """An unconfirmed raise holds back what it added, and any refund."""
+        payable = self.find_due(today) - self.unconfirmed
+        if self.unconfirmed:
+            del payable[REFUND]
+        return payable
 
     def list_held_slots(self) -> set[date]:
         """A grant holds a slot while money for it is due or kept."""

@@ -4,7 +4,7 @@ from dataclasses import replace
 from decimal import Decimal
 
 from tests.simulation.model import law
-from tests.simulation.model.chain import ONCE, REVOKED
+from tests.simulation.model.chain import REVOKED
 from tests.simulation.model.law import ZERO
 from tests.simulation.model.ledger import Fact, Ledger
 from tests.simulation.violations import require
@@ -33,7 +33,7 @@ def check_benefit(ledger: Ledger, shown: Fact) -> None:
         "granted": sum(chain.decisions[-1].sums.values()) if chain.decisions else ZERO,
         "received": chain.sent.total() - chain.repaid - chain.offset,
         "owed": chain.owed,
-        "due": chain.find_payable(shown.day).total(),
+        "due": chain.find_due(shown.day).total(),
     }
     for name, value in right.items():
         _require_sum(shown, name, value)
@@ -55,8 +55,9 @@ def check_contract(ledger: Ledger, shown: Fact) -> None:
     chain = ledger.get_chain(shown)
     _require_sum(shown, "signed", sum(chain.decisions[-1].sums.values()) if chain.decisions else ZERO)
     excess = shown.body["received"] - chain.entitled.total()
-    if not excess - shown.body["withheld"] <= shown.body["owed"] <= max(excess, ZERO) or shown.body["is_final"]:
-        _require_sum(shown, "owed", max(excess, ZERO))
+    owed = max(excess - shown.body["written_off"], ZERO)
+    if shown.body["is_final"] or not owed - shown.body["withheld"] <= shown.body["owed"] <= owed:
+        _require_sum(shown, "owed", owed)
     require(excess >= 0 or not shown.body["is_final"], "not-paid-in-full", f"{shown.case} still lacks {-excess}")
 
 

@@ -127,7 +127,8 @@ class Decider:
             raise Objection("the month is outside the benefit, or an income is missing")
         end = min((start for start in decision.families if start > since), default=date.max)
         months = [month for month in months if since <= month < end]
-        were_taken = [month for month in months if self.is_taken(decision, month)]
+        added = set(family.people) - set(decision.get_family(since).people)
+        barred = {month for _, month in self.list_rivals(decision, added)}
         decision.overlooked.clear()
         later = decision.families.get(end) if since >= min(decision.granted) else None
         if (
@@ -140,12 +141,11 @@ class Decider:
         self.calculate(decision, months)
         is_refused = self._is_above_line(family, since) and not decision.waives_poverty_line
         for month in months:
-            is_taken = self.is_taken(decision, month)
-            if is_refused or (is_taken and month in were_taken):
+            if month in barred and decision.sums[month] and not is_refused:
+                raise Objection("another grant covers an added member")
+            if is_refused or self.is_taken(decision, month):
                 del decision.sums[month], decision.lines[month]
                 decision.provisional.discard(month)
-            elif is_taken and decision.sums[month]:
-                raise Objection("another grant covers a member")
         return decision
 
     def undo_reduction(self, reduction: str) -> Decision:

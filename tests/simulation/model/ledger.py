@@ -61,7 +61,7 @@ class Ledger:
     lines: Sums = field(default_factory=dict)
     chains: dict[str, Chain] = field(default_factory=dict)
     cases: dict[str, Application] = field(default_factory=dict)
-    reports: set[tuple[str, Stop]] = field(default_factory=set)
+    reports: list[tuple[str, Stop]] = field(default_factory=list)
     added_mci: dict[str, int] = field(default_factory=dict)
     policies: dict[str, bool] = field(default_factory=dict)
     in_transit: list[Fact] = field(default_factory=list)
@@ -126,8 +126,7 @@ class Ledger:
     def apply_corrected_lines(self, fact: Fact) -> None:
         chain = self.get_chain(fact)
         before = chain.entitled
-        decider = self.build_decider(chain)
-        decider.calculate(chain.decisions[-1], decider.list_outdated_months())
+        self.build_decider(chain).calculate(chain.decisions[-1], list(chain.decisions[-1].lines))
         if before - chain.entitled:
             raise Objection("a reduction needs a hearing")
 
@@ -235,7 +234,9 @@ class Ledger:
 
     def report(self, fact: Fact) -> None:
         stop = Stop(fact.get_date("since"), fact.body["ground"])
-        self.reports.add((fact.body["number"], stop))
+        if (fact.body["number"], stop) in self.reports:
+            return
+        self.reports.append((fact.body["number"], stop))
         for chain in self._list_chains_of(fact.body["number"]):
             chain.undone.discard(stop)
             if chain.is_reached_by(stop):
@@ -245,19 +246,26 @@ class Ledger:
         chain = self.get_chain(fact)
         stop = Stop(fact.get_date("since"), fact.body["ground"])
         if stop.ground == "death":
-            self.reports.add((chain.applicant, stop))
+            self.report(replace(fact, body=fact.body | {"number": chain.applicant}))
         if chain.decisions and stop not in chain.quashed:
             chain.enter_stop(stop)
 
     def lift(self, fact: Fact) -> None:
+        """A mistake concerns the ground's latest report. If the ground has ended, all its reports go and the stops stay."""
         person = fact.body["number"]
-        lifted = {stop for number, stop in self.reports if (number, stop.ground) == (person, fact.body["ground"])}
-        self.reports -= {(person, stop) for stop in lifted}
+        lifted = [stop for number, stop in self.reports if (number, stop.ground) == (person, fact.body["ground"])]
         if fact.body["why"] == "mistaken":
-            for chain in self._list_chains_of(person):
-                is_one_time = chain.decisions and ONCE in chain.decisions[-1].sums
-                if not (is_one_time and self.build_decider(chain).is_taken(chain.decisions[-1], ONCE)):
-                    self._remove_stops(chain, lifted)
+            self._retract_reports(person, set(lifted[-1:]))
+        else:
+            self.reports = [(number, stop) for number, stop in self.reports if number != person or stop not in lifted]
+
+    def _retract_reports(self, person: str, stops: set[Stop]) -> None:
+        """A one-time sum that the family has got again stays stopped."""
+        self.reports = [(number, stop) for number, stop in self.reports if number != person or stop not in stops]
+        for chain in self._list_chains_of(person):
+            is_one_time = chain.decisions and ONCE in chain.decisions[-1].sums
+            if not (is_one_time and self.build_decider(chain).is_taken(chain.decisions[-1], ONCE)):
+                self._remove_stops(chain, stops)
 
     def resume(self, fact: Fact) -> None:
         chain = self.get_chain(fact)
@@ -286,7 +294,7 @@ class Ledger:
         chain = self.get_chain(fact)
         self._remove_stops(chain, stops)
         if min(stops).ground == "death":
-            self.lift(replace(fact, body={"number": chain.applicant, "ground": "death", "why": "mistaken"}))
+            self._retract_reports(chain.applicant, stops)
         else:
             chain.undone |= stops
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 
 from tests.simulation.model import checks
 from tests.simulation.model.decisions import Objection
-from tests.simulation.model.ledger import Fact, Ledger, name_chain
+from tests.simulation.model.ledger import Fact, Ledger
 from tests.simulation.violations import Violation
 
 CHECK_BY_KIND = {
@@ -45,11 +45,13 @@ class Oracle:
         self._keep_agreeing(lambda _: None)
 
     def deliver_all(self, waiting: set[str], may_wait: bool) -> None:
-        """`waiting` names the chains whose resumption after a complaint is among the confirmations."""
+        """`waiting` names the won complaints that an official has yet to carry out."""
 
         def deliver(ledger: Ledger) -> None:
             for fact in list(ledger.in_transit):
-                if not (fact.name == "quash" and name_chain(fact.case) in waiting):
+                if fact.name == "quash" and ledger.get_chain(fact).is_behind_revocation(fact.body["complaint"]):
+                    fact.body["has_waited"] = True
+                elif fact.name != "quash" or fact.body["complaint"] not in waiting:
                     ledger.in_transit.remove(fact)
                     _apply(ledger, fact)
                 elif not (may_wait or fact.body.get("has_waited")):
@@ -82,9 +84,9 @@ def _apply(ledger: Ledger, fact: Fact) -> None:
 
 
 def _iter_branches(ledger: Ledger) -> Iterator[Ledger]:
-    """The facts about one chain keep their order."""
+    """Facts of one kind about one matter keep their order."""
     yield ledger
-    topics = [name_chain(fact.case) or fact.name for fact in ledger.in_transit]
+    topics = [(fact.name, fact.body.get("complaint"), fact.case) for fact in ledger.in_transit]
     for topic in dict.fromkeys(topics):
         branch = deepcopy(ledger)
         with suppress(Objection):
