@@ -58,7 +58,7 @@ JUDGED_FACTS = ("grant", "recalculate", "resume", "undo_reduction")
 PROCEDURAL_REFUSALS = {
     "invalid-input", "named-twice", "household-differs-from-rows", "new-total-not-confirmed", "reduction-not-announced",
     "reduction-not-heard-yet", "stated-sum-would-be-replaced", "lower-sum-not-announced", "sum-changed",
-    "sum-differs-from-vote", "amount-printed", "sum-not-calculated", "recalculation-changes-nothing",
+    "sum-differs-from-vote", "amount-printed", "sum-not-calculated",
 }  # fmt: skip
 """These concern the form, the hearing or the official, of which the model knows nothing."""
 

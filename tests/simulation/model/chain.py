@@ -22,7 +22,7 @@ REFUND = date.max
 
 @dataclass
 class Decision:
-    """`sums` follows recalculations, and `granted` does not. `families` is keyed by the first slot of each period.
+    """`sums` follows recalculations, and `first_sums` does not. `families` is keyed by the first slot of each period.
 
     `lines` has the poverty line that each calculated month used. `changes` has each recalculation's month, and its
     family before and after. `overlooked` has the months that lack an earlier period's or case's change.
@@ -34,7 +34,7 @@ class Decision:
     year: int
     sums: Sums
     families: dict[date, Family]
-    granted: Sums = field(default_factory=dict)
+    first_sums: Sums = field(default_factory=dict)
     lines: Sums = field(default_factory=dict)
     provisional: set[date] = field(default_factory=set)
     waives_poverty_line: bool = False
@@ -111,8 +111,12 @@ class Chain:
         return sum((payment.kept for payment in self.payments.values()), Counter())
 
     @property
+    def granted(self) -> Counter[date]:
+        return Counter(self.decisions[-1].sums if self.decisions else {})
+
+    @property
     def entitled(self) -> Counter[date]:
-        return self._apply_stops(self.decisions[-1].sums) if self.decisions else Counter()
+        return self._apply_stops(self.granted)
 
     @property
     def is_disputed(self) -> bool:
@@ -163,7 +167,7 @@ class Chain:
         excess = sent - self.entitled
         movable = Counter[date]()
         for earlier in self.decisions[:-1]:
-            movable |= (self._apply_stops(earlier.sums) & sent) - Counter(self.decisions[-1].granted)
+            movable |= (self._apply_stops(earlier.sums) & sent) - Counter(self.decisions[-1].first_sums)
         moved = take(movable & excess, lacking.total())
         return lacking - take(dict(sorted(lacking.items())), moved.total()), excess - moved
 

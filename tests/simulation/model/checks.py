@@ -1,17 +1,26 @@
 """Compares what the product shows, or refuses, with a ledger. Each function raises Violation."""
 
+from copy import deepcopy
 from dataclasses import replace
 from decimal import Decimal
 
 from tests.simulation.model import law
 from tests.simulation.model.chain import REVOKED
+from tests.simulation.model.decisions import Objection
 from tests.simulation.model.law import ZERO
 from tests.simulation.model.ledger import Fact, Ledger
 from tests.simulation.violations import require
 
 
 def check_refusal(ledger: Ledger, fact: Fact, code: str) -> None:
-    require(ledger.find_objection(fact), f"must-{fact.name} {code}", f"the law has nothing against it in {fact.case}")
+    """A recalculation that changes no sum may be refused too."""
+    after = deepcopy(ledger)
+    try:
+        after.apply(replace(fact, body=fact.body | {"announce": False}))
+    except Objection:
+        return
+    is_idle = fact.name == "recalculate" and after.get_chain(fact).granted == ledger.get_chain(fact).granted
+    require(is_idle, f"must-{fact.name} {code}", f"the law has nothing against it in {fact.case}")
 
 
 def check_missing_offer(ledger: Ledger, fact: Fact) -> None:
@@ -21,7 +30,7 @@ def check_missing_offer(ledger: Ledger, fact: Fact) -> None:
         bodies = [{"what": what} for what in (["assistance"] if chain.kind == "calculated" else law.MCI_BY_BENEFIT)]
     elif chain.decisions and chain.decisions[-1].case == fact.case and REVOKED not in chain.stops:
         require(fact.name != "recalculate", "must-recalculate not-offered", f"{fact.case} is in force")
-        if chain.entitled.total() < sum(chain.decisions[-1].sums.values()):
+        if chain.entitled != chain.granted:
             bodies = [{"ground": min(chain.stops).ground}]
     for body in bodies:
         check_refusal(ledger, replace(fact, body=body), "not-offered")
@@ -30,7 +39,7 @@ def check_missing_offer(ledger: Ledger, fact: Fact) -> None:
 def check_benefit(ledger: Ledger, shown: Fact) -> None:
     chain = ledger.get_chain(shown)
     right = {
-        "granted": sum(chain.decisions[-1].sums.values()) if chain.decisions else ZERO,
+        "granted": chain.granted.total(),
         "received": chain.sent.total() - chain.repaid - chain.offset,
         "owed": chain.owed,
         "due": chain.find_due(shown.day).total(),
@@ -53,7 +62,7 @@ def check_benefit(ledger: Ledger, shown: Fact) -> None:
 def check_contract(ledger: Ledger, shown: Fact) -> None:
     """The bank pays an order at once, but the office counts a withheld one only when it learns the outcome."""
     chain = ledger.get_chain(shown)
-    _require_sum(shown, "signed", sum(chain.decisions[-1].sums.values()) if chain.decisions else ZERO)
+    _require_sum(shown, "signed", chain.granted.total())
     excess = shown.body["received"] - chain.entitled.total()
     owed = max(excess - shown.body["written_off"], ZERO)
     if shown.body["is_final"] or not owed - shown.body["withheld"] <= shown.body["owed"] <= owed:

@@ -60,8 +60,8 @@ class Decider:
             self._keep_higher_sums(decision, before)
         if before and before.changes:
             self._note_overlooked_changes(decision, before)
-        decision.granted = +Counter(decision.sums)
-        if not decision.granted:
+        decision.first_sums = +Counter(decision.sums)
+        if not decision.first_sums:
             raise Objection("no payment is left")
         return decision
 
@@ -113,8 +113,11 @@ class Decider:
 
     def calculate(self, decision: Decision, months: list[date]) -> None:
         for month in months:
-            line = decision.lines[month] = law.find_poverty_line(self.lines, month)
-            decision.sums[month] = decision.get_family(month).calculate_assistance(month, line, self.chain.added_mci)
+            line = law.find_poverty_line(self.lines, month)
+            if (total := decision.get_family(month).calculate_assistance(month, line, self.chain.added_mci)) < 0:
+                raise Objection("the formula's amount is negative")
+            decision.sums[month] = total
+            decision.lines[month] = line
             decision.provisional.discard(month)
             if law.get_quarter(month) not in self.lines:
                 decision.provisional.add(month)
@@ -130,7 +133,7 @@ class Decider:
         added = set(family.people) - set(decision.get_family(since).people)
         barred = {month for _, month in self.list_rivals(decision, added)}
         decision.overlooked.clear()
-        later = decision.families.get(end) if since >= min(decision.granted) else None
+        later = decision.families.get(end) if since >= min(decision.first_sums) else None
         if (
             later
             and later.repeat_change(decision.get_family(since), family).describe_people() != later.describe_people()
@@ -138,14 +141,16 @@ class Decider:
             decision.overlooked.add(end)
         decision.families[since] = family
         decision.kept_people = {slot: people for slot, people in decision.kept_people.items() if slot not in months}
-        self.calculate(decision, months)
         is_refused = self._is_above_line(family, since) and not decision.waives_poverty_line
         for month in months:
-            if month in barred and decision.sums[month] and not is_refused:
+            if month in barred and not is_refused:
                 raise Objection("another grant covers an added member")
             if is_refused or self.is_taken(decision, month):
-                del decision.sums[month], decision.lines[month]
+                decision.sums.pop(month, None)
+                decision.lines.pop(month, None)
                 decision.provisional.discard(month)
+            else:
+                self.calculate(decision, [month])
         return decision
 
     def undo_reduction(self, reduction: str) -> Decision:

@@ -92,4 +92,4 @@ class Family:
         children = sum(add_months(month, -7 * 12) < born <= add_months(month, -12) for born in births)
         mci = MCI_BY_YEAR[month.year]
         supplement = children * ceil(Fraction(3, 2) * mci)
-        return Decimal(max(0, ceil(self.calculate_shortfall(line)) + supplement + added_mci * mci))
+        return Decimal(ceil(self.calculate_shortfall(line)) + supplement + added_mci * mci)

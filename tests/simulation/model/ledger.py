@@ -1,7 +1,7 @@
 """Applies the facts of a history to its chains."""
 
 from collections import Counter
-from copy import deepcopy
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
@@ -74,13 +74,6 @@ class Ledger:
                 if chain.is_reached_by(stop):
                     chain.stops.add(stop)
 
-    def find_objection(self, fact: Fact) -> str:
-        try:
-            deepcopy(self).apply(fact)
-        except Objection as objection:
-            return str(objection)
-        return ""
-
     def get_chain(self, fact: Fact) -> Chain:
         return self.chains[name_chain(fact.case)]
 
@@ -103,7 +96,8 @@ class Ledger:
         for chain in self.chains.values():
             for decision in chain.decisions[-1:]:
                 months = [month for month in decision.provisional if law.get_quarter(month) == quarter]
-                self.build_decider(chain).calculate(decision, months)
+                with suppress(Objection):  # A month whose formula fails stays provisional.
+                    self.build_decider(chain).calculate(decision, months)
 
     def list_causes_for_review(self, chain: Chain) -> set[str]:
         causes = set()
