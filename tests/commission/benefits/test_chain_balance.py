@@ -8,6 +8,7 @@ from typing import Any
 
 from services.commission.benefits.entitlement.case_balance import CaseBalance
 from services.commission.benefits.entitlement.chain_balance import balance_chain
+from services.commission.benefits.entitlement.monthly_sums import cap, take
 
 MONTHS = JANUARY, FEBRUARY, MARCH = [date(2026, month, 1) for month in (1, 2, 3)]
 
@@ -130,3 +131,51 @@ def test_refund_waits_with_a_raise() -> None:
     case = build_case([60, 60, 60], paid=[60], repaid=20)
     assert case.select_payable(FEBRUARY, by_month([20, 20, 20])) == ({FEBRUARY: 40}, {})
     assert case.select_payable(JANUARY, {}) == ({}, {JANUARY: 20})
+
+
+def test_refund_is_payable_from_its_month() -> None:
+    case = build_case([], repaid=20, refund_month=FEBRUARY)
+    assert [case.select_payable(month, {})[1] for month in MONTHS] == [{}, {FEBRUARY: 20}, {FEBRUARY: 20}]
+
+
+def test_replaced_case_pays_no_refund() -> None:
+    assert build_case([60], repaid=20, is_replaced=True).due == {}
+
+
+def test_refund_cancels_its_repayment_in_the_cost() -> None:
+    assert build_case([60, 60], paid=[60], repaid=20, refunded=[20]).cost == 120
+
+
+def test_money_given_back_settles_the_latest_months_first() -> None:
+    assert build_case([], paid=[60, 60], repaid=40, recovered=30).owed == {JANUARY: 50}
+
+
+def test_repayment_settles_an_unclaimed_debt_last() -> None:
+    assert build_case([], paid=[60, 60], unclaimed=[0, 60], repaid=50).owed == {JANUARY: 10}
+
+
+def test_repayment_frees_stopped_months_after_what_lies_outside_the_grant() -> None:
+    """Of the 85, January's excess takes 10 and the refund 5."""
+    [case] = stop(FEBRUARY, build_case([60, 60, 60], paid=[70, 60, 60], refunded=[5], repaid=85))
+    assert case.repaid_within_grant == {FEBRUARY: 10, MARCH: 60}
+
+
+def test_excess_that_was_given_back_is_due_again_in_its_own_month() -> None:
+    """The recipient still has 100 − 20 − 10 + 5 = 75."""
+    first = build_case([0, 40], paid=[0, 100], repaid=20, recovered=10, refunded=[0, 5])
+    assert find_debts_and_due(first, build_case([0, 100])) == ([0, 0], [0, 25, 0])
+
+
+def test_successor_takes_over_the_reservation_of_stopped_money() -> None:
+    cases = stop(JANUARY, build_case([40], paid=[60], credited=[20]), build_case([80], paid=[20]), build_case([90]))
+    assert find_debts_and_due(*cases) == ([60, 20, 0], [0, 0, 0])
+    assert balance_chain(cases)[-1].cost_within_grant == 80
+
+
+def test_month_without_money_has_no_key() -> None:
+    sums = by_month([60, 60])
+    assert take(sums, Decimal(10)) == cap(sums, by_month([10])) == {JANUARY: 10}
+
+
+def test_negative_amount_takes_nothing() -> None:
+    assert take(by_month([60]), Decimal(-10)) == {}

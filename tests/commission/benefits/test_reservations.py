@@ -1,0 +1,168 @@
+"""What entitlements reserve in each year's budget, alone and as a rebalanced chain."""
+
+from datetime import UTC, date, datetime
+from decimal import Decimal
+from uuid import UUID, uuid4
+
+from services.commission.benefits.entitlement.budget import YearlyBudget
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.rebalancing import (
+    add_reservations,
+    calculate_error_of_earlier_release,
+    correct_balance_of_earlier_release,
+    rebalance_chain,
+)
+from shared.contracts.calculation import CalculatedPayment
+from shared.contracts.commission import Giving
+from shared.contracts.personal import Personal
+
+OFFICIAL = UUID(int=1)
+NOW = datetime(2026, 11, 20, tzinfo=UTC)
+NUMBER = "SZK/2026/000001"
+MONTHS = [date(2026, 11, 1), date(2026, 12, 1), date(2027, 1, 1), date(2027, 2, 1), date(2028, 1, 1)]
+BUDGET_2026, BUDGET_2027, BUDGET_2028 = (YearlyBudget.create_id("sozak-social", year) for year in (2026, 2027, 2028))
+
+
+def by_month(sums: list[int]) -> dict[date, Decimal]:
+    return {month: Decimal(amount) for month, amount in zip(MONTHS, sums, strict=False) if amount}
+
+
+def build_benefit(sums: list[int]) -> Giving:
+    schedule = tuple(CalculatedPayment(month=month, sum=str(amount)) for month, amount in by_month(sums).items())
+    return Giving(
+        what="help",
+        count="1",
+        sum=schedule[0].sum,
+        first=schedule[0].month,
+        every="month",
+        payments=len(schedule),
+        total=str(sum(sums)),
+        schedule=schedule,
+    )
+
+
+def grant(sums: list[int], budget: str | None = BUDGET_2026, *, by_payment_year: bool = True) -> Entitlement:
+    return Entitlement(uuid4(), build_benefit(sums), NOW, budget, by_payment_year=by_payment_year)
+
+
+def pay(entitlement: Entitlement, sums: list[int]) -> Entitlement:
+    entitlement.record_payment(by_month(sums), {}, OFFICIAL, NOW)
+    return entitlement
+
+
+def recalculate(entitlement: Entitlement, sums: list[int]) -> Entitlement:
+    entitlement.recalculate(build_benefit(sums), OFFICIAL, NOW)
+    return entitlement
+
+
+def hand_over(earlier: Entitlement, successor: Entitlement, counted: list[int]) -> Entitlement:
+    successor.take_over(earlier.transferable_reservations, by_month(counted), NOW)
+    earlier.hand_over(successor.application, NUMBER, NOW)
+    return successor
+
+
+def list_debts(chain: list[Entitlement]) -> list[Decimal]:
+    return [entitlement.overpaid_amount for entitlement in chain]
+
+
+class TestOneCase:
+    def test_benefit_without_a_budget_reserves_nothing(self) -> None:
+        entitlement = grant([10], budget=None)
+        assert entitlement.reservations == entitlement.transferable_reservations == {}
+
+    def test_each_year_reserves_its_own_months(self) -> None:
+        assert grant([10, 20, 30, 40, 50]).reservations == {BUDGET_2026: 30, BUDGET_2027: 70, BUDGET_2028: 50}
+
+    def test_month_before_the_grants_year_is_charged_to_that_year(self) -> None:
+        assert grant([10, 20, 30], BUDGET_2027).reservations == {BUDGET_2027: 60}
+
+    def test_part_of_the_sum_fills_the_years_in_order(self) -> None:
+        entitlement = grant([10, 20, 30, 40, 50])
+        assert entitlement.spread_over_budgets(Decimal(25)) == {BUDGET_2026: 25, BUDGET_2027: 0, BUDGET_2028: 0}
+        assert entitlement.spread_over_budgets(Decimal(105)) == {BUDGET_2026: 30, BUDGET_2027: 70, BUDGET_2028: 5}
+
+    def test_overpayment_stays_reserved_until_it_is_repaid(self) -> None:
+        entitlement = recalculate(pay(grant([60, 0, 60]), [60]), [40, 0, 40])
+        entitlement.record_repayment(Decimal(5), OFFICIAL, NOW)
+        assert entitlement.reservations == {BUDGET_2026: 55, BUDGET_2027: 40}
+
+    def test_withheld_money_is_freed_in_the_year_of_its_month(self) -> None:
+        entitlement = grant([10, 20, 30])
+        entitlement.withhold_payment(by_month([10, 20, 5]), NUMBER, OFFICIAL, NOW)
+        assert entitlement.reservations == {BUDGET_2026: 0, BUDGET_2027: 25}
+        assert entitlement.cost_to_budget == 25
+
+    def test_grant_charged_to_one_year_frees_withheld_money_there(self) -> None:
+        entitlement = grant([10, 20, 30], by_payment_year=False)
+        entitlement.withhold_payment(by_month([10, 20, 5]), NUMBER, OFFICIAL, NOW)
+        assert entitlement.reservations == {BUDGET_2026: 25}
+
+    def test_stopped_month_still_belongs_to_its_year(self) -> None:
+        entitlement = grant([10, 20, 30])
+        entitlement.stop_benefit("death", MONTHS[2], OFFICIAL, NOW, UTC)
+        assert entitlement.split_months_over_budgets(by_month([0, 20, 30]), {}) == {BUDGET_2026: 20, BUDGET_2027: 30}
+
+
+class TestSuccessor:
+    def test_new_year_pays_only_the_difference(self) -> None:
+        successor = hand_over(grant([60]), grant([70], BUDGET_2027), [])
+        assert successor.reservations == {BUDGET_2026: 60, BUDGET_2027: 10}
+
+    def test_months_use_up_the_earlier_reservation_first(self) -> None:
+        """November has taken 50 of the 60 that were reserved in 2026."""
+        successor = hand_over(grant([30, 30]), grant([50, 50, 0, 0, 7], BUDGET_2027), [])
+        shares = successor.split_months_over_budgets(by_month([0, 50]), before=by_month([50, 0, 0, 0, 7]))
+        assert shares == {BUDGET_2026: 10, BUDGET_2027: 40, BUDGET_2028: 0}
+
+    def test_raise_is_not_charged_to_next_years_reservation(self) -> None:
+        successor = hand_over(grant([60, 0, 60]), grant([70, 0, 60]), [])
+        assert successor.reservations == {BUDGET_2026: 70, BUDGET_2027: 60}
+
+    def test_grant_charged_to_one_year_takes_over_every_years_reservation(self) -> None:
+        successor = hand_over(grant([60, 0, 60]), grant([130], by_payment_year=False), [])
+        assert successor.reservations == {BUDGET_2026: 70, BUDGET_2027: 60}
+
+    def test_overpayment_stays_reserved_by_the_case_that_sent_it(self) -> None:
+        first = pay(grant([60, 60]), [60])
+        chain = [first, recalculate(hand_over(first, grant([60, 60]), [60]), [40, 40])]
+        rebalance_chain(chain, NOW)
+        assert first.reservations == {BUDGET_2026: 20}
+        assert add_reservations(chain) == {BUDGET_2026: 100}
+
+    def test_withheld_money_is_not_reserved_again(self) -> None:
+        first = grant([60])
+        first.withhold_payment(by_month([5]), NUMBER, OFFICIAL, NOW)
+        assert add_reservations([first, hand_over(first, grant([70]), [5])]) == {BUDGET_2026: 65}
+
+    def test_annulled_successor_causes_no_debt(self) -> None:
+        chain = [pay(grant([60]), [60]), grant([70])]
+        chain[1].annul_grant()
+        rebalance_chain(chain, NOW)
+        assert list_debts(chain) == [0, 0]
+
+
+class TestChainOfEarlierRelease:
+    def test_single_case_has_no_error(self) -> None:
+        assert calculate_error_of_earlier_release([grant([60])]) == 0
+
+    def test_overlooked_debt_is_not_owed_until_it_is_claimed(self) -> None:
+        first = pay(grant([60, 60]), [60])
+        chain = [first, recalculate(hand_over(first, grant([60, 60]), [40]), [40, 40])]
+        assert calculate_error_of_earlier_release(chain) == 20
+        correct_balance_of_earlier_release(chain, NOW)
+        assert (list_debts(chain), calculate_error_of_earlier_release(chain)) == ([0, 0], 20)
+        first.claim_debt(Personal(person=OFFICIAL, text="Checked."), OFFICIAL, NOW)
+        assert (list_debts(chain), calculate_error_of_earlier_release(chain)) == ([20, 0], 0)
+
+    def test_underpayment_is_a_negative_error(self) -> None:
+        first = pay(grant([60]), [45])
+        assert calculate_error_of_earlier_release([first, hand_over(first, grant([70]), [60])]) == -15
+
+    def test_only_the_net_error_is_left_unclaimed(self) -> None:
+        """November got 80 instead of 30. The release counted 10 of the excess for December, and overlooked 40."""
+        first = pay(grant([60]), [60])
+        second = pay(hand_over(first, grant([80]), [60]), [20])
+        chain = [first, second, recalculate(hand_over(second, grant([80, 10]), [30, 10]), [30, 10])]
+        assert calculate_error_of_earlier_release(chain) == 40
+        correct_balance_of_earlier_release(chain, NOW)
+        assert (list_debts(chain), chain[-1].due_sum_by_month) == ([0, 10, 0], by_month([0, 10]))
