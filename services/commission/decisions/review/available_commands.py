@@ -61,8 +61,8 @@ def _fill_in_changes(
     offer = next(offer for offer in offers if since.isoformat() in offer.choices["since"])
     present = {
         "since": since.isoformat(),
-        "answers": build_answers(case.procedure.form, recalculation.facts[since]),
-        "household": present_household(list_members(recalculation.facts[since])),
+        "answers": build_answers(case.procedure.form, review.facts[since]),
+        "household": present_household(list_members(review.facts[since])),
     }
     summary = {**offer.summary_values, "filled_in": get_display_name_for_code("review-causes", "filled-in", language)}
     return replace(offer, item=REVIEW_ITEM, title=title, present_values=present, summary_values=summary)

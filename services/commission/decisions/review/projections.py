@@ -96,7 +96,7 @@ async def project_review(work: UnitOfWork, subject: str) -> ReviewRow | None:
         ],
         figures=figures,
         figure_entries=entries,
-        last_figure_day=max([get_day_of_decision(case), *recalculation.facts]),
+        last_figure_day=max([get_day_of_decision(case), *review.facts]),
         files_digest=compute_digest_of_figure_files(),
     )
 

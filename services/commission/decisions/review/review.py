@@ -77,7 +77,7 @@ async def load_review(work: UnitOfWork, case: Case) -> Review:
         history = await _replay_answers(work, case, gives)
         await _add_changed_facts(work, case, review, history, date.max if gives.every else get_day_of_decision(case))
     has_changed_facts = bool(review.causes)
-    figures = await check_figures(work, case, entitlement, list(recalculation.facts) or list_payment_months(gives))
+    figures = await check_figures(work, case, entitlement, list(review.facts) or list_payment_months(gives))
     review.add_causes(figures.causes.values())
     if review.causes and figures.only_raises and not has_changed_facts:
         review.indexations = figures.indexations
@@ -107,11 +107,11 @@ async def _add_changed_facts(
     work: UnitOfWork, case: Case, review: Review, history: AnswerHistory, last_day: date
 ) -> None:
     """Causes can cancel each other out, for example if the cancelled case removed a member who is alive after all."""
-    recalculation.facts = dict(history.facts)
+    review.facts = dict(history.facts)
     review.members = list(collect_members(history))
     review.add_causes(history.iter_causes())
-    review.add_causes(await find_member_causes(work, case, history, recalculation.facts, last_day))
-    outdated = {month for month, facts in recalculation.facts.items() if facts != history.facts[month]}
+    review.add_causes(await find_member_causes(work, case, history, review.facts, last_day))
+    outdated = {month for month, facts in review.facts.items() if facts != history.facts[month]}
     review.causes = [
         replace(cause, edits={month: edits for month, edits in cause.edits.items() if month in outdated})
         for cause in review.causes
@@ -140,5 +140,5 @@ async def _begin_history(
         inherited = await _replay_answers(work, earlier[0], gives)
         review = Review(await load_review_log(work, earlier[0]), facts=dict(inherited.facts))
         review.add_causes(inherited.iter_causes())
-        history.inherit(inherited, recalculation.facts)
+        history.inherit(inherited, review.facts)
     return history
