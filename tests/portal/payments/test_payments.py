@@ -35,7 +35,9 @@ async def test_contract_that_awaits_restoration_shows_no_debt_to_collect() -> No
 
 
 async def test_statement_leaves_out_a_month_with_only_earmarks() -> None:
-    zero = dict.fromkeys(("earmarked", "committed", "sent", "paid", "returned", "due", "owed", "repaid"), "0.00")
+    zero = dict.fromkeys(
+        ("earmarked", "committed", "sent", "paid", "returned", "due", "owed", "repaid", "written_off"), "0.00"
+    )
     granted = zero | {"committed": "9.00", "due": "9.00"}
     months = [zero | {"month": "2026-08-01", "earmarked": "9.00"}, granted | {"month": "2026-09-01"}]
     statement = {"title": "District", "year": 2026, "total": granted, "benefits": [granted | {"title": "Grant"}]}

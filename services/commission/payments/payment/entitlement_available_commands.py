@@ -3,7 +3,6 @@
 from collections.abc import Iterable, Iterator
 from datetime import date
 from decimal import Decimal
-from functools import partial
 from typing import Any
 
 from services.commission.benefits.entitlement import api
@@ -39,13 +38,16 @@ def offer_entitlement_commands(chain: BenefitChain, payout: Payout, language: La
         return
     path_params, grounds = {"entitlement": entitlement.key}, get_titles_of_reasons_to_stop_benefit(case, language)
     due = describe_payouts([payout])
-    pay = partial(CandidateCommand, summary_values=due, omitted_fields=("total",))
     if is_granted_in_kind(case):
-        yield pay("hand-over", api.record_benefit_payment, path_params)
+        yield CandidateCommand(
+            "hand-over", api.record_benefit_payment, path_params, summary_values=due, omitted_fields=("total",)
+        )
     elif entitlement.get_months_due_for_payment(date.max):
         # A valid example might be the current account, and a command that changes nothing is not offered.
         yield CandidateCommand("name-account", api.set_bank_account, path_params, example={"iban": "KZ"})
-        yield pay("record-payment", api.record_benefit_payment, path_params)
+        yield CandidateCommand(
+            "record-payment", api.record_benefit_payment, path_params, summary_values=due, omitted_fields=("total",)
+        )
         yield CandidateCommand("choose-cash", api.choose_cash_payment, path_params)
     returnable = entitlement.unreturned_payments
     if returnable and not is_granted_in_kind(case):
