@@ -39,6 +39,7 @@ from services.commission.benefits.stop.registry import BenefitStopTableEntry
 from shared.case.case import Case
 from shared.case.disputes.complaints import list_quashed_stops_awaiting_resumption
 from shared.case.disputes.revocation import is_revoked_in_chain
+from shared.case.disputes.stops import get_stop_id
 from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.refusals import UnknownRefusalGround
 from shared.identity.digests import compute_person_pseudonym
@@ -201,15 +202,20 @@ async def resume_chain(
     if is_revocation and await is_revoked_in_chain(work, chain.case):
         raise GrantIsRevoked
     is_quashed |= any(
-        (contested.ground, contested.since) == (stop.ground, stop.since)
-        for case, _, stop in stopped
+        get_stop_id(contested) == entitlement.stop_entries[stop].id
+        for case, entitlement, stop in stopped
         for contested in list_quashed_stops_awaiting_resumption(case)
     )
-    before = await load_coverage(work, *chain.grants[-1]) if stopped and chain.grants else None
-    for case, entitlement, stop in stopped:
-        personal_reason = get_payee(case, entitlement).as_personal_data(reason)
-        async with save_entitlement_and_budget_on_exit(work, entitlement):
+    if not stopped:
+        return
+    before = await load_coverage(work, *chain.grants[-1]) if chain.grants else None
+    async with save_entitlement_and_budget_on_exit(work, (chain.entitlements or [stopped[-1][1]])[-1]):
+        for case, entitlement, stop in stopped:
+            personal_reason = get_payee(case, entitlement).as_personal_data(reason)
             entitlement.resume_benefit(stop, personal_reason, mistake.by, work.now, quashed=is_quashed)
+    for _, entitlement, _ in stopped:
+        if entitlement.annulled:
+            work.save_aggregate(entitlement)
     if before:
         await claim_coverage(work, *chain.grants[-1], before)
 

@@ -4,8 +4,8 @@ from dataclasses import replace
 from datetime import date
 
 from services.commission.decisions.recalculation.available_commands import offer_recalculation, present_household
+from services.commission.decisions.recalculation.facts import build_answers, list_members
 from services.commission.decisions.recalculation.in_force import has_recalculable_benefit
-from services.commission.decisions.review.facts import build_answers, list_members
 from services.commission.decisions.review.handlers import keep_benefit
 from services.commission.decisions.review.review import Review, find_causes_before_grant, load_review
 from shared.case.case import Case

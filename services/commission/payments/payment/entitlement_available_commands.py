@@ -3,7 +3,6 @@
 from collections.abc import Iterable, Iterator
 from datetime import date
 from decimal import Decimal
-from functools import partial
 from typing import Any
 
 from services.commission.benefits.entitlement import api
@@ -23,6 +22,7 @@ from services.commission.benefits.stop import api as circumstances
 from shared.case.case import Case
 from shared.case.money.payment_status import get_titles_of_reasons_to_stop_benefit, is_granted_in_kind
 from shared.texts.amounts import format_money
+from shared.texts.commands import load_command_texts
 from shared.texts.languages import Language
 from shared.web.available_commands.offer import CandidateCommand
 
@@ -38,19 +38,23 @@ def offer_entitlement_commands(chain: BenefitChain, payout: Payout, language: La
         return
     path_params, grounds = {"entitlement": entitlement.key}, get_titles_of_reasons_to_stop_benefit(case, language)
     due = describe_payouts([payout])
-    pay = partial(CandidateCommand, summary_values=due, omitted_fields=("total",))
     if is_granted_in_kind(case):
-        yield pay("hand-over", api.record_benefit_payment, path_params)
+        yield CandidateCommand(
+            "hand-over", api.record_benefit_payment, path_params, summary_values=due, omitted_fields=("total",)
+        )
     elif entitlement.get_months_due_for_payment(date.max):
         # A valid example might be the current account, and a command that changes nothing is not offered.
         yield CandidateCommand("name-account", api.set_bank_account, path_params, example={"iban": "KZ"})
-        yield pay("record-payment", api.record_benefit_payment, path_params)
+        yield CandidateCommand(
+            "record-payment", api.record_benefit_payment, path_params, summary_values=due, omitted_fields=("total",)
+        )
         yield CandidateCommand("choose-cash", api.choose_cash_payment, path_params)
     returnable = entitlement.unreturned_payments
     if returnable and not is_granted_in_kind(case):
         yield _offer_to_record_returned_payment(chain, entitlement, returnable, today)
     yield from _offer_to_settle_returns(case, entitlement)
     yield from _offer_stop_commands(entitlement, grounds, today)
+    yield from _offer_to_undo_later_stops(entitlement, grounds, language)
     yield from _offer_repayment_commands(case, entitlement)
     yield from _offer_debt_commands(chain, entitlement)
 
@@ -72,8 +76,27 @@ def _offer_stop_commands(entitlement: Entitlement, grounds: dict[str, str], toda
             circumstances.resume_benefit_payments,
             path_params,
             choices={"ground": {stop.ground: grounds[stop.ground] for stop in entitlement.stops}},
+            omitted_fields=("stop",),
             explain_any_refusal=True,
         )
+
+
+def _offer_to_undo_later_stops(
+    entitlement: Entitlement, grounds: dict[str, str], language: Language
+) -> Iterator[CandidateCommand]:
+    """A ground alone means its earliest stop, so each later one gets a command that names it."""
+    title = getattr(load_command_texts().commands["take-stop-back"].title, language)
+    stops = {entitlement.stop_entries[stop].id: stop for stop in entitlement.ordinary_stops}
+    for stop_id, stop in stops.items():
+        if any(other.ground == stop.ground and other.since < stop.since for other in stops.values()):
+            yield CandidateCommand(
+                "take-stop-back",
+                circumstances.resume_benefit_payments,
+                {"entitlement": entitlement.key},
+                item=f"stop-{list(entitlement.stop_entries).index(stop) + 1}",  # A derived id would put the ground into URLs.
+                title=f"{title}: {grounds[stop.ground]}, {stop.arose:%d.%m.%Y}",
+                preset_fields={"ground": stop.ground, "stop": str(stop_id)},
+            )
 
 
 def _offer_to_record_returned_payment(
