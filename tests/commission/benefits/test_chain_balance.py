@@ -179,3 +179,7 @@ def test_month_without_money_has_no_key() -> None:
 
 def test_negative_amount_takes_nothing() -> None:
     assert take(by_month([60]), Decimal(-10)) == {}
+
+
+def test_chain_without_its_successor_still_shows_what_is_due() -> None:
+    assert find_debts_and_due(build_case([60, 60], paid=[60], is_replaced=True)) == ([0], [0, 60, 0])
