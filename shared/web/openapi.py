@@ -19,6 +19,7 @@ from shared.web.openapi_responses import allow_unknown_values_in_response_schema
 from shared.web.problem import PROBLEM_MEDIA_TYPE, Problem, RequestFieldError
 from shared.web.read_your_writes import STALE_READ_HEADER
 from shared.web.response_defaults import OUTDATED_TOKEN_HEADER
+from shared.web.retired_errors import RETIRED_CODES
 from shared.web.route_inspection import find_routes_without_dependency
 
 SCHEMA_REF_TEMPLATE = "#/components/schemas/{model}"
@@ -118,7 +119,7 @@ def _add_shared_schemas_headers_and_errors(
         components["schemas"] = schemas = model_schema.pop("$defs", {}) | {model.__name__: model_schema} | schemas
     for model in (Problem, RequestFieldError):
         code = schemas[model.__name__]["properties"]["code"]
-        code |= {"type": "string", "enum": sorted(load_problem_texts())}
+        code |= {"type": "string", "enum": sorted([*load_problem_texts(), *RETIRED_CODES])}
         code.pop("default", None)  # a missing code is left out, and validators refuse null as a string's default
     schemas |= {name: map_schema(schema, mark_file_as_binary) for name, schema in schemas.items()}
     components["headers"] = RESPONSE_HEADERS

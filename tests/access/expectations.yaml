@@ -480,7 +480,7 @@ commission:
   POST /entitlements/{entitlement}/write-offs: executor
   POST /entitlements/{entitlement}/write-offs/undone: executor
   POST /entitlements/{entitlement}/balance-correction: executor
-  GET /applications/{application}/balance: applicant officials auditor
+  GET /applications/{application}/balance: applicant payment-readers
 
   GET /confirmations/{confirmation}: account-readers
   GET /confirmations/{confirmation}/commands: account-readers

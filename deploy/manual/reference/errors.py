@@ -8,19 +8,13 @@ from inspect import cleandoc
 from deploy.manual.reference.markup import escape_text
 from shared.refusal import Refused
 from shared.texts.texts import load_problem_texts
+from shared.web.retired_errors import RETIRED_CODES
 
 MODULES_THAT_IMPORT_ALL_REFUSALS = (
     "reglament.service_apps",
     "reglament.demo.playback",
     "reglament.demo.filling.runner",
 )
-
-
-RETIRED_CODES = {
-    "given-back-already": "A benefit could not be resumed after a repayment. That money is now refunded.",
-    "no-payment-left": "A recalculation could not take away every payment. The schedule may now be empty.",
-    "raised-month-already-repaid": "A repaid month could not be raised. That money is now refunded.",
-}
 
 
 def render_blocks() -> Iterator[str]:

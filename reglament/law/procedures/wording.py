@@ -175,6 +175,7 @@ LABEL_BY_FIELD = {
     "why": "reason for the reading in use",
     "winners": "winners",
     "withdrawal": "withdrawal",
+    "withheld": "debts are withheld from later payments",
     "within": "time limit for applying",
     "working_time": "working time of",
     "zone": "time zone",

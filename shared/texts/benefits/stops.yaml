@@ -66,6 +66,9 @@ commands:
       ground: *ground
 
 problems:
+  unknown-stop:
+    title: {kk: "Мұндай тоқтату жоқ немесе күші жойылған", ru: "Такого прекращения нет, или оно уже отменено", en: "There is no such stop, or it is already undone"}
+    fix: {kk: "Бетті жаңартыңыз.", ru: "Обновите страницу.", en: "Reload the page."}
   too-long-ago:
     title: {kk: "Күні тым ерте", ru: "Дата слишком ранняя", en: "The date is too early"}
     fix: {kk: "Жылын тексеріңіз: бұл туған күні емес пе?", ru: "Проверьте год: не дата ли это рождения?", en: "Check the year: could it be the date of birth?"}

@@ -188,6 +188,18 @@ class TestWritingOff:
         shown = await get_entitlement(district, application)
         assert [(one["sum"], one["reason"]) for one in shown["write_offs"]] == [("500.00", "No estate")]
 
+    async def test_undoings_of_two_write_offs_both_wait(self, district: District) -> None:
+        application = await pay_april(district)
+        await set_rate(district, application, 400)
+        for amount in ("10", "20"):
+            assert await post(district, application, "write-offs", sum=amount, reason="-") is None
+        await set_policy(district, "four-eyes", on=True)
+        for number in (1, 2):
+            assert await post(district, application, "write-offs/undone", write_off=number, reason="-") is None
+        for request in await get_waiting_paths(district):
+            await district.office.post_ok(HEAD, f"{request}/approval")
+        assert (await get_entitlement(district, application))["owed"] == "200.00"
+
     async def test_forgiven_money_is_not_paid_again(self, district: District) -> None:
         application = await pay_april(district)
         await set_rate(district, application, 400)

@@ -155,17 +155,13 @@ async def test_erasure_waits_for_the_complaint_and_five_years_after_it(installat
     )
 
 
-async def test_cancelled_stop_waits_for_the_executor_if_some_of_the_debt_was_repaid(installation: Installation) -> None:
+async def test_cancelled_stop_refunds_what_was_repaid(installation: Installation) -> None:
     case = await play_monthly_grant(installation)
     await case.stop_after_three_payments()
     await case.executor.command(f"{case.entitlement}/returns", {"sum": "1000"})
     await case.head.command(f"{await case.complain(about='stop')}/satisfaction", REASONS)
-    assert (await case.read_complaint())["awaits_resumption"]
-    assert (await case.read_cabinet())["given"]["disputed"]
-    offers = {offer["name"]: offer["href"] for offer in await case.executor.get(f"{case.entitlement}/commands")}
-    await case.executor.command(offers["take-return-back"], {"reason": "Ақша қайтарылды"})
-    await case.executor.command(f"{case.entitlement}/resumption", {"ground": "moved-away", "reason": "Шағым"})
     assert not (await case.read_complaint())["awaits_resumption"]
+    assert (await case.executor.get(case.entitlement))["due"] == "1000.00"
 
 
 async def test_under_four_eyes_a_second_official_confirms_the_resumption(installation: Installation) -> None:

@@ -103,7 +103,7 @@ CANCELLED_WRITE_OFF = Confirmable(
     command=commands.CancelWriteOff,
     offered_as=("undo-write-off",),
     run=run_on_entitlement(debts.cancel_write_off),
-    require_current=require_entitlement_unchanged,
+    require_current=rely_on_handler,
     describe=confirmation_values.describe_cancelled_write_off,
 )
 BALANCE_CORRECTION = Confirmable(

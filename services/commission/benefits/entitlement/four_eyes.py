@@ -4,7 +4,6 @@ A command that stops a benefit is never queued. It sends no money anywhere, and 
 """
 
 from collections.abc import Awaitable, Callable
-from decimal import Decimal
 from typing import TypeVar
 from uuid import UUID, uuid4
 
@@ -70,15 +69,11 @@ async def _pin_command(work: UnitOfWork, case: Case, entitlement: Entitlement, c
     if isinstance(command, commands.WriteOffDebt):
         fields["sum"] = command.sum or entitlement.overpaid_amount or None
     if isinstance(command, commands.RecordPayment):
-        sent = await _calculate_sum_to_send(work, case, entitlement)
-        if command.total not in (None, sent):
-            raise PaymentSumChanged(total=f"{sent:.2f}")
-        fields["total"] = sent
+        payout = await plan_payout(work, case, entitlement, case.calendar.to_local_date(work.now))
+        if not payout.is_empty and command.total not in (None, payout.sent):
+            raise PaymentSumChanged(total=f"{payout.sent:.2f}")
+        fields["total"] = payout.sent
     return command.model_copy(update=fields)
-
-
-async def _calculate_sum_to_send(work: UnitOfWork, case: Case, entitlement: Entitlement) -> Decimal:
-    return (await plan_payout(work, case, entitlement, case.calendar.to_local_date(work.now))).sent
 
 
 def build_entitlement_request(
@@ -103,11 +98,17 @@ def build_entitlement_request(
 
 
 def _build_target(kind: ConfirmationKind, case: Case, entitlement: Entitlement, command: Command) -> str:
-    """Name the entitlement and the kind of change. Commands about a return also name the payment and the month."""
+    """Name the entitlement and the kind of change. A return's payment and month, or a write-off's number, are added."""
     if isinstance(command, commands.SetBankAccount | commands.ChooseCashPayment):
         return build_details_target(case, entitlement)
     month = getattr(command, "month", None)
-    parts = (kind, entitlement.key, month and f"{month:%Y-%m}", getattr(command, "payment", None))
+    parts = (
+        kind,
+        entitlement.key,
+        month and f"{month:%Y-%m}",
+        getattr(command, "payment", None),
+        getattr(command, "write_off", None),
+    )
     return ":".join(str(part) for part in parts if part is not None)
 
 
@@ -130,9 +131,9 @@ async def require_same_payment_due(
     await require_entitlement_unchanged(work, request, command)
     case, entitlement = await load_entitlement_with_case(work, request.entitlement)
     due_then = entitlement.get_months_due_for_payment(case.calendar.to_local_date(request.requested_at))
-    if due_then != entitlement.get_months_due_for_payment(case.calendar.to_local_date(work.now)):
-        raise ConfirmationOutdated
-    if command.total not in (None, await _calculate_sum_to_send(work, case, entitlement)):
+    today = case.calendar.to_local_date(work.now)
+    payout = await plan_payout(work, case, entitlement, today)
+    if due_then != entitlement.get_months_due_for_payment(today) or command.total not in (None, payout.sent):
         raise ConfirmationOutdated
 
 

@@ -35,7 +35,7 @@ def correct_balance_of_earlier_release(entitlements: Sequence[Entitlement], at: 
 
 def calculate_error_of_earlier_release(entitlements: Sequence[Entitlement]) -> Decimal:
     """Return the debt that is not claimed. It is negative if the recipient is entitled to more than is shown as due."""
-    if len(entitlements) < 2:
+    if not any(entitlement.replaced_by or entitlement.unclaimed_sums for entitlement in entitlements):
         return ZERO
     stored = [entitlement.balance for entitlement in entitlements]
     right = balance_chain(stored)

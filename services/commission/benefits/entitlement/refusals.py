@@ -302,6 +302,12 @@ class BenefitStopReasonNotRecorded(Refused, code="not-stopped"):
     field = "/ground"
 
 
+class UnknownStop(BenefitStopReasonNotRecorded, code="unknown-stop"):
+    """The benefit has no stop with this id and ground, or it was already undone."""
+
+    field = "/stop"
+
+
 class PaymentCameBackFromAccount(Refused):
     """The benefit cannot be paid until an official confirms the account, because the bank returned a payment from it."""
 

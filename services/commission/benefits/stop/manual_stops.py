@@ -18,6 +18,7 @@ from services.commission.benefits.entitlement.refusals import (
     BenefitStopReasonNotRecorded,
     DateTooLongBeforeApplication,
     StopWasQuashed,
+    UnknownStop,
 )
 from services.commission.benefits.entitlement.updates import (
     find_stop_ground,
@@ -87,7 +88,7 @@ async def resume_stopped_benefit(
 ) -> None:
     """Resume a stopped benefit in the name of the official `by`. Raises the same errors as `resume_payments`."""
     if not (reports := _select_reports_to_undo(case, entitlement, command)):
-        raise BenefitStopReasonNotRecorded
+        raise UnknownStop if command.stop else BenefitStopReasonNotRecorded
     for undone in reports:
         mistake = ReasonToStopBenefits(undone.ground, undone.arose, by)
         await resume_chain(work, await load_chain(work, case, entitlement), mistake, command.reason)

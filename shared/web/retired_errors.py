@@ -1,0 +1,8 @@
+"""Error codes that only earlier releases answered. They stay in the API descriptions, because clients name them."""
+
+RETIRED_CODES = {
+    "given-back-already": "A benefit could not be resumed after a repayment. That money is now refunded.",
+    "no-payment-left": "A recalculation could not take away every payment. The schedule may now be empty.",
+    "payment-already-repaid": "A repaid payment could not be recorded as returned. That money is now refunded.",
+    "raised-month-already-repaid": "A repaid month could not be raised. That money is now refunded.",
+}
