@@ -56,7 +56,8 @@ LIST_EVENTS = ("PeopleListed", "PeopleGranted", "ListPaid", "ShareChanged")
 COMMANDS_THAT_MAY_WAIT = ("take-stop-back", "lift-circumstance", "draw-pay-list", "record-payment", "undo-write-off")
 JUDGED_FACTS = ("grant", "recalculate", "resume", "undo_reduction")
 PROCEDURAL_REFUSALS = {
-    "invalid-input", "named-twice", "household-differs-from-rows", "new-total-not-confirmed", "reduction-not-announced",
+    "invalid-input", "named-twice", "unknown-help",
+    "reduction-awaits-revocation", "household-differs-from-rows", "new-total-not-confirmed", "reduction-not-announced",
     "reduction-not-heard-yet", "stated-sum-would-be-replaced", "lower-sum-not-announced", "sum-changed",
     "sum-differs-from-vote", "amount-printed", "sum-not-calculated",
 }  # fmt: skip
