@@ -96,7 +96,7 @@ async def list_entries(district: District, figure: str, *fields: str, query: str
 
 def select_sums(line: dict[str, Any]) -> dict[str, Decimal]:
     """Return the figures that are not zero."""
-    names = ("earmarked", "committed", "sent", "paid", "returned", "due", "owed", "repaid")
+    names = ("earmarked", "committed", "sent", "paid", "returned", "due", "owed", "repaid", "written_off")
     return {name: Decimal(line[name]) for name in names if line[name] != "0.00"}
 
 
@@ -370,6 +370,19 @@ class TestErasure:
         query = "select payee from views.journal where application = $1 and payee is not null"
         await self.erase(district, await district.office.store.pool.fetchval(query, listed), forget_entries=True)
         assert await get_total(district) == {"committed": EACH_ON_LIST, "sent": EACH_ON_LIST}
+
+    async def test_listed_persons_write_off_is_kept(self, district: District) -> None:
+        listed = await district.create_approved_list([0])
+        await district.pay_approved_list(listed)
+        await district.record_circumstance(0, "2016-04-01")
+        await catch_up(district.office)
+        query = "select key, payee from views.journal where application = $1 and payee is not null"
+        key, payee = await district.office.store.pool.fetchrow(query, listed)
+        await send(district, key, "returns", sum="605")
+        await send(district, key, "write-offs", reason="-")
+        await self.erase(district, payee)
+        settled = {"repaid": 605, "written_off": 10_000}
+        assert await get_total(district) == {"committed": EACH_ON_LIST, "sent": EACH_ON_LIST, **settled}
 
     async def test_repayment_just_before_an_erasure_is_kept(self, district: District) -> None:
         office, grant = district.office, await create_debt(district, sum="150")

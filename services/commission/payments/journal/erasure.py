@@ -77,7 +77,10 @@ def _find_final_sums(sources: Sources, subject: str, case: Case) -> tuple[Sums, 
 
 
 def _find_final_sums_of_listed_person(sources: Sources, subject: str, case: Case) -> tuple[Sums, Sums]:
-    """A budget's events name only the list. Its sum is public, and the kinds of events tell whether the person kept it."""
+    """A budget's events name only the list. Its sum is public, and the kinds of events tell whether the person kept it.
+
+    They cannot tell how much was written off, so the stored entries then stand.
+    """
     events = [step.event for step in sources.parse(Entitlement, f"entitlement:{subject}")]
     count, is_paid_with_list = Counter(map(type, events)), events[0].share.paid_at is not None
     sent = is_paid_with_list + count[Entitlement.BenefitPaid] + count[Entitlement.ReturnCancelled]
@@ -85,4 +88,6 @@ def _find_final_sums_of_listed_person(sources: Sources, subject: str, case: Case
     is_stopped = count[Entitlement.BenefitStopped] > count[Entitlement.BenefitResumed]
     is_kept = sent > count[Entitlement.PaymentReturnedByBank] and not (is_stopped and is_repaid)
     fund, each = get_fund_of_list(case), Decimal(get_benefit_of_list(case).sum)
-    return {fund: ZERO if is_kept else -each}, {fund: ZERO if is_paid_with_list else -each}
+    is_written_off = count[Entitlement.DebtWrittenOff] > count[Entitlement.WriteOffCancelled]
+    reserved = {} if is_written_off else {fund: ZERO if is_kept else -each}
+    return reserved, {fund: ZERO if is_paid_with_list else -each}
