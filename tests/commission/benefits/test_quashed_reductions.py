@@ -80,6 +80,13 @@ async def test_only_a_quashed_reduction_is_undone_once(district: District, paid:
     assert await district.office.post_refused(HEAD, name_undoing(paid, filed), reasons="-") == "no-reduction-to-undo"
 
 
+async def test_undoing_leaves_out_the_months_of_a_new_application(district: District, paid: UUID) -> None:
+    filed = await reduce_and_complain(district, paid, 4, "0")
+    assert await grant(district, await apply(district, 0, "0.00", rate="1000.00"), "upkeep") is None
+    assert await quash(district, paid, filed) == [1000]
+    assert await district.get_reserved_and_owed() == ("4000.00", "0.00")
+
+
 async def test_undoing_is_a_raise_under_four_eyes(district: District, paid: UUID) -> None:
     await set_policy(district, "four-eyes", on=True)
     await quash(district, paid, await reduce_and_complain(district, paid, 4, "400"))

@@ -1,10 +1,12 @@
 """Works out what a benefit would be without a quashed reduction. Other changes, such as a later birth, stay."""
 
+from collections.abc import Mapping
 from datetime import date
 from decimal import Decimal
 from itertools import pairwise
 
 from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.earlier_grants import collect_covered_months, find_earlier_grants
 from services.commission.benefits.entitlement.schedule import replace_schedule
 from services.commission.decisions.recalculation.calculation import recalculate_from_month
 from services.commission.decisions.recalculation.facts import (
@@ -16,6 +18,8 @@ from services.commission.decisions.recalculation.facts import (
     list_members,
 )
 from shared.case.case import Case
+from shared.case.money.benefit_texts import get_benefit_definition
+from shared.case.money.payment_status import list_covered_months
 from shared.case.money.recalculations import (
     get_current_benefit,
     list_period_starts,
@@ -44,7 +48,7 @@ async def plan_undoing(
         answers = build_answers(case.procedure.form, facts)
         calculated, calculation = await recalculate_from_month(work, case, entitlement, since, answers, household)
         restored = [payment for payment in _choose_payments(calculated, earlier) if since <= payment.month < until]
-        gives = _raise_payments(gives, restored)
+        gives = _raise_payments(gives, await _leave_out_months_granted_anew(work, case, entitlement, answers, restored))
         changes.append(
             BenefitRecalculated(
                 happened_at=work.now,
@@ -85,6 +89,20 @@ def _choose_payments(calculated: Giving, earlier: Giving | None) -> list[Calcula
     final = [payment for payment in (earlier.schedule or () if earlier else ()) if not payment.provisional]
     stated = {payment.month for payment in final if payment.stated}
     return [*final, *(payment for payment in calculated.schedule or () if payment.month not in stated)]
+
+
+async def _leave_out_months_granted_anew(
+    work: UnitOfWork,
+    case: Case,
+    entitlement: Entitlement,
+    answers: Mapping[str, str],
+    payments: list[CalculatedPayment],
+) -> list[CalculatedPayment]:
+    """The applicant may have applied again for the months that the reduction had freed."""
+    definition = get_benefit_definition(case.procedure, entitlement.gives)
+    taken = collect_covered_months(await find_earlier_grants(work, case, definition, answers, household=()))
+    taken -= list_covered_months(entitlement.gives, entitlement.months)
+    return [one for one in payments if taken.isdisjoint(list_covered_months(entitlement.gives, [one.month]))]
 
 
 def _raise_payments(gives: Giving, payments: list[CalculatedPayment]) -> Giving:
