@@ -21,6 +21,7 @@ class Standing(Contract):
     `sums` has the unpaid sum of each month in `due`, and `repaid` is the total of the recipient's repayments. Earlier
     releases published neither, so there `repaid` is null. `withheld` and `written_off` are the other parts of the
     overpayment that are no longer owed. A month in `due` may include a refund of what was repaid in excess.
+    `overpaid` leaves that excess out. Where it is null, the overpayment is the sum of its parts.
 
     `is_revoked` is true while one of the stops carries out the head's revocation of the grant.
 
@@ -38,6 +39,7 @@ class Standing(Contract):
     is_revoked: bool = False
     withheld: str = "0.00"
     written_off: str = "0.00"
+    overpaid: str | None = None
 
 
 class BenefitEvent(CaseFact, SensitiveModel):

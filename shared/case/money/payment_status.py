@@ -99,7 +99,7 @@ def describe_debt(status: Standing) -> dict[str, str]:
         "written_off": status.written_off,
         "owed": status.owed,
     }
-    return {"overpaid": f"{sum(map(Decimal, parts.values())):.2f}", **parts}
+    return {"overpaid": status.overpaid or f"{sum(map(Decimal, parts.values())):.2f}", **parts}
 
 
 def find_money_movement(event: PublicFact) -> MoneyMovement | None:

@@ -277,6 +277,7 @@ class EntitlementBalance:
             owed=f"{total(balance.owed):.2f}",
             withheld=f"{balance.recovered:.2f}",
             written_off=f"{total(balance.written_off):.2f}",
+            overpaid=f"{balance.overpaid:.2f}",
             ground=ground,
             since=self.benefit_stopped_since,
             is_revoked=self.revocation_stop is not None,

@@ -123,6 +123,11 @@ class CaseBalance:
         return deduct(self.unsettled, add(self.write_offs, self.unclaimed))
 
     @property
+    def overpaid(self) -> Decimal:
+        """What is or was rightly claimed. A repayment that is refunded does not count."""
+        return total(deduct(self.settled, self.refunded)) + total(self.written_off) + total(self.owed)
+
+    @property
     def surplus(self) -> Decimal:
         """What was given back beyond the excess."""
         return max(self.given_back - total(self.excess), ZERO) if self.given_back else ZERO
