@@ -1,15 +1,18 @@
 """Debts and refunds of a chain. The benefit is 600 tenge a month from April to June, and April is paid."""
 
 from datetime import UTC, datetime
+from decimal import Decimal
 from typing import Any
 from uuid import UUID
 
 import pytest
 
+from services.commission.benefits.entitlement.domain import Entitlement
+from shared.contracts.intake import ApplicantErased
 from shared.contracts.recalculations import BenefitRecalculated
-from tests.commission.calculated import apply, require_journal_to_agree
+from tests.commission.calculated import FIELDS, apply, require_journal_to_agree
 from tests.commission.confirmations import get_waiting_paths, set_policy
-from tests.commission.debts import lose_debt_as_earlier_release, pay_april, set_rate, stop_from
+from tests.commission.debts import BENEFIT, lose_debt_as_earlier_release, pay_april, set_rate, stop_from
 from tests.commission.district import District
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
 from tests.commission.revocations import complain, decide
@@ -59,6 +62,7 @@ class TestRefund:
         await decide(district.office, newest, await complain(district.office, newest, "stop"))
         assert (await read_months(district, first))[0] == {"granted": 600, "sent": 600, "repaid": 10, "due": 10}
         assert await pay_until_june(district) == ["1210.00"]
+        assert (await get_entitlement(district, first))["overpaid"] == "0.00"
         assert await district.get_reserved_and_owed() == ("1800.00", "0.00")
         assert await read_totals(district) == {"committed": 1810, "sent": 1810, "repaid": 10}
 
@@ -80,6 +84,12 @@ class TestReduction:
         assert await pay_until_june(district) == []
         await set_rate(district, application, 600)
         assert await pay_until_june(district) == ["1200.00"]
+
+    async def test_benefit_without_payments_is_not_called_a_right(self, district: District) -> None:
+        application = await pay_april(district)
+        await set_rate(district, application, 0)
+        offered = (await district.office.get_ok(EXECUTOR, f"/entitlements/{application}/commands")).text
+        assert "stop-payments" in offered
 
     async def test_successor_establishes_an_overpayment_of_its_predecessor(self, district: District) -> None:
         first = await pay_april(district)
@@ -149,6 +159,18 @@ class TestWithholding:
         await stop_from(district, application, 5)
         assert await read_totals(district) == {"committed": 600, "sent": 600, "owed": 400}
 
+    async def test_erased_case_has_no_debt(self, district: District, monkeypatch: pytest.MonkeyPatch) -> None:
+        """An erasure blanks a write-off, but not the payment and the stop that an early release stored unencrypted."""
+        first = await pay_april(district, withheld=True)
+        await stop_from(district, first, 4)
+        assert await post(district, first, "write-offs", reason="-") is None
+        await require_journal_to_agree(district)
+        await district.office.vault.delete_key(first)
+        await district.office.deliver_event("intake", str(first), ApplicantErased(happened_at=district.office.clock.at))
+        monkeypatch.setattr(Entitlement, "overpaid_amount", property(lambda one: Decimal(600 * (one.key == first))))
+        assert await grant(district, await apply(district, rate="700"), "quarter") is None
+        assert await district.issue_pay_list() == [(0, "700.00")]
+
     async def test_two_lines_withhold_a_debt_once(self, district: District) -> None:
         await set_rate(district, await pay_april(district, withheld=True), 550)
         assert await grant(district, await apply(district, rate="700"), "quarter") is None
@@ -215,3 +237,23 @@ async def test_only_unconfirmed_raises_wait(district: District) -> None:
     assert await post(district, application, "payments") == "raise-not-confirmed"
     await confirm()
     assert await pay_until_june(district) == ["300.00"]
+
+
+async def test_death_stops_a_month_that_gets_its_first_sum_later(district: District) -> None:
+    benefit = BENEFIT | {"amount": "rate if month <= received else rate - 600"}
+    await district.publish_edition(False, what=[benefit], fields=FIELDS, once_a_year=None)
+    application = await apply(district, rate="600")
+    assert await grant(district, application, "quarter") is None
+    district.set_date(6, 20)
+    await district.record_circumstance(0, "2016-06-10")
+    await set_rate(district, application, 700)
+    assert await pay_until_june(district) == ["800.00"]
+
+
+async def test_raise_that_a_successor_took_back_holds_nothing(district: District) -> None:
+    first = await pay_april(district)
+    await set_policy(district, "four-eyes", on=True)
+    await set_rate(district, first, 1000, month=5)
+    await set_policy(district, "four-eyes", on=False)
+    await set_rate(district, await replace_grant(district, first, "quarter"), 600, month=5)
+    assert await pay_until_june(district) == ["1200.00"]

@@ -410,6 +410,7 @@ class Entitlement(EntitlementBalance, Aggregate):
         """
         self.gives, self.granted_sums, self.stops, self.recorded_repayments = BLANK_BENEFIT, {}, [], []
         self.sent_payments, self.unreturned_payments = [], []
+        self.decided_sums = {}
         self.contradicted_returns = {}
         self.revocation_stop = None
         self._clear_adjustments()
@@ -454,12 +455,13 @@ class Entitlement(EntitlementBalance, Aggregate):
         """Replace the payments. What a month lacks becomes due, and what it has got beyond its new sum is owed."""
         self._record_benefit_recalculated(gives, by, at, keeps_earlier_sums=True)
 
-    def sum_raises_after(self, version: int) -> MonthlySums:
-        """Return what officials have added to each month since this version, and have not taken away again."""
-        raised: MonthlySums = {}
-        for changed_version, (before, after) in self.changes_by_officials.items():
-            if changed_version >= version:
-                raised = deduct(add(raised, after), before)
+    def sum_unconfirmed_raises(self, inherited: MonthlySums, confirmed_version: int | None) -> MonthlySums:
+        """Add the raises since this version, if any, to those of earlier cases. A later reduction takes them back."""
+        raised = inherited
+        for version, (before, after) in self.changes_by_officials.items():
+            raised = deduct(raised, deduct(before, after))
+            if confirmed_version is not None and version >= confirmed_version:
+                raised = add(raised, deduct(after, before))
         return raised
 
     def write_off_debt(self, amount: Decimal | None, reason: Personal, by: UUID, at: datetime) -> None:

@@ -19,7 +19,10 @@ from services.commission.benefits.entitlement.schedule import (
     replace_schedule,
     select_payable_months,
 )
-from services.commission.benefits.entitlement.updates import save_entitlement_and_budget_on_exit
+from services.commission.benefits.entitlement.updates import (
+    reapply_reasons_to_stop_benefit,
+    save_entitlement_and_budget_on_exit,
+)
 from shared.case.case import Case
 from shared.case.loading import load_case, load_regulation_edition_contents
 from shared.case.money.benefit_texts import get_benefit_definition
@@ -156,6 +159,7 @@ async def _index_months(
             is_indexation=True,
         )
         work.record_integration_event(case.subject, await apply_recalculation(work, entitlement, change))
+        await reapply_reasons_to_stop_benefit(work, case, entitlement)
     return len(known) == len(payable)
 
 

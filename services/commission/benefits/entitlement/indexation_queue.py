@@ -84,7 +84,7 @@ def queue_for_indexation(
     work: UnitOfWork, queue: IndexationQueue, case: Case, gives: Giving, calculation: Calculation
 ) -> None:
     """Queue the case if a month is provisional. Load `queue` before calculating."""
-    if gives.schedule and list_provisional_months(gives, calculation):
+    if gives.schedule is not None and list_provisional_months(gives, calculation):
         queue.add_benefit(case.application, queue.entries)
         work.save_aggregate(queue)
 

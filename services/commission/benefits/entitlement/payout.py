@@ -14,6 +14,7 @@ from services.commission.benefits.confirmation.unconfirmed_grants import (
 )
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.monthly_sums import ZERO, MonthlySums, add, deduct, take, total
+from services.commission.benefits.entitlement.succession import iter_earlier_entitlements
 from services.commission.benefits.entitlement.updates import (
     load_benefit_recipients,
     save_entitlement_and_budget_on_exit,
@@ -107,13 +108,17 @@ async def find_unconfirmed_raise(work: UnitOfWork, case: Case, entitlement: Enti
     A request of an earlier release does not say which raises it covers, so all of its case count. A successor that
     gives another benefit may hold a raise in any month, so all of it waits.
     """
+    if not (requests := await find_unconfirmed_grants(work, case, ["raise"])):
+        return {}
+    earlier = [one async for _, one in iter_earlier_entitlements(work, case)]
     waiting: MonthlySums = {}
-    for application, entry in (await find_unconfirmed_grants(work, case, ["raise"])).items():
-        raised = await work.load_aggregate(Entitlement, Entitlement.create_id(application))
-        if raised.gives.what != entitlement.gives.what:
-            return entitlement.granted_sums
-        proposal = (await load_confirmation_request(work, entry.request)).proposal
-        waiting = add(waiting, raised.sum_raises_after(proposal.confirmed_version))
+    for member in (*reversed(earlier), entitlement):
+        confirmed_version = None
+        if entry := requests.get(member.application):
+            if member.gives.what != entitlement.gives.what:
+                return entitlement.granted_sums
+            confirmed_version = (await load_confirmation_request(work, entry.request)).proposal.confirmed_version
+        waiting = member.sum_unconfirmed_raises(waiting, confirmed_version)
     return waiting
 
 
@@ -128,6 +133,8 @@ async def _load_undisputed_debts(work: UnitOfWork, case: Case) -> list[tuple[Cas
         debtor = await work.find_aggregate(Entitlement, Entitlement.create_id(application))
         if debtor and debtor.overpaid_amount:
             indebted = await load_case(work, application)
-            if indebted.procedure.code == case.procedure.code and not is_overpayment_debt_disputed(indebted):
+            # An erasure blanks a write-off, but not a debt that an early release stored unencrypted.
+            is_collectable = not (indebted.is_erased or is_overpayment_debt_disputed(indebted))
+            if is_collectable and indebted.procedure.code == case.procedure.code:
                 debts.append((indebted, debtor))
     return sorted(debts, key=lambda debt: (debt[0].applied_at, debt[0].registered.number))

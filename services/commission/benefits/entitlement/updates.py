@@ -187,12 +187,12 @@ async def apply_reasons_to_stop_benefit(
 
 
 async def reapply_reasons_to_stop_benefit(work: UnitOfWork, case: Case, entitlement: Entitlement) -> None:
-    """Check again whether a one-time benefit must be stopped, for example because the recipient has died.
+    """Check again whether a one-time or calculated benefit must be stopped, for example because of a death.
 
-    Call this when the sum has become due again, such as after the bank returned the payment. A reason that was ignored
-    because the sum had been paid may now stop the benefit.
+    Call this when a sum has become due, such as after a return or a recalculation. A reason that was ignored because the
+    sum had been paid, or because no later month had a sum, may now stop the benefit.
     """
-    if (mark := get_payee_pseudonym(case, entitlement)) and not entitlement.gives.every:
+    if (mark := get_payee_pseudonym(case, entitlement)) and (entitlement.gives.schedule or not entitlement.gives.every):
         recipient = (await load_benefit_recipients(work, case.registered.provider, [mark]))[mark]
         recipient.record_missed_payment(entitlement.key)
         work.save_aggregate(recipient)

@@ -64,7 +64,7 @@ def _offer_stop_commands(entitlement: Entitlement, grounds: dict[str, str], toda
         "example": {"since": min(entitlement.gives.first, today).isoformat()},
         "example_refusals": (BenefitAlreadyStopped,),
     }
-    if grounds and entitlement.months:
+    if grounds and not entitlement.gives.last:
         yield CandidateCommand("stop-payments", circumstances.stop_benefit_payments, path_params, **form)
     elif grounds:
         yield CandidateCommand("stop-right", circumstances.stop_benefit_payments, path_params, **form)
