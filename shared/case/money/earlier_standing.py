@@ -74,6 +74,8 @@ def complete_kept_months(case: Case, gives: Giving, standing: Standing) -> Stand
     """Add `kept` if it is missing. It names only the first month, if anything was sent and was not all repaid."""
     if standing.kept is not None:
         return standing
-    was_sent = case.registered.takeover or any(map(case.get_latest_event, (PaymentMade, EarlierPaymentsCounted)))
+    was_sent = (
+        case.registered.takeover or case.get_latest_event(PaymentMade) or case.get_latest_event(EarlierPaymentsCounted)
+    )
     is_repaid = Decimal(standing.repaid or 0) and not Decimal(standing.owed)
     return standing.model_copy(update={"kept": (gives.first,) if was_sent and not is_repaid else ()})

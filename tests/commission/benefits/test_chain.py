@@ -208,7 +208,7 @@ class TestStops:
         await district.office.post_ok(EXECUTOR, f"/entitlements/{grant}/resumption", **body)
         assert (await get_entitlement(district, grant))["since"] == "2016-05-01"
         assert (
-            await district.office.post_refused(EXECUTOR, f"/entitlements/{grant}/resumption", **body) == "not-stopped"
+            await district.office.post_refused(EXECUTOR, f"/entitlements/{grant}/resumption", **body) == "unknown-stop"
         )
 
     async def test_later_stop_does_not_publish_the_earlier_one_again(self, district: District) -> None:

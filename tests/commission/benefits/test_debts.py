@@ -8,9 +8,10 @@ from uuid import UUID
 import pytest
 
 from services.commission.benefits.entitlement.domain import Entitlement
+from shared.contracts.commission import PaymentMade
 from shared.contracts.intake import ApplicantErased
 from shared.contracts.recalculations import BenefitRecalculated
-from tests.commission.calculated import FIELDS, apply, require_journal_to_agree
+from tests.commission.calculated import FIELDS, apply, recalculate, require_journal_to_agree
 from tests.commission.confirmations import get_waiting_paths, set_policy
 from tests.commission.debts import BENEFIT, lose_debt_as_earlier_release, pay_april, set_rate, stop_from
 from tests.commission.district import District
@@ -65,6 +66,18 @@ class TestRefund:
         assert (await get_entitlement(district, first))["overpaid"] == "0.00"
         assert await district.get_reserved_and_owed() == ("1800.00", "0.00")
         assert await read_totals(district) == {"committed": 1810, "sent": 1810, "repaid": 10}
+
+    async def test_repaid_goods_are_refunded_in_money(self, district: District) -> None:
+        application = await district.create_grant(0, in_kind="Coal")
+        assert await post(district, application, "payments") is None
+        await stop_from(district, application, 4)
+        assert await post(district, application, "returns", sum="10") is None
+        assert await post(district, application, "resumption", ground="moved-away", reason="-") is None
+        district.set_date(5, 20)
+        for amount, is_money in (("10.00", True), ("1000.00", False)):
+            assert await post(district, application, "payments") is None
+            made = (await load_current_case(district, application)).get_latest_event(PaymentMade)
+            assert (made.sum, made.to is not None) == (amount, is_money)
 
     async def test_repaid_month_can_be_raised_again(self, district: District) -> None:
         application = await pay_april(district)
@@ -177,6 +190,27 @@ class TestWithholding:
         district.set_date(7, 1)
         assert sum(float(amount) for _, amount in await district.issue_pay_list()) == 2 * 550 + 700 - 50
 
+    @pytest.mark.parametrize("has_successor", [False, True])
+    async def test_debt_stays_in_the_year_that_paid_it(self, district: District, has_successor: bool) -> None:
+        """Another family gets 600 from December to February. January is paid, and then falls to 400."""
+        clock = district.office.clock
+        await pay_april(district, withheld=True)
+        await district.set_budget("5000", 2017)
+        district.set_date(12, 5)
+        first = await district.create_application(1, received_at=clock.at, answers={"rate": "600"})
+        assert await grant(district, first, "quarter") is None
+        clock.at = datetime(2017, 1, 16, 5, tzinfo=UTC)
+        await district.issue_pay_list()
+        newest = await replace_grant(district, first, "quarter") if has_successor else first
+        assert await recalculate(district, newest, "2017-01-01", rate="400") is None
+        assert await post(district, first, "returns", sum="30") is None
+        assert await post(district, first, "write-offs", sum="20", reason="-") is None
+        assert (await read_totals(district, 2017))["owed"] == 150
+        clock.at = datetime(2017, 2, 1, 5, tzinfo=UTC)
+        assert await district.issue_pay_list() == [(1, "250.00")]
+        assert await read_totals(district, 2016) == {"committed": 2400, "sent": 2400}
+        assert await read_totals(district, 2017) == {"committed": 850, "sent": 850, "repaid": 30, "written_off": 20}
+
     async def test_next_years_grant_settles_a_debt_once_it_is_undisputed(self, district: District) -> None:
         office = district.office
         first = await pay_april(district, withheld=True)
@@ -229,6 +263,14 @@ class TestWritingOff:
         await set_rate(district, application, 600)
         assert await pay_until_june(district) == ["1200.00"]
         assert await read_totals(district) == {"committed": 1800, "sent": 1800}
+
+    async def test_write_off_forgives_no_later_debt_of_its_month(self, district: District) -> None:
+        application = await pay_april(district)
+        await stop_from(district, application, 4)
+        assert await post(district, application, "write-offs", reason="-") is None
+        assert await post(district, application, "resumption", ground="moved-away", reason="-") is None
+        await set_rate(district, application, 400)
+        assert await district.get_reserved_and_owed() == ("1400.00", "200.00")
 
 
 async def test_only_unconfirmed_raises_wait(district: District) -> None:

@@ -55,6 +55,7 @@ class EntitlementBalance:
     recovered_amount: Decimal
     write_offs: dict[int, WriteOff]
     last_settled_month: date | None
+    keeps_debts_in_their_years: bool
     replaced_by: UUID | None
 
     @property
@@ -205,9 +206,18 @@ class EntitlementBalance:
         shares = {} if self.replaced_by else self.spread_over_budgets(balance.cost_within_grant)
         if outside_grant := balance.cost - balance.cost_within_grant:
             shares[self.budget] = shares.get(self.budget, 0) + outside_grant
+        for budget, moved in self.move_to_later_budgets(
+            deduct(balance.beyond_grant, balance.repaid_beyond_grant)
+        ).items():
+            shares[budget] = shares.get(budget, 0) + moved
         for budget, withheld in self.withheld_by_budget.items():
             shares[budget] = shares.get(budget, 0) - withheld
         return shares
+
+    def move_to_later_budgets(self, beyond_grant: MonthlySums) -> dict[str, Decimal]:
+        """Return the changes that take these sums from this benefit's budget to those of the years that paid them."""
+        later = self.select_sums_of_later_budgets(beyond_grant) if self.keeps_debts_in_their_years else {}
+        return later | {self.budget: -sum(later.values(), ZERO)} if later and self.budget else {}
 
     @property
     def transferable_reservations(self) -> dict[str, Decimal]:

@@ -146,6 +146,10 @@ class CaseBalance:
         gaps = {month: amount for month, amount in deduct(self.gaps, waiting).items() if month <= until}
         return gaps, {} if waiting or self.refund_month > until else self.refund
 
+    @property
+    def repaid_beyond_grant(self) -> dict[date, Decimal]:
+        return take(self.beyond_grant, self.repaid - total(self.refunded), latest_first=True)
+
     @cached_property
     def repaid_within_grant(self) -> dict[date, Decimal]:
         """The money of stopped months that has come back to the budget."""

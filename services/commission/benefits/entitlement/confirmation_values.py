@@ -22,7 +22,6 @@ from services.commission.benefits.entitlement.rebalancing import calculate_error
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.money.payment_details import get_payment_details
-from shared.case.money.payment_status import is_granted_in_kind
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.tables.iban import parse_iban
 from shared.texts.commands import get_choice_titles
@@ -73,7 +72,7 @@ async def describe_payment(
         case, entitlement = await load_entitlement_with_case(work, request.entitlement)
         payout = await plan_payout(work, case, entitlement, case.calendar.to_local_date(request.requested_at))
         values |= describe_payouts([payout])
-        if not is_granted_in_kind(case):
+        if not payout.is_in_kind:
             values["account"] = format_payment_details(get_payee(case, entitlement).details, language)
     return values
 

@@ -97,7 +97,8 @@ class Entitlement(EntitlementBalance, Aggregate):
     class BenefitRecalculated(Aggregate.Event, SensitiveModel):
         """A calculated benefit got new payments. `by` is None after an indexation.
 
-        Earlier releases lack `keeps_earlier_sums`. They moved what a cancelled decision had overpaid to other months.
+        Earlier releases lack `keeps_earlier_sums`. They moved what a cancelled decision had overpaid to other months,
+        and what a later year had overpaid to the grant's budget.
         """
 
         gives: Annotated[Giving, Sensitive(BLANK_BENEFIT)]
@@ -373,6 +374,7 @@ class Entitlement(EntitlementBalance, Aggregate):
         self.recovered_amount = ZERO
         self.write_offs = {}
         self.write_off_count = 0
+        self.keeps_debts_in_their_years = False
         self.last_settled_month = None
         self.changes_by_officials: dict[int, tuple[MonthlySums, MonthlySums]] = {}  # before and after, by version
 
@@ -592,6 +594,8 @@ class Entitlement(EntitlementBalance, Aggregate):
     @event(DebtShareSet)
     def _record_debt_share_set(self, allowance: dict[date, Decimal], repaid_elsewhere: Decimal, at: datetime) -> None:
         self.chain_share = ChainShare(self.chain_share.earlier, allowance, repaid_elsewhere)
+        self.keeps_debts_in_their_years = True
+        self._let_needless_write_offs_lapse()
 
     @event(DebtLeftUnclaimed)
     def leave_debt_unclaimed(self, sums: dict[date, Decimal], at: datetime) -> None:
@@ -620,7 +624,7 @@ class Entitlement(EntitlementBalance, Aggregate):
 
     @event(WriteOffCancelled)
     def _record_write_off_cancelled(self, ordinal: int, reason: Personal, by: UUID, at: datetime) -> None:
-        del self.write_offs[ordinal]
+        self.write_offs.pop(ordinal, None)  # After an erasure, it may have lapsed.
 
     @event(BenefitHandedOver)
     def hand_over(self, successor: UUID, number: str, at: datetime) -> None:
@@ -649,8 +653,20 @@ class Entitlement(EntitlementBalance, Aggregate):
             self.changes_by_officials[self.version] = (self.granted_sums, granted)
         self.gives = gives
         self.granted_sums = granted
+        self.keeps_debts_in_their_years = keeps_earlier_sums
+        self._let_needless_write_offs_lapse()
         if not keeps_earlier_sums:
             self._replay_offset_of_earlier_release()
+
+    def _let_needless_write_offs_lapse(self) -> None:
+        """Once a decision has removed a month's excess, its write-off must not forgive a later debt."""
+        excess = self.balance.excess if self.write_offs else {}
+        for ordinal, write_off in list(self.write_offs.items()):
+            if sums := cap(write_off.sums, excess):
+                self.write_offs[ordinal] = write_off._replace(sums=sums)
+                excess = deduct(excess, sums)
+            else:
+                del self.write_offs[ordinal]
 
     def _replay_offset_of_earlier_release(self) -> None:
         """Lowering `decided_sums` makes the chain's balance keep the offset."""
@@ -800,6 +816,7 @@ class Entitlement(EntitlementBalance, Aggregate):
     ) -> None:
         self.stops = [other for other in self.stops if other != stop]
         self.undone_stops.add((stop.ground, stop.arose))
+        self._let_needless_write_offs_lapse()
         if stop == self.revocation_stop:
             self.revocation_stop = None
         if quashed:

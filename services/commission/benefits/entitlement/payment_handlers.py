@@ -34,7 +34,6 @@ from services.commission.benefits.entitlement.values import PaymentDetailsChange
 from services.commission.duties import require_not_barred_from_paying_case
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.money.payment_status import is_granted_in_kind
 from shared.case.refusals import InvalidBankAccountNumber
 from shared.case.successors import find_grant_replaced_event
 from shared.contracts.payment_details import PaymentDetails
@@ -62,7 +61,7 @@ async def record_payment(work: UnitOfWork, acting: ActorContext, key: UUID, comm
         raise ApplicantNotNotifiedYet
     await withhold_for_debts(work, payout, acting.account)
     if payout.sums:
-        to = None if is_granted_in_kind(case) else get_payee(case, entitlement).details or PaymentDetails()
+        to = None if payout.is_in_kind else get_payee(case, entitlement).details or PaymentDetails()
         reference = wrap_reference(case, entitlement, command.reference)
         async with save_entitlement_and_budget_on_exit(work, entitlement):
             entitlement.record_payment(payout.sums, payout.refund, acting.account, work.now, to, reference=reference)

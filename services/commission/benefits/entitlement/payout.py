@@ -51,6 +51,10 @@ class Payout:
         return not (self.sums or self.withholdings)
 
     @property
+    def is_in_kind(self) -> bool:
+        return is_granted_in_kind(self.case) and not self.refund
+
+    @property
     def sent(self) -> Decimal:
         return total(self.sums)
 
@@ -65,6 +69,8 @@ async def plan_payout(
     """`others` are the earlier lines of the same pay list, which may already settle a debt."""
     waiting = await find_unconfirmed_raise(work, case, entitlement)
     gaps, refund = entitlement.balance.select_payable(until, waiting)
+    if refund and is_granted_in_kind(case):  # Money and goods are recorded apart.
+        gaps = {}
     withholdings = []
     if gaps and withholds_debts(case, entitlement):
         for indebted, debtor in await _load_undisputed_debts(work, case):

@@ -7,7 +7,7 @@ from decimal import Decimal
 from itertools import pairwise
 
 from services.commission.benefits.entitlement.domain import Entitlement
-from services.commission.benefits.entitlement.monthly_sums import deduct, group_by_month, total
+from services.commission.benefits.entitlement.monthly_sums import add, cap, deduct, group_by_month, total
 from services.commission.payments.journal.entries import WITHHOLDING_GROUND, ZERO
 from services.commission.payments.journal.posting import (
     Balance,
@@ -116,7 +116,24 @@ class _Replay:
             add_sums(self._calculate_cost(), posted, -1),
             lambda more: self._spread(entitlement, counted + more),
         )
-        return self._place_payments_in_their_years(position) if entitlement.by_payment_year else position
+        if not entitlement.by_payment_year:
+            return position
+        return self._place_payments_in_their_years(self._place_debts_in_their_years(position))
+
+    def _place_debts_in_their_years(self, position: Position) -> Position:
+        own = self.entitlement.balance
+        repaid = own.repaid_beyond_grant
+        unrepaid = deduct(own.beyond_grant, repaid)
+        months_by_kind = {
+            "committed": repaid,
+            "repaid": repaid,
+            "written-off": cap(own.written_off, unrepaid),
+            "claimed": add(repaid, cap(add(own.owed, own.written_off), unrepaid)),
+        }
+        return {
+            kind: add_sums(sums, _name_funds(self.entitlement.move_to_later_budgets(months_by_kind.get(kind, {}))))
+            for kind, sums in position.items()
+        }
 
     def _place_payments_in_their_years(self, position: Position) -> Position:
         """Payments do not fill the years in order: December's may have come back while January's has arrived."""

@@ -38,7 +38,7 @@ def offer_entitlement_commands(chain: BenefitChain, payout: Payout, language: La
         return
     path_params, grounds = {"entitlement": entitlement.key}, get_titles_of_reasons_to_stop_benefit(case, language)
     due = describe_payouts([payout])
-    if is_granted_in_kind(case):
+    if payout.is_in_kind:
         yield CandidateCommand(
             "hand-over", api.record_benefit_payment, path_params, summary_values=due, omitted_fields=("total",)
         )
