@@ -34,7 +34,7 @@ ContractTask = Literal["conflict", "withheld", "due", "owed"]
 - `owed`: the payee must repay money.
 """
 ContractBalanceCause = Literal[
-    "ordered", "paid", "returned", "repaid", "reversed", "account", "revoked", "restored", "taken-over"
+    "ordered", "paid", "returned", "repaid", "reversed", "account", "revoked", "restored", "taken-over", "written-off"
 ]
 
 
@@ -105,9 +105,10 @@ class ContractPaymentReturned(CaseFact, SensitiveModel):
 class ContractBalanceChanged(CaseFact, SensitiveModel):
     """The money of a contract in force has changed. The event states the whole new balance, in tenge.
 
-    - `sum`: the sum of the new order, if `cause` is `ordered`.
+    - `sum`: the sum of the new order or write-off, if `cause` is `ordered` or `written-off`.
     - `movement`: the repayment, or the cancelled repayment or return, that this change records.
     - `order`: the path of the latest payment order.
+    - `written_off`: what was overpaid, but is no longer claimed. Earlier releases left it empty.
     - `committed`: what the contract takes from the budgets.
     - `withheld_orders`: the numbers of the orders without an outcome that must not be paid.
     - `outcome`, `on`, `reference` and `reason` describe the paid order or, if none is paid, the latest one.
@@ -121,6 +122,7 @@ class ContractBalanceChanged(CaseFact, SensitiveModel):
     repaid: SensitiveText
     due: SensitiveText
     owed: SensitiveText
+    written_off: SensitiveText = ""
     committed: SensitiveText
     is_revoked: bool
     task: ContractTask | None

@@ -422,6 +422,7 @@ commission:
   POST /contracts/{application}/payments: executor
   POST /contracts/{application}/returns: executor
   POST /contracts/{application}/repayments: executor
+  POST /contracts/{application}/write-offs: executor
   POST /contracts/{application}/reversals: executor
   POST /contracts/{application}/restoration: executor
   GET /applications/{application}/verdict: provider-officials auditor

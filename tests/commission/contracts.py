@@ -49,7 +49,11 @@ class Grant:
 
     async def record(self, what: str, **fields: Any) -> str | None:
         """Send an executor's command, and return its error code or None."""
-        document = {"on": str(self.office.clock.at.date()), "reference": "PP-1"} if what != "reversals" else {}
+        document = (
+            {"on": str(self.office.clock.at.date()), "reference": "PP-1"}
+            if what not in ("reversals", "write-offs")
+            else {}
+        )
         response = await self.office.post(EXECUTOR, f"{self.path}/{what}", **document | fields)
         return None if response.is_success else str(response.json()["code"])
 

@@ -17,9 +17,11 @@ MODULES_THAT_IMPORT_ALL_REFUSALS = (
 
 
 RETIRED_CODES = {
+    "contract-payment-was-repaid": "A repaid payment could not be returned or reversed. The repayment is now refunded.",
     "given-back-already": "A benefit could not be resumed after a repayment. That money is now refunded.",
     "no-payment-left": "A recalculation could not take away every payment. The schedule may now be empty.",
     "raised-month-already-repaid": "A repaid month could not be raised. That money is now refunded.",
+    "returned-payment-was-repaid": "A treasury could not return a repaid payment. The repayment is now refunded.",
 }
 
 

@@ -7,7 +7,7 @@ from typing import Literal
 
 from shared.contracts.payment_details import PaymentDetails
 
-EntryKind = Literal["paid", "returned", "repaid"]
+EntryKind = Literal["paid", "returned", "repaid", "written-off"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -25,7 +25,7 @@ class ContractOrder:
 
 @dataclass(frozen=True, slots=True)
 class MoneyEntry:
-    """An official's record that an order was paid or returned, or that the payee repaid money.
+    """An official's record that an order was paid or returned, or that a debt was repaid or written off.
 
     `reports_seen` counts the treasury's reports on the order that preceded the entry. `reversal` is the reason for which
     the entry was reversed, or None while it stands.

@@ -65,6 +65,8 @@ def _select_contract_balance_message(case: Case, body: ContractBalanceChanged) -
                 "sum": format_money_for_message(body.movement.sum if body.movement else ""),
                 **owed,
             }
+        case "written-off":
+            return "debt-written-off", {"sum": format_money_for_message(body.sum), **owed}
         case "reversed":
             return "grant-record-reversed", {"sum": format_money_for_message(body.paid), **owed}
         case "restored":

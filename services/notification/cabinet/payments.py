@@ -29,6 +29,7 @@ class GrantPaymentResponse(BaseModel):
     reference: str | None = Field(description="The treasury's number of the transfer", examples=["TR-1"])
     reason: str | None = Field(description="Why the money came back, in the treasury's words", examples=["AC04"])
     owed: str = Field("0.00", description="What the applicant must repay")
+    written_off: str = Field("0.00", description="What was overpaid, but is no longer claimed")
     disputed: bool = Field(False, description="A complaint suspends the debt, so `owed` is not collected")
 
 
@@ -81,4 +82,6 @@ def describe_grant_payment(case: Case) -> dict[str, Any] | None:
         return None
     amount = news.paid if news.outcome == "paid" else get_contract_sum(case)
     debt = {"owed": news.owed, "disputed": is_overpayment_debt_disputed(case)} if Decimal(news.owed) else {}
+    if Decimal(news.written_off or 0):
+        debt["written_off"] = news.written_off
     return {"outcome": news.outcome, "sum": amount, "reason": news.reason or None, **fields, **debt}

@@ -11,6 +11,7 @@ CONTRACT_MONEY_COMMANDS = frozenset(
         "record-contract-payment",
         "record-contract-return",
         "record-contract-repayment",
+        "write-off-contract-debt",
         "reverse-contract-entry",
         "restore-grant",
     }

@@ -67,7 +67,7 @@ def is_contract_money_on_its_way(case: Case) -> bool:
     match find_latest_news_of_contract_money(case):
         case None:
             return bool(case.get_latest_event(ContractSigned) and find_payment_order_of_case(case))
-        case ContractBalanceChanged(outcome=None, task=None, is_revoked=False):
+        case ContractBalanceChanged(outcome=None, task=None):
             return True
     return False
 

@@ -15,6 +15,7 @@ contract-account: {kk: "Грант төленетін шот", ru: "Счёт д�
 contract-cash: {kk: "Грантты қолма-қол төлеуге ауысу", ru: "Переход на выплату гранта наличными", en: "A change to paying a grant in cash"}
 contract-payment: {kk: "Шарт бойынша төлем", ru: "Выплата по договору", en: "A payment under a contract"}
 contract-return: {kk: "Шарт бойынша төлемнің қайтарылуы", ru: "Возврат выплаты по договору", en: "The return of a payment under a contract"}
+contract-write-off: {kk: "Грант бойынша борышты есептен шығару", ru: "Списание долга по гранту", en: "A write-off of a grant's debt"}
 contract-repayment: {kk: "Алушының грантты қайтаруы", ru: "Возврат гранта получателем", en: "A repayment of a grant"}
 contract-reversal: {kk: "Шарт бойынша жазбаның күшін жою", ru: "Отмена записи по договору", en: "The reversal of an entry under a contract"}
 contract-restoration: {kk: "Күші жойылған грантты қалпына келтіру", ru: "Восстановление отменённого гранта", en: "The restoration of a cancelled grant"}

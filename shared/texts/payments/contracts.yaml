@@ -39,6 +39,21 @@ commands:
       sum: {title: {kk: "Қайтарылған сома, теңге", ru: "Возвращено, тенге", en: "Repaid, tenge"}, format: money}
       "on": {title: {kk: "Ақша түскен күн", ru: "День поступления", en: "Day of the repayment"}}
       reference: {title: {kk: "Банк құжатының нөмірі", ru: "Номер документа банка", en: "Number of the bank's document"}}
+  write-off-contract-debt:
+    title: {kk: "Грант бойынша борышты есептен шығару", ru: "Списать долг по гранту", en: "Write off the grant's debt"}
+    effect:
+      kk: "Мекеме бұл соманы енді талап етпейді. Ақша бюджетке қайтпайды. Алушыға хабарланады."
+      ru: "Учреждение больше не требует эту сумму. Деньги не вернутся в бюджет. Получателю сообщат."
+      en: "The office no longer claims this sum, and it does not return to the budget. The payee is told."
+    done: {kk: "Есептен шығару енгізілді", ru: "Списание внесено", en: "The write-off is entered"}
+    fields:
+      total: {title: {kk: "Борыш, теңге", ru: "Долг, тенге", en: "Debt, tenge"}, format: money}
+      sum:
+        title: {kk: "Сома, теңге", ru: "Сумма, тенге", en: "Sum, tenge"}
+        hint: {kk: "Бүкіл борыш үшін бос қалдырыңыз", ru: "Оставьте пустым, чтобы списать весь долг", en: "Leave it empty to write off the whole debt"}
+      reason:
+        title: {kk: "Себебі", ru: "Причина", en: "Why"}
+        hint: {kk: "Мысалы, сот актісінің нөмірі мен күні", ru: "Например, номер и дата судебного акта", en: "For example, the number and date of a court's ruling"}
   reverse-contract-entry:
     title: {kk: "Қате жазбаның күшін жою", ru: "Отменить ошибочную запись", en: "Reverse a mistaken entry"}
     effect:
@@ -83,9 +98,6 @@ problems:
     title: {kk: "Сома берешектен көп", ru: "Сумма больше долга", en: "The sum is more than the debt"}
     detail: {kk: "Берешек: {owed:money} теңге.", ru: "Долг: {owed:money} тенге.", en: "The debt is {owed:money} tenge."}
     fix: {kk: "Соманы банк құжатынан тексеріңіз.", ru: "Проверьте сумму по документу банка.", en: "Check the sum in the bank's document."}
-  contract-payment-was-repaid:
-    title: {kk: "Алушы бұл төлемнен ақша қайтарған", ru: "Получатель уже вернул деньги из этой выплаты", en: "The payee has repaid money from this payment"}
-    fix: {kk: "Қайтару қате жазылса, алдымен соның күшін жойыңыз.", ru: "Если возврат от получателя записан ошибочно, сначала отмените его.", en: "If the repayment is a mistake, reverse it first."}
   contract-pays-nothing-more:
     title: {kk: "Шарт бойынша төленетін ештеңе қалмады", ru: "По договору больше нечего выплачивать", en: "The contract has nothing more to pay"}
     fix: {kk: "Ақша қайтып келсе, алдымен соны жазыңыз.", ru: "Если деньги вернулись, сначала запишите возврат.", en: "If the money came back, record that first."}

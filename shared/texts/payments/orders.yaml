@@ -19,7 +19,3 @@ problems:
     title: {kk: "Бұл төлем қайтарылды деп жазылған", ru: "Эта выплата уже записана как возвращённая", en: "This payment is already recorded as returned"}
     detail: {kk: "Жол: {line}.", ru: "Строка: {line}.", en: "Line: {line}."}
     fix: {kk: "Жолды хабарламадан алып тастаңыз. Ақша шынымен жеткен болса, мекемеге дереу хабарлаңыз, әйтпесе ол қайта төленеді.", ru: "Уберите строку из сообщения. Если деньги всё же дошли, сразу сообщите в учреждение, иначе их выплатят повторно.", en: "Leave the line out of the report. If the money did arrive, tell the provider at once, or it will be paid again."}
-  returned-payment-was-repaid:
-    title: {kk: "Алушы бұл ақшаны артық төлем ретінде қайтарған", ru: "Получатель уже вернул эти деньги как излишне выплаченные", en: "The recipient has already repaid this money as an overpayment"}
-    detail: {kk: "Жол: {line}.", ru: "Строка: {line}.", en: "Line: {line}."}
-    fix: {kk: "Жолды хабарламадан алып тастап, мекемеге хабарласыңыз. Мекеме қате жазылған қайтарудың күшін жоя алады.", ru: "Уберите строку из сообщения и обратитесь в учреждение. Оно может отменить ошибочную запись о возврате.", en: "Leave the line out of the report, and contact the provider. It can cancel a repayment that was recorded by mistake."}

@@ -31,6 +31,7 @@ ACTIONS_BEFORE_KIND = {
     "resumption": ["death"],
     "lifting": ["death", "later-death"],
     "contract-repayment": ["contract-payment", "revocation"],
+    "contract-write-off": ["contract-payment", "revocation"],
     "contract-reversal": ["contract-payment"],
     "contract-restoration": ["revocation", "four-eyes", "ruling"],
 }
@@ -100,6 +101,7 @@ async def prepare_contract(office: CommissionDriver) -> tuple[District, Actions]
         "contract-payment": partial(grant.record, "payments", order=1),
         "contract-return": partial(grant.record, "returns", order=1, reason="-"),
         "contract-repayment": partial(grant.record, "repayments", sum="100"),
+        "contract-write-off": partial(grant.record, "write-offs", sum="100", reason="-"),
         "contract-reversal": partial(grant.record, "reversals", entry=1, reason="-"),
         "revocation": partial(revoke, office, grant.application),
         "four-eyes": partial(grant.switch_on, "four-eyes"),

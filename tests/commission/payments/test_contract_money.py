@@ -8,8 +8,10 @@ import pytest
 from services.notification.cabinet.messages import build_applicant_messages
 from services.notification.cabinet.payments import describe_grant_payment
 from shared.case.money.payment_orders import find_contract_task
+from tests.commission.calculated import require_journal_to_agree
 from tests.commission.competitions import JURY
 from tests.commission.contracts import OTHER_IBAN, Grant, win_grant
+from tests.commission.district import District
 from tests.commission.office import ASEL, CLERK, EXECUTOR, FARIDA, HEAD, CommissionDriver
 from tests.commission.revocations import quash_revocation, revoke
 from tests.commission.treasury import IBAN
@@ -226,6 +228,53 @@ class TestEntries:
         assert (await office.put(ASEL, f"{signed.path}/account", iban=OTHER_IBAN)).json()[
             "code"
         ] == "decider-may-not-pay"
+
+
+class TestDebt:
+    @pytest.fixture
+    async def owing(self, signed: Grant) -> Grant:
+        """The grant was paid and revoked, and 100,000 of it was repaid."""
+        await signed.report("paid")
+        await revoke(signed.office, signed.application)
+        await signed.record("repayments", sum="100000")
+        return signed
+
+    async def get_posted(self, grant: Grant, *figures: str) -> list[str]:
+        await require_journal_to_agree(District(grant.office, grant.competition.provider))
+        statement = await grant.office.get_json(HEAD, f"{grant.payments_path}/statement")
+        return [statement["total"][figure] for figure in figures]
+
+    async def test_write_off_only_lowers_the_debt(self, owing: Grant) -> None:
+        assert await owing.record("write-offs", sum="500000.01", reason="-") == "write-off-exceeds-debt"
+        assert await owing.record("write-offs", sum="200000", reason="ruling 7") is None
+        assert await self.get_posted(owing, "owed", "written_off") == ["300000.00", "200000.00"]
+        assert await owing.get_reserved() == "500000.00"
+        assert "debt-written-off" in await list_messages(owing)
+        shown = describe_grant_payment(await owing.office.load_case(owing.application)) or {}
+        assert (shown["owed"], shown["written_off"]) == ("300000.00", "200000.00")
+
+        await quash_revocation(owing.office, owing.application)
+        assert await self.get_posted(owing, "due", "written_off") == ["100000.00", ZERO]
+
+    async def test_confirmed_write_off_of_the_whole_debt_can_be_reversed(self, owing: Grant) -> None:
+        await owing.switch_on("four-eyes")
+        await owing.record("write-offs", reason="ruling 7")
+        assert "ruling 7" in await owing.confirm()
+        assert await owing.record("write-offs", reason="-") == "no-debt-to-write-off"
+        await owing.record("reversals", entry=2, reason="another case")
+        await owing.confirm()
+        assert await self.get_posted(owing, "owed", "written_off") == ["500000.00", ZERO]
+
+    @pytest.mark.parametrize("by_official", [True, False])
+    async def test_return_refunds_only_the_repayment(self, owing: Grant, by_official: bool) -> None:
+        await owing.record("write-offs", reason="-")
+        await (owing.record("returns", order=1, reason="closed") if by_official else owing.report("returned"))
+        assert await self.get_posted(owing, "due", "owed", "written_off") == ["100000.00", ZERO, ZERO]
+        await owing.set_account(OTHER_IBAN)
+        assert await owing.read_order(2) == (OTHER_IBAN, True)
+        await owing.report("paid", 2)
+        assert await self.get_posted(owing, "paid", "due", "owed") == ["100000.00", ZERO, ZERO]
+        assert (await owing.list_tasks(), await owing.get_reserved()) == ([], ZERO)
 
 
 async def test_contracts_that_do_not_fit_together_both_wait_for_restoration(signed: Grant) -> None:

@@ -35,6 +35,7 @@ ConfirmationKind = Literal[
     "contract-payment",
     "contract-return",
     "contract-repayment",
+    "contract-write-off",
     "contract-reversal",
     "contract-restoration",
     "departure",

@@ -48,7 +48,9 @@ async def set_account_or_queue_for_confirmation(
     acting.require_current_version(contract)
     await require_not_barred_from_paying_case(work, case, acting.account)
     if money := await find_contract_money(work, case):
-        has_more_to_pay = not contract.is_revoked and bool(money.balance.due or money.balance.sent)
+        balance = money.balance
+        may_pay = not contract.is_revoked or balance.repaid > balance.paid
+        has_more_to_pay = may_pay and bool(balance.due or balance.sent)
     else:
         has_more_to_pay = not case.progress.ended and case.procedure.asks_for_amount
     if not has_more_to_pay:

@@ -12,7 +12,7 @@ from services.commission.benefits.entitlement.commands import SetBankAccount
 from services.commission.benefits.entitlement.payer import load_payer
 from services.commission.payments.contract import commands, confirmables
 from services.commission.payments.contract.account import set_account_or_queue_for_confirmation
-from services.commission.payments.contract.four_eyes import run_or_queue_on_contract
+from services.commission.payments.contract.four_eyes import fill_in_sum_to_write_off, run_or_queue_on_contract
 from services.commission.payments.contract.money import load_contract_money, load_money_of_listed_contracts
 from services.commission.payments.contract.projections import CONTRACT_TASKS_PROJECTION, query_contract_tasks
 from services.commission.payments.contract.schemas import ContractMoneyResponse, build_contract_money_response
@@ -115,6 +115,16 @@ async def record_contract_repayment(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: commands.RecordContractRepayment
 ) -> str:
     return await run_or_queue_on_contract(work, acting, confirmables.REPAYMENT, application, command)
+
+
+@router.command(
+    "/contracts/{application}/write-offs", "Write off the payee's debt", roles=[Role.EXECUTOR], status_code=201
+)
+async def write_off_contract_debt(
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: commands.WriteOffContractDebt
+) -> str:
+    stated = await fill_in_sum_to_write_off(work, application, command)
+    return await run_or_queue_on_contract(work, acting, confirmables.WRITE_OFF, application, stated)
 
 
 @router.command(

@@ -42,6 +42,10 @@ def _offer_entry_commands(money: ContractMoney, today: date, language: Language)
         yield CandidateCommand(
             "record-contract-repayment", api.record_contract_repayment, path, example=example | {"sum": "0.01"}
         )
+        debt = {"total": f"{balance.owed:.2f}"}
+        yield CandidateCommand(
+            "write-off-contract-debt", api.write_off_contract_debt, path, example={"sum": None}, summary_values=debt
+        )
     for entry in money.contract.entries.values():
         if entry.reversal is None:
             yield CandidateCommand(

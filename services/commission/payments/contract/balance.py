@@ -53,7 +53,8 @@ class OrderState:
 class ContractBalance:
     """What was ordered, paid, returned and repaid under one contract, and what is due or owed, in tenge.
 
-    `sent` is the sum of the orders without an outcome. `due` is what no order covers.
+    `sent` is the sum of the orders without an outcome. `due` is what no order covers, including a repayment of
+    money that the payee never got. A write-off only lowers `owed`, because the payee keeps that money.
     """
 
     def __init__(self, contract: GrantContract, outcomes: PaymentOutcomes | None) -> None:
@@ -71,7 +72,9 @@ class ContractBalance:
         self.sent, self.paid, self.returned = map(self._sum_orders, (None, "paid", "returned"))
         self.repaid = sum((entry.sum for entry in standing if entry.kind == "repaid"), ZERO)
         self.outstanding = self.sent + self.paid - self.repaid
-        self.owed = max(self.paid - self.repaid - self.entitled, ZERO)
+        overpaid = max(self.paid - self.repaid - self.entitled, ZERO)
+        self.written_off = min(sum((entry.sum for entry in standing if entry.kind == "written-off"), ZERO), overpaid)
+        self.owed = overpaid - self.written_off
         self.due = max(self.entitled - self.outstanding, ZERO)
 
     @property

@@ -35,8 +35,15 @@ class RecordContractRepayment(BankDocument):
     sum: RepaidSum
 
 
+class WriteOffContractDebt(Command):
+    """Gives up the claim to all or part of what the payee owes."""
+
+    sum: RepaidSum | None = Field(None, description="Defaults to all that is owed under this contract")
+    reason: VisibleText
+
+
 class ReverseContractEntry(Command):
-    """Reverses a payment, a return or a repayment that an official recorded by mistake."""
+    """Reverses a payment, a return, a repayment or a write-off that an official recorded by mistake."""
 
     entry: int = Field(ge=1, le=10_000, description="The entry's number")
     reason: VisibleText

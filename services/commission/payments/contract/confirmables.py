@@ -50,6 +50,14 @@ REPAYMENT = Confirmable(
     require_current=rely_on_handler,
     describe=describe_contract_command,
 )
+WRITE_OFF = Confirmable(
+    kind="contract-write-off",
+    command=commands.WriteOffContractDebt,
+    offered_as=("write-off-contract-debt",),
+    run=run_on_contract(handlers.write_off_debt),
+    require_current=require_order_unchanged,
+    describe=describe_contract_command,
+)
 REVERSAL = Confirmable(
     kind="contract-reversal",
     command=commands.ReverseContractEntry,
@@ -66,4 +74,4 @@ RESTORATION = Confirmable(
     require_current=rely_on_handler,
     describe=describe_contract_command,
 )
-CONFIRMABLES = (ACCOUNT, CASH, PAYMENT, RETURN, REPAYMENT, REVERSAL, RESTORATION)
+CONFIRMABLES = (ACCOUNT, CASH, PAYMENT, RETURN, REPAYMENT, WRITE_OFF, REVERSAL, RESTORATION)

@@ -17,6 +17,7 @@ CONFIRMATION_KIND_BY_ENTRY_KIND = {
     "paid": "contract-payment",
     "returned": "contract-return",
     "repaid": "contract-repayment",
+    "written-off": "contract-write-off",
 }
 
 
@@ -39,7 +40,7 @@ async def describe_contract_command(
     if "entry" in fields:
         return describe_entry(money.contract.entries[fields["entry"]], language) | reason
     if "on" not in fields:
-        return {"total": f"{money.balance.granted:.2f}"}
+        return {"total": f"{fields.get('sum', money.balance.granted):.2f}", **reason}
     document = {"moved_on": fields["on"], "bank_document": fields["reference"], **reason}
     if "sum" in fields:
         return {"total": f"{fields['sum']:.2f}", **document}
@@ -52,6 +53,5 @@ def describe_entry(entry: MoneyEntry, language: Language) -> dict[str, object]:
     return {
         "reversed": get_display_name_for_code("confirmations", CONFIRMATION_KIND_BY_ENTRY_KIND[entry.kind], language),
         "total": f"{entry.sum:.2f}",
-        "moved_on": entry.on,
-        "bank_document": entry.reference,
+        **({} if entry.kind == "written-off" else {"moved_on": entry.on, "bank_document": entry.reference}),
     }

@@ -9,6 +9,7 @@ from services.commission.benefits.confirmation.handlers import run_or_queue
 from services.commission.benefits.confirmation.refusals import ConfirmationOutdated
 from services.commission.benefits.entitlement.four_eyes import CommandT
 from services.commission.contract.account import build_confirmation_request
+from services.commission.payments.contract.commands import WriteOffContractDebt
 from services.commission.payments.contract.money import find_contract_money
 from shared.case.case import Case
 from shared.case.loading import load_case
@@ -47,15 +48,30 @@ async def build_contract_request(
     return build_confirmation_request(work, case, uuid4(), proposal, command, author)
 
 
+async def fill_in_sum_to_write_off(
+    work: UnitOfWork, application: UUID, command: WriteOffContractDebt
+) -> WriteOffContractDebt:
+    """State the debt that the author saw, so that a second official cannot confirm a larger one."""
+    money = await find_contract_money(work, await load_case(work, application))
+    if command.sum or not (money and money.balance.owed):
+        return command
+    return command.model_copy(update={"sum": money.balance.owed})
+
+
 async def require_order_unchanged(work: UnitOfWork, request: ConfirmationRequest, command: Command) -> None:
     if request.proposal.pinned_versions != await _pin_order(work, await load_case(work, request.application), command):
         raise ConfirmationOutdated
 
 
 async def _pin_order(work: UnitOfWork, case: Case, command: Command) -> dict[UUID, int]:
-    """Return the version of the order that the command is about: the number of its reports, entries and reversals."""
+    """Return the version of the order that the command is about: the number of its reports, entries and reversals.
+
+    A write-off is about the whole contract.
+    """
     if (money := await find_contract_money(work, case)) is None:
         return {}
+    if isinstance(command, WriteOffContractDebt):
+        return {case.application: money.contract.version}
     fields = dict(command)
     reversed_entry = money.contract.entries.get(fields["entry"]) if "entry" in fields else None
     number = reversed_entry.order if reversed_entry else fields.get("order")

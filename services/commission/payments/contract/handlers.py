@@ -1,10 +1,11 @@
-"""Command handlers that record a contract's payment, return or repayment, reverse such a record, or restore the grant."""
+"""Command handlers that record an entry about a contract's money, reverse one, or restore the grant."""
 
 from datetime import date
 from decimal import Decimal
 from uuid import UUID
 
 from services.commission.benefits.entitlement.payment_handlers import authorize_caller_as_executor
+from services.commission.benefits.entitlement.refusals import NoDebtToWriteOff, WriteOffExceedsDebt
 from services.commission.contract.values import EntryKind
 from services.commission.duties import require_not_barred_from_paying_case
 from services.commission.payments.contract import commands, refusals
@@ -46,6 +47,33 @@ async def record_repayment(
     return await _record_entry(work, acting, money, "repaid", None, command.sum, command)
 
 
+async def write_off_debt(
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: commands.WriteOffContractDebt
+) -> str:
+    money = await _load_money_for_executor(work, acting, application)
+    case = money.case
+    await require_not_barred_from_paying_case(work, case, acting.account)
+    before = money.balance
+    if not before.owed:
+        raise NoDebtToWriteOff
+    if (amount := command.sum or before.owed) > before.owed:
+        raise WriteOffExceedsDebt(owed=f"{before.owed:.2f}")
+    money.contract.record_entry(
+        kind="written-off",
+        order=None,
+        provider=case.registered.provider,
+        sum=f"{amount:.2f}",
+        on=case.calendar.to_local_date(work.now),
+        reference=Personal(person=case.person, text=""),
+        reason=Personal(person=case.person, text=command.reason),
+        reports_seen=0,
+        by=acting.account,
+        at=work.now,
+    )
+    await save_contract_money(work, money, before, "written-off")
+    return case.subject
+
+
 async def reverse_entry(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: commands.ReverseContractEntry
 ) -> str:
@@ -54,7 +82,6 @@ async def reverse_entry(
         raise refusals.UnknownContractEntry
     before, reason = money.balance, Personal(person=money.case.person, text=command.reason)
     money.contract.reverse_entry(entry.number, reason, acting.account, work.now)
-    _require_repayments_covered_by_payments(money)
     await save_contract_money(work, money, before, "reversed")
     return str(application)
 
@@ -130,7 +157,6 @@ async def _record_entry(
         by=acting.account,
         at=work.now,
     )
-    _require_repayments_covered_by_payments(money)
     await save_contract_money(work, money, before, kind)
     return case.subject
 
@@ -142,8 +168,3 @@ def _get_earliest_day_of_entry(money: ContractMoney, state: OrderState | None) -
         paid_days = (paid.on for paid in money.balance.orders.values() if paid.outcome == "paid" and paid.on)
         return max(ordered_on, min(paid_days, default=ordered_on))
     return state.on if state.on and not state.is_in_conflict else ordered_on
-
-
-def _require_repayments_covered_by_payments(money: ContractMoney) -> None:
-    if (balance := money.balance).repaid > balance.paid:
-        raise refusals.ContractPaymentWasRepaid

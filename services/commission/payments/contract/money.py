@@ -127,11 +127,12 @@ async def save_contract_money(
     await work.load_person_keys([derive_provider_encryption_key_id(case.registered.provider)])
     if cause in ("paid", "returned", "reversed"):
         _publish_changed_outcomes(work, case, before, balance)
-    _publish_balance(work, money, cause, movement=_find_movement(before, balance))
+    written_off = f"{balance.written_off - before.written_off:.2f}" if cause == "written-off" else ""
+    _publish_balance(work, money, cause, amount=written_off, movement=_find_movement(before, balance))
     if balance.due and (cause == "account" or money.account != money.get_account_of_order(balance.latest.order)):
         number, due, to = len(balance.orders) + 1, f"{balance.due:.2f}", money.account
         money.contract.order_payment(number, case.registered.provider, due, to, work.actor.account, work.now)
-        _publish_balance(work, money, "ordered", ordered=due)
+        _publish_balance(work, money, "ordered", amount=due)
     work.save_aggregate(money.contract)
     if balance.committed > before.committed and cause in ("reversed", "restored"):
         await record_grants_in_budgets(work, [case])
@@ -167,7 +168,7 @@ def _publish_balance(
     work: UnitOfWork,
     money: ContractMoney,
     cause: ContractBalanceCause,
-    ordered: str = "",
+    amount: str = "",
     movement: MoneyMovement | None = None,
 ) -> None:
     balance = money.balance
@@ -176,12 +177,13 @@ def _publish_balance(
         happened_at=work.now,
         cause=cause,
         order=balance.latest.path,
-        sum=ordered,
+        sum=amount,
         movement=movement,
         paid=f"{balance.paid:.2f}",
         repaid=f"{balance.repaid:.2f}",
         due=f"{balance.due:.2f}",
         owed=f"{balance.owed:.2f}",
+        written_off=f"{balance.written_off:.2f}",
         committed=f"{balance.committed:.2f}",
         is_revoked=money.contract.is_revoked,
         task=money.task,

@@ -41,10 +41,6 @@ class ContractRepaymentExceedsDebt(Refused):
     param_names = ("owed",)
 
 
-class ContractPaymentWasRepaid(Refused):
-    """The payment cannot be returned or reversed, because the payee has repaid money from it."""
-
-
 class ContractPaysNothingMore(Refused):
     """The account cannot be set, because the contract has nothing more to pay."""
 

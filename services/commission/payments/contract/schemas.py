@@ -34,7 +34,7 @@ class ContractOrderResponse(BaseModel):
 
 
 class ContractEntryResponse(BaseModel):
-    """A payment, a return or a repayment that an official recorded."""
+    """A payment, a return, a repayment or a write-off that an official recorded."""
 
     number: int
     kind: EntryKind
@@ -66,6 +66,7 @@ class ContractMoneyResponse(BaseModel):
     due: str
     owed: str
     repaid: str
+    written_off: str = Field(description="Overpaid, but no longer claimed")
     orders: list[ContractOrderResponse]
     entries: list[ContractEntryResponse]
 
@@ -75,7 +76,10 @@ async def build_contract_money_response(
 ) -> ContractMoneyResponse:
     case, balance = money.case, money.balance
     queue = await load_confirmation_queue(work, case.registered.provider)
-    sums = {name: f"{getattr(balance, name):.2f}" for name in ("granted", "sent", "paid", "due", "owed", "repaid")}
+    sums = {
+        name: f"{getattr(balance, name):.2f}"
+        for name in ("granted", "sent", "paid", "due", "owed", "repaid", "written_off")
+    }
     return ContractMoneyResponse(
         application=case.application,
         provider=case.registered.provider,

@@ -92,7 +92,7 @@ class _Replay:
         return {fund: share.sum for fund, share in self.shares.items() if share.sum and share.is_final == is_final}
 
     def _calculate_position(self, money: ContractBalance, reserved: Sums) -> Position:
-        balance = Balance(money.due, money.sent + money.paid, money.paid, money.owed, money.repaid)
+        balance = Balance(money.due, money.sent + money.paid, money.paid, money.owed, money.repaid, money.written_off)
         excess = {Fund(self.year, is_budgeted=False): money.due + money.outstanding - sum(reserved.values())}
         return split_balance(balance, add_sums(reserved, excess), self._spread)
 

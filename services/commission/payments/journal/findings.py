@@ -15,7 +15,7 @@ FindingKind = Literal["stopped-in-part", "two-accounts", "sent-too-much", "succe
 
 
 def iter_findings(chain: BenefitChain, contracts: Iterable[ContractBalance]) -> Iterator[FindingKind]:
-    if _has_sent_too_much(chain) or any(contract.outstanding > contract.granted for contract in contracts):
+    if _has_sent_too_much(chain) or any(one.outstanding - one.written_off > one.granted for one in contracts):
         yield "sent-too-much"
     if not chain.case.registered.predecessors:
         return

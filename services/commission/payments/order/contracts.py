@@ -14,7 +14,6 @@ from services.commission.payments.contract.money import find_contract_money, sav
 from services.commission.payments.order.lines import BenefitPaymentReference, PaymentOrder, PaymentOrderLine
 from services.commission.payments.outcome.commands import LineOutcome
 from services.commission.payments.outcome.domain import PaymentOutcomes
-from services.commission.payments.outcome.refusals import ReturnedPaymentWasRepaid
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.people.address import get_applicant_address
@@ -72,7 +71,7 @@ async def _load_order_whose_sum_was_erased(work: UnitOfWork, case: Case, number:
 async def record_report_on_contract(
     work: UnitOfWork, case: Case, path: str, outcomes: PaymentOutcomes, report: LineOutcome, agency: str
 ) -> None:
-    """Record a treasury's report, even one that contradicts an official. Raises ReturnedPaymentWasRepaid."""
+    """Record a treasury's report, even one that contradicts an official."""
     found = None if case.is_erased else await find_contract_money(work, case)
     money = replace(found, outcomes=outcomes) if found else None
     before = money.balance if money else None
@@ -83,6 +82,4 @@ async def record_report_on_contract(
     outcomes.record_outcome(path, report, agency, work.now)
     work.save_aggregate(outcomes)
     if money and before:
-        if money.balance.repaid > money.balance.paid:
-            raise ReturnedPaymentWasRepaid(line=report.line)
         await save_contract_money(work, money, before, report.outcome)

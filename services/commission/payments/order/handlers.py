@@ -101,7 +101,7 @@ async def report_outcomes(
             await _record_payment_as_paid_or_returned(work, acting, order, reported)
         except (refusals.OutcomeDateInFuture, refusals.OutcomeDateTooEarly) as refusal:
             refused.append(refusal.attach_to_field(f"/lines/{place}/on"))
-        except (refusals.PaymentAlreadyReturned, refusals.ReturnedPaymentWasRepaid) as refusal:
+        except refusals.PaymentAlreadyReturned as refusal:
             refused.append(refusal.attach_to_field(f"/lines/{place}/outcome"))
     raise_combined_request_errors(refused[:MAX_LINE_ERRORS_IN_RESPONSE])
     return order.path

@@ -42,12 +42,3 @@ class PaymentAlreadyReturned(Refused):
     """
 
     param_names = ("line",)
-
-
-class ReturnedPaymentWasRepaid(Refused):
-    """A treasury cannot report this payment as returned by the bank, because the recipient has already repaid it.
-
-    The repayment was recorded after the payment turned out to be an overpayment.
-    """
-
-    param_names = ("line",)
