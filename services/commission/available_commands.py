@@ -18,6 +18,7 @@ from services.commission.contract.available_commands import (
 )
 from services.commission.contract.domain import GrantContract, contract_stream_id
 from services.commission.decisions.determination.available_commands import offer_grant_or_refuse_commands
+from services.commission.decisions.reduction.available_commands import offer_to_undo_reductions
 from services.commission.decisions.result.available_commands import offer_result_document_commands
 from services.commission.decisions.review.available_commands import (
     offer_recalculation_and_review,
@@ -93,6 +94,7 @@ async def _offer_decision_and_benefit_commands(
     offers = await show_causes_on_grant_forms(work, case, offers, language)
     entitlement = await work.find_aggregate(Entitlement, Entitlement.create_id(case.application)) if gives else None
     if entitlement:
+        offers += await offer_to_undo_reductions(work, case, entitlement, language)
         payout = await plan_payout(work, case, entitlement, today)
         offers += offer_entitlement_commands(await load_chain(work, case, entitlement), payout, language)
         offers += await offer_recalculation_and_review(work, case, today, language)
