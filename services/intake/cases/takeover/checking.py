@@ -256,7 +256,7 @@ class RowChecker:
             applications += await query_applications_by_member(self.work.store, draft.keyed.marks)
         cases = [await load_case(self.work, application) for application in applications]
         own = (case for case in cases if case.registered.provider == self.editions.provider)
-        return [(case.registered.number, claim) for case in own if (claim := find_claim(case))]
+        return [(case.registered.number, claim) for case in own if (claim := find_claim(case, draft.keyed.marks))]
 
 
 def _get_field_of_key(keyed: KeyedRow, key: str) -> str:

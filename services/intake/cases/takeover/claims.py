@@ -1,5 +1,6 @@
 """Finds out whether a row states an application or a benefit that the same person already has."""
 
+from collections.abc import Collection
 from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
@@ -12,7 +13,7 @@ from shared.case.money.coverage import CoveredPeriod, list_held_months, list_per
 from shared.case.money.earlier_standing import complete_kept_months
 from shared.case.money.granted_sum import has_ended_with_grant
 from shared.case.money.payment_status import calculate_payment_status
-from shared.case.money.recalculations import get_current_benefit
+from shared.case.money.recalculations import find_household_of_month, get_current_benefit
 from shared.case.successors import find_grant_replaced_event, get_year_that_grant_counts_for
 from shared.case.takeover import get_old_grant
 from shared.contracts.commission import ApplicationDetermined, ContractSigned
@@ -57,8 +58,11 @@ class Claim(NamedTuple):
         return self.procedure == other.procedure and self.benefit is None and other.benefit is None
 
 
-def find_claim(case: Case) -> Claim | None:
-    """Return None for a case that holds nothing any more."""
+def find_claim(case: Case, marks: Collection[str] = ()) -> Claim | None:
+    """Return None for a case that holds nothing any more.
+
+    A recalculation can change the household. With `marks`, the claim has only the months that include one of these people.
+    """
     if is_annulled(case) or find_grant_replaced_event(case):
         return None
     takeover, record, grant = case.registered.takeover, case.registered.old_record, get_old_grant(case)
@@ -74,10 +78,15 @@ def find_claim(case: Case) -> Claim | None:
     is_once_a_year = case.procedure.gives and case.procedure.gives.once_a_year
     year = get_year_that_grant_counts_for(case, decided_at, gives) if is_once_a_year else None
     standing = complete_kept_months(case, gives, calculate_payment_status(case, gives))
-    periods = list_periods(
-        get_benefit_definition(case.procedure, gives), gives, list_held_months(gives, standing), year
-    )
+    months = list_held_months(gives, standing)
+    if marks and gives.schedule is not None and case.registered.applicant.mark not in marks:
+        months = {month for month in months if _includes_any(case, month if gives.every else date.max, marks)}
+    periods = list_periods(get_benefit_definition(case.procedure, gives), gives, months, year)
     return claim._replace(benefit=gives.what, periods=frozenset(periods))
+
+
+def _includes_any(case: Case, month: date, marks: Collection[str]) -> bool:
+    return any(member.mark in marks for member in find_household_of_month(case, month))
 
 
 def _find_contract(case: Case) -> HeldContract | None:

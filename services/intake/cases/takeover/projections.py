@@ -3,8 +3,11 @@
 from collections.abc import Sequence
 from uuid import UUID
 
+from shared.case.case import Case
+from shared.case.money.recalculations import list_recalculations
 from shared.case.projections import ProjectionContext, load_projection_context
 from shared.contracts.intake import AnyRegistered, RegistrationCorrected
+from shared.contracts.recalculations import BenefitRecalculated
 from shared.contracts.topics import BY_TYPE
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.store.event_store import EventRow, EventStore
@@ -18,13 +21,21 @@ APPLICATIONS_BY_MEMBER_SQL = "select subject from views.households where mark = 
 
 
 def may_change_household(row: EventRow) -> bool:
-    return issubclass(BY_TYPE[row.source_service, row.type].fact, AnyRegistered | RegistrationCorrected)
+    return issubclass(
+        BY_TYPE[row.source_service, row.type].fact, AnyRegistered | RegistrationCorrected | BenefitRecalculated
+    )
+
+
+def list_all_members(case: Case) -> list[str]:
+    """Return the pseudonyms of the members that the application or any recalculation names."""
+    households = (case.household, *(change.household or () for change in list_recalculations(case)))
+    return sorted({member.mark for household in households for member in household if member.mark})
 
 
 def build_household_rows(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
     case = context.get_case("intake", subject, rows)
-    members = () if case.is_erased else case.household
-    return [{"subject": subject, "person": case.person, "mark": member.mark} for member in members if member.mark]
+    marks = [] if case.is_erased else list_all_members(case)
+    return [{"subject": subject, "person": case.person, "mark": mark} for mark in marks]
 
 
 HOUSEHOLDS_PROJECTION = Projection(
@@ -34,6 +45,7 @@ HOUSEHOLDS_PROJECTION = Projection(
     load_projection_context,
     build_household_rows,
     person_column="person",
+    fold_version=2,
 )
 
 
