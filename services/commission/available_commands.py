@@ -97,8 +97,7 @@ async def _offer_decision_and_benefit_commands(
         offers += await offer_to_undo_reductions(work, case, entitlement, language)
         payout = await plan_payout(work, case, entitlement, today)
         offers += offer_entitlement_commands(await load_chain(work, case, entitlement), payout, language)
-        offers += await offer_recalculation_and_review(work, case, today, language)
-    return offers
+    return offers + await offer_recalculation_and_review(work, case, today, language)
 
 
 async def offer_sitting_commands(

@@ -39,7 +39,7 @@ async def require_journal_to_agree(district: District) -> None:
     after: str | None = ""
     while after is not None:
         problems, after = await get_journal(district.office.node).check(after, 100)
-        assert problems == []
+        assert problems == [], problems
 
 
 async def recalculate(

@@ -68,11 +68,14 @@ class _CaseView:
     async def fetch_result_sections(self, state: CaseState) -> dict[str, object]:
         visit, application = self.visit, self.application
         may_be_concluded = "timeline" not in state or any(e["event"] == "ExpertiseConcluded" for e in state["timeline"])
+        is_reviewable = bool(
+            state.get("given") or (state.get("is_calculated") and state["status"]["code"] == "refused")
+        )
         reads = {
             "expertise": fetch_case_expertise(visit, application, may_be_concluded=may_be_concluded),
             "verdict": self._fetch_commission_verdict(state),
             "calculations": fetch_calculations(visit, application, state),
-            "review": fetch_benefit_review(visit, application, is_granted=bool(state.get("given"))),
+            "review": fetch_benefit_review(visit, application, is_reviewable=is_reviewable),
             "contract": self._fetch_signed_contract(state),
             "granting": self._fetch_list_granting_progress(state),
         }

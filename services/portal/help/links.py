@@ -53,6 +53,7 @@ GUIDE_SECTIONS_BY_PATH: dict[str, dict[str, str]] = {
     "/benefit-reviews*": {ANY_ROLE: "head#benefit-review"},
     "/cases/*/undo-reduction": {ANY_ROLE: "head#recalculate"},
     "/cases/*/keep-benefit": {ANY_ROLE: "head#benefit-review"},
+    "/cases/*/keep-refusal": {ANY_ROLE: "head#benefit-review"},
     "/cases/*/recalculate-benefit": {ANY_ROLE: "head#recalculate"},
     "/cases/*/refuse-service": {ANY_ROLE: "head#refuse"},
     "/cases/*/object": {ANY_ROLE: "applicant#object"},

@@ -30,8 +30,8 @@ async def count_benefit_reviews(visit: PortalRequestContext) -> int:
     return found["count"] if found else 0
 
 
-async def fetch_benefit_review(visit: PortalRequestContext, application: UUID, *, is_granted: bool) -> object:
-    if not (visit.is_official and is_granted):
+async def fetch_benefit_review(visit: PortalRequestContext, application: UUID, *, is_reviewable: bool) -> object:
+    if not (visit.is_official and is_reviewable):
         return None
     return await none_if_unavailable(
         visit.api.read("/api/commission/v1/applications/{application}/benefit-review", application=application)
@@ -39,4 +39,8 @@ async def fetch_benefit_review(visit: PortalRequestContext, application: UUID, *
 
 
 def is_review_command(command: AvailableCommandResponse) -> bool:
-    return (command["name"], command["item"]) in (("recalculate-benefit", "review"), ("keep-benefit", None))
+    return (command["name"], command["item"]) in (
+        ("recalculate-benefit", "review"),
+        ("keep-benefit", None),
+        ("keep-refusal", None),
+    )

@@ -91,13 +91,15 @@ benefit-review-raise-all: {kk: "Осындай көмектің бәрін бі�
 benefit-reviews: {kk: "Қайта қаралатын көмек", ru: "Помощь на пересмотр", en: "Benefits to review"}
 benefit-reviews-count: {kk: "Қайта қаралатын көмек: {0}", ru: "Помощь на пересмотр: {0}", en: "Benefits to review: {0}"}
 benefit-reviews-how:
-  kk: "Есепте қолданылған деректер өзгерді. Қайта есептелгенше бұрынғы сомалар төленеді."
-  ru: "Данные, взятые для расчёта, изменились. До перерасчёта выплачиваются прежние суммы."
-  en: "Something that the calculation used has changed. The old sums are paid until they are recalculated."
+  kk: "Есепте қолданылған деректер өзгерді. Қайта қаралғанша бұрынғы сомалар мен бас тартулар күшінде қалады."
+  ru: "Данные, взятые для расчёта, изменились. До пересмотра прежние суммы и отказы остаются в силе."
+  en: "Something that the calculation used has changed. The old sums and refusals stand until they are reviewed."
 benefit-reviews-none: {kk: "Қайта қарауды күтіп тұрған көмек жоқ.", ru: "Помощи, которая ждёт пересмотра, нет.", en: "No benefit waits for a review."}
 benefit-reviews-closed: {kk: "Қайта қаралып, өзгеріссіз қалдырылды", ru: "Пересмотрено и оставлено без изменений", en: "Reviewed and left unchanged"}
 review-cause-member-reported: {kk: "Отбасы мүшесі туралы мән-жай", ru: "Обстоятельство о члене семьи", en: "A circumstance about a family member"}
 review-cause-report-withdrawn: {kk: "Отбасы мүшесі туралы мән-жай алынып тасталды", ru: "Обстоятельство о члене семьи снято", en: "A family member's circumstance was lifted"}
+refusal-review: {kk: "Осы бас тартуды қайта қараңыз", ru: "Пересмотрите этот отказ", en: "Review this refusal"}
+review-cause-refusal-outdated: {kk: "Бас тартудан кейін көрсеткіш өзгерді", ru: "После отказа изменился показатель", en: "A figure has changed since the refusal"}
 review-cause-figure-corrected: {kk: "Көрсеткіш өзгерді", ru: "Показатель изменился", en: "A figure has changed"}
 review-cause-recalculation-not-repeated: {kk: "Жаңа шешімде бұрынғы қайта есептеу жоқ", ru: "В новом решении нет прежнего перерасчёта", en: "The new decision lacks an earlier recalculation"}
 review-cause-answer-not-carried-on: {kk: "Кейінгі айларда бұрынғы жауаптар қалды", ru: "В следующих месяцах остались прежние ответы", en: "Later months still have the old answers"}

@@ -18,6 +18,16 @@ commands:
     fields:
       reasons: {title: {kk: "Қайта есептеу неге қажет емес", ru: "Почему перерасчёт не нужен", en: "Why no recalculation is needed"}}
       causes_digest: {title: {kk: "Көрсетілген себептер", ru: "Показанные причины", en: "The causes that were shown"}}
+  keep-refusal:
+    title: {kk: "Бас тартуды күшінде қалдыру", ru: "Оставить отказ в силе", en: "Let the refusal stand"}
+    effect:
+      kk: "Қайта қарау аяқталады. Көрсеткіш тағы түзетілсе, ол қайта ашылады."
+      ru: "Пересмотр завершится. Новое исправление показателя откроет его снова."
+      en: "The review ends. Another correction of a figure opens it again."
+    done: {kk: "Қайта қарау аяқталды", ru: "Пересмотр завершён", en: "The review has ended"}
+    fields:
+      reasons: {title: {kk: "Бас тарту неге күшінде қалады", ru: "Почему отказ остаётся в силе", en: "Why the refusal stands"}}
+      causes_digest: {title: {kk: "Көрсетілген себептер", ru: "Показанные причины", en: "The causes that were shown"}}
   apply-corrected-figures:
     title: {kk: "Көмекті түзетілген көрсеткіштер бойынша арттыру", ru: "Повысить помощь по исправленным показателям", en: "Raise benefits to the corrected figures"}
     effect:

@@ -9,9 +9,12 @@ import pytest
 
 from services.commission.benefits.entitlement import indexation
 from services.commission.decisions.review import subscription
+from services.intake.cases.takeover.claims import find_claim
+from services.intake.cases.takeover.projections import list_all_members
 from shared.case.money.payment_status import get_granted_sum_by_month
-from shared.case.money.recalculations import get_current_benefit
+from shared.case.money.recalculations import find_household_of_month, get_current_benefit
 from shared.contracts.intake import ApplicantErased, FigureSet
+from shared.contracts.successors import DecisionCancelled
 from tests.commission.calculated import MONTHLY, NAMED, require_journal_to_agree
 from tests.commission.district import IINS, District
 from tests.commission.lists import load_memorial_days_edition
@@ -221,6 +224,45 @@ async def test_index_that_a_file_corrects_raises_a_fixed_benefit(
     assert await district.issue_pay_list() == [(0, "900.00")]
     assert await list_causes(district) == []
     await require_journal_to_agree(district)
+
+
+async def test_refusal_is_reviewed_while_a_corrected_figure_would_grant(district: District) -> None:
+    """Each of the three has 42,000 a month."""
+    office = district.office
+    grounds = [{"code": "rich", "when": f"{SHORTFALL} <= 0", **TITLE}, {"code": "forged", **TITLE}]
+    await district.publish_edition(False, what=BENEFITS, fields=FIELDS, grounds=grounds, once_a_year=None)
+    families = [
+        await district.create_application(n, n + 1, n + 2, answers=build_answers(2, 378_000)) for n in (0, 3, 6)
+    ]
+    for family, ground in zip(families, ("rich", "rich", "forged"), strict=True):
+        await office.post_ok(HEAD, f"/determinations/{family}/refusal", ground=ground, reasons="-")
+    await enter_figure(district, "42000.00")
+    assert await list_causes(district) == []
+    await enter_figure(district, "43000.00")
+    assert await list_causes(district) == ["refusal-outdated"] * 2
+
+    kept, cancelled, _ = families
+    assert "keep-refusal" in [one["name"] for one in await office.get_json(HEAD, f"/applications/{kept}/commands")]
+    closure = f"/applications/{kept}/benefit-review/closure"
+    assert (await office.post(EXECUTOR, closure, reasons="-")).status_code == 403
+    await office.post_ok(HEAD, closure, reasons="-")
+    successor = await create_successor(district, cancelled)
+    cancellation = DecisionCancelled(happened_at=office.clock.at, successor=successor, number="SZK/2016/000004")
+    await office.deliver_event("intake", str(cancelled), cancellation, cancelled)
+    assert await list_causes(district) == []
+    assert await grant(district, successor, "help") is None
+    assert await get_thousands(district, successor) == [3, 3, 3]
+
+
+async def test_import_sees_each_member_only_in_their_months(district: District) -> None:
+    family = await grant_family(district)
+    await recalculate(district, family, 6, SPOUSE, NEWBORN)
+    case = await load_current_case(district, family)
+    members = (*case.household, find_household_of_month(case, date(2016, 6, 1))[-1])
+    claims = [find_claim(case, [member.mark]) for member in members]
+    months = [{date(2016, month, 1) for month in run} for run in ((4, 5, 6), (4, 5), (6,))]
+    assert [claim and claim.periods for claim in claims] == months
+    assert list_all_members(case) == sorted(member.mark for member in members)
 
 
 async def test_building_the_list_changes_no_benefit(district: District) -> None:

@@ -7,6 +7,7 @@ from services.commission.decisions.recalculation.available_commands import offer
 from services.commission.decisions.recalculation.facts import build_answers, list_members
 from services.commission.decisions.recalculation.in_force import has_recalculable_benefit
 from services.commission.decisions.review.handlers import keep_benefit
+from services.commission.decisions.review.refused import find_calculation_behind_refusal
 from services.commission.decisions.review.review import Review, find_causes_before_grant, load_review
 from shared.case.case import Case
 from shared.case.disputes.reduction import find_open_reduction_hearing
@@ -41,7 +42,7 @@ async def offer_recalculation_and_review(
     summary = {"review_causes": " ".join(cause.describe(language) for cause in review.causes)}
     offers = [replace(offer, summary_values={**summary, **offer.summary_values}) for offer in offers]
     keep = CandidateCommand(
-        "keep-benefit",
+        "keep-refusal" if find_calculation_behind_refusal(case) else "keep-benefit",
         keep_benefit,
         {"application": case.application},
         preset_fields={"causes_digest": review.digest},

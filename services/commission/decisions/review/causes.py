@@ -9,7 +9,12 @@ from shared.texts.languages import Language
 from shared.texts.texts import format_month_run, load_display_names
 
 CauseKind = Literal[
-    "member-reported", "report-withdrawn", "figure-corrected", "recalculation-not-repeated", "answer-not-carried-on"
+    "member-reported",
+    "report-withdrawn",
+    "figure-corrected",
+    "recalculation-not-repeated",
+    "answer-not-carried-on",
+    "refusal-outdated",
 ]
 
 

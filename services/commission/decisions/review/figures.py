@@ -9,12 +9,12 @@ from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTACLES, replace_schedule
 from services.commission.decisions.recalculation.calculation import recalculate_from_month, split_into_periods
 from services.commission.decisions.recalculation.refusals import MonthOutsideBenefit
-from services.commission.decisions.review.causes import Cause
+from services.commission.decisions.review.causes import Cause, CauseKind
 from shared.case.case import Case
 from shared.case.money.figures import load_entered_reference_amounts
 from shared.case.money.payment_status import get_granted_sum_by_month
 from shared.case.money.recalculations import find_calculation_of_month, find_household_of_month, list_recalculations
-from shared.contracts.calculation import CalculatedPayment, FigureUsed
+from shared.contracts.calculation import CalculatedPayment, Calculation, FigureUsed
 from shared.contracts.commission import ApplicationDetermined, Giving
 from shared.contracts.recalculations import BenefitRecalculated
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -36,10 +36,19 @@ class FigureCheck:
     only_raises: bool = True
 
     def add_cause(self, used: FigureUsed, tenge: Decimal, months: Iterable[date]) -> None:
-        origin = f"{used.code} {used.tenge} {tenge:.2f}"
-        params = {"figure": get_reference_amount_title(used.code), "old": used.tenge, "new": f"{tenge:.2f}"}
-        cause = self.causes.setdefault(origin, Cause("figure-corrected", origin, {}, params))
-        cause.edits.update({month: {} for month in months})
+        cause = build_figure_cause("figure-corrected", used, tenge, months)
+        self.causes.setdefault(cause.origin, cause).edits.update(cause.edits)
+
+
+def build_figure_cause(kind: CauseKind, used: FigureUsed, tenge: Decimal, months: Iterable[date]) -> Cause:
+    params = {"figure": get_reference_amount_title(used.code), "old": used.tenge, "new": f"{tenge:.2f}"}
+    return Cause(kind, f"{used.code} {used.tenge} {tenge:.2f}", {month: {} for month in months}, params)
+
+
+def find_changed_figures(used: Calculation, entered: OperatorEnteredReferenceAmounts) -> dict[FigureUsed, Decimal]:
+    """Return the calculation's figures that have another value today, with that value."""
+    current = {figure: find_reference_amount(figure.code, figure.day, entered) for figure in used.figures}
+    return {figure: now.tenge for figure, now in current.items() if now and now.tenge != Decimal(figure.tenge)}
 
 
 async def check_figures(work: UnitOfWork, case: Case, entitlement: Entitlement, months: Sequence[date]) -> FigureCheck:
@@ -48,7 +57,7 @@ async def check_figures(work: UnitOfWork, case: Case, entitlement: Entitlement, 
         return _check_multiple_of_index(work, case, entitlement.gives, months, entered)
     check = FigureCheck()
     for period in split_into_periods(case, months):
-        changed = {month: _find_changed_figures(case, month, entered) for month in period}
+        changed = {month: _find_changed_figures_of_month(case, month, entered) for month in period}
         if any(changed.values()):
             await _check_period(work, case, entitlement, changed, check)
     return check
@@ -80,17 +89,15 @@ def get_day_of_decision(case: Case) -> date:
     return case.calendar.to_local_date(decision.happened_at)
 
 
-def _find_changed_figures(
+def _find_changed_figures_of_month(
     case: Case, month: date, entered: OperatorEnteredReferenceAmounts
 ) -> dict[FigureUsed, Decimal]:
-    """Return the figures behind a month's sum that have another value today, with that value."""
     used = find_calculation_of_month(case, month)
     for calculation in reversed([one.calculation for one in list_recalculations(case) if one.calculation]):
         if calculation is used or any(payment.month == month for payment in calculation.payments):
             used = calculation
             break
-    current = {figure: find_reference_amount(figure.code, figure.day, entered) for figure in used.figures}
-    changed = {figure: now.tenge for figure, now in current.items() if now and now.tenge != Decimal(figure.tenge)}
+    changed = find_changed_figures(used, entered)
     return {figure: tenge for figure, tenge in changed.items() if figure.day == month} or changed
 
 

@@ -1,4 +1,4 @@
-"""The command that ends a benefit's review without a recalculation."""
+"""The command that ends a review and leaves the benefit or the refusal as it is."""
 
 from uuid import UUID
 
@@ -6,9 +6,12 @@ from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.decisions.recalculation.handlers import load_case_as_deciding_official
 from services.commission.decisions.review.commands import KeepBenefit
 from services.commission.decisions.review.refusals import NothingToReview, ReviewCausesChanged
+from services.commission.decisions.review.refused import find_calculation_behind_refusal
 from services.commission.decisions.review.review import load_review
+from shared.case.case import Case
+from shared.case.loading import load_case
 from shared.contracts.personal import Personal
-from shared.identity.roles import OFFICIAL_ROLES
+from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
@@ -16,9 +19,9 @@ from shared.web.commands import ActorContext
 router = CommandRouter(prefix=COMMISSION_API_PREFIX + "/applications/{application}", tags=["determinations"])
 
 
-@router.command("/benefit-review/closure", "End a benefit's review without changing it", roles=OFFICIAL_ROLES)
+@router.command("/benefit-review/closure", "End a review without changing the decision", roles=OFFICIAL_ROLES)
 async def keep_benefit(work: UnitOfWork, acting: ActorContext, application: UUID, command: KeepBenefit) -> str:
-    case = await load_case_as_deciding_official(work, acting, application)
+    case = await _load_case_as_reviewer(work, acting, application)
     review = await load_review(work, case)
     if not review.causes:
         raise NothingToReview
@@ -28,3 +31,13 @@ async def keep_benefit(work: UnitOfWork, acting: ActorContext, application: UUID
     review.log.keep_benefit(tuple(cause.key for cause in review.causes), reasons, acting.account, work.now)
     work.save_aggregate(review.log)
     return case.subject
+
+
+async def _load_case_as_reviewer(work: UnitOfWork, acting: ActorContext, application: UUID) -> Case:
+    """Only the head can cancel a refusal, so the head reviews it, whoever made it."""
+    case = await load_case(work, application)
+    if not find_calculation_behind_refusal(case):
+        return await load_case_as_deciding_official(work, acting, application)
+    acting.caller.require_service_provider_role(Role.HEAD, provider=case.registered.provider)
+    acting.set_actor_role(work, Role.HEAD, provider=case.registered.provider)
+    return case

@@ -1,4 +1,4 @@
-"""The read model of the benefits that can come to need a review, with the kinds of their open causes."""
+"""The read model of the benefits and refusals that can come to need a review, with the kinds of their open causes."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -14,12 +14,14 @@ from services.commission.decisions.determination.handlers import OFFICIAL_DECISI
 from services.commission.decisions.review.causes import CauseKind
 from services.commission.decisions.review.domain import ReviewLog
 from services.commission.decisions.review.figures import get_day_of_decision
+from services.commission.decisions.review.refused import find_calculation_behind_refusal
 from services.commission.decisions.review.review import find_reviewable_benefit, load_review
 from shared.case.loading import load_case
 from shared.case.money.figures import build_subject_id_for_reference_amounts
 from shared.case.successors import find_decision_cancelled_event
-from shared.contracts.commission import ApplicationDetermined, PaymentMade
-from shared.contracts.intake import ApplicantErased, FigureSet
+from shared.contracts.commission import ApplicationDecided, ApplicationDetermined, PaymentMade
+from shared.contracts.hearing import RefusalIntended
+from shared.contracts.intake import ApplicantErased, ApplicationRefused, FigureSet
 from shared.contracts.payment_orders import PaymentConfirmed
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.projections.sequential import SequentialTables
@@ -53,6 +55,9 @@ TO_RAISE_SQL = (
     " order by number, subject limit $2"
 )
 MAX_BENEFITS_PER_ORDER = 10_000
+DECIDING_EVENTS = frozenset(
+    event.name() for event in (ApplicationDetermined, ApplicationDecided, ApplicationRefused, RefusalIntended)
+)
 FREQUENT_EVENTS_WITHOUT_EFFECT = frozenset({PaymentMade.name(), PaymentConfirmed.name()})
 
 
@@ -74,16 +79,23 @@ class ReviewRow(NamedTuple):
 
 async def project_review(work: UnitOfWork, subject: str) -> ReviewRow | None:
     case = await load_case(work, subject)
-    if find_reviewable_benefit(case) is None:
+    refusal = find_calculation_behind_refusal(case)
+    if not (refusal or find_reviewable_benefit(case)):
         return None
     figures = build_subject_id_for_reference_amounts(case.edition.act.code)
     entries = len(await work.load_events(figures))  # Counted first, so that the review has seen at least these.
     review = await load_review(work, case)
     cancellations = (find_decision_cancelled_event(link.case) for link in (await load_chain(work, case)).links)
+    if refusal:
+        office = case.registered.provider
+        figure_days = [figure.day for figure in refusal.figures]
+    else:
+        office = case.get_step_office(case.get_current_step(OFFICIAL_DECISION_STEP_KIND))
+        figure_days = [get_day_of_decision(case), *review.facts]
     return ReviewRow(
         subject=subject,
         provider=case.registered.provider,
-        office=case.get_step_office(case.get_current_step(OFFICIAL_DECISION_STEP_KIND)),
+        office=office,
         number=case.registered.number,
         kinds=sorted({cause.kind for cause in review.causes}),
         can_be_raised=bool(review.indexations),
@@ -96,7 +108,7 @@ async def project_review(work: UnitOfWork, subject: str) -> ReviewRow | None:
         ],
         figures=figures,
         figure_entries=entries,
-        last_figure_day=max([get_day_of_decision(case), *review.facts]),
+        last_figure_day=max(figure_days),
         files_digest=compute_digest_of_figure_files(),
     )
 
@@ -110,7 +122,7 @@ async def find_touched_subjects(store: EventStore, events: Sequence[EventRow]) -
         rows += await store.pool.fetch(BY_FIGURE_SQL, event.subject, since, await _count_entries(store, event))
     if any(event.type == ApplicantErased.name() for event in events):
         rows += await store.pool.fetch(ABOUT_MEMBERS_SQL)
-    decided = {event.subject for event in events if event.subject and event.type == ApplicationDetermined.name()}
+    decided = {event.subject for event in events if event.subject and event.type in DECIDING_EVENTS}
     return decided | {row["subject"] for row in rows}
 
 

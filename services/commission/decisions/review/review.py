@@ -16,6 +16,7 @@ from services.commission.decisions.review.changed_answers import AnswerHistory, 
 from services.commission.decisions.review.domain import ReviewLog
 from services.commission.decisions.review.figures import check_figures, get_day_of_decision
 from services.commission.decisions.review.members import collect_members, find_member_causes
+from services.commission.decisions.review.refused import find_calculation_behind_refusal, find_causes_of_refusal
 from shared.case.case import Case
 from shared.case.money.payment_status import list_payment_months
 from shared.case.money.recalculations import (
@@ -68,6 +69,10 @@ def find_reviewable_benefit(case: Case) -> Giving | None:
 
 
 async def load_review(work: UnitOfWork, case: Case) -> Review:
+    if used := find_calculation_behind_refusal(case):
+        review = Review(await load_review_log(work, case))
+        review.add_causes(await find_causes_of_refusal(work, case, used))
+        return review
     if not (find_reviewable_benefit(case) and await is_benefit_in_force(work, case)):
         return Review(ReviewLog(case.application))
     entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(case.application))
