@@ -117,7 +117,7 @@ def differs_from_register(sources: Sources, subject: str, entries: Sequence[Entr
         return False
     cases = sources.list_cases(subject)
     case = cases[-1]
-    if find_standing_revocation(case) and is_money_revoked(case) and _add_up(entries, FIGURES["due"]):
+    if find_standing_revocation(case) and is_money_revoked(case) and _is_more_than_refund_due(entries):
         return True
     if not (has_ended_with_grant(case) and (granted := get_granted_sum(case))):
         return False
@@ -126,6 +126,16 @@ def differs_from_register(sources: Sources, subject: str, entries: Sequence[Entr
         return _differs_after_rebalancing(sources, subject, entries, Decimal(granted))
     states = _iter_states_with_whole_grant(sources, subject, cases, entries)
     return any(_add_up(state, FIGURES["committed"]) != Decimal(granted) for state in states)
+
+
+def _is_more_than_refund_due(entries: Sequence[Entry]) -> bool:
+    """A revoked grant has only one thing to pay: what was repaid beyond the money that the payee got."""
+    by_case = defaultdict[UUID | None, list[Entry]](list)
+    for entry in entries:
+        by_case[entry.application].append(entry)
+    refund = Figure({"repaid": 1, "returned": 1, "sent": -1})
+    refunds = sum(max(_add_up(own, refund), ZERO) for own in by_case.values())
+    return _add_up(entries, FIGURES["due"]) not in (ZERO, refunds)
 
 
 def _differs_after_rebalancing(sources: Sources, subject: str, entries: Sequence[Entry], granted: Decimal) -> bool:
