@@ -72,9 +72,10 @@ def iter_reductions(case: Case) -> Iterator[Reduction]:
 def _undoes(change: object, reduction: UUID, since: date, before: Case) -> bool:
     """An ordinary recalculation undoes a reduction too, if it brings back both the answers and the sums."""
     earlier = get_current_benefit(before)
-    if not (is_recalculation_by_official(change) and change.gives and change.calculation and earlier):
+    if not (is_recalculation_by_official(change) and change.gives and earlier):
         return False
-    has_old_answers = change.calculation.answers == find_calculation_of_month(before, since).answers
+    used = change.calculation
+    has_old_answers = used is None or used.answers == find_calculation_of_month(before, since).answers
     is_restored = has_old_answers and not lowers_a_payment(change.gives, earlier)
     return change.since == since and (change.undoes == reduction or is_restored)
 

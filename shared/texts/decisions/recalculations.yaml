@@ -2,9 +2,9 @@ commands:
   recalculate-benefit:
     title: {kk: "Көмекті қайта есептеу", ru: "Пересчитать помощь", en: "Recalculate the benefit"}
     effect:
-      kk: "Таңдалған айдан бастап төлемдер жаңа жауаптар бойынша есептеледі. Алдымен жаңа соманы көресіз. Төлем азайса, өтініш беруші алдын ала қарсылық білдіре алады. Төлем артса және екінші қызметкердің растауы қосылған болса, төлемдер соны күтеді."
-      ru: "С выбранного месяца выплаты рассчитают по новым ответам. Сначала вы увидите новую сумму. Если выплата уменьшается, заявитель сможет заранее возразить. Если она растёт и включено подтверждение вторым сотрудником, выплаты будут ждать его."
-      en: "From the chosen month, the payments follow the new answers. You see the new total first. If a payment falls, the applicant may object beforehand. If one rises and a second official must confirm, the payments wait for that."
+      kk: "Таңдалған айдан бастап төлемдер жаңа деректер бойынша есептеледі. Алдымен жаңа соманы көресіз. Төлем азайса, өтініш беруші алдын ала қарсылық білдіре алады. Төлем артса және екінші қызметкердің растауы қосылған болса, төлемдер соны күтеді."
+      ru: "С выбранного месяца выплаты рассчитают по новым данным. Сначала вы увидите новую сумму. Если выплата уменьшается, заявитель сможет заранее возразить. Если она растёт и включено подтверждение вторым сотрудником, выплаты будут ждать его."
+      en: "From the chosen month, the payments follow the new answers and figures. You see the new total first. If a payment falls, the applicant may object beforehand. If one rises and a second official must confirm, the payments wait for that."
     done: {kk: "Жазылды. Өтініш берушіге хабарланады", ru: "Записано. Заявителю сообщат", en: "Recorded. The applicant is told"}
     fields:
       since:
@@ -30,9 +30,9 @@ problems:
   nothing-to-recalculate:
     title: {kk: "Бұл істе қайта есептейтін ештеңе жоқ", ru: "В этом деле нечего пересчитывать", en: "This case has no benefit that can be recalculated"}
     fix:
-      kk: "Тек жауаптар бойынша есептелген, күшіндегі көмек қайта есептеледі. Шешім әлі хабарланбаса, оны түзетіңіз."
-      ru: "Пересчитать можно только действующую помощь, рассчитанную по ответам. Если о решении ещё не сообщили, исправьте его."
-      en: "Only a benefit that is in force and calculated from answers can be. If the applicant has not been told yet, correct the decision."
+      kk: "Тек жауаптар немесе кейін түзетілген АЕК бойынша есептелген, күшіндегі көмек қайта есептеледі. Шешім әлі хабарланбаса, оны түзетіңіз."
+      ru: "Пересчитать можно только действующую помощь, рассчитанную по ответам или по МРП, который затем исправили. Если о решении ещё не сообщили, исправьте его."
+      en: "The benefit must be in force, and calculated from answers or from an MCI that was corrected since. If the applicant has not been told yet, correct the decision."
   month-outside-benefit:
     title: {kk: "Бұл айда көмек төленбейді", ru: "В этом месяце помощь не выплачивается", en: "The benefit has no payment in this month"}
     fix: {kk: "Төлем айларының бірін таңдаңыз.", ru: "Выберите один из месяцев выплаты.", en: "Choose one of its months."}

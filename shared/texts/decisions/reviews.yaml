@@ -40,6 +40,10 @@ commands:
       benefits: {title: {kk: "Істер саны", ru: "Число дел", en: "Number of cases"}}
 
 problems:
+  index-applies-to-whole-benefit:
+    title: {kk: "Түзетілген АЕК бүкіл көмекке қолданылады", ru: "Исправленный МРП применяется ко всей помощи", en: "The corrected MCI applies to the whole benefit"}
+    detail: {kk: "Бірінші айдың басы: {first}.", ru: "Начало первого месяца: {first}.", en: "Its first month begins on {first}."}
+    fix: {kk: "Бірінші айды көрсетіңіз, жауаптар мен отбасы құрамын жібермеңіз.", ru: "Укажите первый месяц, без ответов и состава семьи.", en: "Give the first month, without answers or a household."}
   nothing-to-review:
     title: {kk: "Бұл көмекті қайта қарауға себеп жоқ", ru: "Причин пересматривать эту помощь нет", en: "This benefit has no cause for a review"}
     fix: {kk: "Істі қайта ашыңыз: қайта қарау аяқталған болуы мүмкін.", ru: "Откройте дело заново: возможно, пересмотр уже завершён.", en: "Open the case again. The review may have ended already."}

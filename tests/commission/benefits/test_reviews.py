@@ -1,6 +1,6 @@
 """Three people with 180,000 tenge of income in a quarter get 60,000 a month from April to June, at a line of 40,000."""
 
-from datetime import date
+from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
 from typing import Any
 from uuid import UUID
@@ -19,6 +19,7 @@ from tests.commission.calculated import MONTHLY, NAMED, require_journal_to_agree
 from tests.commission.district import IINS, District
 from tests.commission.lists import load_memorial_days_edition
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
+from tests.commission.revocations import complain, decide
 from tests.commission.successors import TITLE, create_successor, grant, load_current_case, replace_grant
 from tests.support.waiting import eventually
 
@@ -226,16 +227,52 @@ async def test_index_that_a_file_corrects_raises_a_fixed_benefit(
     await require_journal_to_agree(district)
 
 
+async def test_lower_index_reduces_a_fixed_benefit_until_a_complaint_undoes_it(
+    district: District, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    """The reduction is made in 2026, when the law asks for a hearing."""
+    office = district.office
+    family = await grant_family(district, what="fixed")
+    await district.issue_pay_list()
+    path = f"/determinations/{family}/recalculations"
+    body = {"since": "2016-04-01", "reasons": "-"}
+    assert await office.post_refused(HEAD, path, **body) == "nothing-to-recalculate"
+    figures = tmp_path / "figures.yaml"
+    figures.write_text("mci: {title: {kk: a, ru: a, en: a}, since: {2016-01-01: {tenge: '2021', source: a}}}")
+    monkeypatch.setenv("REGLAMENT_FIGURES", str(figures))
+    office.clock.at = datetime(2026, 3, 2, 5, tzinfo=UTC)
+    assert await office.post_refused(HEAD, path, since="2016-05-01", reasons="-") == "index-applies-to-whole-benefit"
+    await office.post_ok(HEAD, path, announce=True, **body)
+    assert await office.post_refused(HEAD, path, **body) == "reduction-not-heard-yet"
+    offers = await office.get_json(HEAD, f"/applications/{family}/commands?command=recalculate-benefit")
+    assert [offer["item"] for offer in offers] == [None, "review"]
+    office.clock.at += timedelta(days=14)
+    await office.post_ok(HEAD, path, **body)
+    assert (await office.get_json(HEAD, f"/entitlements/{family}"))["owed"] == "1000.00"
+    assert await list_causes(district) == []
+
+    filed = await complain(office, family, "reduction")
+    await decide(office, family, filed)
+    undoing = f"/determinations/{family}/reductions/{filed.contested}/undoing"
+    await office.post_ok(HEAD, undoing, reasons="-")
+    assert (await office.get_json(HEAD, f"/entitlements/{family}"))["owed"] == "0.00"
+    assert await office.post_refused(HEAD, undoing, reasons="-") == "no-reduction-to-undo"
+    await require_journal_to_agree(district)
+
+
 async def test_refusal_is_reviewed_while_a_corrected_figure_would_grant(district: District) -> None:
     """Each of the three has 42,000 a month."""
     office = district.office
     grounds = [{"code": "rich", "when": f"{SHORTFALL} <= 0", **TITLE}, {"code": "forged", **TITLE}]
-    await district.publish_edition(False, what=BENEFITS, fields=FIELDS, grounds=grounds, once_a_year=None)
+    await district.publish_edition(
+        False, notifies=True, what=BENEFITS, fields=FIELDS, grounds=grounds, once_a_year=None
+    )
     families = [
         await district.create_application(n, n + 1, n + 2, answers=build_answers(2, 378_000)) for n in (0, 3, 6)
     ]
     for family, ground in zip(families, ("rich", "rich", "forged"), strict=True):
         await office.post_ok(HEAD, f"/determinations/{family}/refusal", ground=ground, reasons="-")
+        await office.notify_applicant(family, "refused")
     await enter_figure(district, "42000.00")
     assert await list_causes(district) == []
     await enter_figure(district, "43000.00")

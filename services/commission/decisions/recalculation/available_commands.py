@@ -66,6 +66,8 @@ def offer_recalculation(case: Case, today: date, language: Language) -> list[Can
     gives = get_granted_benefit(case)
     assert gives
     hearing = find_open_reduction_hearing(case)
+    if gives.schedule is None:
+        return [_offer_corrected_index(case, gives, hearing, language)]
     periods = split_into_periods(case, list_recalculable_months(case, gives))
     main = next((period for period in periods if hearing and hearing.intent.since in period), periods[-1])
     title = load_command_texts().commands["recalculate-benefit"].title
@@ -85,6 +87,33 @@ def offer_recalculation(case: Case, today: date, language: Language) -> list[Can
             if period is not main or hearing
         ),
     ]
+
+
+def _offer_corrected_index(
+    case: Case, gives: Giving, hearing: ReductionHearing | None, language: Language
+) -> CandidateCommand:
+    first = gives.first.replace(day=1)
+    present: dict[str, Any] = {"since": first.isoformat()}
+    summary = {}
+    if hearing and hearing.intent.gives:
+        summary["announced"] = describe_benefit(case.procedure, hearing.intent.gives)["sum"][language]
+        present["reasons"] = hearing.intent.reasons.text
+    schema = _build_decision_fields(case, hearing, language)
+    return CandidateCommand(
+        "recalculate-benefit",
+        recalculate_benefit,
+        {"application": case.application},
+        choices={"since": {first.isoformat(): format_month(first, language)}},
+        schema=schema,
+        omitted_fields=tuple(
+            name for name in ("answers", "household", "replies", "replace_stated") if name not in schema
+        ),
+        example={"answers": None, "household": None, "replies": {}},
+        example_refusals=REFUSALS_OF_EXAMPLE,
+        present_values=present,
+        summary_values=summary,
+        shares_dry_run=True,
+    )
 
 
 def _offer_period(
@@ -131,16 +160,22 @@ def present_household(household: tuple[Relative, ...]) -> list[dict[str, str | N
 def _build_fields(
     case: Case, hearing: ReductionHearing | None, used: Calculation, language: Language
 ) -> dict[str, Any]:
-    """Each checkbox appears only with the error that tells the official the new total."""
     conditions = FieldConditions(case.edition, list_all_answering_steps(case.procedure), {}, used.received)
     answers = TypedForm(conditions, language).build_group("heading-of-recalculation")
     if rows := answers["properties"].get(HOUSEHOLD_ROWS_CODE):
         rows["people"] = "household"
-    replies = build_schema_for_answering_objections(case, hearing, language, is_required=True) if hearing else {}
-    checkbox = {"type": "boolean", "required": []}
     return {
         **({"answers": answers} if answers["properties"] else {}),
         **({"household": HOUSEHOLD_SCHEMA} if needs_household_data(case.procedure) else {}),
+        **_build_decision_fields(case, hearing, language),
+    }
+
+
+def _build_decision_fields(case: Case, hearing: ReductionHearing | None, language: Language) -> dict[str, Any]:
+    """Each checkbox appears only with the error that tells the official the new total."""
+    replies = build_schema_for_answering_objections(case, hearing, language, is_required=True) if hearing else {}
+    checkbox = {"type": "boolean", "required": []}
+    return {
         **({"replies": replies["answers"]} if replies else {}),
         "announce": checkbox | {"shown_after": refusals.ReductionNotAnnounced.code()},
         "total_confirmed": checkbox | {"shown_after": refusals.NewTotalNotConfirmed.code()},

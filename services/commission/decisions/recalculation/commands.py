@@ -13,6 +13,7 @@ class RecalculateBenefit(Command):
     """Recalculates a calculated benefit from the month of `since`. Earlier months keep their sums.
 
     It replaces an earlier recalculation from the same month, and applies only until the month of the next one.
+    A plain number of MCI can be recalculated too, from its first month, once that MCI has been corrected.
 
     - `answers`: all answers that apply from that month, the applicant's and the officials', by path. Leave it out to keep
       those of that month, for example after a figure was corrected.

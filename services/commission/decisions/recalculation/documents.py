@@ -67,7 +67,7 @@ async def load_recalculation_document(request: Request, work: UnitOfWork, case: 
 
 def _build_document(case: Case, change: BenefitRecalculated, official: str | None, specimen: bool) -> PdfDocument:
     at, reasons = change.happened_at, change.reasons.text if change.reasons else None
-    if not (change.gives and change.calculation and change.since):  # after an erasure
+    if not (change.gives and change.since):  # after an erasure
         raise NotFound
     members = [f"{row}. {member.name.text or '–'}" for row, member in enumerate(change.household or (), 2)]
     values = {

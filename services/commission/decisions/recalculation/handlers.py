@@ -16,6 +16,7 @@ from services.commission.decisions.determination.handlers import OFFICIAL_DECISI
 from services.commission.decisions.recalculation import refusals
 from services.commission.decisions.recalculation.calculation import recalculate_from_month
 from services.commission.decisions.recalculation.commands import RecalculateBenefit
+from services.commission.decisions.recalculation.corrected_index import apply_corrected_index
 from services.commission.decisions.recalculation.documents import sign_recalculation
 from services.commission.decisions.recalculation.hearing import add_outcome_of_hearing, announce_unheard_reduction
 from services.commission.decisions.recalculation.household import accept_household, require_members_not_paid_for
@@ -49,6 +50,28 @@ async def recalculate_benefit(
     case, entitlement = await _load_benefit_as_deciding_official(work, acting, application)
     indexation = await load_indexation_queue(work, case.edition.act.code)
     before = entitlement.gives
+    if before.schedule is None:
+        change = await _plan_with_corrected_index(work, case, before, command)
+    else:
+        change = await _plan_with_answers(work, acting, case, entitlement, command)
+    change = change.model_copy(update={"reasons": Personal(person=case.person, text=command.reasons)})
+    gives = change.gives
+    assert gives
+    if announce_unheard_reduction(work, case, before, change, command):
+        return case.subject
+    if command.total_confirmed is False:
+        raise refusals.NewTotalNotConfirmed(before=before.total, total=gives.total)
+    change = add_outcome_of_hearing(case, before, change, command)
+    await decide_recalculations(work, acting, issuer, case, entitlement, [change], command.signature)
+    if change.calculation:
+        queue_for_indexation(work, indexation, case, gives, change.calculation)
+    return case.subject
+
+
+async def _plan_with_answers(
+    work: UnitOfWork, acting: ActorContext, case: Case, entitlement: Entitlement, command: RecalculateBenefit
+) -> BenefitRecalculated:
+    before = entitlement.gives
     since = command.since.replace(day=1)
     household = accept_household(acting, case, command, since)
     gives, calculation = await recalculate_from_month(work, case, entitlement, since, command.answers, household)
@@ -57,18 +80,18 @@ async def recalculate_benefit(
     if (gives, calculation.answers, household) == present:
         raise refusals.RecalculationChangesNothing
     _require_stated_sums_kept(acting, case, command, gives, before)
-    reasons = Personal(person=case.person, text=command.reasons)
-    change = BenefitRecalculated(
-        happened_at=work.now, since=since, gives=gives, calculation=calculation, household=household, reasons=reasons
+    return BenefitRecalculated(
+        happened_at=work.now, since=since, gives=gives, calculation=calculation, household=household
     )
-    if announce_unheard_reduction(work, case, before, change, command):
-        return case.subject
-    if command.total_confirmed is False:
-        raise refusals.NewTotalNotConfirmed(before=before.total, total=gives.total)
-    change = add_outcome_of_hearing(case, before, change, command)
-    await decide_recalculations(work, acting, issuer, case, entitlement, [change], command.signature)
-    queue_for_indexation(work, indexation, case, gives, calculation)
-    return case.subject
+
+
+async def _plan_with_corrected_index(
+    work: UnitOfWork, case: Case, before: Giving, command: RecalculateBenefit
+) -> BenefitRecalculated:
+    first = before.first.replace(day=1)
+    if command.since.replace(day=1) != first or command.answers or command.household:
+        raise refusals.IndexAppliesToWholeBenefit(first=first)
+    return BenefitRecalculated(happened_at=work.now, since=first, gives=await apply_corrected_index(work, case, before))
 
 
 async def decide_recalculations(

@@ -1,6 +1,7 @@
 """Says whether a case's benefit can be changed now."""
 
 from services.commission.benefits.entitlement.chain import load_chain
+from services.commission.decisions.recalculation.corrected_index import apply_corrected_index
 from shared.case.case import Case
 from shared.case.disputes.revocation import find_open_revocation_hearing, is_grant_revoked
 from shared.case.money.payment_status import get_granted_benefit
@@ -23,6 +24,8 @@ async def is_benefit_in_force(work: UnitOfWork, case: Case) -> bool:
 
 async def has_recalculable_benefit(work: UnitOfWork, case: Case) -> bool:
     gives = get_granted_benefit(case)
-    if gives is None or gives.schedule is None or not list_calculations_in_force(case):
+    if gives is None or not await is_benefit_in_force(work, case):
         return False
-    return await is_benefit_in_force(work, case)
+    if gives.schedule is None:
+        return await apply_corrected_index(work, case, gives) is not None
+    return bool(list_calculations_in_force(case))

@@ -64,3 +64,10 @@ class StatedSumWouldBeReplaced(Refused):
     """The head stated the sum of some of these months, and only the head can let the formula replace it."""
 
     field = "/replace_stated"
+
+
+class IndexAppliesToWholeBenefit(Refused):
+    """A plain number of MCI is recalculated only from its `first` month, and without answers or a household."""
+
+    status = 422
+    param_names = ("first",)

@@ -40,9 +40,10 @@ async def undo_reduction(
         one.model_copy(update={"reasons": reasons}) for one in await plan_undoing(work, case, entitlement, quashed)
     ]
     for change in changes:
+        if change.calculation is None:
+            continue
         assert change.gives
         assert change.since
-        assert change.calculation
         await require_members_not_paid_for(work, case, entitlement, change.gives, change.since, change.household or ())
         queue_for_indexation(work, indexation, case, change.gives, change.calculation)
     await decide_recalculations(work, acting, issuer, case, entitlement, changes, command.signature)

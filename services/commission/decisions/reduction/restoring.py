@@ -31,6 +31,8 @@ async def plan_undoing(
     work: UnitOfWork, case: Case, entitlement: Entitlement, reduction: Reduction
 ) -> list[BenefitRecalculated]:
     """Return a recalculation of each period that changes. The reduction's own period comes last, with the whole result."""
+    if entitlement.gives.schedule is None:
+        return [_restore_index(work, entitlement.gives, reduction)]
     starts = [start for start in list_period_starts(case) if start >= reduction.since]
     gives = entitlement.gives
     changes = []
@@ -57,6 +59,12 @@ async def plan_undoing(
             )
         )
     return changes
+
+
+def _restore_index(work: UnitOfWork, gives: Giving, reduction: Reduction) -> BenefitRecalculated:
+    """A plain number of MCI gets its earlier sum back, unless it has been raised beyond that since."""
+    highest = max(gives, get_current_benefit(reduction.before) or gives, key=lambda one: Decimal(one.sum))
+    return BenefitRecalculated(happened_at=work.now, since=reduction.since, gives=highest, undoes=reduction.id)
 
 
 def _restore_facts(case: Case, reduction: Reduction, month: date) -> tuple[Facts, Giving | None]:

@@ -56,7 +56,7 @@ def _fill_in_changes(
 ) -> CandidateCommand:
     """Fill in the earliest outdated month. An announced reduction comes first, because another would replace it."""
     title = get_display_name_for_code("review-causes", "recalculate", language)
-    if find_open_reduction_hearing(case):
+    if find_open_reduction_hearing(case) or not review.facts:
         return replace(offers[0], item=REVIEW_ITEM, title=title)
     since = min(cause.since for cause in review.causes)
     offer = next(offer for offer in offers if since.isoformat() in offer.choices["since"])

@@ -8,6 +8,7 @@ from decimal import Decimal
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTACLES, replace_schedule
 from services.commission.decisions.recalculation.calculation import recalculate_from_month, split_into_periods
+from services.commission.decisions.recalculation.corrected_index import apply_corrected_index, get_day_of_decision
 from services.commission.decisions.recalculation.refusals import MonthOutsideBenefit
 from services.commission.decisions.review.causes import Cause, CauseKind
 from shared.case.case import Case
@@ -15,7 +16,7 @@ from shared.case.money.figures import load_entered_reference_amounts
 from shared.case.money.payment_status import get_granted_sum_by_month
 from shared.case.money.recalculations import find_calculation_of_month, find_household_of_month, list_recalculations
 from shared.contracts.calculation import CalculatedPayment, Calculation, FigureUsed
-from shared.contracts.commission import ApplicationDetermined, Giving
+from shared.contracts.commission import Giving
 from shared.contracts.recalculations import BenefitRecalculated
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE
@@ -24,7 +25,6 @@ from shared.procedure.figures import (
     find_reference_amount,
     get_reference_amount_title,
 )
-from shared.procedure.shorthands import calculate_payment_of_count
 
 
 @dataclass(slots=True)
@@ -52,9 +52,9 @@ def find_changed_figures(used: Calculation, entered: OperatorEnteredReferenceAmo
 
 
 async def check_figures(work: UnitOfWork, case: Case, entitlement: Entitlement, months: Sequence[date]) -> FigureCheck:
-    entered = await load_entered_reference_amounts(work, case.edition.act.code)
     if entitlement.gives.schedule is None:
-        return _check_multiple_of_index(work, case, entitlement.gives, months, entered)
+        return await _check_multiple_of_index(work, case, entitlement.gives, months)
+    entered = await load_entered_reference_amounts(work, case.edition.act.code)
     check = FigureCheck()
     for period in split_into_periods(case, months):
         changed = {month: _find_changed_figures_of_month(case, month, entered) for month in period}
@@ -63,30 +63,19 @@ async def check_figures(work: UnitOfWork, case: Case, entitlement: Entitlement, 
     return check
 
 
-def _check_multiple_of_index(
-    work: UnitOfWork, case: Case, gives: Giving, months: Sequence[date], entered: OperatorEnteredReferenceAmounts
-) -> FigureCheck:
+async def _check_multiple_of_index(work: UnitOfWork, case: Case, gives: Giving, months: Sequence[date]) -> FigureCheck:
     check = FigureCheck()
-    day = get_day_of_decision(case)
-    index = find_reference_amount(MONTHLY_CALCULATION_INDEX_CODE, day, entered)
-    if not (gives.figure and index) or index.tenge == Decimal(gives.figure):
+    indexed = await apply_corrected_index(work, case, gives)
+    if not (indexed and indexed.figure and gives.figure):
         return check
+    day = get_day_of_decision(case)
     used = FigureUsed(code=MONTHLY_CALCULATION_INDEX_CODE, day=day, tenge=gives.figure, source=gives.source or "")
-    each = calculate_payment_of_count(Decimal(gives.count), index.tenge)
-    sums = {"sum": f"{each:.2f}", "total": f"{each * gives.payments:.2f}"}
-    indexed = gives.model_copy(update={"figure": f"{index.tenge:.2f}", "source": index.source.en, **sums})
-    check.add_cause(used, index.tenge, months)
-    check.only_raises = each > Decimal(gives.sum)
+    check.add_cause(used, Decimal(indexed.figure), months)
+    check.only_raises = Decimal(indexed.sum) > Decimal(gives.sum)
     check.indexations.append(
         BenefitRecalculated(happened_at=work.now, since=gives.first, gives=indexed, is_indexation=True)
     )
     return check
-
-
-def get_day_of_decision(case: Case) -> date:
-    decision = case.get_latest_event(ApplicationDetermined)
-    assert decision
-    return case.calendar.to_local_date(decision.happened_at)
 
 
 def _find_changed_figures_of_month(

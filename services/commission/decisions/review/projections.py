@@ -11,9 +11,9 @@ from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.indexation import compute_digest_of_figure_files
 from services.commission.benefits.entitlement.recipient import BenefitRecipient
 from services.commission.decisions.determination.handlers import OFFICIAL_DECISION_STEP_KIND
+from services.commission.decisions.recalculation.corrected_index import get_day_of_decision
 from services.commission.decisions.review.causes import CauseKind
 from services.commission.decisions.review.domain import ReviewLog
-from services.commission.decisions.review.figures import get_day_of_decision
 from services.commission.decisions.review.refused import find_calculation_behind_refusal
 from services.commission.decisions.review.review import find_reviewable_benefit, load_review
 from shared.case.loading import load_case

@@ -9,12 +9,13 @@ from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.eligibility import calculate_advice
 from services.commission.benefits.entitlement.succession import find_earlier_entitlement
 from services.commission.decisions.recalculation.calculation import list_recalculable_months
+from services.commission.decisions.recalculation.corrected_index import get_day_of_decision
 from services.commission.decisions.recalculation.facts import Facts, apply_edits, collect_facts
 from services.commission.decisions.recalculation.in_force import is_benefit_in_force
 from services.commission.decisions.review.causes import Cause
 from services.commission.decisions.review.changed_answers import AnswerHistory, Recalculation
 from services.commission.decisions.review.domain import ReviewLog
-from services.commission.decisions.review.figures import check_figures, get_day_of_decision
+from services.commission.decisions.review.figures import check_figures
 from services.commission.decisions.review.members import collect_members, find_member_causes
 from services.commission.decisions.review.refused import find_calculation_behind_refusal, find_causes_of_refusal
 from shared.case.case import Case
