@@ -125,6 +125,7 @@ class GrantPaymentResponse(TypedDict):
     reference: str | None
     reason: str | None
     owed: str
+    written_off: str
     disputed: bool
 
 
@@ -708,7 +709,7 @@ class BenefitBalance(TypedDict):
 
 @final
 class ReviewCauseResponse(TypedDict):
-    kind: Literal["member-reported", "report-withdrawn", "figure-corrected", "recalculation-not-repeated", "answer-not-carried-on"]
+    kind: Literal["member-reported", "report-withdrawn", "figure-corrected", "recalculation-not-repeated", "answer-not-carried-on", "refusal-outdated"]
     since: str
     text: str
 
@@ -822,7 +823,7 @@ class BenefitReviewListItem(TypedDict):
     provider: str
     number: str
     name: str | None
-    kinds: list[Literal["member-reported", "report-withdrawn", "figure-corrected", "recalculation-not-repeated", "answer-not-carried-on"]]
+    kinds: list[Literal["member-reported", "report-withdrawn", "figure-corrected", "recalculation-not-repeated", "answer-not-carried-on", "refusal-outdated"]]
 
 
 @final
@@ -1011,7 +1012,7 @@ class ConfirmationLineResponse(TypedDict):
 class ConfirmationResponse(TypedDict):
     id: str
     provider: str
-    kind: Literal["account", "cash", "sent-back", "sent-back-undone", "sent-back-confirmed", "payment", "repayment", "repayment-undone", "write-off", "write-off-undone", "balance-correction", "resumption", "lifting", "pay-list", "list-payment", "contract-account", "contract-cash", "contract-payment", "contract-return", "contract-repayment", "contract-reversal", "contract-restoration", "departure", "raise"]
+    kind: Literal["account", "cash", "sent-back", "sent-back-undone", "sent-back-confirmed", "payment", "repayment", "repayment-undone", "write-off", "write-off-undone", "balance-correction", "resumption", "lifting", "pay-list", "list-payment", "contract-account", "contract-cash", "contract-payment", "contract-return", "contract-repayment", "contract-write-off", "contract-reversal", "contract-restoration", "departure", "raise"]
     title: str
     state: Literal["waiting", "confirmed", "rejected", "replaced"]
     application: str | None
@@ -1087,7 +1088,7 @@ class ContractOrderResponse(TypedDict):
 @final
 class ContractEntryResponse(TypedDict):
     number: int
-    kind: Literal["paid", "returned", "repaid"]
+    kind: Literal["paid", "returned", "repaid", "written-off"]
     order: int | None
     sum: str
     on: str
@@ -1113,6 +1114,7 @@ class ContractMoneyResponse(TypedDict):
     due: str
     owed: str
     repaid: str
+    written_off: str
     orders: list[ContractOrderResponse]
     entries: list[ContractEntryResponse]
 
@@ -1305,7 +1307,7 @@ class PaymentsOverviewResponse(TypedDict):
 class ConfirmationListItem(TypedDict):
     id: str
     provider: str
-    kind: Literal["account", "cash", "sent-back", "sent-back-undone", "sent-back-confirmed", "payment", "repayment", "repayment-undone", "write-off", "write-off-undone", "balance-correction", "resumption", "lifting", "pay-list", "list-payment", "contract-account", "contract-cash", "contract-payment", "contract-return", "contract-repayment", "contract-reversal", "contract-restoration", "departure", "raise"]
+    kind: Literal["account", "cash", "sent-back", "sent-back-undone", "sent-back-confirmed", "payment", "repayment", "repayment-undone", "write-off", "write-off-undone", "balance-correction", "resumption", "lifting", "pay-list", "list-payment", "contract-account", "contract-cash", "contract-payment", "contract-return", "contract-repayment", "contract-write-off", "contract-reversal", "contract-restoration", "departure", "raise"]
     title: str
     state: Literal["waiting", "confirmed", "rejected", "replaced"]
     application: str | None
