@@ -68,9 +68,8 @@ class _CaseView:
     async def fetch_result_sections(self, state: CaseState) -> dict[str, object]:
         visit, application = self.visit, self.application
         may_be_concluded = "timeline" not in state or any(e["event"] == "ExpertiseConcluded" for e in state["timeline"])
-        is_reviewable = bool(
-            state.get("given") or (state.get("is_calculated") and state["status"]["code"] == "refused")
-        )
+        is_refused = "status" in state and state["status"]["code"] == "refused"
+        is_reviewable = bool(state.get("given") or (is_refused and state.get("is_calculated")))
         reads = {
             "expertise": fetch_case_expertise(visit, application, may_be_concluded=may_be_concluded),
             "verdict": self._fetch_commission_verdict(state),

@@ -41,13 +41,11 @@ async def offer_recalculation_and_review(
         return offers
     summary = {"review_causes": " ".join(cause.describe(language) for cause in review.causes)}
     offers = [replace(offer, summary_values={**summary, **offer.summary_values}) for offer in offers]
-    keep = CandidateCommand(
-        "keep-refusal" if find_calculation_behind_refusal(case) else "keep-benefit",
-        keep_benefit,
-        {"application": case.application},
-        preset_fields={"causes_digest": review.digest},
-        summary_values=summary,
-    )
+    path = {"application": case.application}
+    shown = {"causes_digest": review.digest}
+    if find_calculation_behind_refusal(case):
+        return [CandidateCommand("keep-refusal", keep_benefit, path, shown, summary_values=summary)]
+    keep = CandidateCommand("keep-benefit", keep_benefit, path, shown, summary_values=summary)
     return [*offers, _fill_in_changes(case, review, offers, language), keep] if offers else [keep]
 
 
