@@ -70,4 +70,5 @@ class IndexAppliesToWholeBenefit(Refused):
     """A plain number of MCI is recalculated only from its `first` month, and without answers or a household."""
 
     status = 422
+    field = "/since"
     param_names = ("first",)
