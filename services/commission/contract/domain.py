@@ -216,6 +216,8 @@ class GrantContract(Aggregate):
         self.orders: dict[int, ContractOrder] = {}
         self.entries: dict[int, MoneyEntry] = {}
         self.is_revoked = self.is_taken_over = False
+        self.entries_before_revocation = 0
+        self.lapsed_write_offs: set[int] = set()
 
     @property
     def entered_requisites(self) -> Mapping[str, Mapping[str, str]]:
@@ -337,10 +339,14 @@ class GrantContract(Aggregate):
     @event(ContractRevoked)
     def revoke(self, by: UUID | None, at: datetime) -> None:
         self.is_revoked = True
+        self.entries_before_revocation = len(self.entries)
 
     @event(ContractRestored)
     def restore(self, by: UUID, at: datetime) -> None:
+        """What was written off of this revocation's debt must not forgive a later one."""
         self.is_revoked = False
+        later = list(self.entries.values())[self.entries_before_revocation :]
+        self.lapsed_write_offs |= {entry.number for entry in later if entry.kind == "written-off"}
 
     # -- helpers
 

@@ -9,8 +9,8 @@ from shared.calendar.calendar import Calendar
 from shared.calendar.deadline import CalculatedDeadline, compute_deadline
 from shared.case.case import Case, decode_deadline_reasons
 from shared.case.disputes.stops import get_stop_id
-from shared.case.money.reductions import Reduction, iter_reductions, list_standing_reductions
-from shared.case.successors import find_decision_cancelled_event
+from shared.case.money.reductions import Reduction, iter_reductions
+from shared.case.successors import find_decision_cancelled_event, find_grant_replaced_event
 from shared.contracts.commission import GrantStopped
 from shared.contracts.common import CaseFact
 from shared.contracts.complaints import (
@@ -251,12 +251,18 @@ def list_quashed_stops_awaiting_resumption(case: Case) -> list[GrantStopped]:
     return [stop for complaint in awaited if (stop := find_contested_decision_to_stop_benefit(case, complaint))]
 
 
-def list_reductions_to_undo(case: Case) -> list[Reduction]:
-    """Return the reductions that a satisfied complaint has quashed. They wait while a revocation stands."""
+def list_quashed_reductions(case: Case) -> list[Reduction]:
+    """Return the reductions that a satisfied complaint has quashed, and that were not undone."""
     satisfied = (one for one in list_complaints(case) if one.about == "reduction" and one.outcome == "cancelled")
-    if not (quashed := {complaint.registered.contested for complaint in satisfied}) or is_money_revoked(case):
+    if not (quashed := {complaint.registered.contested for complaint in satisfied}):
         return []
-    return [reduction for reduction in list_standing_reductions(case) if reduction.id in quashed]
+    return [reduction for reduction in iter_reductions(case) if reduction.id in quashed and not reduction.undoing]
+
+
+def list_reductions_to_undo(case: Case) -> list[Reduction]:
+    """They wait while a revocation stands, and a successor's grant replaces them."""
+    quashed = list_quashed_reductions(case)
+    return [] if quashed and (is_money_revoked(case) or find_grant_replaced_event(case)) else quashed
 
 
 def _is_still_revoked(case: Case, complaint: CaseComplaint) -> bool:

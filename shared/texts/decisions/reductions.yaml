@@ -12,6 +12,12 @@ commands:
       reasons: {title: {kk: "Себептері (өтініш беруші оқиды)", ru: "Причины (их прочитает заявитель)", en: "Reasons (the applicant reads them)"}}
 
 problems:
+  reduction-awaits-revocation:
+    title: {kk: "Шешімнің күшін жою туралы тыңдау жүріп жатыр", ru: "Идёт заслушивание об отмене решения", en: "The cancellation of the grant is being heard"}
+    fix:
+      kk: "Төлемді басшы осы тыңдауды аяқтағаннан кейін азайтуға болады."
+      ru: "Уменьшить выплату можно после того, как руководитель завершит это заслушивание."
+      en: "A payment can be lowered once the head has ended that hearing."
   no-reduction-to-undo:
     title: {kk: "Бұл азайту күшін жоюды күтіп тұрған жоқ", ru: "Это уменьшение не ожидает отмены", en: "This reduction is not waiting to be undone"}
     fix:

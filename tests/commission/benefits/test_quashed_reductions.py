@@ -7,12 +7,14 @@ import pytest
 from shared.case.money.payment_status import get_granted_sum_by_month
 from shared.case.money.recalculations import get_current_benefit
 from shared.contracts.complaints import ComplaintRegistered
+from shared.contracts.personal import Personal
+from shared.contracts.revocations import RevocationIntended
 from tests.commission.calculated import FIELDS, MONTHLY, NAMED, apply, recalculate, require_journal_to_agree
 from tests.commission.confirmations import get_waiting_paths, set_policy
 from tests.commission.district import District
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
 from tests.commission.revocations import complain, decide
-from tests.commission.successors import get_entitlement, grant, load_current_case
+from tests.commission.successors import get_entitlement, grant, load_current_case, replace_grant
 
 
 @pytest.fixture
@@ -99,3 +101,19 @@ async def test_dispute_lasts_until_the_old_answers_are_back(district: District, 
     for rate, is_disputed in (("900", True), ("1000", False)):
         assert await recalculate(district, paid, "2016-04-01", "0", rate=rate) is None
         assert (await get_entitlement(district, paid))["disputed"] == is_disputed
+
+
+async def test_successor_is_not_asked_to_repeat_a_quashed_reduction(district: District, paid: UUID) -> None:
+    filed = await reduce_and_complain(district, paid, 5, "400")
+    path = f"/applications/{await replace_grant(district, paid, 'upkeep')}/benefit-review"
+    assert (await district.office.get_json(HEAD, path))["causes"]
+    await decide(district.office, paid, filed)
+    assert (await district.office.get_json(HEAD, path))["causes"] == []
+
+
+async def test_hearing_of_a_revocation_holds_up_only_reductions(district: District, paid: UUID) -> None:
+    times = dict.fromkeys(("happened_at", "told_at", "object_until", "revoke_from"), district.office.clock.at)
+    intent = RevocationIntended(ground="unreliable-data", reasons=Personal(person=paid, text="-"), **times)
+    await district.office.deliver_event("intake", str(paid), intent, paid)
+    assert await recalculate(district, paid, "2016-05-01", "0", rate="400") == "reduction-awaits-revocation"
+    assert await recalculate(district, paid, "2016-05-01", "0", rate="1200") is None

@@ -255,6 +255,8 @@ class TestDebt:
 
         await quash_revocation(owing.office, owing.application)
         assert await self.get_posted(owing, "due", "written_off") == ["100000.00", ZERO]
+        await revoke(owing.office, owing.application)
+        assert await self.get_posted(owing, "owed", "written_off") == ["500000.00", ZERO]
 
     async def test_confirmed_write_off_of_the_whole_debt_can_be_reversed(self, owing: Grant) -> None:
         await owing.switch_on("four-eyes")

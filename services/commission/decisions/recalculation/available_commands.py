@@ -19,7 +19,6 @@ from shared.case.case import Case
 from shared.case.disputes.hearing_refusals import ObjectionNotAnswered
 from shared.case.disputes.reduction import ReductionHearing, find_open_reduction_hearing
 from shared.case.money.benefit_texts import describe_benefit
-from shared.case.money.held_grant import LessThanBefore
 from shared.case.money.payment_status import get_granted_benefit
 from shared.case.money.recalculations import (
     describe_recalculated_months,
@@ -44,11 +43,11 @@ REFUSALS_OF_EXAMPLE = (
     refusals.RecalculationChangesNothing,
     refusals.ReductionNotAnnounced,
     refusals.ReductionNotHeardYet,
+    refusals.ReductionAwaitsRevocation,
     benefit_refusals.InsufficientBudget,
     benefit_refusals.ValueAlreadyPaidFor,
     benefit_refusals.BenefitAlreadyGrantedThisYear,
     benefit_refusals.MonthsAlreadyCoveredByLaterGrant,
-    LessThanBefore,
     ObjectionNotAnswered,
     refusals.MonthOutsideBenefit,
     refusals.StatedSumWouldBeReplaced,

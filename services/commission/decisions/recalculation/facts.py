@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from shared.case.case import Case
 from shared.case.money.recalculations import find_calculation_of_month, find_household_of_month
+from shared.case.money.reductions import Reduction
 from shared.contracts.intake import Relative
 from shared.procedure.form import ApplicationFormDefinition
 from shared.procedure.form_fields import HOUSEHOLD_ROWS_CODE
@@ -90,3 +91,11 @@ def apply_edits(facts: Facts, edits: Edits) -> Facts:
     """Return the edited facts, without the cells of rows that are gone."""
     edited = {key: value for key, value in {**facts, **edits}.items() if value is not None}
     return {key: value for key, value in edited.items() if key._replace(column="") in edited}
+
+
+def take_reduction_back(facts: Facts, reduction: Reduction, month: date) -> Facts:
+    """Return a month's facts without the reduction's changes. A value that was changed again stays."""
+    since = reduction.since
+    edits = find_edits(collect_facts_of_month(reduction.before, since), collect_facts_of_month(reduction.after, since))
+    before = collect_facts_of_month(reduction.before, month)
+    return apply_edits(facts, {key: before.get(key) for key, value in edits.items() if facts.get(key) == value})

@@ -15,6 +15,7 @@ from shared.case.case import Case
 from shared.case.disputes.hearing_guard import collect_answers
 from shared.case.disputes.hearing_periods import calculate_hearing_periods
 from shared.case.disputes.reduction import ReductionHearing, find_open_reduction_hearing
+from shared.case.disputes.revocation import find_open_revocation_hearing
 from shared.case.money.payment_status import lowers_a_payment
 from shared.case.money.recalculations import find_household_of_month
 from shared.case.successors import find_decision_cancelled_event
@@ -27,8 +28,13 @@ from shared.procedure.general_law import HearingRule, find_complaint_time_limits
 def announce_unheard_reduction(
     work: UnitOfWork, case: Case, before: Giving, change: BenefitRecalculated, command: RecalculateBenefit
 ) -> bool:
-    """Announce the change and return True if it must be heard first. Raises ReductionNotAnnounced or ReductionNotHeardYet."""
+    """Announce the change and return True if it must be heard first.
+
+    Raises ReductionNotAnnounced, ReductionNotHeardYet or ReductionAwaitsRevocation.
+    """
     assert change.gives
+    if lowers_a_payment(change.gives, before) and find_open_revocation_hearing(case):
+        raise refusals.ReductionAwaitsRevocation
     rule = find_hearing_time_limits(case.calendar.to_local_date(work.now))
     if not (rule and lowers_a_payment(change.gives, before)) or _was_reduction_heard(
         case, change.gives, before, work.now

@@ -3,7 +3,7 @@
 from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.decisions.recalculation.corrected_index import apply_corrected_index
 from shared.case.case import Case
-from shared.case.disputes.revocation import find_open_revocation_hearing, is_grant_revoked
+from shared.case.disputes.revocation import is_grant_revoked
 from shared.case.money.payment_status import get_granted_benefit
 from shared.case.money.recalculations import list_calculations_in_force
 from shared.case.successors import find_decision_cancelled_event, find_grant_replaced_event
@@ -19,7 +19,7 @@ async def is_benefit_in_force(work: UnitOfWork, case: Case) -> bool:
         cases = [link.case for link in (await load_chain(work, case)).links]
         if not cases[-1].progress.ended or find_decision_cancelled_event(cases[-1]):
             return False
-    return not any(is_grant_revoked(one) or find_open_revocation_hearing(one) for one in cases)
+    return not any(map(is_grant_revoked, cases))
 
 
 async def has_recalculable_benefit(work: UnitOfWork, case: Case) -> bool:

@@ -72,3 +72,7 @@ class IndexAppliesToWholeBenefit(Refused):
     status = 422
     field = "/since"
     param_names = ("first",)
+
+
+class ReductionAwaitsRevocation(Refused):
+    """No payment can be lowered while the grant's revocation is being heard, because a case has one hearing at a time."""

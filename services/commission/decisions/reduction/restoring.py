@@ -11,11 +11,10 @@ from services.commission.benefits.entitlement.schedule import replace_schedule
 from services.commission.decisions.recalculation.calculation import recalculate_from_month
 from services.commission.decisions.recalculation.facts import (
     Facts,
-    apply_edits,
     build_answers,
     collect_facts_of_month,
-    find_edits,
     list_members,
+    take_reduction_back,
 )
 from shared.case.case import Case
 from shared.case.money.benefit_texts import get_benefit_definition
@@ -84,10 +83,8 @@ def _restore_facts(case: Case, reduction: Reduction, month: date) -> tuple[Facts
     facts = collect_facts_of_month(case, month)
     earlier = None
     for one in (reduction, *older):
-        edits = find_edits(collect_facts_of_month(one.before, one.since), collect_facts_of_month(one.after, one.since))
-        before = collect_facts_of_month(one.before, month)
-        facts = apply_edits(facts, {key: before.get(key) for key, value in edits.items() if facts.get(key) == value})
-        if facts == before:
+        facts = take_reduction_back(facts, one, month)
+        if facts == collect_facts_of_month(one.before, month):
             earlier = get_current_benefit(one.before)
     return facts, earlier
 

@@ -103,6 +103,7 @@ async def project_review(work: UnitOfWork, subject: str) -> ReviewRow | None:
             subject,
             str(case.person),
             ReviewLog.create_id(case.application),
+            *(str(predecessor.application) for predecessor in case.registered.predecessors),
             *(str(cancellation.successor) for cancellation in cancellations if cancellation),
             *(BenefitRecipient.create_id(case.registered.provider, mark) for mark in review.members),
         ],

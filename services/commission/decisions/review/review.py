@@ -10,7 +10,7 @@ from services.commission.benefits.entitlement.eligibility import calculate_advic
 from services.commission.benefits.entitlement.succession import find_earlier_entitlement
 from services.commission.decisions.recalculation.calculation import list_recalculable_months
 from services.commission.decisions.recalculation.corrected_index import get_day_of_decision
-from services.commission.decisions.recalculation.facts import Facts, apply_edits, collect_facts
+from services.commission.decisions.recalculation.facts import Facts, apply_edits, collect_facts, take_reduction_back
 from services.commission.decisions.recalculation.in_force import is_benefit_in_force
 from services.commission.decisions.review.causes import Cause
 from services.commission.decisions.review.changed_answers import AnswerHistory, Recalculation
@@ -19,6 +19,7 @@ from services.commission.decisions.review.figures import check_figures
 from services.commission.decisions.review.members import collect_members, find_member_causes
 from services.commission.decisions.review.refused import find_calculation_behind_refusal, find_causes_of_refusal
 from shared.case.case import Case
+from shared.case.disputes.complaints import list_quashed_reductions
 from shared.case.money.payment_status import list_payment_months
 from shared.case.money.recalculations import (
     get_calculation_of_decision,
@@ -139,12 +140,14 @@ async def _replay_answers(work: UnitOfWork, case: Case, gives: Giving) -> Answer
 async def _begin_history(
     work: UnitOfWork, case: Case, months: Sequence[date], answers: dict[str, str]
 ) -> AnswerHistory:
-    """A successor also inherits the changes that its predecessor had yet to make."""
+    """A successor also inherits the changes that its predecessor had yet to make, but no quashed reduction."""
     history = AnswerHistory(case.procedure.form, months, collect_facts(case.procedure.form, answers, case.household))
     earlier = await find_earlier_entitlement(work, case)
     if earlier and (gives := find_reviewable_benefit(earlier[0])) and gives.schedule is not None:
         inherited = await _replay_answers(work, earlier[0], gives)
         review = Review(await load_review_log(work, earlier[0]), facts=dict(inherited.facts))
         review.add_causes(inherited.iter_causes())
+        for quashed in list_quashed_reductions(earlier[0]):
+            review.facts = {month: take_reduction_back(facts, quashed, month) for month, facts in review.facts.items()}
         history.inherit(inherited, review.facts)
     return history

@@ -73,7 +73,10 @@ class ContractBalance:
         self.repaid = sum((entry.sum for entry in standing if entry.kind == "repaid"), ZERO)
         self.outstanding = self.sent + self.paid - self.repaid
         overpaid = max(self.paid - self.repaid - self.entitled, ZERO)
-        self.written_off = min(sum((entry.sum for entry in standing if entry.kind == "written-off"), ZERO), overpaid)
+        write_offs = (
+            one for one in standing if one.kind == "written-off" and one.number not in contract.lapsed_write_offs
+        )
+        self.written_off = min(sum((entry.sum for entry in write_offs), ZERO), overpaid)
         self.owed = overpaid - self.written_off
         self.due = max(self.entitled - self.outstanding, ZERO)
 
