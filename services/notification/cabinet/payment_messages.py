@@ -24,7 +24,7 @@ def select_payment_message(case: Case, body: CaseFact) -> tuple[str, Mapping[str
     match body:
         case PaymentMade(to=to):
             params = {"sum": format_money_for_message(body.sum)}
-            if is_granted_in_kind(case):
+            if is_granted_in_kind(case) and not to:
                 return "goods-handed-over", params
             if to and to.iban:
                 return "payment-made", {**params, "account": to.account_ending}
@@ -65,6 +65,8 @@ def _select_contract_balance_message(case: Case, body: ContractBalanceChanged) -
                 "sum": format_money_for_message(body.movement.sum if body.movement else ""),
                 **owed,
             }
+        case "written-off":
+            return "debt-written-off", {"sum": format_money_for_message(body.sum), **owed}
         case "reversed":
             return "grant-record-reversed", {"sum": format_money_for_message(body.paid), **owed}
         case "restored":

@@ -7,6 +7,7 @@ from services.commission.decisions.recalculation.available_commands import offer
 from services.commission.decisions.recalculation.facts import build_answers, list_members
 from services.commission.decisions.recalculation.in_force import has_recalculable_benefit
 from services.commission.decisions.review.handlers import keep_benefit
+from services.commission.decisions.review.refused import find_calculation_behind_refusal
 from services.commission.decisions.review.review import Review, find_causes_before_grant, load_review
 from shared.case.case import Case
 from shared.case.disputes.reduction import find_open_reduction_hearing
@@ -40,13 +41,11 @@ async def offer_recalculation_and_review(
         return offers
     summary = {"review_causes": " ".join(cause.describe(language) for cause in review.causes)}
     offers = [replace(offer, summary_values={**summary, **offer.summary_values}) for offer in offers]
-    keep = CandidateCommand(
-        "keep-benefit",
-        keep_benefit,
-        {"application": case.application},
-        preset_fields={"causes_digest": review.digest},
-        summary_values=summary,
-    )
+    path = {"application": case.application}
+    shown = {"causes_digest": review.digest}
+    if find_calculation_behind_refusal(case):
+        return [CandidateCommand("keep-refusal", keep_benefit, path, shown, summary_values=summary)]
+    keep = CandidateCommand("keep-benefit", keep_benefit, path, shown, summary_values=summary)
     return [*offers, _fill_in_changes(case, review, offers, language), keep] if offers else [keep]
 
 
@@ -55,7 +54,7 @@ def _fill_in_changes(
 ) -> CandidateCommand:
     """Fill in the earliest outdated month. An announced reduction comes first, because another would replace it."""
     title = get_display_name_for_code("review-causes", "recalculate", language)
-    if find_open_reduction_hearing(case):
+    if find_open_reduction_hearing(case) or not review.facts:
         return replace(offers[0], item=REVIEW_ITEM, title=title)
     since = min(cause.since for cause in review.causes)
     offer = next(offer for offer in offers if since.isoformat() in offer.choices["since"])

@@ -27,7 +27,7 @@ FindingKind = Literal[
 
 
 def iter_findings(chain: BenefitChain, contracts: Iterable[ContractBalance]) -> Iterator[FindingKind]:
-    if _has_sent_too_much(chain) or any(contract.outstanding > contract.granted for contract in contracts):
+    if _has_sent_too_much(chain) or any(one.outstanding - one.written_off > one.granted for one in contracts):
         yield "sent-too-much"
     if any(_is_claimed_without_ground(case, entitlement) for case, entitlement in chain.grants):
         yield "claimed-without-ground"
