@@ -173,8 +173,7 @@ async def _compare_with_model(player: Player, chain: Chain, is_final: bool) -> N
     office = player.world.office
     received = player.bank.received[first.chain]
     orders = [order for audited in chain if audited.contract for order in audited.contract["orders"]]
-    entries = [entry for audited in chain if audited.contract for entry in audited.contract["entries"]]
-    write_offs = [entry["sum"] for entry in entries if entry["kind"] == "written-off" and not entry["reversal"]]
+    write_offs = [audited.contract["written_off"] for audited in chain if audited.contract]
     shares = [await office.find("official", f"{COMMISSION}/entitlements/{s}") for a in chain for s in a.known.shares]
     benefits = [audited.benefit for audited in chain if audited.benefit]
     is_payable = chain[-1].case.progress.ended and not any(benefit["held"] for benefit in benefits)

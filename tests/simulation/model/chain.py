@@ -24,8 +24,8 @@ REFUND = date.max
 class Decision:
     """`sums` follows recalculations, and `first_sums` does not. `families` is keyed by the first slot of each period.
 
-    `lines` has the poverty line that each calculated month used. `changes` has each recalculation's month, and its
-    family before and after. `overlooked` has the months that lack an earlier period's or case's change.
+    `lines` has the poverty line that each calculated month used. `changes` has each recalculation's month, the
+    decision before it and its family. `overlooked` has the months that lack an earlier period's or case's change.
     """
 
     case: str
@@ -38,7 +38,7 @@ class Decision:
     lines: Sums = field(default_factory=dict)
     provisional: set[date] = field(default_factory=set)
     waives_poverty_line: bool = False
-    changes: dict[str, tuple[date, Family, Family]] = field(default_factory=dict)
+    changes: dict[str, tuple[date, "Decision", Family]] = field(default_factory=dict)
     kept_people: dict[date, set[str]] = field(default_factory=dict)
     overlooked: set[date] = field(default_factory=set)
 
@@ -134,8 +134,8 @@ class Chain:
     def enter_stop(self, stop: Stop) -> None:
         """Once a whole one-time sum is paid, a ground from a later month no longer claims it."""
         decision = self.decisions[-1]
-        is_paid = self.sent.total() >= sum(decision.sums.values())
-        if stop.ground == CLAIMING_GROUND and not (is_paid and stop.month > decision.day):
+        is_paid = self._add_up_sent_by(stop) >= self.granted.total()
+        if stop.ground == CLAIMING_GROUND and ONCE in decision.sums and not (is_paid and stop.month > decision.day):
             self.claiming.add(stop)
         self.stops.add(stop)
 
@@ -157,7 +157,12 @@ class Chain:
             return [ZERO for stop in self.stops if stop.month <= slot]
         if self.claiming & self.stops:
             return [ZERO]
-        return [sum(paid.kept.total() for paid in self.payments.values() if paid.day <= s.day) for s in self.stops]
+        return [self._add_up_sent_by(stop) for stop in self.stops]
+
+    def _add_up_sent_by(self, stop: Stop) -> Decimal:
+        """A refund does not count, and neither does a stopped month of a monthly predecessor."""
+        in_time = [payment.kept for payment in self.payments.values() if payment.day <= stop.day]
+        return sum((total for kept in in_time for slot, total in kept.items() if slot < stop.month), ZERO)
 
     def _find_gaps(self) -> tuple[Counter[date], Counter[date]]:
         """Return what each slot lacks and what it has in excess. Money that a successor moved fills the earliest slots."""
@@ -187,6 +192,12 @@ class Chain:
         number = 1 + sum(earlier == case for earlier, _ in self.write_offs)
         self.write_offs[case, number] = take(dict(sorted(claimed.items(), reverse=True)), total)
 
+    def let_write_offs_lapse(self) -> None:
+        excess = self._find_gaps()[1]
+        for forgiven in self.write_offs.values():
+            forgiven &= excess
+            excess -= forgiven
+
     def find_due(self, today: date) -> Counter[date]:
         lacking = self._find_gaps()[0]
         months = Counter({slot: lacking[slot] for slot in sorted(lacking) if slot <= today})
@@ -200,5 +211,6 @@ class Chain:
         return payable
 
     def list_held_slots(self) -> set[date]:
-        """A grant holds a slot while money for it is due or kept."""
-        return {*self.entitled, *take(dict(sorted(self._find_gaps()[1].items())), max(self.kept_excess, ZERO))}
+        """A grant holds a slot while money for it is due or kept. Repayments settle the latest slots first."""
+        kept = take(dict(sorted(self._find_gaps()[1].items())), max(self.kept_excess, ZERO))
+        return {*self.entitled, *(slot for slot in kept if (slot == ONCE) == (ONCE in self.granted))}

@@ -70,6 +70,7 @@ class Decider:
             decision.sums[slot] = before.sums[slot]
             decision.kept_people[slot] = before.get_people(slot)
             decision.lines.pop(slot, None)
+            decision.provisional.discard(slot)
 
     def _note_overlooked_changes(self, decision: Decision, before: Decision) -> None:
         for month in decision.sums:
@@ -122,7 +123,7 @@ class Decider:
             if law.get_quarter(month) not in self.lines:
                 decision.provisional.add(month)
 
-    def recalculate(self, since: date, family: Family) -> Decision:
+    def recalculate(self, since: date, family: Family, is_undoing: bool = False) -> Decision:
         """Return the decision with this family until the next recalculation's month. Raises Objection."""
         decision = deepcopy(self.chain.decisions[-1])
         months = law.list_months(decision.what, self.chain.received, decision.year)
@@ -143,7 +144,8 @@ class Decider:
         decision.kept_people = {slot: people for slot, people in decision.kept_people.items() if slot not in months}
         is_refused = self._is_above_line(family, since) and not decision.waives_poverty_line
         for month in months:
-            if month in barred and not is_refused:
+            is_stopped = any(stop.month <= month for stop in self.chain.stops)
+            if month in barred and not (is_refused or (is_undoing and is_stopped)):
                 raise Objection("another grant covers an added member")
             if is_refused or self.is_taken(decision, month):
                 decision.sums.pop(month, None)
@@ -156,14 +158,19 @@ class Decider:
     def undo_reduction(self, reduction: str) -> Decision:
         """Take the change back in its own period and the later ones. No month falls."""
         decision = deepcopy(self.chain.decisions[-1])
-        since, old, new = decision.changes.pop(reduction)
+        since, before, new = decision.changes.pop(reduction)
+        old = before.get_family(since)
         for start, family in decision.families.items():
             restored = family.repeat_change(new, old)
             if start == since or (start > since and restored.describe_people() != family.describe_people()):
-                period = self.recalculate(start, restored)
+                period = self.recalculate(start, restored, is_undoing=True)
                 decision.families[start] = restored
                 for month in Counter(period.sums) - Counter(self.chain.decisions[-1].sums):
                     self.calculate(decision, [month])
+        for month in (Counter(before.sums) - Counter(decision.sums)).keys() - before.provisional:
+            is_restored = decision.get_family(month).describe_people() == before.get_family(month).describe_people()
+            if month >= since and is_restored and not self.is_taken(decision, month):
+                decision.sums[month] = before.sums[month]  # It was stated, or rested on another poverty line.
         decision.overlooked.clear()
         return decision
 

@@ -56,8 +56,12 @@ def list_members(body: dict[str, Any]) -> list[str]:
 
 @dataclass
 class Ledger:
-    """`reports` pairs a person with a circumstance. `in_transit` holds the facts that have not taken effect yet."""
+    """`reports` pairs a person with a circumstance. `in_transit` holds the facts that have not taken effect yet.
 
+    No text says which of two rival grants resumes when one lifting frees both, so there is a ledger for each order.
+    """
+
+    resumes_newest_first: bool
     lines: Sums = field(default_factory=dict)
     chains: dict[str, Chain] = field(default_factory=dict)
     cases: dict[str, Application] = field(default_factory=dict)
@@ -68,7 +72,11 @@ class Ledger:
 
     def apply(self, fact: Fact) -> None:
         """Raises Objection if the law forbids it."""
+        forgiven = [(chain, chain.entitled) for chain in self.chains.values() if chain.write_offs]
         getattr(self, fact.name)(fact)
+        for chain, entitled in forgiven:
+            if chain.entitled - entitled:
+                chain.let_write_offs_lapse()
         for person, stop in self.reports:
             for chain in self._list_chains_of(person):
                 if chain.is_reached_by(stop):
@@ -208,7 +216,7 @@ class Ledger:
         since = fact.get_date("since").replace(day=1)
         family = Family((chain.applicant, *list_members(fact.body)), fact.body["answers"])
         decision = self.build_decider(chain).recalculate(since, family)
-        decision.changes[fact.body["id"]] = (since, before.get_family(since), family)
+        decision.changes[fact.body["id"]] = (since, replace(before, changes={}), family)
         if not (fact.body.get("announce") and Counter(before.sums) - Counter(decision.sums)):
             self._replace_sums(chain, decision)
 
@@ -256,15 +264,20 @@ class Ledger:
     def _retract_reports(self, person: str, stops: set[Stop]) -> None:
         """A one-time sum that the family has got again stays stopped."""
         self.reports = [(number, stop) for number, stop in self.reports if number != person or stop not in stops]
-        for chain in self._list_chains_of(person):
+        for chain in self._list_chains_of(person)[:: -1 if self.resumes_newest_first else 1]:
             is_one_time = chain.decisions and ONCE in chain.decisions[-1].sums
             if not (is_one_time and self.build_decider(chain).is_taken(chain.decisions[-1], ONCE)):
                 self._remove_stops(chain, stops)
 
     def resume(self, fact: Fact) -> None:
+        """A ground alone means its quashed stop, or else its earliest report."""
         chain = self.get_chain(fact)
         if not (stops := chain.find_stops(fact.case, fact.body["ground"], fact.body.get("since"))):
             raise Objection("it is not stopped on that ground")
+        if "since" not in fact.body:
+            won = [chain.contested.get(late.body["complaint"], ()) for late in self.in_transit if late.name == "quash"]
+            quashed = [stop for matter in won for stop in matter if stop.ground == fact.body["ground"]]
+            stops = chain.find_stops(fact.case, quashed[0].ground, quashed[0].day) if quashed else {min(stops)}
         self._undo_stops(fact, stops)
 
     def complain(self, fact: Fact) -> None:

@@ -20,7 +20,9 @@ CHECK_BY_KIND = {
 
 @dataclass
 class Oracle:
-    ledgers: list[Ledger] = field(default_factory=lambda: [Ledger()])
+    ledgers: list[Ledger] = field(
+        default_factory=lambda: [Ledger(resumes_newest_first=order) for order in (False, True)]
+    )
 
     def accept(self, fact: Fact) -> None:
         self._keep_agreeing(lambda ledger: _apply(ledger, fact))
