@@ -47,13 +47,16 @@ class BenefitChain:
         return [entitlement for _, entitlement in self.grants]
 
     def was_paid_in_full_by(self, day: date) -> bool:
-        """Return whether the chain gives a one-time sum, and all its parts had been paid by this day."""
+        """Return whether the chain gives a one-time sum, and all its parts had been paid by this day. A refund is no part."""
         payments = [payment for entitlement in self.entitlements for payment in entitlement.unreturned_payments]
         if not payments or self.entitlements[-1].gives.every or self.entitlements[-1].balance.unpaid:
             return False
-        return all(self.case.calendar.to_local_date(payment.at) <= day for payment in payments)
+        return all(self.case.calendar.to_local_date(one.at) <= day for one in payments if one.sum > one.refund)
 
     def has_sent_one_time_sum_by(self, day: date) -> bool:
+        """Under a periodic successor, that money pays for months and is no longer a one-time sum."""
+        if any(latest.gives.every for latest in self.entitlements[-1:]):
+            return False
         payments = (payment for one in self.entitlements if not one.gives.every for payment in one.sent_payments)
         return any(self.case.calendar.to_local_date(payment.at) <= day for payment in payments)
 

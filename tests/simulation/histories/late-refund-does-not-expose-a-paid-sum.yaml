@@ -1,0 +1,10 @@
+- {do: register, at: counter direct, enter: {applicant.number: person-1, project.title: A}, name: A}
+- {do: grant-service, at: commission A, enter: {what: living-alone, count: '2'}}
+- {do: notify, at: notification A}
+- {do: draw-pay-list, at: payments}
+- {do: stop-payments, at: benefit A, enter: {ground: unreliable-data}}
+- {do: record-return, at: benefit A}
+- {do: take-stop-back, at: benefit A}
+- {do: wait, enter: {days: 40}}
+- {do: draw-pay-list, at: payments}
+- {do: tell-circumstance, at: payments, enter: {ground: unreliable-data, since: day-1}}

@@ -1,0 +1,10 @@
+- {do: register, at: counter direct, enter: {applicant.number: person-1, project.title: A}, name: A}
+- {do: grant-service, at: commission A, enter: {what: living-alone, count: '2'}}
+- {do: notify, at: notification A}
+- {do: draw-pay-list, at: payments}
+- {do: complain, by: applicant, at: intake A}
+- {do: satisfy-complaint, at: intake A}
+- {do: grant-service, at: commission A2, enter: {what: four-months}}
+- {do: notify, at: notification A2}
+- {do: wait, enter: {days: 40}}
+- {do: stop-payments, at: benefit A2, enter: {ground: unreliable-data}}
