@@ -284,7 +284,7 @@ async def test_implausible_sums_are_noticed_and_charged_to_their_years(office: O
 
 
 async def test_family_benefit_granted_here_is_noticed_for_a_member(office: Office) -> None:
-    enter = {"applicant.number": "person-1", "household": [{"number": "person-2", "name": "Text"}]}
+    enter = {"applicant.number": "person-1", "household": ["person-2"]}
     register = Move("register", at="counter direct", enter=enter, name="A")
     world = await start(office, register)
     path = f"{COMMISSION}/determinations/{world.cases['A'].id}/grant"

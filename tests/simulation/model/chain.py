@@ -134,7 +134,7 @@ class Chain:
     def enter_stop(self, stop: Stop) -> None:
         """Once a whole one-time sum is paid, a ground from a later month no longer claims it."""
         decision = self.decisions[-1]
-        is_paid = self._add_up_sent_by(stop) >= self.granted.total()
+        is_paid = self._add_up_spared(stop) >= self.granted.total()
         if stop.ground == CLAIMING_GROUND and ONCE in decision.sums and not (is_paid and stop.month > decision.day):
             self.claiming.add(stop)
         self.stops.add(stop)
@@ -155,14 +155,13 @@ class Chain:
             return [ZERO]
         if slot != ONCE:
             return [ZERO for stop in self.stops if stop.month <= slot]
-        if self.claiming & self.stops:
-            return [ZERO]
-        return [self._add_up_sent_by(stop) for stop in self.stops]
+        return [self._add_up_spared(stop) for stop in self.stops]
 
-    def _add_up_sent_by(self, stop: Stop) -> Decimal:
-        """A refund does not count, and neither does a stopped month of a monthly predecessor."""
-        in_time = [payment.kept for payment in self.payments.values() if payment.day <= stop.day]
-        return sum((total for kept in in_time for slot, total in kept.items() if slot < stop.month), ZERO)
+    def _add_up_spared(self, stop: Stop) -> Decimal:
+        """Even a claiming stop spares the earlier months of a monthly predecessor."""
+        in_time = [payment.kept[ONCE] for payment in self.payments.values() if payment.day <= stop.day]
+        months = [total for slot, total in self.sent.items() if ONCE < slot < stop.month]
+        return sum(months if stop in self.claiming else months + in_time, ZERO)
 
     def _find_gaps(self) -> tuple[Counter[date], Counter[date]]:
         """Return what each slot lacks and what it has in excess. Money that a successor moved fills the earliest slots."""

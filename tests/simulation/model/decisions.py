@@ -90,6 +90,8 @@ class Decider:
             slots = [month for month in months if month < next_start]
         if decision.what in law.MCI_BY_BENEFIT:
             count = law.MCI_BY_BENEFIT[decision.what] + self.chain.added_mci
+            if Decimal(body.get("count") or count) != count:
+                raise Objection("the act fixes the sum")
         else:
             count = body.get("count") or 0
         decision.sums = dict.fromkeys(slots, Decimal(count) * law.MCI_BY_YEAR[today.year])
@@ -102,7 +104,7 @@ class Decider:
         decision.waives_poverty_line = family.is_complete and self._is_above_line(family, self.chain.received)
         if stated := body.get("departure_sum"):
             decision.sums = dict.fromkeys(months, Decimal(stated))
-        elif law.get_quarter(self.chain.received) not in self.lines:
+        elif law.get_quarter(self.chain.received) not in self.lines and not body.get("departure"):
             raise Objection("the poverty line is not entered")
         elif not family.is_complete or (decision.waives_poverty_line and not body.get("departure")):
             raise Objection("the family's income is unknown or above the poverty line")

@@ -386,8 +386,8 @@ class Ledger:
                 self.chains[f"{fact.case} {person}"] = share
 
     def pay_share(self, fact: Fact) -> None:
-        """`on` is None once the payment has come back."""
-        if share := self.chains.get(fact.case):
+        """`on` is None once the payment has come back. The payment of a whole list has no `repaid`, and skips stopped shares."""
+        if (share := self.chains.get(fact.case)) and ("repaid" in fact.body or share.entitled):
             share.repaid = Decimal(fact.body.get("repaid") or ZERO)
             share.payments.clear()
             if fact.body["on"]:
