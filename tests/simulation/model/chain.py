@@ -39,6 +39,7 @@ class Decision:
     provisional: set[date] = field(default_factory=set)
     waives_poverty_line: bool = False
     changes: dict[str, tuple[date, "Decision", Family]] = field(default_factory=dict)
+    kept_sums: Sums = field(default_factory=dict)
     kept_people: dict[date, set[str]] = field(default_factory=dict)
     overlooked: set[date] = field(default_factory=set)
 

@@ -69,7 +69,7 @@ class Decider:
         for slot in Counter(before.sums) - Counter(decision.sums):
             decision.sums[slot] = before.sums[slot]
             decision.kept_people[slot] = before.get_people(slot)
-            decision.lines.pop(slot, None)
+            decision.kept_sums[slot] = before.sums[slot]
             decision.provisional.discard(slot)
 
     def _note_overlooked_changes(self, decision: Decision, before: Decision) -> None:
@@ -102,9 +102,10 @@ class Decider:
         family = decision.get_family(ONCE)
         decision.families |= dict.fromkeys(months[:1], family)
         decision.waives_poverty_line = family.is_complete and self._is_above_line(family, self.chain.received)
+        needs_first_line = self.chain.received.replace(day=1) in months or not body.get("departure")
         if stated := body.get("departure_sum"):
             decision.sums = dict.fromkeys(months, Decimal(stated))
-        elif law.get_quarter(self.chain.received) not in self.lines and not body.get("departure"):
+        elif law.get_quarter(self.chain.received) not in self.lines and needs_first_line:
             raise Objection("the poverty line is not entered")
         elif not family.is_complete or (decision.waives_poverty_line and not body.get("departure")):
             raise Objection("the family's income is unknown or above the poverty line")
@@ -119,7 +120,7 @@ class Decider:
             line = law.find_poverty_line(self.lines, month)
             if (total := decision.get_family(month).calculate_assistance(month, line, self.chain.added_mci)) < 0:
                 raise Objection("the formula's amount is negative")
-            decision.sums[month] = total
+            decision.sums[month] = max(total, decision.kept_sums.get(month, total))
             decision.lines[month] = line
             decision.provisional.discard(month)
             if law.get_quarter(month) not in self.lines:
@@ -143,7 +144,9 @@ class Decider:
         ):
             decision.overlooked.add(end)
         decision.families[since] = family
-        decision.kept_people = {slot: people for slot, people in decision.kept_people.items() if slot not in months}
+        for month in months:
+            decision.kept_people.pop(month, None)
+            decision.kept_sums.pop(month, None)
         is_refused = self._is_above_line(family, since) and not decision.waives_poverty_line
         for month in months:
             is_stopped = any(stop.month <= month for stop in self.chain.stops)
@@ -179,5 +182,5 @@ class Decider:
     def list_outdated_months(self) -> list[date]:
         """Return the months whose poverty line was corrected."""
         decision = self.chain.decisions[-1]
-        final = decision.lines.keys() - decision.provisional
+        final = decision.lines.keys() - decision.provisional - decision.kept_sums.keys()
         return [month for month in final if decision.lines[month] != law.find_poverty_line(self.lines, month)]

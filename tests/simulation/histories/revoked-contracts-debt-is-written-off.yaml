@@ -1,0 +1,5 @@
+- {do: take-over, enter: {of: grant, number: firm-1, iban: account-7, kind: contract, decided_on: '2026-06-01', sum: '600000', paid: '600000'}, name: A}
+- {do: intend-revocation, at: intake A}
+- {do: waive-hearing, by: applicant, at: intake A}
+- {do: revoke-grant, at: intake A}
+- {do: write-off-contract-debt, at: commission A}
