@@ -429,6 +429,13 @@ grant-resumed:
     kk: "Сізге тағайындалғанның бәрі күшінде. Ештеңе қайтарудың қажеті жоқ."
     ru: "Всё, что вам назначено, остаётся в силе. Возвращать ничего не нужно."
     en: "Everything that you were granted remains valid. You do not have to repay anything."
+grant-resumed-after-debt:
+  values: [owed]
+  title: {kk: Тоқтату қате болған, ru: Прекращение было ошибкой, en: The payments were stopped by mistake}
+  text:
+    kk: "Сізге тағайындалғанның бәрі күшінде. Тоқтатуға байланысты ештеңе қайтарудың қажеті жоқ. Артық қайтарылған немесе ұсталған ақша болса, ол сізге қайта төленеді. Басқа себеп бойынша {owed} теңге борыш қалады."
+    ru: "Всё, что вам назначено, остаётся в силе. Из-за прекращения возвращать ничего не нужно. Если вы вернули или у вас удержали лишнее, эти деньги выплатят обратно. Остаётся долг по другой причине: {owed} тенге."
+    en: "Everything that you were granted remains valid. You owe nothing because of the stop. Anything that was repaid or withheld in excess will be refunded. You still owe {owed} tenge for another reason."
 goods-handed-over:
   values: [sum]
   title: {kk: Көмек заттай берілді, ru: Помощь выдана в натуральной форме, en: The goods were handed over}

@@ -373,7 +373,7 @@ def _build_message_about_commission_event(
         case BenefitRecalculated(is_carried_on=False):
             return _build_recalculation_message(case, body)
         case GrantResumed():
-            return "grant-resumed", {}
+            return _build_resumption_message(case, body)
         case MoneyReturned() | RepaymentCancelled() | PaymentReturnCancelled() | DebtWrittenOff() | DebtClaimed():
             return _build_debt_message(case, body)
         case ResultIssued():
@@ -391,6 +391,15 @@ def _build_recalculation_message(case: Case, body: BenefitRecalculated) -> tuple
         return "benefit-indexed", params
     note = build_how_to_complain_params(case, body)
     return "benefit-recalculated", {**params, "reasons": body.reasons and body.reasons.text, **note}
+
+
+def _build_resumption_message(case: Case, body: GrantResumed) -> tuple[str, MessageTemplateParams]:
+    """A reduction's debt outlasts the stop, and a successor does not know what is owed in its predecessors."""
+    standing = body.standing
+    sums = (standing.owed, standing.repaid, standing.withheld) if standing else ()
+    if case.registered.predecessors or any(Decimal(one or 0) for one in sums):
+        return "grant-resumed-after-debt", build_amount_owed_params(case, standing.owed if standing else "")
+    return "grant-resumed", {}
 
 
 def _build_debt_message(
