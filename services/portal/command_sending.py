@@ -271,6 +271,8 @@ def _build_success_message(visit: PortalRequestContext, offer: AvailableCommandR
     """
     if any(line["format"] == "pending" for line in offer.get("says", ())):
         return visit.translate("passed-for-confirmation")
+    if offer["name"] == "draw-pay-list" and not result.get("id"):
+        return visit.translate("all-withheld")
     if "organisations" not in result:
         text = load_command_texts().commands.get(offer["name"])
         return text.done.render(visit.language, {}) if text else visit.translate("done")

@@ -62,6 +62,11 @@ to-each: {kk: "Әр адамға: {0}", ru: "Каждому: {0}", en: "Per pers
 overpaid: {kk: "Артық төленді: {0}. Қайтарылды: {1}.", ru: "Выплачено лишнего: {0}. Возвращено: {1}.", en: "Overpaid: {0}. Repaid: {1}."}
 debt-withheld: {kk: "Төлемдерден ұсталды: {0}.", ru: "Удержано из выплат: {0}.", en: "Withheld from payments: {0}."}
 debt-written-off: {kk: "Есептен шығарылды: {0}.", ru: "Списано: {0}.", en: "Written off: {0}."}
+all-withheld:
+  kk: "Бүкіл сома борыш есебіне ұсталды. Жаңа төлем тізімі жоқ, банкке ештеңе берудің қажеті жоқ"
+  ru: "Вся сумма удержана в счёт долгов. Нового платёжного списка нет, передавать в банк нечего"
+  en: "Everything was withheld for debts. There is no new pay list to give to the bank"
+line-all-withheld: {kk: "Борыш есебіне толық ұсталады", ru: "Полностью удерживается в счёт долга", en: "All is withheld for a debt"}
 balance: {kk: "Айлар бойынша есеп", ru: "Расчёт по месяцам", en: "Month by month"}
 balance-month: {kk: "Ай және негіздері", ru: "Месяц и основания", en: "Month and reasons"}
 balance-granted: {kk: "Тағайындалды", ru: "Назначено", en: "Granted"}

@@ -1,0 +1,37 @@
+"""The applicant and officials read a benefit month by month."""
+
+from tests.browser.page_checks import LayoutChecker
+from tests.browser.plain_page import read_text
+from tests.browser.visitors import Visitors
+from tests.journeys.installation import Installation
+from tests.journeys.successors import COMMISSION
+from tests.journeys.targeted_assistance import enter_poverty_line, grant_assistance
+
+REASONS = "Кедейлік шегі түзетілді."
+
+
+async def test_withheld_month_is_explained_to_applicant_and_official(
+    installation: Installation, visitors: Visitors, layout: LayoutChecker
+) -> None:
+    """The line falls by 2,000 for three people, so February is overpaid by 6,000, and March is 11,180 − 6,000."""
+    chain = await grant_assistance(installation, "withheld-month")
+    await chain.pay()
+    await enter_poverty_line(chain, "2026-01-01", "35060")
+    recalculations = f"{COMMISSION}/determinations/{chain.application}/recalculations"
+    await chain.send("head", recalculations, since="2026-02-01", reasons=REASONS)
+    await installation.set_clock("2026-03-10 10:00")
+    await installation.wait_until_consistent(chain.application)
+    page = await visitors.open_plain("executor", "/payments/withheld-month/draw-pay-list")
+    await page.submit()
+    assert "There is no new pay list" in page.read("p.done")
+
+    visitors.numbers["family"] = chain.driver.applicant.number
+    for reader, width in (("family", 360), ("executor", 1280)):
+        page = await visitors.open_plain(reader, f"/cases/{chain.application}")
+        await page.follow("a", "Month by month")
+        february, march = map(read_text, page.select("tbody tr"))
+        assert f"11 668 tenge. Reasons: {REASONS}" in february
+        assert "Withheld on 10.03.2026" in march
+        assert "5 180" in page.read("tfoot [data-label=Withheld]")
+        assert "To be repaid: 820" in page.read(".panel")
+        await layout.assert_fits_and_is_accessible(page, width)
