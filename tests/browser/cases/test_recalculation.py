@@ -49,7 +49,7 @@ async def test_head_follows_the_review_of_a_successor_that_lacks_a_birth(
     assert (await visitors.open_plain("head", "/work")).select("a[href='/benefit-reviews']")
     assert (await visitors.open_plain("head", "/benefit-reviews")).select(f"a[href='/cases/{chain.application}']")
     page = await visitors.open_plain("head", f"/cases/{chain.application}")
-    assert NEWBORN["name"] in page.read("#review")
+    assert f"({NEWBORN['name']})" in page.read("#review")
     page = await visitors.open_plain("head", page.find("#review [data-command='recalculate-benefit']").get("href"))
     await page.press(page.select("p.actions button")[0], {"reasons": "Бала туды."}, status=409)
     await page.press(page.select("p.actions button")[0], {"total_confirmed": "yes"})

@@ -34,10 +34,11 @@ Edits = dict[FactKey, FactValue | None]
 def collect_facts(
     form: ApplicationFormDefinition, answers: Mapping[str, str], household: tuple[Relative, ...]
 ) -> Facts:
+    """A default counts as no answer: a page sends it and a program may not, which is no change."""
     facts: Facts = {FactKey(HOUSEHOLD_ROWS_CODE, APPLICANT_ROW): APPLICANT_ROW}
     facts |= {FactKey(HOUSEHOLD_ROWS_CODE, member.mark): member for member in household}
     people = [key.row for key in facts]
-    for field in (field for field in form.fields if field.code in answers):
+    for field in (field for field in form.fields if answers.get(field.code) not in (None, field.default)):
         if not field.fields:
             facts[FactKey(field.code)] = answers[field.code]
             continue
@@ -47,7 +48,7 @@ def collect_facts(
         for number, row in enumerate(rows, 1):
             facts.setdefault(FactKey(field.code, row), row)
             for column in field.fields:
-                if text := answers.get(f"{field.code}.{number}.{column.code}"):
+                if (text := answers.get(f"{field.code}.{number}.{column.code}")) and text != column.default:
                     facts[FactKey(field.code, row, column.code)] = text
     return facts
 
