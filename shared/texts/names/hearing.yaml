@@ -13,4 +13,5 @@ our-answer:
   ru: "Ответ на ваше возражение от {day}: {answer}"
   en: "Our answer to your objection of {day}: {answer}"
 nothing-to-add: {kk: "Қосарым жоқ", ru: "Мне нечего добавить", en: "I have nothing to add"}
+decide-reduction: {kk: "Хабарланған азайту бойынша шешім қабылдау", ru: "Принять решение по объявленному уменьшению", en: "Decide on the announced reduction"}
 recalculate-for-another-change: {kk: "Басқа өзгеріс бойынша қайта есептеу", ru: "Пересчитать из-за другого изменения", en: "Recalculate for another change"}

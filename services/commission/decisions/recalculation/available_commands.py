@@ -110,6 +110,7 @@ def _offer_period(
         "recalculate-benefit",
         recalculate_benefit,
         {"application": case.application},
+        title=load_display_names("hearing")["decide-reduction"].render(language, {}) if hearing else None,
         choices={"since": {month.isoformat(): format_month(month, language) for month in months}},
         schema=schema,
         omitted_fields=tuple(omitted if is_stated else [*omitted, "replace_stated"]),
