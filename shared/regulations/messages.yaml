@@ -366,6 +366,13 @@ benefit-recalculated:
     kk: "Енді төлемдер мынадай: {sum}. Артық төленген, қайтарылуға тиіс сома: {owed} теңге. Себептері: {reasons}"
     ru: "Теперь выплаты такие: {sum}. Излишне выплачено и подлежит возврату: {owed} тенге. Причины: {reasons}"
     en: "The payments are now: {sum}. Overpaid, to be repaid: {owed} tenge. Reasons: {reasons}"
+benefit-recalculated-to-nothing:
+  values: [owed, reasons]
+  title: {kk: Қайта есептеуден кейін көмек тиесілі емес, ru: После перерасчёта помощь не положена, en: After a recalculation no benefit is due}
+  text:
+    kk: "Жаңа есеп бойынша бірде-бір айға төлем тиесілі емес. Артық төленген, қайтарылуға тиіс сома: {owed} теңге. Себептері: {reasons}"
+    ru: "По новому расчёту выплата не положена ни за один месяц. Излишне выплачено и подлежит возврату: {owed} тенге. Причины: {reasons}"
+    en: "The new calculation gives no payment for any month. Overpaid, to be repaid: {owed} tenge. Reasons: {reasons}"
 benefit-indexed:
   values: [sum, owed]
   title: {kk: Көмек жаңа көрсеткіш бойынша қайта есептелді, ru: Помощь пересчитана по новому показателю, en: Your benefit follows the new figure}

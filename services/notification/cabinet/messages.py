@@ -390,7 +390,8 @@ def _build_recalculation_message(case: Case, body: BenefitRecalculated) -> tuple
     if body.is_indexation:
         return "benefit-indexed", params
     note = build_how_to_complain_params(case, body)
-    return "benefit-recalculated", {**params, "reasons": body.reasons and body.reasons.text, **note}
+    template = "benefit-recalculated-to-nothing" if body.gives and not body.gives.payments else "benefit-recalculated"
+    return template, {**params, "reasons": body.reasons and body.reasons.text, **note}
 
 
 def _build_resumption_message(case: Case, body: GrantResumed) -> tuple[str, MessageTemplateParams]:

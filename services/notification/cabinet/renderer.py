@@ -71,11 +71,11 @@ class LocalisedValueRenderer:
         }
 
     def _fill_sentence_placeholders(self, sentence: ParsedSentence, values: Mapping[str, Any]) -> str:
-
-        return "".join(
+        filled = "".join(
             f"{text}{self._format_param(values.get(name, MISSING_PARAMETER_TEXT), format_spec)}" if name else text
             for text, name, format_spec in sentence
         )
+        return filled.replace("г..", "г.")  # A Russian date already ends in a full stop.
 
     def _format_param(self, value: Any, format_spec: str) -> str:
         """Format one parameter of a message. None means that the personal data was erased, and is shown as "erased"."""

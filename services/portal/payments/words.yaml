@@ -66,6 +66,7 @@ all-withheld:
   kk: "Бүкіл сома борыш есебіне ұсталды. Жаңа төлем тізімі жоқ, банкке ештеңе берудің қажеті жоқ"
   ru: "Вся сумма удержана в счёт долгов. Нового платёжного списка нет, передавать в банк нечего"
   en: "Everything was withheld for debts. There is no new pay list to give to the bank"
+of-it-withheld: {kk: "Оның ішінде борыш есебіне ұсталатыны: {0}", ru: "Из них будет удержано в счёт долга: {0}", en: "Of this, to be withheld for debts: {0}"}
 line-all-withheld: {kk: "Борыш есебіне толық ұсталады", ru: "Полностью удерживается в счёт долга", en: "All is withheld for a debt"}
 balance: {kk: "Айлар бойынша есеп", ru: "Расчёт по месяцам", en: "Month by month"}
 balance-month: {kk: "Ай және негіздері", ru: "Месяц и основания", en: "Month and reasons"}

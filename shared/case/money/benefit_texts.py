@@ -95,10 +95,9 @@ def _add_earlier_payments_to_sum_text(sums: TextByLanguage, benefit: Giving) -> 
     if not benefit.paid_before:
         return sums
     rest = Decimal(benefit.total) - Decimal(benefit.paid_before)
-    values = {"paid": format_money(benefit.paid_before), "rest": format_money(f"{rest:.2f}")}
-    return {
-        language: _format_benefit_text("paid-before", language, sum=sums[language], **values) for language in LANGUAGES
-    }
+    values = {"paid": format_money(benefit.paid_before), "rest": format_money(f"{abs(rest):.2f}")}
+    code = "paid-more-before" if rest < 0 else "paid-before"
+    return {language: _format_benefit_text(code, language, sum=sums[language], **values) for language in LANGUAGES}
 
 
 def _describe_renewed_benefit(name: TextByLanguage, benefit: Giving) -> TextByLanguage:

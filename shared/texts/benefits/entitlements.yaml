@@ -89,6 +89,7 @@ commands:
     fields:
       most: {title: {kk: "Ең көп дегенде", ru: "Не больше", en: "At most"}}
       recipients: {title: {kk: "Алушылар саны", ru: "Получателей", en: "Recipients"}}
+      total: {title: {kk: "Ұстап қалуға дейін төленуге тиіс, теңге", ru: "Причитается до удержаний, тенге", en: "Due before any withholding, tenge"}, format: money}
       unbanked: {title: {kk: "Кірмейді: шоты көрсетілмеген", ru: "Не войдут: счёт не указан", en: "Left off: no bank account"}}
       returned: {title: {kk: "Кірмейді: банк ақшаны қайтарған", ru: "Не войдут: банк вернул выплату", en: "Left off: the bank returned a payment"}}
       returned_cases:
@@ -214,9 +215,9 @@ problems:
     title: {kk: Бұл көмек осы жылы берілген, ru: Такая помощь в этом году уже оказана, en: The same benefit was already granted this year}
     detail: {kk: "Көмек: {what}. Өтініш нөмірі: {number}.", ru: "Помощь: {what}. Номер заявления: {number}.", en: "Benefit: {what}. In application {number}."}
     fix:
-      kk: Осы негізбен бас тартыңыз; көмекті келесі жылы қайта сұрауға болады.
-      ru: Откажите на этом основании; в следующем году помощь можно попросить снова.
-      en: Refuse it on that ground. The applicant can apply again next year.
+      kk: Осы негізбен бас тартыңыз; көмекті келесі кезеңге қайта сұрауға болады. Отбасы мүшесі басқа отбасына көшсе, алдымен бұрынғы отбасының ай сайынғы көмегін қайта есептеңіз.
+      ru: Откажите на этом основании; на следующий период помощь можно попросить снова. Если человек перешёл в другую семью, сначала пересчитайте ежемесячную помощь прежней семьи.
+      en: Refuse it on that ground. The applicant can apply again for the next period. If a member has moved between families, first recalculate the former family's monthly benefit.
   no-budget:
     title: {kk: Бұл жылдың бюджеті енгізілмеген, ru: Бюджет этого года не внесён, en: There is no budget for this year yet}
     detail: {kk: "Жылы: {year}.", ru: "Год: {year}.", en: "The year: {year}."}

@@ -66,9 +66,9 @@ problems:
   raise-still-grants:
     title: {kk: "Қайта есептеу әлі күшінде", ru: "Перерасчёт ещё действует", en: "The recalculation still stands"}
     fix:
-      kk: "Келіспесеңіз, растамаңыз, сонда ештеңе төленбейді. Көмекті тағы қайта есептеуді сұраңыз да, дұрыс соманы растаңыз."
-      ru: "Если вы не согласны, не подтверждайте, и выплаты не будет. Попросите пересчитать помощь ещё раз и подтвердите верную сумму."
-      en: "If you disagree, do not confirm it, and nothing is paid. Ask for another recalculation, and then confirm the right sum."
+      kk: "Келіспесеңіз, растамаңыз, сонда үстеме төленбейді. Көмекті тағы қайта есептеуді сұраңыз да, дұрыс соманы растаңыз."
+      ru: "Если вы не согласны, не подтверждайте, и прибавку не выплатят. Попросите пересчитать помощь ещё раз и подтвердите верную сумму."
+      en: "If you disagree, do not confirm it, and the raise is not paid. Ask for another recalculation, and then confirm the right sum."
   new-total-not-confirmed:
     title: {kk: "Жаңа соманы растаңыз", ru: "Подтвердите новую сумму", en: "Confirm the new total"}
     detail: &totals {kk: "Барлық айлар үшін қазір: {before:money} теңге. Қайта есептеуден кейін: {total:money} теңге.", ru: "За все месяцы сейчас: {before:money} тенге. После перерасчёта: {total:money} тенге.", en: "For all months now: {before:money} tenge. After the recalculation: {total:money} tenge."}

@@ -21,7 +21,7 @@ returned:
   en: "The bank sent {sum} tenge back, which does not count as sent."
 withheld:
   kk: "{day} {number} ісіндегі борыш есебіне ұсталды."
-  ru: "{day} удержано в счёт долга по делу {number}."
+  ru: "Удержание от {day} в счёт долга по делу {number}."
   en: "Withheld on {day} for the debt in case {number}."
 overpaid:
   kk: "Тағайындалғаннан {sum} теңге артық төленді."

@@ -18,6 +18,7 @@ scheduled-again: {kk: "{months}: {every} {sum} теңге", ru: "{months}: {sum}
 provisional: {kk: "{payment} (алдын ала: жаңа көрсеткіш белгілі болғанда қайта есептеледі)", ru: "{payment} (предварительно: будет пересчитано, когда станет известен новый показатель)", en: "{payment} (provisional: recalculated when the new figure is known)"}
 schedule: {kk: "{payments}; барлығы {total} теңге", ru: "{payments}; всего {total} тенге", en: "{payments}; {total} tenge in all"}
 paid-before: {kk: "{sum} (бұрынғы шешім бойынша төленген {paid} теңге есепке алынды, қалғаны – {rest} теңге)", ru: "{sum} (зачтено {paid} тенге, выплаченных по прежнему решению; остаток – {rest} тенге)", en: "{sum} (including {paid} tenge paid under the earlier decision; the rest is {rest} tenge)"}
+paid-more-before: {kk: "{sum} (бұрынғы шешім бойынша {paid} теңге, яғни {rest} теңге артық төленген)", ru: "{sum} (по прежнему решению выплачено {paid} тенге, на {rest} тенге больше)", en: "{sum} ({paid} tenge was paid under the earlier decision, which is {rest} tenge more)"}
 month: {kk: ай сайын, ru: каждый месяц, en: every month}
 quarter: {kk: тоқсан сайын, ru: каждый квартал, en: every quarter}
 half-year: {kk: жарты жыл сайын, ru: каждые полгода, en: every half-year}

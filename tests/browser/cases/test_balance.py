@@ -21,6 +21,8 @@ async def test_withheld_month_is_explained_to_applicant_and_official(
     await chain.send("head", recalculations, since="2026-02-01", reasons=REASONS)
     await installation.set_clock("2026-03-10 10:00")
     await installation.wait_until_consistent(chain.application)
+    page = await visitors.open_plain("executor", f"/entitlements/{chain.application}")
+    assert "to be withheld for debts: 5 180" in page.read(".now")
     page = await visitors.open_plain("executor", "/payments/withheld-month/draw-pay-list")
     await page.submit()
     assert "There is no new pay list" in page.read("p.done")
