@@ -466,7 +466,7 @@ payment-withheld:
     en: "We withheld {sum} tenge for the overpayment in case {indebted}."
 debt-written-off:
   values: [sum, owed]
-  title: {kk: "Борыш есептен шығарылды", ru: "Долг списан", en: "A debt was written off"}
+  title: {kk: "Борышты есептен шығару", ru: "Списание долга", en: "A sum was written off"}
   text:
     kk: "{sum} теңгені қайтарудың қажеті жоқ. Тағы {owed} теңге қайтару қалды."
     ru: "Возвращать {sum} тенге не нужно. Осталось вернуть {owed} тенге."

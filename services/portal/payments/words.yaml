@@ -78,9 +78,9 @@ balance-repaid: {kk: "Өтелді", ru: "Погашено", en: "Settled"}
 balance-written_off: {kk: "Есептен шығарылды", ru: "Списано", en: "Written off"}
 balance-owed: {kk: "Борыш", ru: "Долг", en: "Owed"}
 balance-withholds:
-  kk: "Қайтарылмаған борыш осы көмектің келесі төлемдерінен ұсталады."
-  ru: "Невозвращённый долг удерживается из следующих выплат этой помощи."
-  en: "A debt that is not repaid is withheld from the next payments of this benefit."
+  kk: "Қайтарылмаған борыш осы көмектің келесі төлемдерінен, соның ішінде жаңа өтініш бойынша да ұсталады."
+  ru: "Невозвращённый долг удерживается из следующих выплат этой помощи, в том числе по новому заявлению."
+  en: "A debt that is not repaid is withheld from the next payments of this benefit, also under a new application."
 balance-how:
   kk: "«Өтелді» – алушы қайтарған немесе кейінгі төлемдерден ұсталған ақша."
   ru: "«Погашено» – деньги, которые получатель вернул или которые удержаны из следующих выплат."

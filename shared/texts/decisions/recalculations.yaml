@@ -47,9 +47,9 @@ problems:
     title: {kk: "Бұл адам үшін көмек басқа отбасында тағайындалған", ru: "На этого человека помощь уже назначена в другой семье", en: "This person is already paid for in another family"}
     detail: {kk: "Өтініш нөмірі: {number}.", ru: "Номер заявления: {number}.", en: "Its application is {number}."}
     fix:
-      kk: "Кейінгі айды таңдаңыз немесе алдымен сол көмекті бұл адамсыз қайта есептеп, шешімін күтіңіз."
-      ru: "Выберите более поздний месяц или сначала пересчитайте ту помощь без этого человека и дождитесь решения."
-      en: "Choose a later month, or first recalculate that benefit without this person, and wait until that is decided."
+      kk: "Бұл адамды осы айдың есебінен алып тастаңыз, кейінгі айды таңдаңыз немесе алдымен сол көмекті бұл адамсыз қайта есептеп, шешімін күтіңіз."
+      ru: "Уберите этого человека из расчёта за этот месяц, выберите более поздний месяц или сначала пересчитайте ту помощь без этого человека и дождитесь решения."
+      en: "Leave this person out of this month, choose a later month, or first recalculate that benefit without this person, and wait until that is decided."
   recalculation-changes-nothing:
     title: {kk: "Жауаптар да, төлемдер де өзгермейді", ru: "Ни ответы, ни выплаты не меняются", en: "Neither the answers nor the payments change"}
     fix: {kk: "Өзгерген жауаптарды енгізіңіз.", ru: "Внесите изменившиеся ответы.", en: "Enter the answers that have changed."}

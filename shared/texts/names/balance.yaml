@@ -20,7 +20,7 @@ returned:
   ru: "Банк вернул {sum} тенге. Они не входят в отправленное."
   en: "The bank sent {sum} tenge back, which does not count as sent."
 withheld:
-  kk: "{day} {number} ісіндегі борыш есебіне ұсталды."
+  kk: "{day} күні {number} ісіндегі борыш есебіне ұсталды."
   ru: "Удержание от {day} в счёт долга по делу {number}."
   en: "Withheld on {day} for the debt in case {number}."
 overpaid:
@@ -36,7 +36,7 @@ refunded:
   ru: "{sum} тенге, погашенные сверх долга, отправлены обратно."
   en: "{sum} tenge that was repaid beyond the debt has been refunded."
 written-off:
-  kk: "{day} {sum} теңге борыш есептен шығарылды."
+  kk: "{day} күні {sum} теңге борыш есептен шығарылды."
   ru: "{day} списан долг {sum} тенге."
   en: "A debt of {sum} tenge was written off on {day}."
 unclaimed:

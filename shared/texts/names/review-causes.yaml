@@ -1,8 +1,8 @@
 # Why a benefit needs a review, and the words of the form that answers it.
 member-reported:
-  kk: "Отбасы мүшесі {name} туралы {day} бастап «{ground}» негізі бойынша мән-жай тіркелген. Есепте бұл адам әлі бар: {months}."
-  ru: "О члене семьи ({name}) записано обстоятельство по основанию «{ground}» с {day}, но в расчёте этот человек учтён: {months}."
-  en: "A circumstance was recorded about the family member {name}, on the ground “{ground}”, from {day}. The calculation still includes this person: {months}."
+  kk: "Отбасы мүшесі {name} туралы {day} бастап «{ground}» негізі бойынша мән-жай тіркелген. Ол өтініш берушіге емес, осы адамға қатысты. Есепте бұл адам әлі бар: {months}."
+  ru: "О члене семьи ({name}) записано обстоятельство по основанию «{ground}» с {day}. Оно касается не заявителя, а этого человека, который ещё учтён в расчёте: {months}."
+  en: "A circumstance was recorded about the family member {name}, on the ground “{ground}”, from {day}. It does not concern the applicant. The calculation still includes this person: {months}."
 report-withdrawn:
   kk: "{name} туралы «{ground}» негізі бойынша мән-жай ({day}) алынып тасталды. Есепте бұл адам жоқ: {months}."
   ru: "Обстоятельство о члене семьи ({name}) по основанию «{ground}» с {day} снято, но в расчёте этого человека нет: {months}."
