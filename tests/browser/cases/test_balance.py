@@ -4,7 +4,7 @@ from tests.browser.page_checks import LayoutChecker
 from tests.browser.plain_page import read_text
 from tests.browser.visitors import Visitors
 from tests.journeys.installation import Installation
-from tests.journeys.successors import COMMISSION
+from tests.journeys.successors import COMMISSION, send_as_applicant
 from tests.journeys.targeted_assistance import enter_poverty_line, grant_assistance
 
 REASONS = "Кедейлік шегі түзетілді."
@@ -18,6 +18,10 @@ async def test_withheld_month_is_explained_to_applicant_and_official(
     await chain.pay()
     await enter_poverty_line(chain, "2026-01-01", "35060")
     recalculations = f"{COMMISSION}/determinations/{chain.application}/recalculations"
+    await chain.send("head", recalculations, since="2026-02-01", reasons=REASONS, announce=True)
+    await installation.wait_until_consistent(chain.application)
+    await send_as_applicant(chain, "hearing/waiver")
+    await installation.wait_until_consistent(chain.application)
     await chain.send("head", recalculations, since="2026-02-01", reasons=REASONS)
     await installation.set_clock("2026-03-10 10:00")
     await installation.wait_until_consistent(chain.application)
