@@ -18,6 +18,16 @@ commands:
     fields:
       reasons: {title: {kk: "Қайта есептеу неге қажет емес", ru: "Почему перерасчёт не нужен", en: "Why no recalculation is needed"}}
       causes_digest: {title: {kk: "Көрсетілген себептер", ru: "Показанные причины", en: "The causes that were shown"}}
+  keep-refusal:
+    title: {kk: "Бас тартуды күшінде қалдыру", ru: "Оставить отказ в силе", en: "Let the refusal stand"}
+    effect:
+      kk: "Қайта қарау аяқталады. Көрсеткіш тағы түзетілсе, ол қайта ашылады."
+      ru: "Пересмотр завершится. Новое исправление показателя откроет его снова."
+      en: "The review ends. Another correction of a figure opens it again."
+    done: {kk: "Қайта қарау аяқталды", ru: "Пересмотр завершён", en: "The review has ended"}
+    fields:
+      reasons: {title: {kk: "Бас тарту неге күшінде қалады", ru: "Почему отказ остаётся в силе", en: "Why the refusal stands"}}
+      causes_digest: {title: {kk: "Көрсетілген себептер", ru: "Показанные причины", en: "The causes that were shown"}}
   apply-corrected-figures:
     title: {kk: "Көмекті түзетілген көрсеткіштер бойынша арттыру", ru: "Повысить помощь по исправленным показателям", en: "Raise benefits to the corrected figures"}
     effect:
@@ -30,6 +40,10 @@ commands:
       benefits: {title: {kk: "Істер саны", ru: "Число дел", en: "Number of cases"}}
 
 problems:
+  index-applies-to-whole-benefit:
+    title: {kk: "Түзетілген АЕК бүкіл көмекке қолданылады", ru: "Исправленный МРП применяется ко всей помощи", en: "The corrected MCI applies to the whole benefit"}
+    detail: {kk: "Бірінші айдың басы: {first}.", ru: "Начало первого месяца: {first}.", en: "Its first month begins on {first}."}
+    fix: {kk: "Бірінші айды көрсетіңіз, жауаптар мен отбасы құрамын жібермеңіз.", ru: "Укажите первый месяц, без ответов и состава семьи.", en: "Give the first month, without answers or a household."}
   nothing-to-review:
     title: {kk: "Бұл көмекті қайта қарауға себеп жоқ", ru: "Причин пересматривать эту помощь нет", en: "This benefit has no cause for a review"}
     fix: {kk: "Істі қайта ашыңыз: қайта қарау аяқталған болуы мүмкін.", ru: "Откройте дело заново: возможно, пересмотр уже завершён.", en: "Open the case again. The review may have ended already."}

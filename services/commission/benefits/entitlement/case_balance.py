@@ -123,6 +123,11 @@ class CaseBalance:
         return deduct(self.unsettled, add(self.write_offs, self.unclaimed))
 
     @property
+    def overpaid(self) -> Decimal:
+        """What is or was rightly claimed. A repayment that is refunded does not count."""
+        return total(deduct(self.settled, self.refunded)) + total(self.written_off) + total(self.owed)
+
+    @property
     def surplus(self) -> Decimal:
         """What was given back beyond the excess."""
         return max(self.given_back - total(self.excess), ZERO) if self.given_back else ZERO
@@ -140,6 +145,10 @@ class CaseBalance:
         """Return the gaps and the refund that can be paid by a day. A raise that is `waiting` may have caused the refund."""
         gaps = {month: amount for month, amount in deduct(self.gaps, waiting).items() if month <= until}
         return gaps, {} if waiting or self.refund_month > until else self.refund
+
+    @property
+    def repaid_beyond_grant(self) -> dict[date, Decimal]:
+        return take(self.beyond_grant, self.repaid - total(self.refunded), latest_first=True)
 
     @cached_property
     def repaid_within_grant(self) -> dict[date, Decimal]:

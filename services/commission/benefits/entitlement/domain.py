@@ -97,7 +97,8 @@ class Entitlement(EntitlementBalance, Aggregate):
     class BenefitRecalculated(Aggregate.Event, SensitiveModel):
         """A calculated benefit got new payments. `by` is None after an indexation.
 
-        Earlier releases lack `keeps_earlier_sums`. They moved what a cancelled decision had overpaid to other months.
+        Earlier releases lack `keeps_earlier_sums`. They moved what a cancelled decision had overpaid to other months,
+        and what a later year had overpaid to the grant's budget.
         """
 
         gives: Annotated[Giving, Sensitive(BLANK_BENEFIT)]
@@ -373,6 +374,7 @@ class Entitlement(EntitlementBalance, Aggregate):
         self.recovered_amount = ZERO
         self.write_offs = {}
         self.write_off_count = 0
+        self.keeps_debts_in_their_years = False
         self.last_settled_month = None
         self.changes_by_officials: dict[int, tuple[MonthlySums, MonthlySums]] = {}  # before and after, by version
 
@@ -410,6 +412,7 @@ class Entitlement(EntitlementBalance, Aggregate):
         """
         self.gives, self.granted_sums, self.stops, self.recorded_repayments = BLANK_BENEFIT, {}, [], []
         self.sent_payments, self.unreturned_payments = [], []
+        self.decided_sums = {}
         self.contradicted_returns = {}
         self.revocation_stop = None
         self._clear_adjustments()
@@ -454,12 +457,13 @@ class Entitlement(EntitlementBalance, Aggregate):
         """Replace the payments. What a month lacks becomes due, and what it has got beyond its new sum is owed."""
         self._record_benefit_recalculated(gives, by, at, keeps_earlier_sums=True)
 
-    def sum_raises_after(self, version: int) -> MonthlySums:
-        """Return what officials have added to each month since this version, and have not taken away again."""
-        raised: MonthlySums = {}
-        for changed_version, (before, after) in self.changes_by_officials.items():
-            if changed_version >= version:
-                raised = deduct(add(raised, after), before)
+    def sum_unconfirmed_raises(self, inherited: MonthlySums, confirmed_version: int | None) -> MonthlySums:
+        """Add the raises since this version, if any, to those of earlier cases. A later reduction takes them back."""
+        raised = inherited
+        for version, (before, after) in self.changes_by_officials.items():
+            raised = deduct(raised, deduct(before, after))
+            if confirmed_version is not None and version >= confirmed_version:
+                raised = add(raised, deduct(after, before))
         return raised
 
     def write_off_debt(self, amount: Decimal | None, reason: Personal, by: UUID, at: datetime) -> None:
@@ -590,6 +594,8 @@ class Entitlement(EntitlementBalance, Aggregate):
     @event(DebtShareSet)
     def _record_debt_share_set(self, allowance: dict[date, Decimal], repaid_elsewhere: Decimal, at: datetime) -> None:
         self.chain_share = ChainShare(self.chain_share.earlier, allowance, repaid_elsewhere)
+        self.keeps_debts_in_their_years = True
+        self._let_needless_write_offs_lapse()
 
     @event(DebtLeftUnclaimed)
     def leave_debt_unclaimed(self, sums: dict[date, Decimal], at: datetime) -> None:
@@ -618,7 +624,7 @@ class Entitlement(EntitlementBalance, Aggregate):
 
     @event(WriteOffCancelled)
     def _record_write_off_cancelled(self, ordinal: int, reason: Personal, by: UUID, at: datetime) -> None:
-        del self.write_offs[ordinal]
+        self.write_offs.pop(ordinal, None)  # After an erasure, it may have lapsed.
 
     @event(BenefitHandedOver)
     def hand_over(self, successor: UUID, number: str, at: datetime) -> None:
@@ -647,8 +653,20 @@ class Entitlement(EntitlementBalance, Aggregate):
             self.changes_by_officials[self.version] = (self.granted_sums, granted)
         self.gives = gives
         self.granted_sums = granted
+        self.keeps_debts_in_their_years = keeps_earlier_sums
+        self._let_needless_write_offs_lapse()
         if not keeps_earlier_sums:
             self._replay_offset_of_earlier_release()
+
+    def _let_needless_write_offs_lapse(self) -> None:
+        """Once a decision has removed a month's excess, its write-off must not forgive a later debt."""
+        excess = self.balance.excess if self.write_offs else {}
+        for ordinal, write_off in list(self.write_offs.items()):
+            if sums := cap(write_off.sums, excess):
+                self.write_offs[ordinal] = write_off._replace(sums=sums)
+                excess = deduct(excess, sums)
+            else:
+                del self.write_offs[ordinal]
 
     def _replay_offset_of_earlier_release(self) -> None:
         """Lowering `decided_sums` makes the chain's balance keep the offset."""
@@ -798,6 +816,7 @@ class Entitlement(EntitlementBalance, Aggregate):
     ) -> None:
         self.stops = [other for other in self.stops if other != stop]
         self.undone_stops.add((stop.ground, stop.arose))
+        self._let_needless_write_offs_lapse()
         if stop == self.revocation_stop:
             self.revocation_stop = None
         if quashed:

@@ -1,21 +1,24 @@
 """Works out what a benefit would be without a quashed reduction. Other changes, such as a later birth, stay."""
 
+from collections.abc import Mapping
 from datetime import date
 from decimal import Decimal
 from itertools import pairwise
 
 from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.earlier_grants import collect_covered_months, find_earlier_grants
 from services.commission.benefits.entitlement.schedule import replace_schedule
 from services.commission.decisions.recalculation.calculation import recalculate_from_month
 from services.commission.decisions.recalculation.facts import (
     Facts,
-    apply_edits,
     build_answers,
     collect_facts_of_month,
-    find_edits,
     list_members,
+    take_reduction_back,
 )
 from shared.case.case import Case
+from shared.case.money.benefit_texts import get_benefit_definition
+from shared.case.money.payment_status import list_covered_months
 from shared.case.money.recalculations import (
     get_current_benefit,
     list_period_starts,
@@ -31,6 +34,8 @@ async def plan_undoing(
     work: UnitOfWork, case: Case, entitlement: Entitlement, reduction: Reduction
 ) -> list[BenefitRecalculated]:
     """Return a recalculation of each period that changes. The reduction's own period comes last, with the whole result."""
+    if entitlement.gives.schedule is None:
+        return [_restore_index(work, entitlement.gives, reduction)]
     starts = [start for start in list_period_starts(case) if start >= reduction.since]
     gives = entitlement.gives
     changes = []
@@ -44,7 +49,7 @@ async def plan_undoing(
         answers = build_answers(case.procedure.form, facts)
         calculated, calculation = await recalculate_from_month(work, case, entitlement, since, answers, household)
         restored = [payment for payment in _choose_payments(calculated, earlier) if since <= payment.month < until]
-        gives = _raise_payments(gives, restored)
+        gives = _raise_payments(gives, await _leave_out_months_granted_anew(work, case, entitlement, answers, restored))
         changes.append(
             BenefitRecalculated(
                 happened_at=work.now,
@@ -57,6 +62,12 @@ async def plan_undoing(
             )
         )
     return changes
+
+
+def _restore_index(work: UnitOfWork, gives: Giving, reduction: Reduction) -> BenefitRecalculated:
+    """A plain number of MCI gets its earlier sum back, unless it has been raised beyond that since."""
+    highest = max(gives, get_current_benefit(reduction.before) or gives, key=lambda one: Decimal(one.sum))
+    return BenefitRecalculated(happened_at=work.now, since=reduction.since, gives=highest, undoes=reduction.id)
 
 
 def _restore_facts(case: Case, reduction: Reduction, month: date) -> tuple[Facts, Giving | None]:
@@ -72,10 +83,8 @@ def _restore_facts(case: Case, reduction: Reduction, month: date) -> tuple[Facts
     facts = collect_facts_of_month(case, month)
     earlier = None
     for one in (reduction, *older):
-        edits = find_edits(collect_facts_of_month(one.before, one.since), collect_facts_of_month(one.after, one.since))
-        before = collect_facts_of_month(one.before, month)
-        facts = apply_edits(facts, {key: before.get(key) for key, value in edits.items() if facts.get(key) == value})
-        if facts == before:
+        facts = take_reduction_back(facts, one, month)
+        if facts == collect_facts_of_month(one.before, month):
             earlier = get_current_benefit(one.before)
     return facts, earlier
 
@@ -85,6 +94,20 @@ def _choose_payments(calculated: Giving, earlier: Giving | None) -> list[Calcula
     final = [payment for payment in (earlier.schedule or () if earlier else ()) if not payment.provisional]
     stated = {payment.month for payment in final if payment.stated}
     return [*final, *(payment for payment in calculated.schedule or () if payment.month not in stated)]
+
+
+async def _leave_out_months_granted_anew(
+    work: UnitOfWork,
+    case: Case,
+    entitlement: Entitlement,
+    answers: Mapping[str, str],
+    payments: list[CalculatedPayment],
+) -> list[CalculatedPayment]:
+    """The applicant may have applied again for the months that the reduction had freed."""
+    definition = get_benefit_definition(case.procedure, entitlement.gives)
+    taken = collect_covered_months(await find_earlier_grants(work, case, definition, answers, household=()))
+    taken -= list_covered_months(entitlement.gives, entitlement.months)
+    return [one for one in payments if taken.isdisjoint(list_covered_months(entitlement.gives, [one.month]))]
 
 
 def _raise_payments(gives: Giving, payments: list[CalculatedPayment]) -> Giving:
