@@ -2,9 +2,9 @@ commands:
   recalculate-benefit:
     title: {kk: "Көмекті қайта есептеу", ru: "Пересчитать помощь", en: "Recalculate the benefit"}
     effect:
-      kk: "Таңдалған айдан бастап төлемдер жаңа деректер бойынша есептеледі. Алдымен жаңа соманы көресіз. Төлем азайса, өтініш беруші алдын ала қарсылық білдіре алады. Төлем артса және екінші қызметкердің растауы қосылған болса, төлемдер соны күтеді."
-      ru: "С выбранного месяца выплаты рассчитают по новым данным. Сначала вы увидите новую сумму. Если выплата уменьшается, заявитель сможет заранее возразить. Если она растёт и включено подтверждение вторым сотрудником, выплаты будут ждать его."
-      en: "From the chosen month, the payments follow the new answers and figures. You see the new total first. If a payment falls, the applicant may object beforehand. If one rises and a second official must confirm, the payments wait for that."
+      kk: "Таңдалған айдан бастап төлемдер жаңа деректер бойынша есептеледі. Алдымен жаңа соманы көресіз. Төлем азайса, өтініш беруші алдын ала қарсылық білдіре алады. Төлем артса және екінші қызметкердің растауы қосылған болса, тек үстеме соны күтеді."
+      ru: "С выбранного месяца выплаты рассчитают по новым данным. Сначала вы увидите новую сумму. Если выплата уменьшается, заявитель сможет заранее возразить. Если она растёт и включено подтверждение вторым сотрудником, ждать его будет только прибавка."
+      en: "From the chosen month, the payments follow the new answers and figures. You see the new total first. If a payment falls, the applicant may object beforehand. If one rises and a second official must confirm, only the raise waits for that."
     done: {kk: "Жазылды. Өтініш берушіге хабарланады", ru: "Записано. Заявителю сообщат", en: "Recorded. The applicant is told"}
     fields:
       since:
