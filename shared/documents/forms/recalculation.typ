@@ -14,7 +14,8 @@
   (both([Көмек түрі], [Вид помощи]), pair(said.gives.what)),
   (both([Қай айдан бастап], [С какого месяца]), pair(said.since)),
   ..(if "household" in said { ((both([Отбасының басқа мүшелері], [Другие члены семьи]), said.household.join(linebreak())),) }),
-  (both([Мөлшері], [Размер]), pair(said.gives.sum)))
+  (both([Мөлшері], [Размер]), pair(said.gives.sum)),
+  ..(if "owed" in said { ((both([Қайтарылуға тиіс, теңге], [Подлежит возврату, тенге]), said.owed),) }))
 
 #caption([Себептері], [Причины])
 #quoted(said.reasons)

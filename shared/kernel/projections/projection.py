@@ -62,6 +62,7 @@ class Projection:
     - `stream_kind`: set it if the subjects are the service's own aggregates, such as `organisation` for streams named
       `organisation:…`.
     - `totals`: counts and sums of the rows that are kept in a second table.
+    - `find_dependents`: returns the other subjects whose rows these events change, if `fold` reads several subjects.
     """
 
     name: str
@@ -74,6 +75,7 @@ class Projection:
     inputs_version: Callable[[], str] | None = None
     stream_kind: str | None = None
     totals: Totals | None = None
+    find_dependents: Callable[[EventStore, Sequence[EventRow]], Awaitable[set[str]]] | None = None
 
     @property
     def event_filter(self) -> str:

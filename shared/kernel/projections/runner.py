@@ -179,6 +179,8 @@ async def _compute_read_model_changes(
         subjects_by_projection[view.name] |= {
             subject for r in rows if (subject := view.get_event_subject_id(r)) and view.is_relevant(r)
         }
+        if view.find_dependents:
+            subjects_by_projection[view.name] |= await view.find_dependents(projector.store, rows)
     return await _compute_rows_per_projection(
         [p for p in projectors if subjects_by_projection[p.projection.name]],
         subjects_by_projection,

@@ -1,6 +1,7 @@
 """The signed decision that recalculates a benefit. It is stored as a PDF when the official makes it."""
 
 from collections.abc import Iterator
+from decimal import Decimal
 from uuid import UUID
 
 from fastapi import Request
@@ -20,6 +21,7 @@ from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.documents.rendering import PdfDocument
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
+from shared.texts.amounts import format_money
 from shared.texts.texts import format_month
 from shared.web.documents import is_demo_installation
 from shared.web.documents_by_code import load_case_and_log_anonymous_access
@@ -75,6 +77,7 @@ def _build_document(case: Case, change: BenefitRecalculated, official: str | Non
         "since": {"kk": format_month(change.since, "kk"), "ru": format_month(change.since, "ru")},
         **({"household": members} if members else {}),
         "gives": describe_benefit(case.procedure, change.gives.model_copy(update={"paid_before": None})),
+        **({"owed": format_money(change.owed_in_all)} if change.owed_in_all and Decimal(change.owed_in_all) else {}),
         "remedies": describe_how_to_complain_in_document(case, at, at) or None,
     }
     office = case.get_step_office(case.get_current_step(OFFICIAL_DECISION_STEP_KIND))
