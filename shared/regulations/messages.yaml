@@ -366,6 +366,13 @@ benefit-recalculated:
     kk: "Енді төлемдер мынадай: {sum}. Артық төленген, қайтарылуға тиіс сома: {owed} теңге. Себептері: {reasons}"
     ru: "Теперь выплаты такие: {sum}. Излишне выплачено и подлежит возврату: {owed} тенге. Причины: {reasons}"
     en: "The payments are now: {sum}. Overpaid, to be repaid: {owed} tenge. Reasons: {reasons}"
+benefit-recalculated-to-nothing:
+  values: [owed, reasons]
+  title: {kk: Қайта есептеуден кейін көмек тиесілі емес, ru: После перерасчёта помощь не положена, en: After a recalculation no benefit is due}
+  text:
+    kk: "Жаңа есеп бойынша бірде-бір айға төлем тиесілі емес. Артық төленген, қайтарылуға тиіс сома: {owed} теңге. Себептері: {reasons}"
+    ru: "По новому расчёту выплата не положена ни за один месяц. Излишне выплачено и подлежит возврату: {owed} тенге. Причины: {reasons}"
+    en: "The new calculation gives no payment for any month. Overpaid, to be repaid: {owed} tenge. Reasons: {reasons}"
 benefit-indexed:
   values: [sum, owed]
   title: {kk: Көмек жаңа көрсеткіш бойынша қайта есептелді, ru: Помощь пересчитана по новому показателю, en: Your benefit follows the new figure}
@@ -429,6 +436,13 @@ grant-resumed:
     kk: "Сізге тағайындалғанның бәрі күшінде. Ештеңе қайтарудың қажеті жоқ."
     ru: "Всё, что вам назначено, остаётся в силе. Возвращать ничего не нужно."
     en: "Everything that you were granted remains valid. You do not have to repay anything."
+grant-resumed-after-debt:
+  values: [owed]
+  title: {kk: Тоқтату қате болған, ru: Прекращение было ошибкой, en: The payments were stopped by mistake}
+  text:
+    kk: "Сізге тағайындалғанның бәрі күшінде. Тоқтатуға байланысты ештеңе қайтарудың қажеті жоқ. Артық қайтарылған немесе ұсталған ақша болса, ол сізге қайта төленеді. Басқа себеп бойынша {owed} теңге борыш қалады."
+    ru: "Всё, что вам назначено, остаётся в силе. Из-за прекращения возвращать ничего не нужно. Если вы вернули или у вас удержали лишнее, эти деньги выплатят обратно. Остаётся долг по другой причине: {owed} тенге."
+    en: "Everything that you were granted remains valid. You owe nothing because of the stop. Anything that was repaid or withheld in excess will be refunded. You still owe {owed} tenge for another reason."
 goods-handed-over:
   values: [sum]
   title: {kk: Көмек заттай берілді, ru: Помощь выдана в натуральной форме, en: The goods were handed over}
@@ -452,7 +466,7 @@ payment-withheld:
     en: "We withheld {sum} tenge for the overpayment in case {indebted}."
 debt-written-off:
   values: [sum, owed]
-  title: {kk: "Борыш есептен шығарылды", ru: "Долг списан", en: "A debt was written off"}
+  title: {kk: "Борышты есептен шығару", ru: "Списание долга", en: "A sum was written off"}
   text:
     kk: "{sum} теңгені қайтарудың қажеті жоқ. Тағы {owed} теңге қайтару қалды."
     ru: "Возвращать {sum} тенге не нужно. Осталось вернуть {owed} тенге."

@@ -62,6 +62,12 @@ to-each: {kk: "Әр адамға: {0}", ru: "Каждому: {0}", en: "Per pers
 overpaid: {kk: "Артық төленді: {0}. Қайтарылды: {1}.", ru: "Выплачено лишнего: {0}. Возвращено: {1}.", en: "Overpaid: {0}. Repaid: {1}."}
 debt-withheld: {kk: "Төлемдерден ұсталды: {0}.", ru: "Удержано из выплат: {0}.", en: "Withheld from payments: {0}."}
 debt-written-off: {kk: "Есептен шығарылды: {0}.", ru: "Списано: {0}.", en: "Written off: {0}."}
+all-withheld:
+  kk: "Бүкіл сома борыш есебіне ұсталды. Жаңа төлем тізімі жоқ, банкке ештеңе берудің қажеті жоқ"
+  ru: "Вся сумма удержана в счёт долгов. Нового платёжного списка нет, передавать в банк нечего"
+  en: "Everything was withheld for debts. There is no new pay list to give to the bank"
+of-it-withheld: {kk: "Оның ішінде борыш есебіне ұсталатыны: {0}", ru: "Из них будет удержано в счёт долга: {0}", en: "Of this, to be withheld for debts: {0}"}
+line-all-withheld: {kk: "Борыш есебіне толық ұсталады", ru: "Полностью удерживается в счёт долга", en: "All is withheld for a debt"}
 balance: {kk: "Айлар бойынша есеп", ru: "Расчёт по месяцам", en: "Month by month"}
 balance-month: {kk: "Ай және негіздері", ru: "Месяц и основания", en: "Month and reasons"}
 balance-granted: {kk: "Тағайындалды", ru: "Назначено", en: "Granted"}
@@ -72,9 +78,9 @@ balance-repaid: {kk: "Өтелді", ru: "Погашено", en: "Settled"}
 balance-written_off: {kk: "Есептен шығарылды", ru: "Списано", en: "Written off"}
 balance-owed: {kk: "Борыш", ru: "Долг", en: "Owed"}
 balance-withholds:
-  kk: "Қайтарылмаған борыш осы көмектің келесі төлемдерінен ұсталады."
-  ru: "Невозвращённый долг удерживается из следующих выплат этой помощи."
-  en: "A debt that is not repaid is withheld from the next payments of this benefit."
+  kk: "Қайтарылмаған борыш осы көмектің келесі төлемдерінен, соның ішінде жаңа өтініш бойынша да ұсталады."
+  ru: "Невозвращённый долг удерживается из следующих выплат этой помощи, в том числе по новому заявлению."
+  en: "A debt that is not repaid is withheld from the next payments of this benefit, also under a new application."
 balance-how:
   kk: "«Өтелді» – алушы қайтарған немесе кейінгі төлемдерден ұсталған ақша."
   ru: "«Погашено» – деньги, которые получатель вернул или которые удержаны из следующих выплат."

@@ -2,9 +2,9 @@ commands:
   recalculate-benefit:
     title: {kk: "Көмекті қайта есептеу", ru: "Пересчитать помощь", en: "Recalculate the benefit"}
     effect:
-      kk: "Таңдалған айдан бастап төлемдер жаңа деректер бойынша есептеледі. Алдымен жаңа соманы көресіз. Төлем азайса, өтініш беруші алдын ала қарсылық білдіре алады. Төлем артса және екінші қызметкердің растауы қосылған болса, төлемдер соны күтеді."
-      ru: "С выбранного месяца выплаты рассчитают по новым данным. Сначала вы увидите новую сумму. Если выплата уменьшается, заявитель сможет заранее возразить. Если она растёт и включено подтверждение вторым сотрудником, выплаты будут ждать его."
-      en: "From the chosen month, the payments follow the new answers and figures. You see the new total first. If a payment falls, the applicant may object beforehand. If one rises and a second official must confirm, the payments wait for that."
+      kk: "Таңдалған айдан бастап төлемдер жаңа деректер бойынша есептеледі. Алдымен жаңа соманы көресіз. Төлем азайса, өтініш беруші алдын ала қарсылық білдіре алады. Төлем артса және екінші қызметкердің растауы қосылған болса, тек үстеме соны күтеді."
+      ru: "С выбранного месяца выплаты рассчитают по новым данным. Сначала вы увидите новую сумму. Если выплата уменьшается, заявитель сможет заранее возразить. Если она растёт и включено подтверждение вторым сотрудником, ждать его будет только прибавка."
+      en: "From the chosen month, the payments follow the new answers and figures. You see the new total first. If a payment falls, the applicant may object beforehand. If one rises and a second official must confirm, only the raise waits for that."
     done: {kk: "Жазылды. Өтініш берушіге хабарланады", ru: "Записано. Заявителю сообщат", en: "Recorded. The applicant is told"}
     fields:
       since:
@@ -47,9 +47,9 @@ problems:
     title: {kk: "Бұл адам үшін көмек басқа отбасында тағайындалған", ru: "На этого человека помощь уже назначена в другой семье", en: "This person is already paid for in another family"}
     detail: {kk: "Өтініш нөмірі: {number}.", ru: "Номер заявления: {number}.", en: "Its application is {number}."}
     fix:
-      kk: "Кейінгі айды таңдаңыз немесе алдымен сол көмекті бұл адамсыз қайта есептеп, шешімін күтіңіз."
-      ru: "Выберите более поздний месяц или сначала пересчитайте ту помощь без этого человека и дождитесь решения."
-      en: "Choose a later month, or first recalculate that benefit without this person, and wait until that is decided."
+      kk: "Бұл адамды осы айдың есебінен алып тастаңыз, кейінгі айды таңдаңыз немесе алдымен сол көмекті бұл адамсыз қайта есептеп, шешімін күтіңіз."
+      ru: "Уберите этого человека из расчёта за этот месяц, выберите более поздний месяц или сначала пересчитайте ту помощь без этого человека и дождитесь решения."
+      en: "Leave this person out of this month, choose a later month, or first recalculate that benefit without this person, and wait until that is decided."
   recalculation-changes-nothing:
     title: {kk: "Жауаптар да, төлемдер де өзгермейді", ru: "Ни ответы, ни выплаты не меняются", en: "Neither the answers nor the payments change"}
     fix: {kk: "Өзгерген жауаптарды енгізіңіз.", ru: "Внесите изменившиеся ответы.", en: "Enter the answers that have changed."}
@@ -66,9 +66,9 @@ problems:
   raise-still-grants:
     title: {kk: "Қайта есептеу әлі күшінде", ru: "Перерасчёт ещё действует", en: "The recalculation still stands"}
     fix:
-      kk: "Келіспесеңіз, растамаңыз, сонда ештеңе төленбейді. Көмекті тағы қайта есептеуді сұраңыз да, дұрыс соманы растаңыз."
-      ru: "Если вы не согласны, не подтверждайте, и выплаты не будет. Попросите пересчитать помощь ещё раз и подтвердите верную сумму."
-      en: "If you disagree, do not confirm it, and nothing is paid. Ask for another recalculation, and then confirm the right sum."
+      kk: "Келіспесеңіз, растамаңыз, сонда үстеме төленбейді. Көмекті тағы қайта есептеуді сұраңыз да, дұрыс соманы растаңыз."
+      ru: "Если вы не согласны, не подтверждайте, и прибавку не выплатят. Попросите пересчитать помощь ещё раз и подтвердите верную сумму."
+      en: "If you disagree, do not confirm it, and the raise is not paid. Ask for another recalculation, and then confirm the right sum."
   new-total-not-confirmed:
     title: {kk: "Жаңа соманы растаңыз", ru: "Подтвердите новую сумму", en: "Confirm the new total"}
     detail: &totals {kk: "Барлық айлар үшін қазір: {before:money} теңге. Қайта есептеуден кейін: {total:money} теңге.", ru: "За все месяцы сейчас: {before:money} тенге. После перерасчёта: {total:money} тенге.", en: "For all months now: {before:money} tenge. After the recalculation: {total:money} tenge."}
