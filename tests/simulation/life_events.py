@@ -38,7 +38,7 @@ class LifeEvents:
         if self.case.is_granted and self.case.kind != "list":
             events += [self._pay, self._stop, self._let_relative_apply]
         if self.case.is_granted and self.case.kind == "calculated":
-            events += [self._recalculate] * 4 + [self._report_death, self._enter_figure]
+            events += [self._recalculate] * 10 + [self._report_death, self._enter_figure] * 2
         if self.case.kind in ("competition", "grant"):
             events += [self._win_complaint, self._revoke_contract]
         for move in self.random.choice(events)():
