@@ -19,7 +19,11 @@ from tests.support.variations import variations
 
 HISTORIES = Path(__file__).with_name("histories")
 ENDING_WITH_A_REFUSED_MOVE = {"successor-stays-in-the-register"}
-FOUND_BY_THE_INSPECTION = {"annulled-grant-leaves-the-received-benefits", "return-that-stops-a-chain-is-reconciled"}
+FOUND_BY_THE_INSPECTION = {
+    "annulled-grant-leaves-the-received-benefits",
+    "return-that-stops-a-chain-is-reconciled",
+    "withdrawn-successor-shows-the-recalculated-sum",
+}
 LAGGING_NOTE = Move("add-note", at="intake A", lag=1)
 
 pytestmark = pytest.mark.server

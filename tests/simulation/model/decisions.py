@@ -70,7 +70,6 @@ class Decider:
             decision.sums[slot] = before.sums[slot]
             decision.kept_people[slot] = before.get_people(slot)
             decision.kept_sums[slot] = before.sums[slot]
-            decision.provisional.discard(slot)
 
     def _note_overlooked_changes(self, decision: Decision, before: Decision) -> None:
         for month in decision.sums:
@@ -120,7 +119,9 @@ class Decider:
             line = law.find_poverty_line(self.lines, month)
             if (total := decision.get_family(month).calculate_assistance(month, line, self.chain.added_mci)) < 0:
                 raise Objection("the formula's amount is negative")
-            decision.sums[month] = max(total, decision.kept_sums.get(month, total))
+            if law.get_quarter(month) in self.lines and total > decision.kept_sums.get(month, total):
+                del decision.kept_sums[month], decision.kept_people[month]
+            decision.sums[month] = decision.kept_sums.get(month, total)
             decision.lines[month] = line
             decision.provisional.discard(month)
             if law.get_quarter(month) not in self.lines:
@@ -174,7 +175,8 @@ class Decider:
                     self.calculate(decision, [month])
         for month in (Counter(before.sums) - Counter(decision.sums)).keys() - before.provisional:
             is_restored = decision.get_family(month).describe_people() == before.get_family(month).describe_people()
-            if month >= since and is_restored and not self.is_taken(decision, month):
+            is_granted_anew = month in {held for _, held in self.list_rivals(decision, {self.chain.applicant})}
+            if month >= since and is_restored and not is_granted_anew:
                 decision.sums[month] = before.sums[month]  # It was stated, or rested on another poverty line.
         decision.overlooked.clear()
         return decision

@@ -2,6 +2,8 @@
 
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from datetime import date, datetime, tzinfo
 from decimal import Decimal
 from typing import Annotated
@@ -593,9 +595,9 @@ class Entitlement(EntitlementBalance, Aggregate):
 
     @event(DebtShareSet)
     def _record_debt_share_set(self, allowance: dict[date, Decimal], repaid_elsewhere: Decimal, at: datetime) -> None:
-        self.chain_share = ChainShare(self.chain_share.earlier, allowance, repaid_elsewhere)
+        with self._let_needless_write_offs_lapse():
+            self.chain_share = ChainShare(self.chain_share.earlier, allowance, repaid_elsewhere)
         self.keeps_debts_in_their_years = True
-        self._let_needless_write_offs_lapse()
 
     @event(DebtLeftUnclaimed)
     def leave_debt_unclaimed(self, sums: dict[date, Decimal], at: datetime) -> None:
@@ -651,20 +653,30 @@ class Entitlement(EntitlementBalance, Aggregate):
         granted = get_granted_sum_by_month(gives)
         if by:
             self.changes_by_officials[self.version] = (self.granted_sums, granted)
-        self.gives = gives
-        self.granted_sums = granted
+        with self._let_needless_write_offs_lapse():
+            self.gives = gives
+            self.granted_sums = granted
         self.keeps_debts_in_their_years = keeps_earlier_sums
-        self._let_needless_write_offs_lapse()
         if not keeps_earlier_sums:
             self._replay_offset_of_earlier_release()
 
-    def _let_needless_write_offs_lapse(self) -> None:
-        """Once a decision has removed a month's excess, its write-off must not forgive a later debt."""
-        excess = self.balance.excess if self.write_offs else {}
+    @contextmanager
+    def _let_needless_write_offs_lapse(self) -> Iterator[None]:
+        """If the change grants a month again, its write-off must not forgive a later debt.
+
+        Other months keep theirs even without an excess, because the return of their payment may still be cancelled.
+        """
+        before = self.balance if self.write_offs else None
+        yield
+        if before is None:
+            return
+        after = self.balance
+        granted_again = add(deduct(before.excess, after.excess), deduct(after.gaps, before.gaps))
+        limit = {**after.write_offs, **{month: after.excess.get(month, ZERO) for month in granted_again}}
         for ordinal, write_off in list(self.write_offs.items()):
-            if sums := cap(write_off.sums, excess):
+            if sums := cap(write_off.sums, limit):
                 self.write_offs[ordinal] = write_off._replace(sums=sums)
-                excess = deduct(excess, sums)
+                limit = deduct(limit, sums)
             else:
                 del self.write_offs[ordinal]
 
@@ -814,9 +826,9 @@ class Entitlement(EntitlementBalance, Aggregate):
     def _record_benefit_resumed(
         self, stop: PaymentStop, reason: Personal, by: UUID, at: datetime, quashed: bool
     ) -> None:
-        self.stops = [other for other in self.stops if other != stop]
+        with self._let_needless_write_offs_lapse():
+            self.stops = [other for other in self.stops if other != stop]
         self.undone_stops.add((stop.ground, stop.arose))
-        self._let_needless_write_offs_lapse()
         if stop == self.revocation_stop:
             self.revocation_stop = None
         if quashed:

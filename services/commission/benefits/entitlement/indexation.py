@@ -3,6 +3,7 @@
 import asyncio
 from contextlib import suppress
 from datetime import date
+from decimal import Decimal
 from functools import partial
 from hashlib import sha256
 from uuid import UUID
@@ -148,6 +149,9 @@ async def _index_months(
     own = entitlement.months_covered_by_benefit | list_covered_months(gives, entitlement.months)
     payable = select_payable_months(case, definition, calculated, covered - own)
     known = {payment.month: payment for payment in payable if not payment.provisional}
+    for minimum in gives.schedule or ():
+        if minimum.kept and minimum.month in known and Decimal(minimum.sum) >= Decimal(known[minimum.month].sum):
+            known[minimum.month] = minimum
     kept: list[CalculatedPayment] = [payment for payment in gives.schedule or () if payment.month not in known]
     if (indexed := replace_schedule(gives, [*kept, *known.values()])) != gives:
         calculator = create_recalculator(case, used, used.answers, entered, known.__contains__)

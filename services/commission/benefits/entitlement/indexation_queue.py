@@ -74,9 +74,9 @@ async def load_indexation_queue(work: UnitOfWork, act: str) -> IndexationQueue:
 
 
 def list_provisional_months(gives: Giving, calculation: Calculation) -> set[date]:
-    """Include the months that the schedule leaves out because their provisional sum was zero."""
+    """Include the months whose provisional sum was zero, or lower than the sum kept from a cancelled decision."""
     is_provisional = {figure.day: True for figure in calculation.figures if figure.provisional}
-    is_provisional |= {payment.month: payment.provisional for payment in gives.schedule or ()}
+    is_provisional |= {payment.month: payment.provisional for payment in gives.schedule or () if not payment.kept}
     return {month for month in is_provisional if is_provisional[month]}
 
 

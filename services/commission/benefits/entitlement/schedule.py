@@ -125,7 +125,7 @@ def replace_schedule(benefit: Giving, payments: Iterable[CalculatedPayment]) -> 
 def raise_to_cancelled_grant(benefit: Giving, cancelled: Giving, least: Decimal) -> Giving:
     """Keep the higher payments of the `cancelled` decision if the benefit falls short of the total that it promised.
 
-    A complaint must not make the result worse, and no official can choose a formula's sum. The kept payments are final.
+    A complaint must not make the result worse, and no official can choose a formula's sum. A kept payment can only rise.
     """
     if Decimal(benefit.total) >= least or benefit.what != cancelled.what or not cancelled.schedule:
         return benefit

@@ -111,8 +111,11 @@ async def _check_period(
     present = (check.indexations[-1].gives if check.indexations else None) or entitlement.gives
     payments = {payment.month: payment for payment in present.schedule or ()}
     sums = get_granted_sum_by_month(gives)
+    provisional = {payment.month for payment in gives.schedule or () if payment.provisional}
     for month, figures in changed.items():
         corrected = [figure for figure in figures if not figure.provisional]
+        if month in payments and payments[month].kept:  # Only a final sum replaces it. Earlier releases indexed none.
+            corrected = [] if month in provisional else list(figures)
         if corrected and (difference := _find_difference(payments.get(month), sums.get(month, Decimal(0)))):
             check.only_raises &= difference > 0
             payments |= {payment.month: payment for payment in gives.schedule or () if payment.month == month}

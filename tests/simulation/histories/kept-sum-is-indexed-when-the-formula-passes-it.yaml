@@ -1,0 +1,12 @@
+- {do: register, at: counter calculated, enter: {applicant.number: person-1}, name: A}
+- {do: file-report, at: expertise A, enter: {answers.income: '0'}}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: complain, by: applicant, at: intake A}
+- {do: satisfy-complaint, at: intake A}
+- {do: file-report, at: expertise A2, enter: {answers.income: '1500'}}
+- {do: grant-service, at: commission A2}
+- {do: notify, at: notification A2}
+- {do: figure, enter: {days: 0, tenge: '39000.50'}}
+- {do: apply-corrected-figures, at: reviews}
+- {do: figure, enter: {days: 90, tenge: '39000.50'}}

@@ -1,0 +1,8 @@
+- {do: register, at: counter calculated, enter: {applicant.number: person-1}, name: A}
+- {do: file-report, at: expertise A}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: complain, by: applicant, at: intake A}
+- {do: satisfy-complaint, at: intake A}
+- {do: withdraw, at: intake A2}
+- {do: recalculate-benefit, at: commission A, enter: {answers.income: '0'}}

@@ -1,0 +1,11 @@
+- {do: register, at: counter calculated, enter: {applicant.number: person-1}, name: A}
+- {do: file-report, at: expertise A}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: draw-pay-list, at: payments}
+- {do: stop-payments, at: benefit A, enter: {ground: moved-away}}
+- {do: write-off-debt, at: benefit A}
+- {do: bank, enter: {outcome: returned}}
+- {do: stop-payments, at: benefit A, enter: {ground: contract-ended}}
+- {do: take-stop-back, at: benefit A, enter: {ground: contract-ended}}
+- {do: undo-sent-back, by: colleague, at: benefit A, enter: {payment: '1'}}
