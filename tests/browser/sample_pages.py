@@ -19,6 +19,7 @@ from tests.documents.pdf_text import extract_pdf_text as words_on
 from tests.journeys.installation import Installation
 from tests.journeys.officials import apply_policy
 from tests.journeys.other_procedures import INNOVATION_ACTS, INNOVATION_PROCEDURE, prepare_case
+from tests.journeys.targeted_assistance import enter_poverty_line, grant_assistance
 from tests.support.agencies import add_agency
 from tests.support.hearing import prepare_heard_case
 from tests.support.law_today import build_grant, prepare_stage
@@ -112,6 +113,8 @@ SAMPLE_PAGES = (
     SamplePage("imports", "head", "/imports/sozak-social"),
     SamplePage("import", "head", "/imports/sozak-social/{imported}"),
     SamplePage("benefit-reviews", "head", "/benefit-reviews"),
+    SamplePage("corrected-figures", "head", "/benefit-reviews/apply-corrected-figures"),
+    SamplePage("balance", "head", "/cases/{reviewed}/balance"),
     SamplePage("payment-review", "head", "/payments/sozak-social/review"),
     SamplePage("statement", "head", "/payments/sozak-social/statement?year=2016"),
     SamplePage("statement-entries", "head", "/payments/sozak-social/statement/entries?year=2016&figure=due"),
@@ -204,6 +207,8 @@ async def prepare_sample_pages(
     competition = await create_sample_competition(installation, "pages", 1, user_text)
     await competition.score_all("chair")
     disputes = await _create_sample_disputes(installation, numbers, user_text)
+    reviewed = await grant_assistance(installation, "reviewed")
+    await enter_poverty_line(reviewed, "2026-01-01", "37600")
     examined = (await create_sample_examination(installation, user_text)).application
     published, list_case = installation.stage.published, await create_paid_list_case(installation)
     evaluations = await create_sample_evaluations(installation)
@@ -241,6 +246,7 @@ async def prepare_sample_pages(
         "package": await _turn_away_sample_package(voted, user_text),
         **disputes,
         "examined": examined,
+        "reviewed": reviewed.application,
         "late": late.application,
         "voted": voted.application,
         "sitting": voted.sitting,

@@ -34,6 +34,7 @@ AUDITED_KINDS = {
     *("services", "help-guide", "paper", "register", "selection-mixed", "scoring", "command", "incomplete-packages"),
     *("payments", "sitting-to-print", "application", "complaint-in-list", "second-factor", "policies"),
     *("agency-renew", "disclosures", "evaluation-import", "comparison-body", "act-taken-over", "demonstration"),
+    "balance",
 }
 """The sample that `make test` checks for accessibility. `command` stands for all the forms that are built from a schema."""
 PICTURE_PATTERN = re.compile(r"/diagrams/(wide|narrow)\.svg|/help/\w+/[\w-]+\.webp")

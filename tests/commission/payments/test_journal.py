@@ -195,7 +195,7 @@ class TestBenefits:
         async def wait(*_: object) -> None:
             await asyncio.sleep(0.5)
 
-        monkeypatch.setattr(determinations, "require_restored_benefit_not_granted_since", wait)
+        monkeypatch.setattr(determinations, "find_earlier_entitlement", wait)
         await district.publish_edition(False, what=BENEFITS, once_a_year=None, notifies=True)
         grant = await district.create_grant(0, "once", count="1000")
         district.office.clock.at = datetime(2016, 4, 20, 19, tzinfo=UTC)
@@ -220,6 +220,7 @@ class TestBenefits:
         await district.issue_pay_list()
         with monkeypatch.context() as earlier_release:
             earlier_release.setattr(manual_stops, "is_paid_sum_claimed_by", lambda *_: True)
+            earlier_release.setattr(Entitlement, "_make_stop_id", lambda _: None)
             await send(district, grant, "stop", ground="moved-away", since="2016-04-20")
         assert [one["finding"] for one in (await get_statement(district))["unsettled"]] == ["claimed-without-ground"]
         await send(district, grant, "resumption", ground="moved-away", reason="-")

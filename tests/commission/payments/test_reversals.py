@@ -13,7 +13,7 @@ from services.commission.payments.payment.domain import IssuedPayList, PayListLi
 from services.notification.cabinet.payments import list_benefit_payments
 from services.notification.received.schemas import build_benefit_response_for_applicant
 from shared.case.events import CaseEvent
-from shared.case.money.payment_status import calculate_payment_status, get_granted_benefit
+from shared.case.money.payment_status import calculate_payment_status, describe_debt, get_granted_benefit
 from shared.contracts.commission import GrantStopped
 from shared.contracts.money import BenefitEvent, RepaymentCancelled, ShareChanged
 from tests.commission.confirmations import get_waiting_paths, set_policy
@@ -417,7 +417,10 @@ async def assert_earlier_release_gives_same_standing(district: District, applica
         events.append(CaseEvent(event.id, event.source, event.version, body.name(), body))
     gives = get_granted_benefit(case)
     assert gives
-    assert calculate_payment_status(case.copy_with_events(events), gives) == calculate_payment_status(case, gives)
+    replayed = calculate_payment_status(case.copy_with_events(events), gives)
+    published = calculate_payment_status(case, gives)
+    assert replayed == published.model_copy(update={"overpaid": None, "kept": None})  # They are null by contract.
+    assert describe_debt(replayed) == describe_debt(published)
 
 
 class TestStanding:
