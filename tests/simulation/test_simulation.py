@@ -18,7 +18,7 @@ from tests.simulation.violations import require
 from tests.support.variations import variations
 
 HISTORIES = Path(__file__).with_name("histories")
-ENDING_WITH_A_REFUSED_MOVE = {"successor-stays-in-the-register"}
+ENDING_WITH_A_REFUSED_MOVE = {"successor-stays-in-the-register", "stopped-successor-cannot-switch-to-a-granted-benefit"}
 FOUND_BY_THE_INSPECTION = {
     "annulled-grant-leaves-the-received-benefits",
     "return-that-stops-a-chain-is-reconciled",

@@ -106,8 +106,9 @@ async def grant_benefit(
     applied_in = case.calendar.to_local_date(case.applied_at).replace(day=1)
     if benefit.schedule == () and not any(applied_in in grant.covered_months for grant in earlier_grants):
         raise NothingToPay
-    is_successor = await find_earlier_entitlement(work, case) is not None
-    _require_benefit_not_granted_yet(gives, benefit, earlier_grants, None if is_successor else claim_year)
+    cancelled = await find_earlier_entitlement(work, case)
+    is_regranted = cancelled is not None and cancelled[1].gives.what == benefit.what
+    _require_benefit_not_granted_yet(gives, benefit, earlier_grants, None if is_regranted else claim_year)
     require_benefit_not_below_cancelled_grant(case, benefit)
     before = await load_coverage_in_force(work, case)
     entitlement = await _reserve_and_save_entitlement(work, case, gives, benefit, at)
@@ -261,8 +262,8 @@ def _require_benefit_not_granted_yet(
 
     That is so in two situations:
 
-    - The benefit is allowed only once a year and another grant holds the `year`. A successor passes none, because it
-      may inherit a stop or keep the people of the cancelled decision.
+    - The benefit is allowed only once a year and another grant holds the `year`. A successor with the same benefit
+      passes none, because it may inherit a stop or keep the people of the cancelled decision.
     - The benefit is recurring, and earlier grants already cover all the months that it would pay for.
     """
     definition = gives.get_benefit(benefit.what)

@@ -1,0 +1,10 @@
+- {do: register, at: counter direct, enter: {applicant.number: person-1, project.title: A}, name: A}
+- {do: grant-service, at: commission A, enter: {what: low-income}}
+- {do: notify, at: notification A}
+- {do: register, at: counter direct, enter: {applicant.number: person-1, project.title: B}, name: B}
+- {do: grant-service, at: commission B, enter: {what: four-months}}
+- {do: notify, at: notification B}
+- {do: complain, by: applicant, at: intake B}
+- {do: stop-payments, at: benefit B, enter: {ground: unreliable-data}}
+- {do: satisfy-complaint, at: intake B}
+- {do: grant-service, at: commission B2, enter: {what: low-income}}
