@@ -11,6 +11,7 @@ ANY_VALUE = "(any)"
 """Stands in a recorded response for a value that depends on a running clock, or that the release got wrong."""
 VOLATILE_PATH_PATTERN = re.compile(r"\.(correlation|cursor|recovery_codes_left)$")
 """Matches fields whose values differ from one request to the next. The test logs in with a recovery code."""
+SUM_PATTERN = re.compile(r"-?\d+\.\d\d")
 DTSTAMP_PATTERN = re.compile(r"^DTSTAMP:.*\n?", re.MULTILINE)
 PROSE_PATH_PATTERN = re.compile(
     r"because|\.role_name$|\.status\.title$|\.messages\[\d+\]\.(title|text)$|^\[2\]\.(title|detail|fix)$"
@@ -24,7 +25,8 @@ def is_reworded(was: Any, now: Any, at: str, translated: Collection[str]) -> boo
     `translated` names such fields by the last two parts of their path: `[2].open[0].why` is `open.why`.
     """
     field = ".".join(re.sub(r"\[\d+\]", "", at).split(".")[-2:])
-    return isinstance(was, str) and isinstance(now, str) and now != "" and field in translated
+    is_text = isinstance(was, str) and not SUM_PATTERN.fullmatch(was)
+    return is_text and isinstance(now, str) and now != "" and field in translated
 
 
 def find_differences(

@@ -173,11 +173,15 @@ class Decider:
                 decision.families[start] = restored
                 for month in Counter(period.sums) - Counter(self.chain.decisions[-1].sums):
                     self.calculate(decision, [month])
-        for month in (Counter(before.sums) - Counter(decision.sums)).keys() - before.provisional:
+        final = (before.sums.keys() - before.provisional) | before.kept_sums.keys()
+        for month in (Counter(before.sums) - Counter(decision.sums)).keys() & final:
             is_restored = decision.get_family(month).describe_people() == before.get_family(month).describe_people()
             is_granted_anew = month in {held for _, held in self.list_rivals(decision, {self.chain.applicant})}
             if month >= since and is_restored and not is_granted_anew:
                 decision.sums[month] = before.sums[month]  # It was stated, or rested on another poverty line.
+                if month in before.kept_sums:
+                    decision.kept_sums[month] = before.kept_sums[month]
+                    decision.kept_people[month] = before.kept_people[month]
         decision.overlooked.clear()
         return decision
 
