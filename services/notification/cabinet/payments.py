@@ -80,8 +80,14 @@ def describe_grant_payment(case: Case) -> dict[str, Any] | None:
         return {"outcome": "returned", "sum": news.sum, "reason": news.reason or None, **fields}
     if news.outcome is None or (news.outcome == "paid" and not Decimal(news.paid)):  # taken over with nothing paid
         return None
-    amount = news.paid if news.outcome == "paid" else get_contract_sum(case)
+    amount = news.paid if news.outcome == "paid" else _get_returned_sum(case, news.order)
     debt = {"owed": news.owed, "disputed": is_overpayment_debt_disputed(case)} if Decimal(news.owed) else {}
     if Decimal(news.written_off or 0):
         debt["written_off"] = news.written_off
     return {"outcome": news.outcome, "sum": amount, "reason": news.reason or None, **fields, **debt}
+
+
+def _get_returned_sum(case: Case, order: str) -> str:
+    """An order that refunds a repayment is for less than the contract."""
+    returns = (event.body for event in case.events.values() if isinstance(event.body, ContractPaymentReturned))
+    return next((one.sum for one in returns if one.order == order), get_contract_sum(case))

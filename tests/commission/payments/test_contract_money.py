@@ -277,6 +277,9 @@ class TestDebt:
         await owing.report("paid", 2)
         assert await self.get_posted(owing, "paid", "due", "owed") == ["100000.00", ZERO, ZERO]
         assert (await owing.list_tasks(), await owing.get_reserved()) == ([], ZERO)
+        await owing.report("returned", 2)
+        shown = describe_grant_payment(await owing.office.load_case(owing.application))
+        assert (shown["outcome"], shown["sum"]) == ("returned", "100000.00")
 
 
 async def test_contracts_that_do_not_fit_together_both_wait_for_restoration(signed: Grant) -> None:
