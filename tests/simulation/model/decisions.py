@@ -91,8 +91,8 @@ class Decider:
             count = law.MCI_BY_BENEFIT[decision.what] + self.chain.added_mci
             if Decimal(body.get("count") or count) != count:
                 raise Objection("the act fixes the sum")
-        else:
-            count = body.get("count") or 0
+        elif not (count := body.get("count")):
+            raise Objection("the official must name the sum")
         decision.sums = dict.fromkeys(slots, Decimal(count) * law.MCI_BY_YEAR[today.year])
 
     def _grant_assistance(self, decision: Decision, body: dict[str, Any]) -> None:
