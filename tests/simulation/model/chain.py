@@ -173,6 +173,8 @@ class Chain:
         movable = Counter[date]()
         for earlier in self.decisions[:-1]:
             movable |= (self._apply_stops(earlier.sums) & sent) - Counter(self.decisions[-1].first_sums)
+        if ONCE in self.granted:  # A one-time successor also counts what a month got twice.
+            movable |= self._apply_stops(sent)
         moved = take(movable & excess, lacking.total())
         return lacking - take(dict(sorted(lacking.items())), moved.total()), excess - moved
 
