@@ -17,9 +17,14 @@ async def apply_corrected_index(work: UnitOfWork, case: Case, gives: Giving) -> 
     """Return the benefit at the index of its decision's day, or None if that index has not changed or was not used here."""
     if not gives.figure or case.procedure.people or has_taken_over_grant(case):
         return None
+    return await apply_index_of_day(work, case, gives, get_day_of_decision(case))
+
+
+async def apply_index_of_day(work: UnitOfWork, case: Case, gives: Giving, day: date) -> Giving | None:
+    """Return None if the benefit already has that index."""
     entered = await load_entered_reference_amounts(work, case.edition.act.code)
-    index = find_reference_amount(MONTHLY_CALCULATION_INDEX_CODE, get_day_of_decision(case), entered)
-    if index is None or index.tenge == Decimal(gives.figure):
+    index = find_reference_amount(MONTHLY_CALCULATION_INDEX_CODE, day, entered)
+    if index is None or index.tenge == Decimal(gives.figure or 0):
         return None
     each = calculate_payment_of_count(Decimal(gives.count), index.tenge)
     sums = {"sum": f"{each:.2f}", "total": f"{each * gives.payments:.2f}"}

@@ -91,17 +91,22 @@ def _find_changed_figures_of_month(
 
 
 def _find_calculation_of_sum(case: Case, month: date) -> Calculation:
-    """An indexation calculates only some months. An undoing may bring back the sum of an earlier calculation."""
-    used = find_calculation_of_month(case, month)
-    changes = list_recalculations(case)[::-1]
-    for change in changes:
-        if (latest := change.calculation) and (latest is used or any(one.month == month for one in latest.payments)):
-            if not (change.undoes and change.gives):
-                return latest
-            restored = [payment for payment in change.gives.schedule or () if payment.month == month]
-            calculations = [*filter(None, (one.calculation for one in changes)), get_calculation_of_decision(case)]
-            return next((one for one in calculations if restored and restored[0] in one.payments), latest)
-    return used
+    """Return the latest calculation that includes the month. An indexation calculates only some months."""
+    of_period = find_calculation_of_month(case, month)
+    for change in reversed(list_recalculations(case)):
+        latest = change.calculation
+        if latest and (latest is of_period or any(payment.month == month for payment in latest.payments)):
+            return _find_restored_calculation(case, change, month) or latest
+    return of_period
+
+
+def _find_restored_calculation(case: Case, change: BenefitRecalculated, month: date) -> Calculation | None:
+    """An undoing may bring back the sum of an earlier calculation."""
+    if not (change.undoes and change.gives):
+        return None
+    restored = next((payment for payment in change.gives.schedule or () if payment.month == month), None)
+    calculations = [get_calculation_of_decision(case), *(one.calculation for one in list_recalculations(case))]
+    return next((one for one in reversed(calculations) if one and restored in one.payments), None)
 
 
 async def _check_period(
