@@ -10,6 +10,7 @@ from typing import NamedTuple
 from uuid import UUID
 
 from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.monthly_sums import total
 from services.commission.benefits.entitlement.payee import get_payee, list_payment_details_changes
 from services.commission.benefits.entitlement.values import PaymentDetailsChange, PaymentStop, SentPayment, StopEntry
 from shared.case.case import Case
@@ -47,11 +48,13 @@ class BenefitChain:
         return [entitlement for _, entitlement in self.grants]
 
     def was_paid_in_full_by(self, day: date) -> bool:
-        """Return whether the chain gives a one-time sum, and all its parts had been paid by this day. A refund is no part."""
+        """Return whether the chain gives a one-time sum, and had paid all of it by this day, whatever it sent later."""
         payments = [payment for entitlement in self.entitlements for payment in entitlement.unreturned_payments]
         if not payments or self.entitlements[-1].gives.every or self.entitlements[-1].balance.unpaid:
             return False
-        return all(self.case.calendar.to_local_date(one.at) <= day for one in payments if one.sum > one.refund)
+        paid = sum(total(entitlement.balance.paid) for entitlement in self.entitlements)
+        later = sum(one.sum - one.refund for one in payments if self.case.calendar.to_local_date(one.at) > day)
+        return paid - later >= total(self.entitlements[-1].granted_sums)
 
     def has_sent_one_time_sum_by(self, day: date) -> bool:
         """The newest benefit decides whether the chain's money pays for months or for a one-time sum."""
