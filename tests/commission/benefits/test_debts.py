@@ -318,6 +318,23 @@ class TestWritingOff:
         await set_rate(district, application, 400)
         assert await district.get_reserved_and_owed() == ("1400.00", "200.00")
 
+    @pytest.mark.parametrize(("forgiving", "debt"), [(0, 10), (1, 50)])
+    async def test_partial_raise_keeps_what_any_case_wrote_off(
+        self, district: District, forgiving: int, debt: int
+    ) -> None:
+        """April gets 600 and then 100 more. It falls to 460, one case's debt of 140 or 100 is forgiven, and it rises to 550."""
+        first = await pay_april(district)
+        chain = [first, successor := await replace_grant(district, first, "quarter")]
+        await set_rate(district, successor, 700)
+        assert await district.issue_pay_list() == [(0, "100.00")]
+        await set_rate(district, successor, 460)
+        assert await post(district, chain[forgiving], "write-offs", reason="-") is None
+        await set_rate(district, successor, 550)
+        assert (await read_totals(district))["owed"] == debt
+        await set_rate(district, successor, 680)
+        await set_rate(district, successor, 550)
+        assert (await read_months(district, first))[0] == {"granted": 550, "sent": 700, "written_off": 20, "owed": 130}
+
 
 async def test_only_unconfirmed_raises_wait(district: District) -> None:
     """May rises to 700 with a confirmation. Then June rises twice without one."""

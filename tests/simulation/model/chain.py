@@ -252,10 +252,11 @@ class Chain:
         self.write_offs[case, number] = take_latest(claimed, total)
         self.entered_write_offs[case, number] = take_latest(claimed, total)
 
-    def let_write_offs_lapse(self) -> None:
+    def let_write_offs_lapse(self, granted_again: set[date]) -> None:
         excess = self.excess
         for forgiven in self.write_offs.values():
-            forgiven &= excess
+            for slot in granted_again:
+                forgiven[slot] = min(forgiven[slot], excess[slot])
             excess -= forgiven
 
     def find_due(self, today: date) -> Counter[date]:

@@ -75,11 +75,11 @@ class Ledger:
 
     def apply(self, fact: Fact) -> None:
         """Raises Objection if the law forbids it."""
-        forgiven = [(chain, chain.entitled) for chain in self.chains.values() if chain.write_offs]
+        forgiven = [(chain, chain.entitled, chain.excess) for chain in self.chains.values() if chain.write_offs]
         getattr(self, fact.name)(fact)
-        for chain, entitled in forgiven:
-            if chain.entitled - entitled:
-                chain.let_write_offs_lapse()
+        for chain, entitled, excess in forgiven:
+            if raised := chain.entitled - entitled:
+                chain.let_write_offs_lapse({*raised, *(excess - chain.excess)})
         for person, stop in self.reports:
             for chain in self._list_chains_of(person):
                 if chain.is_reached_by(stop) and not chain.was_paid_in_full_by(stop.day):

@@ -26,11 +26,13 @@ class ChainShare(NamedTuple):
     - `earlier`: the money of earlier cases that counts for each month.
     - `allowance`: how much more, or less, than its own sum a later decision lets each month keep.
     - `repaid_elsewhere`: repayments that count here although another case recorded them. There it is negative.
+    - `forgiven_elsewhere`: what other cases wrote off for each month and no longer need themselves.
     """
 
     earlier: MonthlySums = NO_SUMS
     allowance: MonthlySums = NO_SUMS
     repaid_elsewhere: Decimal = ZERO
+    forgiven_elsewhere: MonthlySums = NO_SUMS
 
 
 @dataclass(frozen=True)
@@ -102,10 +104,14 @@ class CaseBalance:
         return self.repaid + self.recovered + self.share.repaid_elsewhere
 
     @cached_property
+    def forgiven(self) -> dict[date, Decimal]:
+        return add(self.write_offs, self.share.forgiven_elsewhere)
+
+    @cached_property
     def settled(self) -> dict[date, Decimal]:
         """The part of the excess that was given back. What is forgiven comes last."""
         settled: dict[date, Decimal] = {}
-        claimed = deduct(self.excess, add(self.write_offs, self.unclaimed))
+        claimed = deduct(self.excess, add(self.forgiven, self.unclaimed))
         for sums in (cap(self.refunded, claimed), claimed, self.excess) if self.given_back else ():
             settled = add(settled, take(deduct(sums, settled), self.given_back - total(settled), latest_first=True))
         return settled
@@ -116,11 +122,11 @@ class CaseBalance:
 
     @cached_property
     def written_off(self) -> dict[date, Decimal]:
-        return cap(deduct(self.unsettled, self.unclaimed), self.write_offs)
+        return cap(deduct(self.unsettled, self.unclaimed), self.forgiven)
 
     @cached_property
     def owed(self) -> dict[date, Decimal]:
-        return deduct(self.unsettled, add(self.write_offs, self.unclaimed))
+        return deduct(self.unsettled, add(self.forgiven, self.unclaimed))
 
     @property
     def overpaid(self) -> Decimal:

@@ -20,7 +20,25 @@ def balance_chain(cases: Sequence[CaseBalance]) -> list[CaseBalance]:
     for placed in replaced:
         balanced.append(_allow_what_is_kept(placed.case, earlier, placed.kept))
         earlier = add(earlier, deduct(placed.counted, balanced[-1].repaid_within_grant))
-    return _pool_repayments([*balanced, replace(newest.case, share=ChainShare(earlier), is_replaced=False)])
+    balanced.append(replace(newest.case, share=ChainShare(earlier), is_replaced=False))
+    return _pool_repayments(_pool_write_offs(balanced))
+
+
+def find_needless_write_offs(before: Sequence[CaseBalance], after: Sequence[CaseBalance]) -> MonthlySums:
+    """Return what is forgiven beyond the excess in the months that a decision or a resumption has granted again.
+
+    Other months keep their write-offs even without an excess, because the return of a payment may still be cancelled.
+    """
+    if _sum_payments(before) != _sum_payments(after):
+        return {}
+    excess = add(*(case.excess for case in after))
+    granted_again = add(deduct(add(*(case.excess for case in before)), excess), deduct(after[-1].gaps, before[-1].gaps))
+    needless = deduct(add(*(case.write_offs for case in after)), excess)
+    return {month: amount for month, amount in needless.items() if month in granted_again}
+
+
+def _sum_payments(cases: Sequence[CaseBalance]) -> Decimal:
+    return sum((total(case.paid) + total(case.refunded) for case in cases), ZERO)
 
 
 def calculate_net_debt(cases: Sequence[CaseBalance]) -> Decimal:
@@ -119,6 +137,17 @@ def _allow_what_is_kept(case: CaseBalance, earlier: MonthlySums, kept: MonthlySu
         if alone.beyond_grant.get(month) != beyond_grant.get(month)
     }
     return replace(alone, share=ChainShare(earlier, allowance))
+
+
+def _pool_write_offs(cases: Sequence[CaseBalance]) -> list[CaseBalance]:
+    """A write-off follows its month's excess, because a raise may leave that in another case."""
+    pool = add(*(deduct(case.write_offs, case.excess) for case in cases))
+    pooled = []
+    for case in cases:
+        moved = cap(deduct(case.excess, case.write_offs), pool)
+        pooled.append(replace(case, share=case.share._replace(forgiven_elsewhere=moved)) if moved else case)
+        pool = deduct(pool, moved)
+    return pooled
 
 
 def _pool_repayments(cases: Sequence[CaseBalance]) -> list[CaseBalance]:

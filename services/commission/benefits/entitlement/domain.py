@@ -2,8 +2,6 @@
 
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
-from collections.abc import Iterator
-from contextlib import contextmanager
 from datetime import date, datetime, tzinfo
 from decimal import Decimal
 from uuid import UUID, uuid5
@@ -112,8 +110,7 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
         self.withheld_sums = {}
         self.withheld_by_budget = {}
         self.recovered_amount = ZERO
-        self.write_offs = {}
-        self.entered_write_offs: dict[int, MonthlySums] = {}  # including those that have lapsed
+        self.entered_write_offs = {}
         self.write_off_count = 0
         self.keeps_debts_in_their_years = False
         self.last_settled_month = None
@@ -192,7 +189,9 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
         if share.earlier != self.chain_share.earlier:
             self._record_earlier_payments_counted(dict(share.earlier), at)
         if share != self.chain_share:
-            self._record_debt_share_set(dict(share.allowance), share.repaid_elsewhere, at)
+            self._record_debt_share_set(
+                dict(share.allowance), share.repaid_elsewhere, at, dict(share.forgiven_elsewhere)
+            )
 
     def recalculate(self, gives: Giving, by: UUID | None, at: datetime) -> None:
         """Replace the payments. What a month lacks becomes due, and what it has got beyond its new sum is owed."""
@@ -343,9 +342,14 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
         self.chain_share = self.chain_share._replace(allowance=sums)
 
     @event(EntitlementEvents.DebtShareSet)
-    def _record_debt_share_set(self, allowance: dict[date, Decimal], repaid_elsewhere: Decimal, at: datetime) -> None:
-        with self._let_needless_write_offs_lapse():
-            self.chain_share = ChainShare(self.chain_share.earlier, allowance, repaid_elsewhere)
+    def _record_debt_share_set(
+        self,
+        allowance: dict[date, Decimal],
+        repaid_elsewhere: Decimal,
+        at: datetime,
+        forgiven_elsewhere: dict[date, Decimal] | None,
+    ) -> None:
+        self.chain_share = ChainShare(self.chain_share.earlier, allowance, repaid_elsewhere, forgiven_elsewhere or {})
         self.keeps_debts_in_their_years = True
 
     @event(EntitlementEvents.DebtLeftUnclaimed)
@@ -371,13 +375,16 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
     @event(EntitlementEvents.DebtWrittenOff)
     def _record_debt_written_off(self, sums: dict[date, Decimal], reason: Personal, by: UUID, at: datetime) -> None:
         self.write_off_count += 1
-        self.write_offs[self.write_off_count] = WriteOff(self.write_off_count, sums, reason.text, at)
-        self.entered_write_offs[self.write_off_count] = sums
+        self.entered_write_offs[self.write_off_count] = WriteOff(self.write_off_count, sums, {}, reason.text, at)
+
+    @event(EntitlementEvents.WriteOffLapsed)
+    def let_write_off_lapse(self, ordinal: int, sums: dict[date, Decimal], at: datetime) -> None:
+        old = self.entered_write_offs[ordinal]
+        self.entered_write_offs[ordinal] = old._replace(sums=deduct(old.sums, sums), lapsed=add(old.lapsed, sums))
 
     @event(EntitlementEvents.WriteOffCancelled)
     def _record_write_off_cancelled(self, ordinal: int, reason: Personal, by: UUID, at: datetime) -> None:
-        self.write_offs.pop(ordinal, None)  # After an erasure, it may have lapsed.
-        self.entered_write_offs.pop(ordinal, None)
+        del self.entered_write_offs[ordinal]
 
     @event(EntitlementEvents.BenefitHandedOver)
     def hand_over(self, successor: UUID, number: str, at: datetime) -> None:
@@ -404,32 +411,11 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
         granted = get_granted_sum_by_month(gives)
         if by:
             self.changes_by_officials[self.version] = (self.granted_sums, granted)
-        with self._let_needless_write_offs_lapse():
-            self.gives = gives
-            self.granted_sums = granted
+        self.gives = gives
+        self.granted_sums = granted
         self.keeps_debts_in_their_years = keeps_earlier_sums
         if not keeps_earlier_sums:
             self._replay_offset_of_earlier_release()
-
-    @contextmanager
-    def _let_needless_write_offs_lapse(self) -> Iterator[None]:
-        """If the change grants a month again, its write-off must not forgive a later debt.
-
-        Other months keep theirs even without an excess, because the return of their payment may still be cancelled.
-        """
-        before = self.balance if self.write_offs else None
-        yield
-        if before is None:
-            return
-        after = self.balance
-        granted_again = add(deduct(before.excess, after.excess), deduct(after.gaps, before.gaps))
-        limit = {**after.write_offs, **{month: after.excess.get(month, ZERO) for month in granted_again}}
-        for ordinal, write_off in list(self.write_offs.items()):
-            if sums := cap(write_off.sums, limit):
-                self.write_offs[ordinal] = write_off._replace(sums=sums)
-                limit = deduct(limit, sums)
-            else:
-                del self.write_offs[ordinal]
 
     def _replay_offset_of_earlier_release(self) -> None:
         """Lowering `decided_sums` makes the chain's balance keep the offset."""
@@ -577,8 +563,7 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
     def _record_benefit_resumed(
         self, stop: PaymentStop, reason: Personal, by: UUID, at: datetime, quashed: bool
     ) -> None:
-        with self._let_needless_write_offs_lapse():
-            self.stops = [other for other in self.stops if other != stop]
+        self.stops = [other for other in self.stops if other != stop]
         self.undone_stops.add((stop.ground, stop.arose))
         if stop == self.revocation_stop:
             self.revocation_stop = None

@@ -35,6 +35,7 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "entitlement.withheld": Entitlement.PaymentWithheld,
     "entitlement.debt-recovered": Entitlement.DebtRecovered,
     "entitlement.written-off": Entitlement.DebtWrittenOff,
+    "entitlement.write-off-lapsed": Entitlement.WriteOffLapsed,
     "entitlement.write-off-undone": Entitlement.WriteOffCancelled,
     "entitlement.handed-over": Entitlement.BenefitHandedOver,
     "entitlement.reinstated": Entitlement.BenefitReinstated,

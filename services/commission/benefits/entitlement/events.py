@@ -5,9 +5,7 @@ from decimal import Decimal
 from typing import Annotated
 from uuid import UUID
 
-from services.commission.benefits.entitlement.monthly_sums import (
-    ZERO,
-)
+from services.commission.benefits.entitlement.monthly_sums import ZERO
 from services.commission.benefits.entitlement.values import (
     BLANK_BENEFIT,
     BLANK_PAYMENT_STOP,
@@ -93,6 +91,7 @@ class EntitlementEvents:
         allowance: Annotated[dict[date, Decimal], Sensitive({})]
         repaid_elsewhere: Annotated[Decimal, Sensitive(ZERO)]
         at: datetime
+        forgiven_elsewhere: Annotated[dict[date, Decimal] | None, Sensitive(None)] = None
 
     class DebtLeftUnclaimed(Aggregate.Event, SensitiveModel):
         """An earlier release had overlooked this debt, so it is not owed until an official claims it."""
@@ -125,6 +124,13 @@ class EntitlementEvents:
         sums: Annotated[dict[date, Decimal], Sensitive({})]
         reason: Personal
         by: UUID
+        at: datetime
+
+    class WriteOffLapsed(Aggregate.Event, SensitiveModel):
+        """These forgiven sums were granted again, so the write-off forgives no later debt in their place."""
+
+        ordinal: int
+        sums: Annotated[dict[date, Decimal], Sensitive({})]
         at: datetime
 
     class WriteOffCancelled(Aggregate.Event):

@@ -13,13 +13,12 @@ from services.commission.benefits.entitlement.case_balance import CaseBalance
 from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.chain_balance import balance_chain
 from services.commission.benefits.entitlement.domain import Entitlement
-from services.commission.benefits.entitlement.monthly_sums import (
-    total,
-)
+from services.commission.benefits.entitlement.monthly_sums import total
 from services.commission.benefits.entitlement.payee import get_payee
 from services.commission.benefits.entitlement.rebalancing import (
     add_reservations,
     correct_balance_of_earlier_release,
+    let_needless_write_offs_lapse,
     rebalance_chain,
 )
 from services.commission.benefits.entitlement.refusals import PaymentSentInEarlierCase
@@ -72,13 +71,15 @@ async def replace_earlier_entitlement(
     members = chain.entitlements
     reserved = add_reservations(members[:-1])
     correct_balance_of_earlier_release(members[:-1], at)
-    *replaced, own = balance_chain([member.balance for member in members])
+    before = [member.balance for member in members[:-1]]
+    *replaced, own = balance_chain([*before, entitlement.balance])
     for member, balance in zip(members, replaced, strict=False):
         member.set_chain_share(balance.share, at)
     entitlement.take_over(earlier.transferable_reservations, own.share.earlier, at)
     earlier.hand_over(case.application, case.registered.number, at)
     chain.bring_up_to_date(case, entitlement, work)
     rebalance_chain(members, at)
+    let_needless_write_offs_lapse(members, before, at)
     if earlier.has_returned_payment:
         hold_payments_if_failed_account_is_reused(work, case, entitlement, earlier_case, earlier)
     await adjust_money_reserved_in_budgets(work, entitlement, reserved, add_reservations(members))

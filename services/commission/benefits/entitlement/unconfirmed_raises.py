@@ -45,10 +45,15 @@ async def sum_debt_behind_raise(work: UnitOfWork, case: Case, entitlement: Entit
     """Return by how much the unconfirmed raises have lowered the chain's debt. Pass its newest grant."""
     waiting = await find_unconfirmed_raise(work, case, entitlement)
     chain = [*reversed([one async for _, one in iter_earlier_entitlements(work, case)]), entitlement]
-    # A raise lets the write-offs of its months lapse.
-    unraised = [replace(one.balance, write_offs=add(*one.entered_write_offs.values())) for one in chain]
+    unraised = [_revive_lapsed_write_offs(one) for one in chain]
     unraised[-1] = replace(unraised[-1], granted=deduct(entitlement.granted_sums, waiting))
     return max(_sum_debts(unraised) - _sum_debts([one.balance for one in chain]), ZERO)
+
+
+def _revive_lapsed_write_offs(entitlement: Entitlement) -> CaseBalance:
+    balance = entitlement.balance
+    lapsed = (write_off.lapsed for write_off in entitlement.entered_write_offs.values())
+    return replace(balance, write_offs=add(balance.write_offs, *lapsed))
 
 
 def _sum_debts(cases: Sequence[CaseBalance]) -> Decimal:

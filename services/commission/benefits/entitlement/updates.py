@@ -17,6 +17,7 @@ from services.commission.benefits.entitlement.payee import find_reason_payment_c
 from services.commission.benefits.entitlement.rebalancing import (
     add_reservations,
     correct_balance_of_earlier_release,
+    let_needless_write_offs_lapse,
     rebalance_chain,
 )
 from services.commission.benefits.entitlement.recipient import BenefitRecipient, ReasonToStopBenefits
@@ -46,12 +47,13 @@ async def save_entitlement_and_budget_on_exit(
     members = [member for _, member in grants]
     newest_case, newest = grants[-1]
     reserved = add_reservations(members)
-    before = newest.balance
+    before = [member.balance for member in members]
     if len(members) > 1:
         correct_balance_of_earlier_release(members, work.now)
     yield
     if len(members) > 1:
         rebalance_chain(members, work.now)
+    let_needless_write_offs_lapse(members, before, work.now)
     needed = add_reservations(members)
     is_no_dearer = sum(needed.values()) <= sum(reserved.values())
     await adjust_money_reserved_in_budgets(
@@ -59,11 +61,11 @@ async def save_entitlement_and_budget_on_exit(
     )
     if entitlement.share:
         await work.load_stream_version_before_append(part_of(entitlement.application, entitlement.share.part))
-    elif not before.due and newest.due_sum_by_month:
+    elif not before[-1].due and newest.due_sum_by_month:
         await queue_rejected_grants_again(work, newest_case)
     for member in members:
         work.save_aggregate(member)
-    if newest is not entitlement and newest.chain_share.earlier != before.share.earlier:
+    if newest is not entitlement and newest.chain_share.earlier != before[-1].share.earlier:
         await reapply_reasons_to_stop_benefit(work, newest_case, newest)
 
 

@@ -92,10 +92,11 @@ class Repayment(NamedTuple):
 
 
 class WriteOff(NamedTuple):
-    """The forgiven debt of each month. `ordinal` counts from 1."""
+    """The forgiven debt of each month. `ordinal` counts from 1, and what has `lapsed` is no longer in `sums`."""
 
     ordinal: int
     sums: dict[date, Decimal]
+    lapsed: dict[date, Decimal]
     reason: str | None
     at: datetime
 

@@ -10,6 +10,7 @@ from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.monthly_sums import (
     ZERO,
     MonthlySums,
+    add,
     cap,
     deduct,
     group_by_month,
@@ -82,7 +83,13 @@ def explain_movements(case: Case, entitlement: Entitlement, balance: CaseBalance
     yield from explain_sums("overpaid", deduct(balance.beyond_grant, balance.stopped))
     yield from explain_sums("refunded", balance.refunded)
     yield from explain_sums("refund", balance.refund)
-    for write_off in entitlement.write_offs.values():
-        day = case.calendar.to_local_date(write_off.at)
-        yield from explain_sums("written-off", cap(write_off.sums, balance.written_off), day=day)
     yield from explain_sums("unclaimed", cap(balance.unsettled, balance.unclaimed))
+
+
+def explain_write_offs(grants: Sequence[tuple[Case, Entitlement]], balances: Sequence[CaseBalance]) -> Iterator[Reason]:
+    unexplained = add(*(balance.written_off for balance in balances))
+    for case, entitlement in grants:
+        for write_off in entitlement.write_offs.values():
+            day = case.calendar.to_local_date(write_off.at)
+            yield from explain_sums("written-off", cap(write_off.sums, unexplained), day=day)
+            unexplained = deduct(unexplained, write_off.sums)

@@ -20,6 +20,7 @@ from services.commission.payments.balance.reasons import (
     explain_movements,
     explain_stop,
     explain_sums,
+    explain_write_offs,
 )
 from services.commission.payments.balance.schemas import BalanceMonth, BalanceSums, BenefitBalance, CaseDebt
 from shared.case.case import Case
@@ -48,6 +49,7 @@ def build_balance_table(
     reasons += explain_stop(case, newest, deduct(newest.granted_sums, columns["granted"]), language)
     for grant, balance in zip(grants, balances, strict=True):
         reasons += explain_movements(*grant, balance)
+    reasons += explain_write_offs(grants, balances)
     filled = add(_sum_kept_money(balances), balances[-1].gaps)
     reasons += explain_sums("counted-elsewhere", deduct(filled, columns["granted"]))
     reasons += explain_sums("counted-here", deduct(columns["granted"], filled))
