@@ -45,7 +45,7 @@ def parse_count(text: str) -> int:
 
 
 def main() -> int:
-    workers = 2 * len(os.sched_getaffinity(0))  # Each waits for its database for a part of the time.
+    workers = len(os.sched_getaffinity(0))
     parser = argparse.ArgumentParser(prog="python -m tests.simulation", description=__doc__)
     parser.add_argument("--histories", type=parse_count, default=100, help="how many to play")
     parser.add_argument("--seed", type=int, default=int(time.time()) * 1000, help="the first seed")

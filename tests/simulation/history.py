@@ -39,6 +39,8 @@ class History:
     stage: str = "moves"
 
     async def play(self, choices: AsyncIterator[Choice], last_stage: str) -> "History":
+        system = self.player.world.office.system
+        system.typesets_documents = last_stage in ("inspection", "restore")
         try:
             await self._make_moves(choices)
             if last_stage != "moves":
@@ -52,6 +54,8 @@ class History:
                 await check_restored_copy(self.player.world)
         except Violation as violation:
             self.violation = violation
+        finally:
+            system.typesets_documents = True
         return self
 
     async def _make_moves(self, choices: AsyncIterator[Choice]) -> None:

@@ -3,6 +3,8 @@
 from collections import Counter
 from dataclasses import dataclass
 from decimal import Decimal
+from functools import partial
+from operator import eq
 
 from services.intake.agencies.feed.projections import FEED_NAME
 from shared.case.annulment import is_annulled
@@ -88,7 +90,7 @@ async def check_offers(player: Player) -> None:
             ("take-stop-back", "benefit", is_running and known.kind != "list"),
         ):
             if is_possible and not player.reporter.is_budget_cut:
-                offers = await world.fetch_offers("substitute", f"{place} {known.name}")
+                offers = await world.fetch_offers("substitute", f"{place} {known.name}", partial(eq, command))
                 if all(offer["name"] != command for offer in offers):
                     player.reporter.oracle.miss(Fact(FACT_BY_COMMAND[command], world.today, known.name, {}))
 

@@ -6,6 +6,7 @@ from collections.abc import AsyncIterator, Callable, Iterable
 from contextlib import ExitStack, asynccontextmanager
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
+from hashlib import sha256
 from pathlib import Path
 from random import Random
 from types import SimpleNamespace
@@ -23,6 +24,9 @@ from services.intake.main import publish_calendars
 from services.notification.queues.remind import send_due_reminders
 from services.notification.queues.sweep import escalate_overdue_actions
 from shared.contracts.topics import SERVICES
+from shared.documents.compiler_processes import compile_in_subprocess
+from shared.documents.sample_scan import make_sample_scan_pdf
+from shared.documents.typst_compiler import CompileError, CompileJob
 from shared.kernel.commands.cache import clear_cache
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventStorePosition
@@ -53,12 +57,14 @@ class SimulatedSystem(EmbeddedSystem):
     """`failpoint` is the place at which the next arrival crashes. `logged_errors` collects the product's error log.
 
     While `is_command_wanted` is set, a list of commands leaves out the other names, which saves their dry runs.
+    Unless it `typesets_documents`, each PDF holds only a digest of its content, which saves a tenth of a history.
     """
 
     clock: FixedClock = field(default_factory=lambda: FixedClock(START))
     ids: Random = field(default_factory=lambda: Random(0))
     failpoint: str | None = None
     is_command_wanted: Callable[[str], bool] | None = None
+    typesets_documents: bool = True
     logged_errors: list[str] = field(default_factory=list)
     loops: list[SteppedLoop] = field(default_factory=list)
     network: Network = field(init=False)
@@ -124,6 +130,11 @@ class SimulatedSystem(EmbeddedSystem):
         wanted = [offer for offer in offers if self.is_command_wanted is None or self.is_command_wanted(offer.name)]
         return await dry_run_candidate_commands(request, wanted, language)
 
+    def compile_document(self, job: CompileJob) -> bytes | CompileError:
+        if self.typesets_documents:
+            return compile_in_subprocess(job)
+        return make_sample_scan_pdf(sha256(job.inputs_json.encode()).hexdigest())
+
     async def sweep_deadlines(self) -> None:
         await self.network.advance_watermarks("notification")
         await escalate_overdue_actions(self.nodes["notification"])
@@ -188,6 +199,7 @@ async def run_simulated_system(folder: Path) -> AsyncIterator[SimulatedSystem]:
             "uuid.os": SimpleNamespace(urandom=system.ids.randbytes, environ=os.environ),
             "shared.kernel.subscriptions.subscription.wait_for_wakeup": wait_for_turn,
             "shared.web.available_commands.dry_run_candidate_commands": system.dry_run_wanted_commands,
+            "shared.documents.rendering.compile_in_subprocess": system.compile_document,
             "shared.kernel.subscriptions.pacing.MAX_PAUSE_SECONDS": 0,
             "shared.kernel.runtime.failpoints.trigger_test_failpoint": system.crash_if_chosen,
             "services.intake.agencies.feed.subscription.PAUSE_BETWEEN_BATCHES_SECONDS": 0,

@@ -1,11 +1,13 @@
 """Plays seeds in worker processes, each with its own system."""
 
 import multiprocessing
+import os
 import traceback
 from collections import Counter
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
+from itertools import cycle
 from multiprocessing.queues import Queue
 from queue import Empty
 
@@ -52,7 +54,8 @@ async def play_seeds(seeds: range, outcomes: Queue, should_shrink: bool) -> None
                 outcomes.put(Outcome(seed, failure=traceback.format_exc()))
 
 
-def run_worker(seeds: range, outcomes: Queue, should_shrink: bool) -> None:
+def run_worker(core: int, seeds: range, outcomes: Queue, should_shrink: bool) -> None:
+    os.sched_setaffinity(0, {core})  # Its PostgreSQL inherits this. They take turns, so together they fill one core.
     uvloop.run(play_seeds(seeds, outcomes, should_shrink))
 
 
@@ -61,8 +64,8 @@ def iter_outcomes(seeds: range, worker_count: int, should_shrink: bool) -> Itera
     context = multiprocessing.get_context("spawn")
     queue = context.Queue()
     workers = [
-        context.Process(target=run_worker, args=(seeds[n::worker_count], queue, should_shrink))
-        for n in range(worker_count)
+        context.Process(target=run_worker, args=(core, seeds[n::worker_count], queue, should_shrink))
+        for n, core in zip(range(worker_count), cycle(os.sched_getaffinity(0)))
     ]
     for worker in workers:
         worker.start()
