@@ -28,7 +28,7 @@ async def choose_evaluation_moves(progress: Progress, random: Random) -> AsyncIt
             yield Move("wait", enter={"days": random.choice((1, 7, 20))}), None
         usable = []
         for actor in ("evaluator", "evaluated-body"):
-            offers = await player.world.fetch_offers(actor, EVALUATION_PLACE)
+            offers = await player.world.fetch_offers(actor, EVALUATION_PLACE, lambda name: name in WEIGHT_BY_COMMAND)
             known = (offer for offer in offers if offer["name"] in WEIGHT_BY_COMMAND and not offer["blocked"])
             usable += [(progress.build_move(actor, EVALUATION_PLACE, offers, offer), offer) for offer in known]
         require(bool(usable), "evaluation-is-stuck", "nobody is offered a command")
@@ -46,6 +46,6 @@ async def check_board_agrees(world: World) -> None:
     is_delivered = sheet["delivery"] is not None
     require(is_delivered == bool(sheet["due"]), "board", "the deadline must come with the delivery")
     require(is_delivered or sheet["stage"] != "approved", "approved-without-delivery", "the body was never told")
-    offers = await world.fetch_offers("evaluator", EVALUATION_PLACE)
+    offers = await world.fetch_offers("evaluator", EVALUATION_PLACE, lambda name: name == "approve-sheet")
     can_approve = any(offer["name"] == "approve-sheet" and not offer["blocked"] for offer in offers)
     require(can_approve == (sheet["awaits"] == "approval"), "board", f"it awaits {sheet['awaits']}")

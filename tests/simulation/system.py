@@ -6,7 +6,6 @@ from collections.abc import AsyncIterator, Callable, Iterable
 from contextlib import ExitStack, asynccontextmanager
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
-from hashlib import sha256
 from pathlib import Path
 from random import Random
 from types import SimpleNamespace
@@ -133,7 +132,7 @@ class SimulatedSystem(EmbeddedSystem):
     def compile_document(self, job: CompileJob) -> bytes | CompileError:
         if self.typesets_documents:
             return compile_in_subprocess(job)
-        return make_sample_scan_pdf(sha256(job.inputs_json.encode()).hexdigest())
+        return make_sample_scan_pdf(job.inputs_json)
 
     async def sweep_deadlines(self) -> None:
         await self.network.advance_watermarks("notification")
