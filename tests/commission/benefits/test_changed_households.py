@@ -6,8 +6,9 @@ from uuid import uuid4
 
 import pytest
 
+from services.intake.cases.takeover.claims import find_claim
 from shared.case.loading import load_case
-from shared.case.money.recalculations import find_calculation_of_month
+from shared.case.money.recalculations import find_calculation_of_month, find_household_of_month
 from shared.case.people.parties import (
     CallerIdentity,
     is_caller_party_to_case,
@@ -112,6 +113,17 @@ async def test_successor_holds_the_people_of_the_sums_that_it_keeps(district: Di
     assert await move(district, other, 7, CHILD) == "member-already-paid-for"
     assert await move(district, successor, 7) is None
     assert await move(district, other, 7, CHILD) is None
+
+
+async def test_import_counts_kept_sums_for_the_people_of_the_cancelled_decision(district: District) -> None:
+    """Two others replace the child from June. The successor lists the child again, but keeps their higher sums."""
+    old = await grant_family(district, 0, CHILD)
+    assert await move(district, old, 6, 7, 8) is None
+    successor = await load_current_case(district, await replace_grant(district, old, "monthly"))
+    cancelled = await load_current_case(district, old)
+    members = (successor.household[0], find_household_of_month(cancelled, date(2016, 6, 1))[0])
+    claims = [find_claim(successor, [member.mark], [cancelled]) for member in members]
+    assert [{month.month for month in claim.periods} for claim in claims] == [{4, 5}, {6, 7}]
 
 
 async def test_successor_does_not_pay_again_for_a_person_who_has_moved(district: District) -> None:

@@ -259,8 +259,12 @@ class RowChecker:
         for case in cases:  # A successor may keep paying for a member whom only the cancelled case names.
             if replaced := find_grant_replaced_event(case):
                 cases.append(await load_case(self.work, replaced.successor))
-        own = (case for case in cases if case.registered.provider == self.editions.provider)
-        return [(case.registered.number, claim) for case in own if (claim := find_claim(case, draft.keyed.marks))]
+        claims = []
+        for case in (one for one in cases if one.registered.provider == self.editions.provider):
+            earlier = [await load_case(self.work, one.application) for one in case.registered.predecessors]
+            if claim := find_claim(case, draft.keyed.marks, list(filter(find_grant_replaced_event, earlier))):
+                claims.append((case.registered.number, claim))
+        return claims
 
 
 def _get_field_of_key(keyed: KeyedRow, key: str) -> str:

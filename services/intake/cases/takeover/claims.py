@@ -1,6 +1,6 @@
 """Finds out whether a row states an application or a benefit that the same person already has."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
@@ -9,11 +9,11 @@ from services.intake.cases.takeover.keys import normalise_old_number
 from shared.case.annulment import is_annulled
 from shared.case.case import Case
 from shared.case.money.benefit_texts import get_benefit_definition
-from shared.case.money.coverage import CoveredPeriod, list_held_months, list_periods
+from shared.case.money.coverage import CaseGrant, CoveredPeriod, find_subjects_of_month, list_held_months, list_periods
 from shared.case.money.earlier_standing import complete_kept_months
 from shared.case.money.granted_sum import has_ended_with_grant
 from shared.case.money.payment_status import calculate_payment_status
-from shared.case.money.recalculations import find_household_of_month, get_current_benefit
+from shared.case.money.recalculations import get_current_benefit
 from shared.case.successors import find_grant_replaced_event, get_year_that_grant_counts_for
 from shared.case.takeover import get_old_grant
 from shared.contracts.commission import ApplicationDetermined, ContractSigned
@@ -58,11 +58,11 @@ class Claim(NamedTuple):
         return self.procedure == other.procedure and self.benefit is None and other.benefit is None
 
 
-def find_claim(case: Case, marks: Collection[str] = ()) -> Claim | None:
+def find_claim(case: Case, marks: Collection[str] = (), predecessors: Sequence[Case] = ()) -> Claim | None:
     """Return None for a case that holds nothing any more.
 
-    A recalculation can change the household. With `marks`, the claim has only the months that include one of these people,
-    and those that a successor has kept for the people of the cancelled decision.
+    A recalculation can change the household. With `marks`, the claim has only the months that include one of these people.
+    The `predecessors`, oldest first, say whom the sums are for that the case has kept from them.
     """
     if is_annulled(case) or find_grant_replaced_event(case):
         return None
@@ -81,14 +81,11 @@ def find_claim(case: Case, marks: Collection[str] = ()) -> Claim | None:
     standing = complete_kept_months(case, gives, calculate_payment_status(case, gives))
     months = list_held_months(gives, standing)
     if marks and gives.schedule is not None and case.registered.applicant.mark not in marks:
-        kept = {payment.month for payment in gives.schedule if payment.kept}
-        months = {one for one in months if one in kept or _includes_any(case, one if gives.every else date.max, marks)}
+        earlier = [CaseGrant(one, granted) for one in predecessors if (granted := get_current_benefit(one))]
+        chain = [*earlier, CaseGrant(case, gives)]
+        months = {month for month in months if find_subjects_of_month(chain, month).keys() & marks}
     periods = list_periods(get_benefit_definition(case.procedure, gives), gives, months, year)
     return claim._replace(benefit=gives.what, periods=frozenset(periods))
-
-
-def _includes_any(case: Case, month: date, marks: Collection[str]) -> bool:
-    return any(member.mark in marks for member in find_household_of_month(case, month))
 
 
 def _find_contract(case: Case) -> HeldContract | None:
