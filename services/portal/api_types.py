@@ -253,6 +253,7 @@ class HearingResponse(TypedDict):
     about: Literal["refusal", "revocation", "reduction"]
     is_quashed: bool
     reduced_to: dict[str, str] | None
+    added_debt: str | None
     announcement: str
     state: Literal["open", "refused", "granted", "lapsed"]
     announced_at: str

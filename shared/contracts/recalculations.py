@@ -54,6 +54,8 @@ class ReductionIntended(CaseFact, SensitiveModel):
     - `object_until`: the end of the applicant's time to object.
     - `reduce_from`: the first instant at which the reduction is possible without a waiver.
     - `follows_cancellation`: the decision had been cancelled, but its successor ended without replacing the benefit.
+    - `added_debt`: by how much the reduction would raise the debt, going by the payments so far. Null if it would not,
+      and in the events of earlier releases.
     """
 
     since: Annotated[date | None, Sensitive(None)] = None
@@ -65,3 +67,4 @@ class ReductionIntended(CaseFact, SensitiveModel):
     object_until: Instant
     reduce_from: Instant
     follows_cancellation: bool = Field(default=False, exclude_if=lambda follows: not follows)
+    added_debt: Annotated[str | None, Sensitive(None)] = None

@@ -166,12 +166,12 @@ revocation-intended:
     ru: "Мы считаем документы по заявлению № {number} заведомо ложными и намерены отменить назначенное. Тогда выплаченное придётся вернуть. Это не окончательное решение. Последний срок для возражения в личном кабинете или при личном обращении: {until:instant}. Причины: {reasons}"
     en: "We believe that the documents of application {number} were knowingly false, and intend to cancel the grant. You would then have to repay what was paid. This is not the final decision. You may object until {until:instant}, in your cabinet or at the counter. Reasons: {reasons}"
 reduction-intended:
-  values: [number, sum, "until:instant", reasons]
+  values: [number, sum, debt, "until:instant", reasons]
   title: {kk: "Көмегіңіз азаюы мүмкін. Қарсылық білдіре аласыз", ru: "Помощь могут уменьшить. Вы можете возразить", en: "We intend to reduce your benefit. You may object"}
   text:
-    kk: "Біз № {number} өтініш бойынша көмекті қайта есептеуді жоспарлап отырмыз. Төлемдер мынадай болады: {sum}. Бұл түпкілікті шешім емес. Кабинетте не мекемеде қарсылық білдіру мерзімі: {until:instant}. Себептері: {reasons}"
-    ru: "Мы намерены пересчитать помощь по заявлению № {number}. Выплаты станут такими: {sum}. Это не окончательное решение. Возразить в кабинете или в учреждении можно до этого срока: {until:instant}. Причины: {reasons}"
-    en: "We intend to recalculate the benefit under application {number}. The payments would be: {sum}. This is not the final decision. You may object until {until:instant}, in your cabinet or at the counter. Reasons: {reasons}"
+    kk: "Біз № {number} өтініш бойынша көмекті қайта есептеуді жоспарлап отырмыз. Төлемдер мынадай болады: {sum}. Онда төленген ақшадан {debt} теңгені қайтару қажет болады. Бұл түпкілікті шешім емес. Кабинетте не мекемеде қарсылық білдіру мерзімі: {until:instant}. Себептері: {reasons}"
+    ru: "Мы намерены пересчитать помощь по заявлению № {number}. Выплаты станут такими: {sum}. Тогда из уже выплаченного придётся вернуть {debt} тенге. Это не окончательное решение. Возразить в кабинете или в учреждении можно до этого срока: {until:instant}. Причины: {reasons}"
+    en: "We intend to recalculate the benefit under application {number}. The payments would be: {sum}. You would have to repay {debt} tenge of what was already paid. This is not the final decision. You may object until {until:instant}, in your cabinet or at the counter. Reasons: {reasons}"
 reduction-dropped:
   title: {kk: "Көмегіңіз азаймайды", ru: "Помощь не уменьшится", en: "Your benefit is not reduced"}
   text:

@@ -20,6 +20,7 @@ from shared.contracts.hearing import AnnouncementDelivered, ApplicantObjected, H
 from shared.contracts.recalculations import ReductionIntended
 from shared.contracts.revocations import GrantRevoked, RevocationDropped, RevocationIntended, RevocationNoticeDelivered
 from shared.procedure.general_law import find_revocation_rule
+from shared.texts.amounts import format_money
 from shared.texts.languages import LANGUAGES
 from shared.texts.paragraphs import format_paragraph_reference
 
@@ -48,6 +49,7 @@ class HearingResponse(BaseModel):
     about: Literal["refusal", "revocation", "reduction"] = "refusal"
     is_quashed: bool = Field(False, description="A satisfied complaint has undone the revocation")
     reduced_to: dict[str, str] | None = Field(None, description="The texts that describe the benefit after a reduction")
+    added_debt: str | None = Field(None, description="What the reduction would claim back of the payments so far")
     announcement: UUID
     state: HearingState = Field(description="`lapsed` means that the case went on or ended without this decision")
     announced_at: AwareDatetime
@@ -85,7 +87,8 @@ def describe_hearing(case: Case) -> dict[str, Any] | None:
 
 
 def _describe_reduction(intent: ReductionIntended) -> dict[str, Any]:
-    return {"about": "reduction", "reduced_to": intent.gives and build_benefit_placeholder(intent.gives)}
+    debt = {"added_debt": intent.added_debt} if intent.added_debt else {}
+    return {"about": "reduction", "reduced_to": intent.gives and build_benefit_placeholder(intent.gives), **debt}
 
 
 def _describe_revocation(case: Case, hearing: RevocationHearing) -> dict[str, Any]:
@@ -140,6 +143,7 @@ def select_hearing_message(case: Case, body: CaseFact) -> tuple[str, Mapping[str
             return "reduction-intended", {
                 "number": case.registered.number,
                 "sum": describe_benefit(case.procedure, body.gives)["sum"] if body.gives else None,
+                **({"debt": format_money(body.added_debt)} if body.added_debt else {}),
                 "until": case.format_local_time(body.object_until),
                 "reasons": body.reasons.text,
             }

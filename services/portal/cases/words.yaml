@@ -250,7 +250,7 @@ visits-acknowledged: {kk: "Актімен таныстым: өтініш бер�
 
 calculation-current: {kk: "Қазіргі жауаптар бойынша есеп", ru: "Расчёт по текущим ответам", en: "The calculation from the current answers"}
 calculation-announcement: {kk: "Алдын ала шешімдегі есеп", ru: "Расчёт к предварительному решению", en: "The calculation of the preliminary decision"}
-calculation-recalculation: {kk: "Соңғы қайта есептеу", ru: "Последний перерасчёт", en: "The latest recalculation"}
+calculation-recalculation: {kk: "Соңғы қайта есептеу кезіндегі сомалар", ru: "Суммы на момент последнего перерасчёта", en: "The sums at the time of the latest recalculation"}
 calculation-decision: {kk: "Шешім қабылданған кездегі есеп", ru: "Расчёт на момент решения", en: "The calculation at the time of the decision"}
 calculation-departure: {kk: "Басшы осы есептен ауытқиды. Себептері:", ru: "Руководитель отступает от этого расчёта. Причины:", en: "The head departs from this calculation, for these reasons:"}
 calculation-rows: {kk: "Әрқайсысы бойынша", ru: "По каждому в отдельности", en: "Row by row"}

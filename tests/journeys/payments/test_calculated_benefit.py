@@ -94,13 +94,12 @@ async def test_reduction_waits_for_the_hearing_and_an_increase_does_not(installa
     richer = born | {"answers": build_answers("330000", "2026-02-25"), "reasons": "Табыс өсті."}
     assert await chain.send_refused("head", path, **richer) == "reduction-not-announced"
     await chain.send("head", path, **richer, announce=True)
-    assert "38" in (await get_state(chain))["hearing"]["reduced_to"]["sum"]
-    assert (
-        "We intend to reduce"
-        in (
-            await open_path(installation, await chain.driver.get_applicant_client(), f"/cases/{chain.application}")
-        ).text
-    )
+    announced = await get_state(chain)
+    assert "38" in announced["hearing"]["reduced_to"]["sum"]
+    assert announced["hearing"]["added_debt"] == "10000.00"  # A third of the quarter's 30,000 more.
+    assert "You would have to repay 10" in announced["messages"][-1]["text"]
+    page = await open_path(installation, await chain.driver.get_applicant_client(), f"/cases/{chain.application}")
+    assert all(part in page.text for part in ("We intend to reduce", "would have to be repaid"))
     await send_as_applicant(chain, "hearing/objections", text="Келіспеймін.")
     replies = dict.fromkeys((await get_recalculation_form(chain))["replies"]["required"], "Анықтама бар.")
     assert await chain.send_refused("head", path, **richer) == "reduction-not-heard-yet"

@@ -41,6 +41,12 @@ def _sum_payments(cases: Sequence[CaseBalance]) -> Decimal:
     return sum((total(case.paid) + total(case.refunded) for case in cases), ZERO)
 
 
+def calculate_debt(cases: Sequence[CaseBalance], granted: MonthlySums | None = None) -> Decimal:
+    """Return what the chain owes, or would owe if its latest decision `granted` other sums."""
+    newest = cases[-1] if granted is None else replace(cases[-1], granted=granted)
+    return sum((total(case.owed) for case in balance_chain([*cases[:-1], newest])), ZERO)
+
+
 def calculate_net_debt(cases: Sequence[CaseBalance]) -> Decimal:
     return sum((total(case.owed) - total(case.due) for case in cases), ZERO)
 

@@ -1,15 +1,14 @@
 """Works out what a chain would be without the raises that no second official has confirmed."""
 
-from collections.abc import Sequence
 from dataclasses import replace
 from decimal import Decimal
 
 from services.commission.benefits.confirmation.handlers import load_confirmation_request
 from services.commission.benefits.confirmation.unconfirmed_grants import find_unconfirmed_grants
 from services.commission.benefits.entitlement.case_balance import CaseBalance
-from services.commission.benefits.entitlement.chain_balance import balance_chain
+from services.commission.benefits.entitlement.chain_balance import calculate_debt
 from services.commission.benefits.entitlement.domain import Entitlement
-from services.commission.benefits.entitlement.monthly_sums import ZERO, MonthlySums, add, deduct, total
+from services.commission.benefits.entitlement.monthly_sums import ZERO, MonthlySums, add, deduct
 from services.commission.benefits.entitlement.succession import iter_earlier_entitlements
 from shared.case.case import Case
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -45,16 +44,11 @@ async def sum_debt_behind_raise(work: UnitOfWork, case: Case, entitlement: Entit
     """Return by how much the unconfirmed raises have lowered the chain's debt. Pass its newest grant."""
     waiting = await find_unconfirmed_raise(work, case, entitlement)
     chain = [*reversed([one async for _, one in iter_earlier_entitlements(work, case)]), entitlement]
-    unraised = [_revive_lapsed_write_offs(one) for one in chain]
-    unraised[-1] = replace(unraised[-1], granted=deduct(entitlement.granted_sums, waiting))
-    return max(_sum_debts(unraised) - _sum_debts([one.balance for one in chain]), ZERO)
+    unraised = calculate_debt(list(map(_revive_lapsed_write_offs, chain)), deduct(entitlement.granted_sums, waiting))
+    return max(unraised - calculate_debt([one.balance for one in chain]), ZERO)
 
 
 def _revive_lapsed_write_offs(entitlement: Entitlement) -> CaseBalance:
     balance = entitlement.balance
     lapsed = (write_off.lapsed for write_off in entitlement.entered_write_offs.values())
     return replace(balance, write_offs=add(balance.write_offs, *lapsed))
-
-
-def _sum_debts(cases: Sequence[CaseBalance]) -> Decimal:
-    return sum((total(case.owed) for case in balance_chain(cases)), ZERO)

@@ -57,7 +57,7 @@ async def recalculate_benefit(
     change = change.model_copy(update={"reasons": Personal(person=case.person, text=command.reasons)})
     gives = change.gives
     assert gives
-    if announce_unheard_reduction(work, case, before, change, command):
+    if await announce_unheard_reduction(work, case, before, change, command):
         return case.subject
     if command.total_confirmed is False:
         raise refusals.NewTotalNotConfirmed(before=before.total, total=gives.total)

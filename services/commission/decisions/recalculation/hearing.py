@@ -1,7 +1,10 @@
 """The hearing that precedes a recalculation which lowers a payment."""
 
 from datetime import datetime
+from decimal import Decimal
 
+from services.commission.benefits.entitlement.chain import load_chain
+from services.commission.benefits.entitlement.chain_balance import calculate_debt
 from services.commission.decisions.recalculation import refusals
 from services.commission.decisions.recalculation.commands import RecalculateBenefit
 from services.commission.decisions.recalculation.facts import (
@@ -16,7 +19,7 @@ from shared.case.disputes.hearing_guard import collect_answers
 from shared.case.disputes.hearing_periods import calculate_hearing_periods
 from shared.case.disputes.reduction import ReductionHearing, find_open_reduction_hearing
 from shared.case.disputes.revocation import find_open_revocation_hearing
-from shared.case.money.payment_status import lowers_a_payment
+from shared.case.money.payment_status import get_granted_sum_by_month, lowers_a_payment
 from shared.case.money.recalculations import find_household_of_month
 from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.commission import Giving
@@ -25,7 +28,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.general_law import HearingRule, find_complaint_time_limits, find_hearing_time_limits
 
 
-def announce_unheard_reduction(
+async def announce_unheard_reduction(
     work: UnitOfWork, case: Case, before: Giving, change: BenefitRecalculated, command: RecalculateBenefit
 ) -> bool:
     """Announce the change and return True if it must be heard first.
@@ -42,7 +45,9 @@ def announce_unheard_reduction(
         return False
     if not command.announce:
         raise refusals.ReductionNotAnnounced(before=before.total, total=change.gives.total)
-    work.record_integration_event(case.subject, _build_announcement(case, rule, change))
+    balances = [entitlement.balance for entitlement in (await load_chain(work, case)).entitlements]
+    added_debt = calculate_debt(balances, get_granted_sum_by_month(change.gives)) - calculate_debt(balances)
+    work.record_integration_event(case.subject, _build_announcement(case, rule, change, added_debt))
     return True
 
 
@@ -93,7 +98,9 @@ def _was_reduction_heard(case: Case, gives: Giving, before: Giving, now: datetim
     return True
 
 
-def _build_announcement(case: Case, rule: HearingRule, change: BenefitRecalculated) -> ReductionIntended:
+def _build_announcement(
+    case: Case, rule: HearingRule, change: BenefitRecalculated, added_debt: Decimal
+) -> ReductionIntended:
     assert change.reasons
     periods = calculate_hearing_periods(rule, case.calendar, change.happened_at)
     return ReductionIntended(
@@ -107,4 +114,5 @@ def _build_announcement(case: Case, rule: HearingRule, change: BenefitRecalculat
         object_until=periods.object_until,
         reduce_from=periods.refuse_from,
         follows_cancellation=find_decision_cancelled_event(case) is not None,
+        added_debt=f"{added_debt:.2f}" if added_debt > 0 else None,
     )
