@@ -1,12 +1,13 @@
 """A benefit of 600 tenge a month from April to June, whose rate can be recalculated."""
 
+from typing import Any
 from uuid import UUID
 
 import pytest
 
 from services.commission.benefits.entitlement import updates
 from services.commission.benefits.entitlement.domain import Entitlement
-from tests.commission.calculated import FIELDS, MONTHLY, apply, recalculate
+from tests.commission.calculated import FIELDS, MONTHLY, apply, recalculate, require_journal_to_agree
 from tests.commission.district import District
 from tests.commission.office import EXECUTOR, HEAD
 from tests.commission.revocations import complain, decide
@@ -41,7 +42,9 @@ async def lose_debt_as_earlier_release(district: District) -> UUID:
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(updates, "rebalance_chain", lambda *_: None)
         patch.setattr(updates, "correct_balance_of_earlier_release", lambda *_: None)
-        patch.setattr(Entitlement, "recalculate", lambda one, *args: one._record_benefit_recalculated(*args, False))
+        patch.setattr(
+            Entitlement, "recalculate", lambda one, *args, **_: one._record_benefit_recalculated(*args, False, False)
+        )
         await set_rate(district, successor, 300)
         await stop_from(district, successor, 5)
     return successor
@@ -53,3 +56,44 @@ async def undo_reduction(district: District, application: UUID) -> None:
     await decide(district.office, application, filed)
     path = f"/determinations/{application}/reductions/{filed.contested}/undoing"
     await district.office.post_ok(HEAD, path, reasons="-")
+
+
+async def post(district: District, application: UUID, command: str, **fields: Any) -> str | None:
+    """Return the error code if it is refused."""
+    return (await district.office.post(EXECUTOR, f"/entitlements/{application}/{command}", **fields)).json().get("code")
+
+
+async def pay_until_june(district: District) -> list[str]:
+    district.set_date(6, 20)
+    return [amount for _, amount in await district.issue_pay_list()]
+
+
+def select_sums(figures: dict[str, Any]) -> dict[str, float]:
+    return {name: float(value) for name, value in figures.items() if name not in ("month", "why") and float(value)}
+
+
+async def read_statement(district: District, year: int = 2016) -> Any:
+    await require_journal_to_agree(district)
+    return await district.office.get_json(HEAD, f"{district.payments_path}/statement?year={year}")
+
+
+async def read_totals(district: District, year: int = 2016) -> dict[str, float]:
+    return select_sums((await read_statement(district, year))["total"])
+
+
+async def read_months(district: District, application: UUID) -> list[dict[str, float]]:
+    balance = await district.office.get_json(EXECUTOR, f"/applications/{application}/balance")
+    return [select_sums(month) for month in balance["months"]]
+
+
+async def send_again(district: District, application: UUID) -> None:
+    """Record April's payment as returned, and pay in cash."""
+    assert await post(district, application, "sent-back", month="2016-04-01", reason="-") is None
+    assert (await district.office.put(EXECUTOR, f"/entitlements/{application}/cash")).is_success
+    assert await post(district, application, "payments") is None
+
+
+async def send_twice(district: District, application: UUID) -> None:
+    assert await post(district, application, "payments") is None
+    await send_again(district, application)
+    assert await post(district, application, "sent-back/undone", payment=1, reason="-") is None

@@ -2,7 +2,6 @@
 
 from datetime import UTC, datetime
 from decimal import Decimal
-from typing import Any
 from uuid import UUID
 
 import pytest
@@ -13,44 +12,29 @@ from shared.contracts.intake import ApplicantErased
 from shared.contracts.recalculations import BenefitRecalculated
 from tests.commission.calculated import FIELDS, apply, recalculate, require_journal_to_agree
 from tests.commission.confirmations import get_waiting_paths, set_policy
-from tests.commission.debts import BENEFIT, lose_debt_as_earlier_release, pay_april, set_rate, stop_from, undo_reduction
+from tests.commission.debts import (
+    BENEFIT,
+    lose_debt_as_earlier_release,
+    pay_april,
+    pay_until_june,
+    post,
+    read_months,
+    read_statement,
+    read_totals,
+    send_twice,
+    set_rate,
+    stop_from,
+    undo_reduction,
+)
 from tests.commission.district import District
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
 from tests.commission.revocations import complain, decide
-from tests.commission.successors import get_entitlement, grant, load_current_case, replace_grant
+from tests.commission.successors import BENEFITS, get_entitlement, grant, load_current_case, replace_grant
 
 
 @pytest.fixture
 async def district(office: CommissionDriver) -> District:
     return await District(office, applicant_kind="citizen").set_up()
-
-
-async def post(district: District, application: UUID, command: str, **fields: Any) -> str | None:
-    """Return the error code if it is refused."""
-    return (await district.office.post(EXECUTOR, f"/entitlements/{application}/{command}", **fields)).json().get("code")
-
-
-async def pay_until_june(district: District) -> list[str]:
-    district.set_date(6, 20)
-    return [amount for _, amount in await district.issue_pay_list()]
-
-
-def select_sums(figures: dict[str, Any]) -> dict[str, float]:
-    return {name: float(value) for name, value in figures.items() if name not in ("month", "why") and float(value)}
-
-
-async def read_statement(district: District, year: int = 2016) -> Any:
-    await require_journal_to_agree(district)
-    return await district.office.get_json(HEAD, f"{district.payments_path}/statement?year={year}")
-
-
-async def read_totals(district: District, year: int = 2016) -> dict[str, float]:
-    return select_sums((await read_statement(district, year))["total"])
-
-
-async def read_months(district: District, application: UUID) -> list[dict[str, float]]:
-    balance = await district.office.get_json(EXECUTOR, f"/applications/{application}/balance")
-    return [select_sums(month) for month in balance["months"]]
 
 
 class TestRefund:
@@ -132,6 +116,59 @@ class TestUnconfirmedRaise:
         await (set_rate(district, application, 600) if is_written_off else undo_reduction(district, application))
         await set_policy(district, "four-eyes", on=False)
         assert await pay_until_june(district) == ["1198.00"]
+
+    async def test_undoing_another_reduction_releases_nothing(self, district: District) -> None:
+        """May gets 599. June was reduced to 500, and its undoing waits too."""
+        office = district.office
+        application = await pay_april(district, withheld=True)
+        for rate, month in ((599, 5), (400, 4), (500, 6)):
+            await set_rate(district, application, rate, month)
+        filed = await complain(office, application, "reduction")
+        await decide(office, application, filed)
+        await set_policy(district, "four-eyes", on=True)
+        await set_rate(district, application, 600)
+        await office.post_ok(HEAD, f"/determinations/{application}/reductions/{filed.contested}/undoing", reasons="-")
+        await set_policy(district, "four-eyes", on=False)
+        assert await pay_until_june(district) == ["899.00"]
+
+
+class TestStoppedOneTimeSum:
+    @pytest.fixture(autouse=True)
+    async def edition(self, district: District) -> None:
+        await district.publish_edition(False, what=BENEFITS, once_a_year=None, notifies=True)
+
+    async def correct_to_monthly(self, district: District, application: UUID) -> None:
+        path = f"/determinations/{application}/corrections/grant"
+        await district.office.post_ok(HEAD, path, what="monthly", count="200", correction="-")
+
+    async def test_repaid_second_payment_does_not_spare_a_later_one(self, district: District) -> None:
+        first = await district.create_grant(0, "once", count="1000")
+        await district.office.notify_applicant(first, "granted")
+        await send_twice(district, first)
+        assert await post(district, first, "returns", sum="1000") is None
+        successor = await replace_grant(district, first, "once", count="1500")
+        await district.office.notify_applicant(successor, "granted")
+        district.set_date(4, 28)
+        assert await post(district, successor, "payments") is None
+        await district.record_circumstance(0, "2016-04-25")
+        assert (await read_totals(district))["owed"] == 500
+
+    async def test_mistaken_sum_spares_no_monthly_payment(self, district: District) -> None:
+        first = await district.create_grant(0, "monthly", count="100")
+        await district.office.notify_applicant(first, "granted")
+        assert await post(district, first, "payments") is None
+        successor = await replace_grant(district, first, "once", count="2000")
+        district.set_date(4, 26)
+        await district.record_circumstance(0, "2016-04-25")
+        await self.correct_to_monthly(district, successor)
+        assert await read_totals(district) == {"committed": 100, "sent": 100, "owed": 100}
+
+    async def test_mistaken_sum_costs_no_month_before_the_stop(self, district: District) -> None:
+        application = await district.create_grant(0, "once", count="2000")
+        district.set_date(5, 20)
+        await stop_from(district, application, 5)
+        await self.correct_to_monthly(district, application)
+        assert await read_totals(district) == {"committed": 200, "due": 200}
 
 
 class TestReduction:
@@ -273,67 +310,6 @@ class TestWithholding:
         assert await post(district, second, "payments", total="400") is None
         assert await read_totals(district, 2016) == {"committed": 600, "sent": 600}
         assert await read_totals(district, 2017) == {"committed": 2400, "sent": 1400, "due": 1000}
-
-
-class TestWritingOff:
-    async def test_write_off_ends_the_debt_but_frees_no_money(self, district: District) -> None:
-        application = await pay_april(district)
-        assert await post(district, application, "write-offs", reason="-") == "no-debt-to-write-off"
-        await district.record_circumstance(0, "2016-04-15")
-        assert await post(district, application, "write-offs", sum="600.01", reason="-") == "write-off-exceeds-debt"
-        assert await post(district, application, "write-offs", sum="100", reason="-") is None
-        assert await post(district, application, "write-offs", reason="No estate") is None
-        assert await district.get_reserved_and_owed() == ("600.00", "0.00")
-        assert await post(district, application, "write-offs/undone", write_off=1, reason="-") is None
-        assert await post(district, application, "write-offs/undone", write_off=1, reason="-") == "unknown-write-off"
-        assert await read_totals(district) == {"committed": 600, "sent": 600, "written_off": 500, "owed": 100}
-        shown = await get_entitlement(district, application)
-        assert [(one["sum"], one["reason"]) for one in shown["write_offs"]] == [("500.00", "No estate")]
-
-    async def test_undoings_of_two_write_offs_both_wait(self, district: District) -> None:
-        application = await pay_april(district)
-        await set_rate(district, application, 400)
-        for amount in ("10", "20"):
-            assert await post(district, application, "write-offs", sum=amount, reason="-") is None
-        await set_policy(district, "four-eyes", on=True)
-        for number in (1, 2):
-            assert await post(district, application, "write-offs/undone", write_off=number, reason="-") is None
-        for request in await get_waiting_paths(district):
-            await district.office.post_ok(HEAD, f"{request}/approval")
-        assert (await get_entitlement(district, application))["owed"] == "200.00"
-
-    async def test_forgiven_money_is_not_paid_again(self, district: District) -> None:
-        application = await pay_april(district)
-        await set_rate(district, application, 400)
-        assert await post(district, application, "write-offs", reason="-") is None
-        await set_rate(district, application, 600)
-        assert await pay_until_june(district) == ["1200.00"]
-        assert await read_totals(district) == {"committed": 1800, "sent": 1800}
-
-    async def test_write_off_forgives_no_later_debt_of_its_month(self, district: District) -> None:
-        application = await pay_april(district)
-        await stop_from(district, application, 4)
-        assert await post(district, application, "write-offs", reason="-") is None
-        assert await post(district, application, "resumption", ground="moved-away", reason="-") is None
-        await set_rate(district, application, 400)
-        assert await district.get_reserved_and_owed() == ("1400.00", "200.00")
-
-    @pytest.mark.parametrize(("forgiving", "debt"), [(0, 10), (1, 50)])
-    async def test_partial_raise_keeps_what_any_case_wrote_off(
-        self, district: District, forgiving: int, debt: int
-    ) -> None:
-        """April gets 600 and then 100 more. It falls to 460, one case's debt of 140 or 100 is forgiven, and it rises to 550."""
-        first = await pay_april(district)
-        chain = [first, successor := await replace_grant(district, first, "quarter")]
-        await set_rate(district, successor, 700)
-        assert await district.issue_pay_list() == [(0, "100.00")]
-        await set_rate(district, successor, 460)
-        assert await post(district, chain[forgiving], "write-offs", reason="-") is None
-        await set_rate(district, successor, 550)
-        assert (await read_totals(district))["owed"] == debt
-        await set_rate(district, successor, 680)
-        await set_rate(district, successor, 550)
-        assert (await read_months(district, first))[0] == {"granted": 550, "sent": 700, "written_off": 20, "owed": 130}
 
 
 async def test_only_unconfirmed_raises_wait(district: District) -> None:

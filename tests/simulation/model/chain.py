@@ -56,7 +56,6 @@ class Decision:
     start: date = ONCE
     left_out: set[date] = field(default_factory=set)
     waives_poverty_line: bool = False
-    ends_with_undoing: bool = False
     changes: dict[str, list[Change]] = field(default_factory=dict)
     kept_sums: Sums = field(default_factory=dict)
     kept_people: dict[date, set[str]] = field(default_factory=dict)
@@ -131,7 +130,6 @@ class Chain:
     refund_slot: date = ONCE
     offset: Decimal = ZERO
     write_offs: dict[tuple[str, int], Counter[date]] = field(default_factory=dict)
-    entered_write_offs: dict[tuple[str, int], Counter[date]] = field(default_factory=dict)
     contested: dict[str, set[Stop | str]] = field(default_factory=dict)
     open_complaints: set[str] = field(default_factory=set)
     pending_complaints: set[str] = field(default_factory=set)
@@ -139,6 +137,7 @@ class Chain:
     list_mci: int | None = None
     refused_family: Family | None = None
     unconfirmed: Counter[date] = field(default_factory=Counter)
+    unconfirmed_without_undoings: Counter[date] = field(default_factory=Counter)
 
     @property
     def sent(self) -> Counter[date]:
@@ -250,14 +249,22 @@ class Chain:
         claimed = self._find_kept() - sum(self.write_offs.values(), Counter())
         number = 1 + sum(earlier == case for earlier, _ in self.write_offs)
         self.write_offs[case, number] = take_latest(claimed, total)
-        self.entered_write_offs[case, number] = take_latest(claimed, total)
 
-    def let_write_offs_lapse(self, granted_again: set[date]) -> None:
-        excess = self.excess
+    def let_write_offs_lapse(self, before: "Chain") -> None:
+        """A write-off forgives only the excess that there was before a change, or that a mistake may have hidden."""
+        needed = before._take_back(before.unconfirmed).excess
+        slots = self.excess - before.excess
+        if self.sent != before.sent:
+            needed += sum((payment.returned for payment in before.payments.values()), Counter())
+            slots = self.sent + before.sent
         for forgiven in self.write_offs.values():
-            for slot in granted_again:
-                forgiven[slot] = min(forgiven[slot], excess[slot])
-            excess -= forgiven
+            for slot in slots:
+                forgiven[slot] = min(forgiven[slot], needed[slot])
+            needed -= forgiven
+
+    def _take_back(self, raised: Counter[date]) -> "Chain":
+        unraised = [replace(decision, sums=self.granted - raised) for decision in self.decisions[-1:]]
+        return replace(self, decisions=[*self.decisions[:-1], *unraised])
 
     def find_due(self, today: date) -> Counter[date]:
         lacking = self._find_gaps()[0]
@@ -267,11 +274,7 @@ class Chain:
     @property
     def debt_behind_raise(self) -> Decimal:
         """What the unconfirmed raises have taken off a debt that was neither written off nor disputed."""
-        if not (self.unconfirmed and self.decisions) or self.decisions[-1].ends_with_undoing:
-            return ZERO
-        unraised = replace(self.decisions[-1], sums=self.granted - self.unconfirmed)
-        before = replace(self, decisions=[*self.decisions[:-1], unraised], write_offs=self.entered_write_offs)
-        return max(before.owed - self.owed, ZERO)
+        return max(self._take_back(self.unconfirmed_without_undoings).owed - self.owed, ZERO)
 
     def find_payable(self, today: date) -> Counter[date]:
         """An unconfirmed raise holds back what it added, and any refund."""

@@ -75,15 +75,14 @@ class Ledger:
 
     def apply(self, fact: Fact) -> None:
         """Raises Objection if the law forbids it."""
-        forgiven = [(chain, chain.entitled, chain.excess) for chain in self.chains.values() if chain.write_offs]
+        earlier = [(chain, deepcopy(chain)) for chain in self.chains.values() if chain.write_offs]
         getattr(self, fact.name)(fact)
-        for chain, entitled, excess in forgiven:
-            if raised := chain.entitled - entitled:
-                chain.let_write_offs_lapse({*raised, *(excess - chain.excess)})
         for person, stop in self.reports:
             for chain in self._list_chains_of(person):
                 if chain.is_reached_by(stop) and not chain.was_paid_in_full_by(stop.day):
                     chain.enter_stop(stop, may_claim=False)
+        for chain, before in earlier if fact.name != "grant" else ():  # A grant may correct a mistaken one.
+            chain.let_write_offs_lapse(before)
 
     def get_chain(self, fact: Fact) -> Chain:
         return self.chains[name_chain(fact.case)]
@@ -270,22 +269,26 @@ class Ledger:
             Change(since, *(deepcopy(replace(one, changes={})) for one in (before, decision)))
         ]
         if not (fact.body.get("announce") and Counter(before.sums) - Counter(decision.sums)):
-            self._replace_sums(chain, replace(decision, ends_with_undoing=False))
+            self._replace_sums(chain, decision, is_undoing=False)
 
     def undo_reduction(self, fact: Fact) -> None:
         chain = self.get_chain(fact)
         decision = self.build_decider(chain).undo_reduction(fact.body["id"])
-        self._replace_sums(chain, replace(decision, ends_with_undoing=True))
+        self._replace_sums(chain, decision, is_undoing=True)
 
-    def _replace_sums(self, chain: Chain, decision: Decision) -> None:
+    def _replace_sums(self, chain: Chain, decision: Decision, is_undoing: bool) -> None:
         before = Counter(chain.decisions[-1].sums)
         chain.decisions[-1] = decision
         if self.policies.get("four-eyes") or chain.unconfirmed:
             chain.unconfirmed += Counter(decision.sums) - before
-        chain.unconfirmed -= before - Counter(decision.sums)
+            if not is_undoing:
+                chain.unconfirmed_without_undoings += Counter(decision.sums) - before
+        for raised in (chain.unconfirmed, chain.unconfirmed_without_undoings):
+            raised -= before - Counter(decision.sums)
 
     def confirm_raise(self, fact: Fact) -> None:
         self.get_chain(fact).unconfirmed.clear()
+        self.get_chain(fact).unconfirmed_without_undoings.clear()
 
     def report(self, fact: Fact) -> None:
         stop = Stop(fact.get_date("since"), fact.body["ground"])
@@ -448,9 +451,7 @@ class Ledger:
 
     def undo_write_off(self, fact: Fact) -> None:
         if " " not in fact.case:
-            chain = self.get_chain(fact)
-            for write_offs in (chain.write_offs, chain.entered_write_offs):
-                write_offs[fact.case, int(fact.body["write_off"])].clear()
+            self.get_chain(fact).write_offs[fact.case, int(fact.body["write_off"])].clear()
 
     def grant_list(self, fact: Fact) -> None:
         """Each person's share is a chain of its own. Nobody gets one beside another list's, or after a cancelled case's."""

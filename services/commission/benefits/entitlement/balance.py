@@ -53,7 +53,7 @@ class EntitlementBalance:
     withheld_sums: MonthlySums
     withheld_by_budget: dict[str, Decimal]
     recovered_amount: Decimal
-    entered_write_offs: dict[int, WriteOff]
+    write_offs: dict[int, WriteOff]
     last_settled_month: date | None
     keeps_debts_in_their_years: bool
     replaced_by: UUID | None
@@ -83,11 +83,6 @@ class EntitlementBalance:
             credited=self.credited_sums,
             share=self.chain_share,
         )
-
-    @property
-    def write_offs(self) -> dict[int, WriteOff]:
-        """Those that still forgive something."""
-        return {ordinal: write_off for ordinal, write_off in self.entered_write_offs.items() if write_off.sums}
 
     @property
     def months(self) -> list[date]:

@@ -108,11 +108,14 @@ class CaseBalance:
         return add(self.write_offs, self.share.forgiven_elsewhere)
 
     @cached_property
+    def claimed(self) -> dict[date, Decimal]:
+        return deduct(self.excess, add(self.forgiven, self.unclaimed))
+
+    @cached_property
     def settled(self) -> dict[date, Decimal]:
         """The part of the excess that was given back. What is forgiven comes last."""
         settled: dict[date, Decimal] = {}
-        claimed = deduct(self.excess, add(self.forgiven, self.unclaimed))
-        for sums in (cap(self.refunded, claimed), claimed, self.excess) if self.given_back else ():
+        for sums in (cap(self.refunded, self.claimed), self.claimed, self.excess) if self.given_back else ():
             settled = add(settled, take(deduct(sums, settled), self.given_back - total(settled), latest_first=True))
         return settled
 

@@ -3,9 +3,10 @@
 Each case has its own `Entitlement`, so every stop and every change of account is written to all of them in one commit.
 """
 
-from collections.abc import Iterator
+from collections.abc import AsyncIterator, Iterator
 from dataclasses import dataclass
 from datetime import date
+from decimal import Decimal
 from typing import NamedTuple
 from uuid import UUID
 
@@ -52,9 +53,14 @@ class BenefitChain:
         payments = [payment for entitlement in self.entitlements for payment in entitlement.unreturned_payments]
         if not payments or self.entitlements[-1].gives.every or self.entitlements[-1].balance.unpaid:
             return False
-        paid = sum(total(entitlement.balance.paid) for entitlement in self.entitlements)
-        later = sum(one.sum - one.refund for one in payments if self.case.calendar.to_local_date(one.at) > day)
-        return paid - later >= total(self.entitlements[-1].granted_sums)
+        paid = sum(self._sum_paid_by(day, entitlement) for entitlement in self.entitlements)
+        return paid >= total(self.entitlements[-1].granted_sums)
+
+    def _sum_paid_by(self, day: date, entitlement: Entitlement) -> Decimal:
+        """Neither a refund nor money beyond the grant counts."""
+        balance = entitlement.balance
+        later = [one for one in entitlement.unreturned_payments if self.case.calendar.to_local_date(one.at) > day]
+        return total(balance.paid) - max(sum(one.sum - one.refund for one in later), total(balance.beyond_grant))
 
     def has_sent_one_time_sum_by(self, day: date) -> bool:
         """The newest benefit decides whether the chain's money pays for months or for a one-time sum."""
@@ -147,6 +153,14 @@ async def load_chain(work: UnitOfWork, case: Case, entitlement: Entitlement | No
         for predecessor in newest.case.registered.predecessors
     ]
     return BenefitChain(case, [*filter(None, earlier), newest])
+
+
+async def iter_earlier_entitlements(work: UnitOfWork, case: Case) -> AsyncIterator[tuple[Case, Entitlement]]:
+    """Yield the benefits granted in earlier cases on the same application, each with its case, newest first."""
+    for predecessor in reversed(case.registered.predecessors):
+        entitlement = await work.find_aggregate(Entitlement, Entitlement.create_id(predecessor.application))
+        if entitlement and not entitlement.annulled:
+            yield await load_case(work, predecessor.application), entitlement
 
 
 def _find_successor_id(link: ChainLink) -> UUID | None:

@@ -24,27 +24,15 @@ def balance_chain(cases: Sequence[CaseBalance]) -> list[CaseBalance]:
     return _pool_repayments(_pool_write_offs(balanced))
 
 
-def find_needless_write_offs(before: Sequence[CaseBalance], after: Sequence[CaseBalance]) -> MonthlySums:
-    """Return what is forgiven beyond the excess in the months that a decision or a resumption has granted again.
-
-    Other months keep their write-offs even without an excess, because the return of a payment may still be cancelled.
-    """
-    if _sum_payments(before) != _sum_payments(after):
-        return {}
-    excess = add(*(case.excess for case in after))
-    granted_again = add(deduct(add(*(case.excess for case in before)), excess), deduct(after[-1].gaps, before[-1].gaps))
-    needless = deduct(add(*(case.write_offs for case in after)), excess)
-    return {month: amount for month, amount in needless.items() if month in granted_again}
+def balance_with_sums(cases: Sequence[CaseBalance], granted: MonthlySums) -> list[CaseBalance]:
+    """Return the chain as it would be if its latest decision granted these sums."""
+    return balance_chain([*cases[:-1], replace(cases[-1], granted=granted)])
 
 
-def _sum_payments(cases: Sequence[CaseBalance]) -> Decimal:
-    return sum((total(case.paid) + total(case.refunded) for case in cases), ZERO)
-
-
-def calculate_debt(cases: Sequence[CaseBalance], granted: MonthlySums | None = None) -> Decimal:
-    """Return what the chain owes, or would owe if its latest decision `granted` other sums."""
-    newest = cases[-1] if granted is None else replace(cases[-1], granted=granted)
-    return sum((total(case.owed) for case in balance_chain([*cases[:-1], newest])), ZERO)
+def calculate_added_debt(cases: Sequence[CaseBalance], granted: MonthlySums) -> Decimal:
+    """Return how much more the chain would owe with these sums."""
+    present = sum(total(case.owed) for case in balance_chain(cases))
+    return max(sum((total(case.owed) for case in balance_with_sums(cases, granted)), ZERO) - present, ZERO)
 
 
 def calculate_net_debt(cases: Sequence[CaseBalance]) -> Decimal:
@@ -157,9 +145,10 @@ def _pool_write_offs(cases: Sequence[CaseBalance]) -> list[CaseBalance]:
 
 
 def _pool_repayments(cases: Sequence[CaseBalance]) -> list[CaseBalance]:
-    """Let one case's surplus settle the others' debts, and then what they forgave. The newest refunds the rest."""
-    pool = sum((case.surplus for case in cases), ZERO)
-    pooled = [_move_repayment(case, -case.surplus) for case in cases]
+    """Let what exceeds a case's own debt settle the others' debts, and then what is forgiven. The newest refunds the rest."""
+    spare = [max(case.given_back - total(case.claimed), ZERO) for case in cases]
+    pool = sum(spare, ZERO)
+    pooled = [_move_repayment(case, -amount) for case, amount in zip(cases, spare, strict=True)]
     needs: list[Callable[[CaseBalance], MonthlySums]] = [lambda case: case.owed, lambda case: case.unsettled]
     for get_need in needs:
         for index, case in enumerate(pooled):

@@ -38,6 +38,7 @@ from services.commission.benefits.entitlement.refusals import (
 from services.commission.benefits.entitlement.values import (
     BLANK_BENEFIT,
     BankReport,
+    ChangeOfSums,
     PaymentDetailsChange,
     PaymentStop,
     RecipientListPersonEntry,
@@ -110,11 +111,11 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
         self.withheld_sums = {}
         self.withheld_by_budget = {}
         self.recovered_amount = ZERO
-        self.entered_write_offs = {}
+        self.write_offs = {}
         self.write_off_count = 0
         self.keeps_debts_in_their_years = False
         self.last_settled_month = None
-        self.changes_by_officials: dict[int, tuple[MonthlySums, MonthlySums]] = {}  # before and after, by version
+        self.changes_by_officials: list[ChangeOfSums] = []
 
     def _start_empty_records(self) -> None:
         self.payment_orders: dict[int, str] = {}
@@ -193,18 +194,9 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
                 dict(share.allowance), share.repaid_elsewhere, at, dict(share.forgiven_elsewhere)
             )
 
-    def recalculate(self, gives: Giving, by: UUID | None, at: datetime) -> None:
+    def recalculate(self, gives: Giving, by: UUID | None, at: datetime, *, is_undoing: bool = False) -> None:
         """Replace the payments. What a month lacks becomes due, and what it has got beyond its new sum is owed."""
-        self._record_benefit_recalculated(gives, by, at, keeps_earlier_sums=True)
-
-    def sum_unconfirmed_raises(self, inherited: MonthlySums, confirmed_version: int | None) -> MonthlySums:
-        """Add the raises since this version, if any, to those of earlier cases. A later reduction takes them back."""
-        raised = inherited
-        for version, (before, after) in self.changes_by_officials.items():
-            raised = deduct(raised, deduct(before, after))
-            if confirmed_version is not None and version >= confirmed_version:
-                raised = add(raised, deduct(after, before))
-        return raised
+        self._record_benefit_recalculated(gives, by, at, keeps_earlier_sums=True, is_undoing=is_undoing)
 
     def write_off_debt(self, amount: Decimal | None, reason: Personal, by: UUID, at: datetime) -> None:
         """Forgive the debt of the latest months, by default all of it. Raises NoDebtToWriteOff or WriteOffExceedsDebt."""
@@ -375,16 +367,18 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
     @event(EntitlementEvents.DebtWrittenOff)
     def _record_debt_written_off(self, sums: dict[date, Decimal], reason: Personal, by: UUID, at: datetime) -> None:
         self.write_off_count += 1
-        self.entered_write_offs[self.write_off_count] = WriteOff(self.write_off_count, sums, {}, reason.text, at)
+        self.write_offs[self.write_off_count] = WriteOff(self.write_off_count, sums, reason.text, at)
 
     @event(EntitlementEvents.WriteOffLapsed)
     def let_write_off_lapse(self, ordinal: int, sums: dict[date, Decimal], at: datetime) -> None:
-        old = self.entered_write_offs[ordinal]
-        self.entered_write_offs[ordinal] = old._replace(sums=deduct(old.sums, sums), lapsed=add(old.lapsed, sums))
+        old = self.write_offs[ordinal]
+        self.write_offs[ordinal] = old._replace(sums=deduct(old.sums, sums))
+        if sums and sums == old.sums:  # After an erasure, both are empty.
+            del self.write_offs[ordinal]
 
     @event(EntitlementEvents.WriteOffCancelled)
     def _record_write_off_cancelled(self, ordinal: int, reason: Personal, by: UUID, at: datetime) -> None:
-        del self.entered_write_offs[ordinal]
+        del self.write_offs[ordinal]
 
     @event(EntitlementEvents.BenefitHandedOver)
     def hand_over(self, successor: UUID, number: str, at: datetime) -> None:
@@ -406,11 +400,11 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
 
     @event(EntitlementEvents.BenefitRecalculated)
     def _record_benefit_recalculated(
-        self, gives: Giving, by: UUID | None, at: datetime, keeps_earlier_sums: bool
+        self, gives: Giving, by: UUID | None, at: datetime, keeps_earlier_sums: bool, is_undoing: bool
     ) -> None:
         granted = get_granted_sum_by_month(gives)
         if by:
-            self.changes_by_officials[self.version] = (self.granted_sums, granted)
+            self.changes_by_officials.append(ChangeOfSums(self.version, self.granted_sums, granted, is_undoing))
         self.gives = gives
         self.granted_sums = granted
         self.keeps_debts_in_their_years = keeps_earlier_sums
@@ -558,6 +552,13 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
             self.revocation_stop = stop
         self.spared_payments[stop] = spared
         self.stop_entries[stop] = StopEntry(stop_id or derive_stop_id(stop.ground, stop.since), by, at, claims_paid_sum)
+
+    @event(EntitlementEvents.StopRestated)
+    def restate_stop(self, stop: PaymentStop, at: datetime) -> None:
+        if old := self.find_payment_stop(stop.ground, stop.arose):  # An erasure may have blanked only one of them.
+            self.stops[self.stops.index(old)] = stop
+            self.stop_entries[stop] = self.stop_entries[old]
+            self.spared_payments[stop] = ()
 
     @event(EntitlementEvents.BenefitResumed)
     def _record_benefit_resumed(

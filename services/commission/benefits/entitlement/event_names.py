@@ -49,6 +49,7 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "entitlement.spared-payment-claimed": Entitlement.SparedPaymentClaimed,
     "entitlement.hold-lifted": Entitlement.HoldLifted,
     "entitlement.stopped": Entitlement.BenefitStopped,
+    "entitlement.stop-restated": Entitlement.StopRestated,
     "entitlement.resumed": Entitlement.BenefitResumed,
     "entitlement.account-named": Entitlement.BankAccountSet,
     "entitlement.details-set": Entitlement.PaymentDetailsSet,

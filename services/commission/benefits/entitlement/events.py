@@ -53,7 +53,7 @@ class EntitlementEvents:
         by_payment_year: bool = False
 
     class BenefitRecalculated(Aggregate.Event, SensitiveModel):
-        """A calculated benefit got new payments. `by` is None after an indexation.
+        """A calculated benefit got new payments. `by` is None after an indexation. An undoing follows a complaint.
 
         Earlier releases lack `keeps_earlier_sums`. They moved what a cancelled decision had overpaid to other months,
         and what a later year had overpaid to the grant's budget.
@@ -63,6 +63,7 @@ class EntitlementEvents:
         by: UUID | None
         at: datetime
         keeps_earlier_sums: bool = False
+        is_undoing: bool = False
 
     class EarlierBenefitTakenOver(Aggregate.Event, SensitiveModel):
         """This benefit replaced the benefit of a cancelled decision. `reserved` holds the old reservations, by budget
@@ -127,7 +128,7 @@ class EntitlementEvents:
         at: datetime
 
     class WriteOffLapsed(Aggregate.Event, SensitiveModel):
-        """These forgiven sums were granted again, so the write-off forgives no later debt in their place."""
+        """These forgiven sums were granted again or came back, so the write-off forgives no later debt in their place."""
 
         ordinal: int
         sums: Annotated[dict[date, Decimal], Sensitive({})]
@@ -268,6 +269,12 @@ class EntitlementEvents:
         is_revocation: bool = False
         stop_id: Annotated[UUID | None, Sensitive(None)] = None
         claims_paid_sum: Annotated[bool, Sensitive(False)] = False
+
+    class StopRestated(Aggregate.Event, SensitiveModel):
+        """A corrected decision gives another kind of benefit. The stop now has this `since`, and spares no payment."""
+
+        stop: Annotated[PaymentStop, Sensitive(BLANK_PAYMENT_STOP)]
+        at: datetime
 
     class BenefitResumed(Aggregate.Event, SensitiveModel):
         """The benefit was resumed because it had been stopped by mistake. `quashed` is true after a complaint."""

@@ -7,10 +7,11 @@ from collections.abc import Collection, Iterable, Mapping
 from typing import NamedTuple
 from uuid import UUID
 
+from services.commission.benefits.entitlement.chain import iter_earlier_entitlements
 from services.commission.benefits.entitlement.claim import YearlyBenefitClaim
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.recipient import BenefitRecipient
-from services.commission.benefits.entitlement.succession import find_earlier_entitlement, iter_earlier_entitlements
+from services.commission.benefits.entitlement.succession import find_earlier_entitlement
 from services.commission.benefits.entitlement.updates import load_benefit_recipients
 from services.commission.benefits.entitlement.values import RecipientListPersonEntry
 from shared.case.case import Case

@@ -42,6 +42,7 @@ from services.commission.benefits.entitlement.succession import (
 from services.commission.benefits.entitlement.updates import (
     adjust_money_reserved_in_budgets,
     apply_reasons_to_stop_benefit,
+    fit_stops_to_corrected_grant,
     save_budget,
     save_entitlement_and_budget_on_exit,
 )
@@ -112,6 +113,7 @@ async def grant_benefit(
     require_benefit_not_below_cancelled_grant(case, benefit)
     before = await load_coverage_in_force(work, case)
     entitlement = await _reserve_and_save_entitlement(work, case, gives, benefit, at)
+    await fit_stops_to_corrected_grant(work, case, entitlement)
     pending = PendingDecision(claim_year, await load_case_answers(work, case) if definition.once_for else {})
     await require_no_overlapping_grant(work, case, entitlement, before, pending)
     if applicant := await link_application_to_beneficiaries(work, case, entitlement, pending):

@@ -172,8 +172,10 @@ async def apply_recalculation(
 ) -> BenefitRecalculated:
     """Replace the entitlement's payments, and return the event to publish. An indexation is due by law, so it may overdraw."""
     assert change.gives
-    async with save_entitlement_and_budget_on_exit(work, entitlement, may_overdraw=change.is_indexation):
-        entitlement.recalculate(change.gives, work.actor.account, work.now)
+    async with save_entitlement_and_budget_on_exit(
+        work, entitlement, may_overdraw=change.is_indexation, may_add_debt=True
+    ):
+        entitlement.recalculate(change.gives, work.actor.account, work.now, is_undoing=change.undoes is not None)
     chain = await load_chain(work, await load_case(work, entitlement.application), entitlement)
     owed = sum(member.overpaid_amount for member in chain.entitlements)
     return change.model_copy(update={"standing": entitlement.payment_status, "owed_in_all": f"{owed:.2f}"})

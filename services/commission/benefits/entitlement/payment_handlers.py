@@ -6,7 +6,7 @@ from datetime import date
 from uuid import UUID
 
 from services.commission.benefits.confirmation.handlers import get_confirming_official
-from services.commission.benefits.entitlement.chain import load_chain
+from services.commission.benefits.entitlement.chain import iter_earlier_entitlements, load_chain
 from services.commission.benefits.entitlement.commands import (
     CancelLastRepayment,
     ChooseCashPayment,
@@ -24,7 +24,6 @@ from services.commission.benefits.entitlement.refusals import (
     BenefitReplaced,
     NoPaymentDue,
 )
-from services.commission.benefits.entitlement.succession import iter_earlier_entitlements
 from services.commission.benefits.entitlement.updates import (
     change_payment_details,
     prepare_for_payment,

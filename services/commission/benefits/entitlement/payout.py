@@ -24,7 +24,6 @@ from shared.case.case import Case
 from shared.case.disputes.complaints import is_overpayment_debt_disputed
 from shared.case.loading import load_case
 from shared.case.money.payment_status import is_granted_in_kind
-from shared.case.money.recalculations import is_recalculation_by_official, list_recalculations
 from shared.case.successors import get_ids_of_case_and_predecessors
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
@@ -131,20 +130,12 @@ async def _load_undisputed_debts(work: UnitOfWork, case: Case) -> tuple[list[Deb
     for indebted, debtor in await _load_cases_that_may_owe(work, case):
         if debtor.overpaid_amount:
             owed.append(Debt(indebted, debtor, debtor.overpaid_amount))
-        if (
-            debtor.changes_by_officials
-            and not _was_reduction_undone_last(indebted)
-            and await is_raise_waiting(work, indebted)
-        ):
+        if debtor.changes_by_officials and await is_raise_waiting(work, indebted):
             newest = (await load_chain(work, indebted, debtor)).grants[-1]
-            lowered[newest[0].application] = Debt(*newest, await sum_debt_behind_raise(work, *newest))
+            # A quashed reduction's debt is disputed until the undoing, so it would not have been withheld.
+            amount = await sum_debt_behind_raise(work, *newest, counts_undoings=False)
+            lowered[newest[0].application] = Debt(*newest, amount)
     return owed, list(lowered.values())
-
-
-def _was_reduction_undone_last(case: Case) -> bool:
-    """A quashed reduction's debt is disputed until the undoing, so it would not have been withheld."""
-    changes = [one for one in list_recalculations(case) if is_recalculation_by_official(one)]
-    return bool(changes and changes[-1].undoes)
 
 
 async def _load_cases_that_may_owe(work: UnitOfWork, case: Case) -> list[tuple[Case, Entitlement]]:

@@ -110,7 +110,7 @@ def _repeats_last_notice(case: Case, stopped: GrantStopped) -> bool:
         return False
     latest = case.get_latest_event(BenefitEvent)
     owed = latest.standing.owed if latest and latest.standing else told.body.owed
-    return Decimal(stopped.owed) <= Decimal(owed or 0)
+    return stopped.since == told.body.since and Decimal(stopped.owed) <= Decimal(owed or 0)
 
 
 def _mark_if_stop_notice_explains_complaint(stopped: GrantStopped, case: Case) -> GrantStopped:
@@ -173,7 +173,9 @@ def _translate_movement(event: DomainEvent, entitlement: Entitlement, owed: str)
 def _translate_change(event: DomainEvent, entitlement: Entitlement, now: datetime) -> BenefitEvent | None:
     """Translate an event that moves no money."""
     match event:
-        case Entitlement.BenefitStopped(at=at) | Entitlement.BenefitResumed(at=at) if stop := entitlement.stop_in_force:
+        case (
+            Entitlement.BenefitStopped(at=at) | Entitlement.StopRestated(at=at) | Entitlement.BenefitResumed(at=at)
+        ) if stop := entitlement.stop_in_force:
             entry = entitlement.stop_entries[stop]
             owed = entitlement.payment_status.owed
             return GrantStopped(

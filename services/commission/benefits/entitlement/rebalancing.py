@@ -4,12 +4,7 @@ from collections.abc import Iterable, Sequence
 from datetime import datetime
 from decimal import Decimal
 
-from services.commission.benefits.entitlement.case_balance import CaseBalance
-from services.commission.benefits.entitlement.chain_balance import (
-    balance_chain,
-    calculate_net_debt,
-    find_needless_write_offs,
-)
+from services.commission.benefits.entitlement.chain_balance import balance_chain, calculate_net_debt
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.monthly_sums import (
     ZERO,
@@ -24,23 +19,6 @@ def rebalance_chain(entitlements: Sequence[Entitlement], at: datetime) -> None:
     if granted := [entitlement for entitlement in entitlements if not entitlement.annulled]:
         for entitlement, balance in zip(granted, balance_chain([one.balance for one in granted]), strict=True):
             entitlement.set_chain_share(balance.share, at)
-
-
-def let_needless_write_offs_lapse(
-    entitlements: Sequence[Entitlement], before: Sequence[CaseBalance], at: datetime
-) -> None:
-    """Call this once the chain is balanced after a change. No sum changes, so it stays balanced."""
-    granted = [entitlement for entitlement in entitlements if not entitlement.annulled]
-    if not any(entitlement.write_offs for entitlement in granted):
-        return
-    needless = find_needless_write_offs(before, [entitlement.balance for entitlement in granted])
-    for entitlement in reversed(granted):
-        for write_off in reversed(entitlement.write_offs.values()):
-            balance = entitlement.balance
-            unused = cap(write_off.sums, deduct(balance.write_offs, balance.excess))
-            if lapsed := cap(unused, needless):
-                entitlement.let_write_off_lapse(write_off.ordinal, lapsed, at)
-                needless = deduct(needless, lapsed)
 
 
 def correct_balance_of_earlier_release(entitlements: Sequence[Entitlement], at: datetime) -> None:

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from datetime import date
 from uuid import UUID
 
-from services.commission.benefits.entitlement.chain import load_chain
+from services.commission.benefits.entitlement.chain import iter_earlier_entitlements, load_chain
 from services.commission.benefits.entitlement.commands import (
     CancelPaymentReturn,
     ConfirmPaymentReturn,
@@ -33,7 +33,6 @@ from services.commission.benefits.entitlement.refusals import (
 from services.commission.benefits.entitlement.skipped_payments import was_to_be_skipped
 from services.commission.benefits.entitlement.succession import (
     hold_payments_if_failed_account_is_reused,
-    iter_earlier_entitlements,
     require_payment_not_sent_in_earlier_case,
 )
 from services.commission.benefits.entitlement.updates import (

@@ -5,12 +5,11 @@ cases is paid. Returned payments and overpayments are still recorded on the enti
 `save_entitlement_and_budget_on_exit` then updates the newer entitlements.
 """
 
-from collections.abc import AsyncIterator
 from datetime import date, datetime
 
 from services.commission.benefits.confirmation.unconfirmed_grants import queue_rejected_grants_again
 from services.commission.benefits.entitlement.case_balance import CaseBalance
-from services.commission.benefits.entitlement.chain import load_chain
+from services.commission.benefits.entitlement.chain import iter_earlier_entitlements, load_chain
 from services.commission.benefits.entitlement.chain_balance import balance_chain
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.monthly_sums import total
@@ -18,7 +17,6 @@ from services.commission.benefits.entitlement.payee import get_payee
 from services.commission.benefits.entitlement.rebalancing import (
     add_reservations,
     correct_balance_of_earlier_release,
-    let_needless_write_offs_lapse,
     rebalance_chain,
 )
 from services.commission.benefits.entitlement.refusals import PaymentSentInEarlierCase
@@ -27,18 +25,9 @@ from services.commission.benefits.entitlement.updates import (
     save_entitlement_and_budget_on_exit,
 )
 from shared.case.case import Case
-from shared.case.loading import load_case
 from shared.case.money.payment_status import get_granted_sum_by_month
 from shared.contracts.commission import ApplicationDetermined, Giving
 from shared.kernel.commands.unit_of_work import UnitOfWork
-
-
-async def iter_earlier_entitlements(work: UnitOfWork, case: Case) -> AsyncIterator[tuple[Case, Entitlement]]:
-    """Yield the benefits granted in earlier cases on the same application, each with its case, newest first."""
-    for predecessor in reversed(case.registered.predecessors):
-        entitlement = await work.find_aggregate(Entitlement, Entitlement.create_id(predecessor.application))
-        if entitlement and not entitlement.annulled:
-            yield await load_case(work, predecessor.application), entitlement
 
 
 async def find_earlier_entitlement(work: UnitOfWork, case: Case) -> tuple[Case, Entitlement] | None:
@@ -71,15 +60,13 @@ async def replace_earlier_entitlement(
     members = chain.entitlements
     reserved = add_reservations(members[:-1])
     correct_balance_of_earlier_release(members[:-1], at)
-    before = [member.balance for member in members[:-1]]
-    *replaced, own = balance_chain([*before, entitlement.balance])
+    *replaced, own = balance_chain([member.balance for member in members])
     for member, balance in zip(members, replaced, strict=False):
         member.set_chain_share(balance.share, at)
     entitlement.take_over(earlier.transferable_reservations, own.share.earlier, at)
     earlier.hand_over(case.application, case.registered.number, at)
     chain.bring_up_to_date(case, entitlement, work)
     rebalance_chain(members, at)
-    let_needless_write_offs_lapse(members, before, at)
     if earlier.has_returned_payment:
         hold_payments_if_failed_account_is_reused(work, case, entitlement, earlier_case, earlier)
     await adjust_money_reserved_in_budgets(work, entitlement, reserved, add_reservations(members))

@@ -17,12 +17,12 @@ from services.commission.benefits.entitlement.payee import find_reason_payment_c
 from services.commission.benefits.entitlement.rebalancing import (
     add_reservations,
     correct_balance_of_earlier_release,
-    let_needless_write_offs_lapse,
     rebalance_chain,
 )
 from services.commission.benefits.entitlement.recipient import BenefitRecipient, ReasonToStopBenefits
 from services.commission.benefits.entitlement.refusals import PaymentAwaitsCheckOfReturn
 from services.commission.benefits.entitlement.values import PaymentDetailsChange
+from services.commission.benefits.entitlement.write_offs import let_needless_write_offs_lapse
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.contracts.payment_details import PaymentDetailsChanged
@@ -34,11 +34,12 @@ from shared.procedure.general_law import is_paid_sum_claimed
 
 @asynccontextmanager
 async def save_entitlement_and_budget_on_exit(
-    work: UnitOfWork, entitlement: Entitlement, *, may_overdraw: bool = False
+    work: UnitOfWork, entitlement: Entitlement, *, may_overdraw: bool = False, may_add_debt: bool = False
 ) -> AsyncIterator[None]:
     """Balance and save the entitlement's whole chain on exit, and adjust the budgets to its new cost.
 
-    The block may change any entitlement of the chain, and must not be nested. Raises InsufficientBudget.
+    The block may change any entitlement of the chain, and must not be nested. A stop or a recalculation
+    `may_add_debt`. Raises InsufficientBudget.
     """
     case = await load_case(work, entitlement.application)
     grants = [(case, entitlement)]
@@ -47,13 +48,13 @@ async def save_entitlement_and_budget_on_exit(
     members = [member for _, member in grants]
     newest_case, newest = grants[-1]
     reserved = add_reservations(members)
-    before = [member.balance for member in members]
+    before = newest.balance
     if len(members) > 1:
         correct_balance_of_earlier_release(members, work.now)
+    await let_needless_write_offs_lapse(work, newest_case, members, may_add_debt=may_add_debt)
     yield
     if len(members) > 1:
         rebalance_chain(members, work.now)
-    let_needless_write_offs_lapse(members, before, work.now)
     needed = add_reservations(members)
     is_no_dearer = sum(needed.values()) <= sum(reserved.values())
     await adjust_money_reserved_in_budgets(
@@ -61,11 +62,11 @@ async def save_entitlement_and_budget_on_exit(
     )
     if entitlement.share:
         await work.load_stream_version_before_append(part_of(entitlement.application, entitlement.share.part))
-    elif not before[-1].due and newest.due_sum_by_month:
+    elif not before.due and newest.due_sum_by_month:
         await queue_rejected_grants_again(work, newest_case)
     for member in members:
         work.save_aggregate(member)
-    if newest is not entitlement and newest.chain_share.earlier != before[-1].share.earlier:
+    if newest is not entitlement and newest.chain_share.earlier != before.share.earlier:
         await reapply_reasons_to_stop_benefit(work, newest_case, newest)
 
 
@@ -170,11 +171,26 @@ async def stop_chain(
 ) -> None:
     """Stop every benefit of a chain. With `claims_paid_sum`, even a one-time sum that was paid in time is owed."""
     is_one_time = not chain.entitlements[-1].gives.every
-    async with save_entitlement_and_budget_on_exit(work, chain.entitlements[-1]):
+    async with save_entitlement_and_budget_on_exit(work, chain.entitlements[-1], may_add_debt=True):
         for case, entitlement in chain.grants:
             entitlement.stop_benefit(
                 *reason, work.now, case.calendar.zone, claims_paid_sum=claims_paid_sum, counts_as_one_time=is_one_time
             )
+
+
+async def fit_stops_to_corrected_grant(work: UnitOfWork, case: Case, entitlement: Entitlement) -> None:
+    """Restate the stops that were entered while a mistaken decision gave another kind of benefit.
+
+    A stop of a one-time sum begins no later than that sum's month, and spares a monthly predecessor's payments.
+    """
+    members = (await load_chain(work, case, entitlement)).entitlements if entitlement.stops else []
+    is_periodic = all(member.gives.every for member in members)
+    for member in members:
+        for stop in member.ordinary_stops:
+            since = member.calculate_benefit_stop_date(stop.arose) if member is entitlement else stop.since
+            if since != stop.since or (is_periodic and member.spared_payments[stop]):
+                async with save_entitlement_and_budget_on_exit(work, entitlement):
+                    member.restate_stop(stop._replace(since=since), work.now)
 
 
 async def apply_reasons_to_stop_benefit(

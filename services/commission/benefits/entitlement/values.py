@@ -91,12 +91,20 @@ class Repayment(NamedTuple):
     at: datetime
 
 
+class ChangeOfSums(NamedTuple):
+    """An official's recalculation, made at this `version` of the entitlement."""
+
+    version: int
+    before: dict[date, Decimal]
+    after: dict[date, Decimal]
+    is_undoing: bool
+
+
 class WriteOff(NamedTuple):
-    """The forgiven debt of each month. `ordinal` counts from 1, and what has `lapsed` is no longer in `sums`."""
+    """The forgiven debt of each month. `ordinal` counts from 1."""
 
     ordinal: int
     sums: dict[date, Decimal]
-    lapsed: dict[date, Decimal]
     reason: str | None
     at: datetime
 

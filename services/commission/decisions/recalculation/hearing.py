@@ -4,7 +4,7 @@ from datetime import datetime
 from decimal import Decimal
 
 from services.commission.benefits.entitlement.chain import load_chain
-from services.commission.benefits.entitlement.chain_balance import calculate_debt
+from services.commission.benefits.entitlement.chain_balance import calculate_added_debt
 from services.commission.decisions.recalculation import refusals
 from services.commission.decisions.recalculation.commands import RecalculateBenefit
 from services.commission.decisions.recalculation.facts import (
@@ -46,7 +46,7 @@ async def announce_unheard_reduction(
     if not command.announce:
         raise refusals.ReductionNotAnnounced(before=before.total, total=change.gives.total)
     balances = [entitlement.balance for entitlement in (await load_chain(work, case)).entitlements]
-    added_debt = calculate_debt(balances, get_granted_sum_by_month(change.gives)) - calculate_debt(balances)
+    added_debt = calculate_added_debt(balances, get_granted_sum_by_month(change.gives))
     work.record_integration_event(case.subject, _build_announcement(case, rule, change, added_debt))
     return True
 
@@ -114,5 +114,5 @@ def _build_announcement(
         object_until=periods.object_until,
         reduce_from=periods.refuse_from,
         follows_cancellation=find_decision_cancelled_event(case) is not None,
-        added_debt=f"{added_debt:.2f}" if added_debt > 0 else None,
+        added_debt=f"{added_debt:.2f}" if added_debt else None,
     )
