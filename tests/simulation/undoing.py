@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 from tests.simulation.acts import PROVIDER
+from tests.simulation.forms import list_choices
 from tests.simulation.moves import Move
 from tests.simulation.office import BUDGET_YEARS, COMMISSION, Json
 from tests.simulation.player import Player, needs_confirmation
@@ -26,19 +27,26 @@ async def play_and_undo(player: Player, move: Move, offer: Json | None) -> bool:
         offer = None  # The pending events may withdraw it.
     await player.settle()
     is_first = not any(sent.move.do in (*UNDOING_COMMANDS, "send-registry") for sent in player.sent)
-    if move.do == "record-sent-back":
-        is_first &= not any(transfer.is_returned for transfer in player.bank.transfers)
+    undoing = Move(UNDOING_COMMANDS[move.do], move.by, move.at)
+    returned = await _list_offered_payments(player, undoing)
     before = await read_balances(player.world)
     if not await player.play(replace(move, lag=0), offer):
         return False
     inputs = {name: value for name, value in move.enter.items() if name in SHARED_INPUTS}
-    undoing = Move(UNDOING_COMMANDS[move.do], move.by, move.at, enter=inputs)
+    for payment in await _list_offered_payments(player, undoing) - returned:
+        inputs["payment"] = payment
+    undoing = replace(undoing, enter=inputs)
     is_exact = (is_first or move.do == "record-return") and not needs_confirmation(player.sent[-1].offer)
     if is_exact and await player.play(undoing) and not needs_confirmation(player.sent[-1].offer):
         after = await read_balances(player.world)
         changes = {name: (value, after[name]) for name, value in before.items() if value != after[name]}
         require(not changes, f"undoing {move.do}", f"it changed {changes}")
     return True
+
+
+async def _list_offered_payments(player: Player, undoing: Move) -> set[str]:
+    offer = await player.find_offer(undoing) if undoing.do == "undo-sent-back" else None
+    return set(list_choices(offer["form"]["properties"]["payment"])) if offer else set()
 
 
 async def read_balances(world: World) -> Json:
