@@ -555,3 +555,16 @@ class TestChainOfAnEarlierRelease:
 
         await district.office.node.execute_command(change_successor, SYSTEM_ACTOR)
         assert await read_next_pay_list(district) == [(IBAN, 100)]
+
+
+async def test_no_report_of_a_quashed_stop_can_be_entered_again(district: District) -> None:
+    """A death lies between the two reports, so it is in force once the first is undone."""
+    application = await district.create_grant(0, "monthly", count="100")
+    for ground, day in (("moved-away", 12), ("death", 14), ("moved-away", 16)):
+        await stop(district, application, ground, f"2016-04-{day}")
+    await decide(district.office, application, await complain(district.office, application, "stop"))
+    path = f"/entitlements/{application}/stop"
+    assert (
+        await district.office.post_refused(EXECUTOR, path, ground="moved-away", since="2016-04-16")
+        == "stop-was-quashed"
+    )

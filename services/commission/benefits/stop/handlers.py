@@ -201,11 +201,7 @@ async def resume_chain(
     is_revocation = any(stop == entitlement.revocation_stop for _, entitlement, stop in stopped)
     if is_revocation and await is_revoked_in_chain(work, chain.case):
         raise GrantIsRevoked
-    is_quashed |= any(
-        get_stop_id(contested) == entitlement.stop_entries[stop].id
-        for case, entitlement, stop in stopped
-        for contested in list_quashed_stops_awaiting_resumption(case)
-    )
+    is_quashed |= is_undoing_awaited(chain, mistake)
     if not stopped:
         return
     before = await load_coverage(work, *chain.grants[-1]) if chain.grants else None
@@ -218,6 +214,16 @@ async def resume_chain(
             work.save_aggregate(entitlement)
     if before:
         await claim_coverage(work, *chain.grants[-1], before)
+
+
+def is_undoing_awaited(chain: BenefitChain, report: ReasonToStopBenefits) -> bool:
+    """Return whether a complaint has quashed the stop in force, and this is one of its reports."""
+    return any(
+        get_stop_id(contested) == entitlement.stop_entries[stop].id
+        for case, entitlement in chain.links
+        if entitlement and (stop := entitlement.find_payment_stop(report.ground, report.since))
+        for contested in list_quashed_stops_awaiting_resumption(case)
+    )
 
 
 async def load_payer_and_check_benefit_stop_reason(

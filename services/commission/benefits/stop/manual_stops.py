@@ -30,7 +30,12 @@ from services.commission.benefits.entitlement.updates import (
 )
 from services.commission.benefits.entitlement.values import PaymentStop
 from services.commission.benefits.recipient_list.shares import stop_benefit_for_recorded_reasons
-from services.commission.benefits.stop.handlers import resume_all_entitlements, resume_chain, stop_all_entitlements
+from services.commission.benefits.stop.handlers import (
+    is_undoing_awaited,
+    resume_all_entitlements,
+    resume_chain,
+    stop_all_entitlements,
+)
 from shared.case.case import Case
 from shared.case.disputes.complaints import list_quashed_stops_awaiting_resumption
 from shared.case.disputes.stops import get_stop_id
@@ -89,9 +94,12 @@ async def resume_stopped_benefit(
     """Resume a stopped benefit in the name of the official `by`. Raises the same errors as `resume_payments`."""
     if not (reports := _select_reports_to_undo(case, entitlement, command)):
         raise UnknownStop if command.stop else BenefitStopReasonNotRecorded
-    for undone in reports:
-        mistake = ReasonToStopBenefits(undone.ground, undone.arose, by)
-        await resume_chain(work, await load_chain(work, case, entitlement), mistake, command.reason)
+    mistakes = [ReasonToStopBenefits(report.ground, report.arose, by) for report in reports]
+    # Undoing the first report may put another stop in force, which hides the complaint.
+    is_quashed = is_undoing_awaited(await load_chain(work, case, entitlement), mistakes[0])
+    for mistake in mistakes:
+        chain = await load_chain(work, case, entitlement)
+        await resume_chain(work, chain, mistake, command.reason, is_quashed=is_quashed)
         await retract_ground_if_permanent(work, case, entitlement, mistake, command.reason)
 
 
