@@ -65,7 +65,8 @@ async def _stop_benefit_from_its_beginning(work: UnitOfWork, case: Case, ground:
         since -= ONE_DAY
     if not chain.entitlements:
         return
-    async with save_entitlement_and_budget_on_exit(work, chain.entitlements[-1], may_add_debt=True):
+    paid = {month for benefit in chain.entitlements for month in benefit.balance.paid}
+    async with save_entitlement_and_budget_on_exit(work, chain.entitlements[-1], new_debt_months=paid):
         for benefit in chain.entitlements:
             benefit.stop_for_revocation(ground, since, by, work.now)
 

@@ -162,6 +162,28 @@ class TestStoppedOneTimeSum:
         await district.record_circumstance(0, "2016-04-25")
         await self.correct_to_monthly(district, successor)
         assert await read_totals(district) == {"committed": 100, "sent": 100, "owed": 100}
+        path = f"/determinations/{successor}/corrections/grant"
+        await district.office.post_ok(HEAD, path, what="once", count="2000", correction="-")
+        assert await read_totals(district) == {"committed": 100, "sent": 100}
+
+    async def test_mistaken_sum_claims_no_earlier_one(self, district: District) -> None:
+        first = await district.create_grant(0, "once", count="900")
+        await district.office.notify_applicant(first, "granted")
+        assert await post(district, first, "payments") is None
+        successor = await replace_grant(district, first, "once", count="2000")
+        district.set_date(5, 20)
+        assert await post(district, successor, "stop", ground="unreliable-data", since="2016-05-10") is None
+        await self.correct_to_monthly(district, successor)
+        assert await read_totals(district) == {"committed": 900, "sent": 900}
+
+    async def test_reports_of_two_months_become_two_stops(self, district: District) -> None:
+        application = await district.create_grant(0, "once", count="2000")
+        district.set_date(6, 20)
+        for month in (5, 6):
+            await stop_from(district, application, month)
+        await self.correct_to_monthly(district, application)
+        await decide(district.office, application, await complain(district.office, application, "stop"))
+        assert await read_totals(district) == {"committed": 400, "due": 400}
 
     async def test_mistaken_sum_costs_no_month_before_the_stop(self, district: District) -> None:
         application = await district.create_grant(0, "once", count="2000")

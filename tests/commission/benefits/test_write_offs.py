@@ -100,9 +100,27 @@ async def test_write_off_outlives_a_successors_mistaken_decision(district: Distr
     await send_twice(district, first)
     assert await post(district, first, "write-offs", reason="-") is None
     successor = await replace_grant(district, first, "once", count="12000")
+    district.set_date(5, 20)
+    await district.record_circumstance(0, "2016-05-10")
     path = f"/determinations/{successor}/corrections/grant"
     await district.office.post_ok(HEAD, path, what="once", count="1200", correction="-")
     assert await read_totals(district) == {"committed": 2000, "sent": 2000, "written_off": 800}
+
+
+async def test_refund_keeps_no_write_off_alive(district: District) -> None:
+    application = await pay_april(district)
+    await set_rate(district, application, 400)
+    assert await post(district, application, "returns", sum="200") is None
+    await set_rate(district, application, 600)
+    assert await district.issue_pay_list() == [(0, "200.00")]
+    await set_rate(district, application, 400)
+    assert await post(district, application, "write-offs", reason="-") is None
+    await set_rate(district, application, 600)
+    await set_rate(district, application, 400)
+    assert (await read_totals(district))["owed"] == 200
+    assert await post(district, application, "returns/undone", reason="-") is None
+    assert await post(district, application, "write-offs", reason="-") is None
+    assert (await read_totals(district))["written_off"] == 400
 
 
 class TestForgivenReduction:
@@ -136,5 +154,11 @@ class TestForgivenReduction:
 
     async def test_it_outlives_a_mistaken_return(self, district: District, application: UUID) -> None:
         await send_again(district, application)
+        await set_rate(district, application, 700, month=6)
         assert await post(district, application, "sent-back/undone", payment=1, reason="-") is None
         assert (await read_totals(district))["owed"] == 400
+
+    async def test_it_can_be_undone_after_its_debt_has_gone(self, district: District, application: UUID) -> None:
+        await set_rate(district, application, 600)
+        assert await post(district, application, "write-offs/undone", write_off=1, reason="-") is None
+        assert (await get_entitlement(district, application))["write_offs"] == []

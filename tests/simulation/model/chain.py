@@ -124,10 +124,12 @@ class Chain:
     quashed_reductions: set[Stop | str] = field(default_factory=set)
     claiming: set[Stop] = field(default_factory=set)
     late_stops: set[Stop] = field(default_factory=set)
+    case_by_stop: dict[Stop, str] = field(default_factory=dict)
     payments: dict[tuple[str, int], Payment] = field(default_factory=dict)
     repaid: Decimal = ZERO
     repaid_by_case: Counter[str] = field(default_factory=Counter)
     refund_slot: date = ONCE
+    is_refund_forgiven: bool = False
     offset: Decimal = ZERO
     write_offs: dict[tuple[str, int], Counter[date]] = field(default_factory=dict)
     contested: dict[str, set[Stop | str]] = field(default_factory=dict)
@@ -184,7 +186,19 @@ class Chain:
             self.claiming.add(stop)
         if ONCE in self.granted and stop not in self.stops:
             self.late_stops.add(stop)
+        if stop not in self.stops:
+            self.case_by_stop[stop] = self.decisions[-1].case
         self.stops.add(stop)
+
+    def decide(self, decision: Decision) -> None:
+        """The stops that were entered under a mistaken decision follow the corrected one."""
+        self.decisions.append(decision)
+        own = {stop for stop in self.stops if self.case_by_stop.get(stop) == decision.case}
+        if ONCE in decision.sums:
+            self.late_stops |= own
+        else:
+            self.late_stops -= own
+            self.claiming -= own
 
     def find_stops(self, case: str, ground: str, since: date | None) -> set[Stop]:
         """Return the reports that make up one stop in this case, by default the ground's earliest."""
@@ -235,24 +249,32 @@ class Chain:
         return self._find_gaps()[1] + Counter({self.refund_slot: self.sent[REFUND]})
 
     @property
+    def forgivable(self) -> Counter[date]:
+        return self.excess if self.is_refund_forgiven else self._find_gaps()[1]
+
+    @property
+    def forgiven(self) -> Counter[date]:
+        return sum(self.write_offs.values(), Counter()) & self.forgivable if self.write_offs else Counter()
+
+    @property
     def kept_excess(self) -> Decimal:
         """It is negative if more was repaid than was overpaid."""
         return self.excess.total() - self.repaid
 
     @property
     def owed(self) -> Decimal:
-        forgiven = sum(self.write_offs.values(), Counter()) & self.excess
-        return max(self.kept_excess - forgiven.total(), ZERO)
+        return max(self.kept_excess - self.forgiven.total(), ZERO)
 
     def write_off(self, case: str, total: Decimal) -> None:
         """Forgive the latest months first."""
-        claimed = self._find_kept() - sum(self.write_offs.values(), Counter())
+        claimed = self._find_kept() - self.forgiven
+        self.is_refund_forgiven |= self.sent[REFUND] > self.repaid
         number = 1 + sum(earlier == case for earlier, _ in self.write_offs)
         self.write_offs[case, number] = take_latest(claimed, total)
 
     def let_write_offs_lapse(self, before: "Chain") -> None:
         """A write-off forgives only the excess that there was before a change, or that a mistake may have hidden."""
-        needed = before._take_back(before.unconfirmed).excess
+        needed = before._take_back(before.unconfirmed).forgivable
         slots = self.excess - before.excess
         if self.sent != before.sent:
             needed += sum((payment.returned for payment in before.payments.values()), Counter())
@@ -291,7 +313,7 @@ class Chain:
         """A repayment settles a refund, then the latest slots of its own case, and what is forgiven last."""
         refunded = Counter({self.refund_slot: self.sent[REFUND]})
         kept = self.excess
-        forgiven = sum(self.write_offs.values(), Counter())
+        forgiven = self.forgiven
         rest = self.repaid
 
         def settle(sums: Counter[date], most: Decimal) -> None:
@@ -309,6 +331,6 @@ class Chain:
         return kept
 
     def give_back(self, total: Decimal) -> None:
-        claimed = self._find_kept() - sum(self.write_offs.values(), Counter())
+        claimed = self._find_kept() - self.forgiven
         self.refund_slot = max(claimed, default=self.refund_slot)
         self.repaid += total

@@ -225,7 +225,7 @@ class Ledger:
             return
         self.refuse(fact)
         decision = Decision(fact.case, body["what"], fact.day, application.year, {}, {ONCE: application.family})
-        chain.decisions.append(self.build_decider(chain).grant(decision, body, fact.day, application.promised_sum))
+        chain.decide(self.build_decider(chain).grant(decision, body, fact.day, application.promised_sum))
 
     def refuse(self, fact: Fact) -> None:
         application = self.cases[fact.case]

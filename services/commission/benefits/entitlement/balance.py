@@ -79,6 +79,7 @@ class EntitlementBalance:
             repaid=self.repaid_amount,
             recovered=self.recovered_amount,
             write_offs=add(*(write_off.sums for write_off in self.write_offs.values())),
+            is_refund_forgiven=any(write_off.covers_refund for write_off in self.write_offs.values()),
             unclaimed=self.unclaimed_sums,
             credited=self.credited_sums,
             share=self.chain_share,
@@ -294,12 +295,21 @@ class EntitlementBalance:
             kept=self.kept_months,
         )
 
-    def _list_payment_ordinals_sent_by(self, arose: date, zone: tzinfo) -> tuple[int, ...]:
-        """Return the ordinals of the payments that were sent by the day on which a stop's ground arose.
+    def list_spared_payments(
+        self, arose: date, zone: tzinfo, *, claims_paid_sum: bool, counts_as_one_time: bool
+    ) -> tuple[int, ...]:
+        """Return the ordinals of the parts of a one-time sum that were sent by the day on which a stop's ground arose.
 
-        Returned payments are included, because a return may turn out to be a mistake.
+        Returned payments are included, because a return may turn out to be a mistake. A periodic benefit
+        `counts_as_one_time` once a successor has replaced it with such a sum.
         """
+        if claims_paid_sum or (self.gives.every and not counts_as_one_time):
+            return ()
         return tuple(payment.ordinal for payment in self.sent_payments if payment.at.astimezone(zone).date() <= arose)
+
+    def list_months_claimed_by_stop(self, arose: date, spared: Collection[int]) -> set[date]:
+        paid = {*self.withheld_sums, *(one.month for one in self.unreturned_payments if one.ordinal not in spared)}
+        return {month for month in paid if month >= self.calculate_benefit_stop_date(arose)}
 
     def calculate_benefit_stop_date(self, arose: date) -> date:
         """Return the date from which the benefit stops, given the day on which the reason (such as death) arose.

@@ -45,6 +45,7 @@ class CaseBalance:
     - `stopped`: the part of `paid` that a stop claims back.
     - `repaid`: what the recipient gave back, and `recovered`: what was withheld for this case's debt.
     - `write_offs`: the most that is forgiven of each month's excess. `unclaimed` acts alike, but was never claimed.
+    - `is_refund_forgiven`: a debt was written off while a refund was owed, because its repayment had been cancelled.
     - `credited`: the excess of reductions that an earlier release counted towards the successor.
     """
 
@@ -61,6 +62,7 @@ class CaseBalance:
     recovered: Decimal = ZERO
     write_offs: MonthlySums = field(default_factory=dict)
     unclaimed: MonthlySums = field(default_factory=dict)
+    is_refund_forgiven: bool = False
     credited: MonthlySums = field(default_factory=dict)
     share: ChainShare = field(default_factory=ChainShare)
 
@@ -104,8 +106,12 @@ class CaseBalance:
         return self.repaid + self.recovered + self.share.repaid_elsewhere
 
     @cached_property
+    def forgivable(self) -> dict[date, Decimal]:
+        return self.excess if self.is_refund_forgiven else deduct(self.excess, self.refunded)
+
+    @cached_property
     def forgiven(self) -> dict[date, Decimal]:
-        return add(self.write_offs, self.share.forgiven_elsewhere)
+        return cap(add(self.write_offs, self.share.forgiven_elsewhere), self.forgivable)
 
     @cached_property
     def claimed(self) -> dict[date, Decimal]:

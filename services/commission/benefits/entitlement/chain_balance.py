@@ -5,6 +5,7 @@ A debt stays in the case that sent the money, and only the newest case pays.
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
+from datetime import date
 from decimal import Decimal
 from itertools import pairwise
 
@@ -33,6 +34,11 @@ def calculate_added_debt(cases: Sequence[CaseBalance], granted: MonthlySums) -> 
     """Return how much more the chain would owe with these sums."""
     present = sum(total(case.owed) for case in balance_chain(cases))
     return max(sum((total(case.owed) for case in balance_with_sums(cases, granted)), ZERO) - present, ZERO)
+
+
+def list_months_of_added_excess(cases: Sequence[CaseBalance], granted: MonthlySums) -> set[date]:
+    present = add(*(case.excess for case in cases))
+    return set(deduct(add(*(case.excess for case in balance_with_sums(cases, granted))), present))
 
 
 def calculate_net_debt(cases: Sequence[CaseBalance]) -> Decimal:
@@ -135,10 +141,10 @@ def _allow_what_is_kept(case: CaseBalance, earlier: MonthlySums, kept: MonthlySu
 
 def _pool_write_offs(cases: Sequence[CaseBalance]) -> list[CaseBalance]:
     """A write-off follows its month's excess, because a raise may leave that in another case."""
-    pool = add(*(deduct(case.write_offs, case.excess) for case in cases))
+    pool = add(*(deduct(case.write_offs, case.forgivable) for case in cases))
     pooled = []
     for case in cases:
-        moved = cap(deduct(case.excess, case.write_offs), pool)
+        moved = cap(deduct(case.forgivable, case.write_offs), pool)
         pooled.append(replace(case, share=case.share._replace(forgiven_elsewhere=moved)) if moved else case)
         pool = deduct(pool, moved)
     return pooled

@@ -10,7 +10,7 @@ from services.commission.benefits.entitlement.payment_handlers import (
     open_entitlement_for_update,
 )
 from services.commission.benefits.entitlement.rebalancing import calculate_error_of_earlier_release
-from services.commission.benefits.entitlement.refusals import BalanceAlreadyCorrect
+from services.commission.benefits.entitlement.refusals import BalanceAlreadyCorrect, UnknownWriteOff
 from services.commission.benefits.entitlement.updates import save_entitlement_and_budget_on_exit
 from services.commission.duties import require_not_barred_from_paying_case
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -26,9 +26,13 @@ async def write_off_debt(work: UnitOfWork, acting: ActorContext, key: UUID, comm
 
 
 async def cancel_write_off(work: UnitOfWork, acting: ActorContext, key: UUID, command: CancelWriteOff) -> str:
+    _, entitlement = await load_entitlement_for_executor(work, acting, key)
+    if command.write_off not in entitlement.write_offs:
+        raise UnknownWriteOff
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
-        reason = get_payee(case, entitlement).as_personal_data(command.reason)
-        entitlement.cancel_write_off(command.write_off, reason, acting.account, work.now)
+        if command.write_off in entitlement.write_offs:  # Otherwise its debt had gone, and it has just lapsed.
+            reason = get_payee(case, entitlement).as_personal_data(command.reason)
+            entitlement.cancel_write_off(command.write_off, reason, acting.account, work.now)
     return str(key)
 
 

@@ -32,7 +32,6 @@ from services.commission.benefits.entitlement.refusals import (
     RepaymentExceedsDebt,
     ReturnNotContradicted,
     UnknownRepayment,
-    UnknownWriteOff,
     WriteOffExceedsDebt,
 )
 from services.commission.benefits.entitlement.values import (
@@ -206,11 +205,6 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
             raise WriteOffExceedsDebt(owed=f"{total(owed):.2f}")
         self._record_debt_written_off(take(owed, amount or total(owed), latest_first=True), reason, by, at)
 
-    def cancel_write_off(self, ordinal: int, reason: Personal, by: UUID, at: datetime) -> None:
-        if ordinal not in self.write_offs:
-            raise UnknownWriteOff
-        self._record_write_off_cancelled(ordinal, reason, by, at)
-
     def record_payment_returned_by_bank(
         self,
         month: date,
@@ -255,14 +249,11 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
         claims_paid_sum: bool = False,
         counts_as_one_time: bool = False,
     ) -> None:
-        """Record a stop of this benefit's chain, unless it is already recorded. The chain decides whether it applies.
-
-        The recipient keeps the parts of a one-time sum that were sent by the day `arose`, unless `claims_paid_sum`.
-        A periodic benefit `counts_as_one_time` once a successor has replaced it with such a sum.
-        """
+        """Record a stop of this benefit's chain, unless it is already recorded. The chain decides whether it applies."""
         if not self.find_payment_stop(ground, arose):
-            is_spared = (counts_as_one_time or not self.gives.every) and not claims_paid_sum
-            spared = self._list_payment_ordinals_sent_by(arose, zone) if is_spared else ()
+            spared = self.list_spared_payments(
+                arose, zone, claims_paid_sum=claims_paid_sum, counts_as_one_time=counts_as_one_time
+            )
             stop = PaymentStop(self.calculate_benefit_stop_date(arose), ground, arose)
             alike = [other for other in self.ordinary_stops if other.ground == ground and other.since == stop.since]
             stop_id = self.stop_entries[alike[0]].id if alike else self._make_stop_id()
@@ -275,6 +266,16 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
             self._record_benefit_stopped(
                 stop, by, at, (), self._make_stop_id(), claims_paid_sum=True, is_revocation=True
             )
+
+    def restate_stop(self, stop: PaymentStop, spared: tuple[int, ...], at: datetime) -> None:
+        """Fit a report to the present benefit, after the earlier ones. Those of one ground and first day share an id."""
+        restated = stop._replace(since=self.calculate_benefit_stop_date(stop.arose))
+        earlier = [one for one in self.ordinary_stops if one.ground == stop.ground and one.arose < stop.arose]
+        ids = {one.since: self.stop_entries[one].id for one in earlier}
+        old_id = self.stop_entries[stop].id
+        stop_id = ids.get(restated.since) or (self._make_stop_id() if old_id in ids.values() else old_id)
+        if (restated, stop_id, spared) != (stop, old_id, self.spared_payments[stop]):
+            self._record_stop_restated(restated, stop_id, spared, at)
 
     def _make_stop_id(self) -> UUID:
         return uuid5(self.key, f"stop-{self.version}")
@@ -366,8 +367,10 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
 
     @event(EntitlementEvents.DebtWrittenOff)
     def _record_debt_written_off(self, sums: dict[date, Decimal], reason: Personal, by: UUID, at: datetime) -> None:
+        balance = self.balance
+        covers_refund = bool(cap(sums, deduct(balance.refunded, balance.settled)))
         self.write_off_count += 1
-        self.write_offs[self.write_off_count] = WriteOff(self.write_off_count, sums, reason.text, at)
+        self.write_offs[self.write_off_count] = WriteOff(self.write_off_count, sums, reason.text, at, covers_refund)
 
     @event(EntitlementEvents.WriteOffLapsed)
     def let_write_off_lapse(self, ordinal: int, sums: dict[date, Decimal], at: datetime) -> None:
@@ -377,7 +380,7 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
             del self.write_offs[ordinal]
 
     @event(EntitlementEvents.WriteOffCancelled)
-    def _record_write_off_cancelled(self, ordinal: int, reason: Personal, by: UUID, at: datetime) -> None:
+    def cancel_write_off(self, ordinal: int, reason: Personal, by: UUID, at: datetime) -> None:
         del self.write_offs[ordinal]
 
     @event(EntitlementEvents.BenefitHandedOver)
@@ -551,14 +554,17 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
         if is_revocation:
             self.revocation_stop = stop
         self.spared_payments[stop] = spared
-        self.stop_entries[stop] = StopEntry(stop_id or derive_stop_id(stop.ground, stop.since), by, at, claims_paid_sum)
+        stop_id = stop_id or derive_stop_id(stop.ground, stop.since)
+        self.stop_entries[stop] = StopEntry(stop_id, by, at, claims_paid_sum, self.replaced_by is not None)
 
     @event(EntitlementEvents.StopRestated)
-    def restate_stop(self, stop: PaymentStop, at: datetime) -> None:
+    def _record_stop_restated(
+        self, stop: PaymentStop, stop_id: UUID | None, spared: tuple[int, ...], at: datetime
+    ) -> None:
         if old := self.find_payment_stop(stop.ground, stop.arose):  # An erasure may have blanked only one of them.
             self.stops[self.stops.index(old)] = stop
-            self.stop_entries[stop] = self.stop_entries[old]
-            self.spared_payments[stop] = ()
+            self.stop_entries[stop] = self.stop_entries[old]._replace(id=stop_id or self.stop_entries[old].id)
+            self.spared_payments[stop] = spared
 
     @event(EntitlementEvents.BenefitResumed)
     def _record_benefit_resumed(

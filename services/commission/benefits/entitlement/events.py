@@ -271,9 +271,11 @@ class EntitlementEvents:
         claims_paid_sum: Annotated[bool, Sensitive(False)] = False
 
     class StopRestated(Aggregate.Event, SensitiveModel):
-        """A corrected decision gives another kind of benefit. The stop now has this `since`, and spares no payment."""
+        """A corrected decision gives another kind of benefit. These values replace those of `BenefitStopped`."""
 
         stop: Annotated[PaymentStop, Sensitive(BLANK_PAYMENT_STOP)]
+        stop_id: Annotated[UUID | None, Sensitive(None)]
+        spared: tuple[int, ...]
         at: datetime
 
     class BenefitResumed(Aggregate.Event, SensitiveModel):

@@ -9,6 +9,7 @@ from hashlib import sha256
 from uuid import UUID
 
 from services.commission.benefits.entitlement.chain import load_chain
+from services.commission.benefits.entitlement.chain_balance import list_months_of_added_excess
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.earlier_grants import collect_covered_months, find_earlier_grants
 from services.commission.benefits.entitlement.indexation_queue import list_provisional_months, load_indexation_queue
@@ -28,7 +29,7 @@ from shared.case.case import Case
 from shared.case.loading import load_case, load_regulation_edition_contents
 from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.figures import build_subject_id_for_reference_amounts, collect_reference_amounts
-from shared.case.money.payment_status import list_covered_months
+from shared.case.money.payment_status import get_granted_sum_by_month, list_covered_months
 from shared.case.money.recalculations import find_household_of_month, list_calculations_in_force
 from shared.contracts.calculation import CalculatedPayment, Calculation
 from shared.contracts.recalculations import BenefitRecalculated
@@ -172,10 +173,12 @@ async def apply_recalculation(
 ) -> BenefitRecalculated:
     """Replace the entitlement's payments, and return the event to publish. An indexation is due by law, so it may overdraw."""
     assert change.gives
+    chain = await load_chain(work, await load_case(work, entitlement.application), entitlement)
+    balances = [member.balance for member in chain.entitlements]
+    overpaid = list_months_of_added_excess(balances, get_granted_sum_by_month(change.gives))
     async with save_entitlement_and_budget_on_exit(
-        work, entitlement, may_overdraw=change.is_indexation, may_add_debt=True
+        work, entitlement, may_overdraw=change.is_indexation, new_debt_months=overpaid
     ):
         entitlement.recalculate(change.gives, work.actor.account, work.now, is_undoing=change.undoes is not None)
-    chain = await load_chain(work, await load_case(work, entitlement.application), entitlement)
     owed = sum(member.overpaid_amount for member in chain.entitlements)
     return change.model_copy(update={"standing": entitlement.payment_status, "owed_in_all": f"{owed:.2f}"})

@@ -1,7 +1,8 @@
 """Updates a granted benefit, the rest of its chain and their budgets in one commit."""
 
-from collections.abc import AsyncIterator, Iterable, Mapping, Sequence
+from collections.abc import AsyncIterator, Collection, Iterable, Mapping, Sequence
 from contextlib import asynccontextmanager
+from datetime import date
 from decimal import Decimal
 from uuid import UUID
 
@@ -10,7 +11,7 @@ from services.commission.benefits.confirmation.unconfirmed_grants import (
     require_grant_confirmed,
 )
 from services.commission.benefits.entitlement.budget import YearlyBudget
-from services.commission.benefits.entitlement.chain import BenefitChain, load_chain
+from services.commission.benefits.entitlement.chain import BenefitChain, iter_earlier_entitlements, load_chain
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.erasures import hide_benefit_stop_reasons_of_erased_people
 from services.commission.benefits.entitlement.payee import find_reason_payment_cannot_be_sent
@@ -34,12 +35,12 @@ from shared.procedure.general_law import is_paid_sum_claimed
 
 @asynccontextmanager
 async def save_entitlement_and_budget_on_exit(
-    work: UnitOfWork, entitlement: Entitlement, *, may_overdraw: bool = False, may_add_debt: bool = False
+    work: UnitOfWork, entitlement: Entitlement, *, may_overdraw: bool = False, new_debt_months: Collection[date] = ()
 ) -> AsyncIterator[None]:
     """Balance and save the entitlement's whole chain on exit, and adjust the budgets to its new cost.
 
-    The block may change any entitlement of the chain, and must not be nested. A stop or a recalculation
-    `may_add_debt`. Raises InsufficientBudget.
+    The block may change any entitlement of the chain, and must not be nested. A stop or a recalculation names the
+    `new_debt_months`, in which it adds to the excess. Raises InsufficientBudget.
     """
     case = await load_case(work, entitlement.application)
     grants = [(case, entitlement)]
@@ -51,7 +52,7 @@ async def save_entitlement_and_budget_on_exit(
     before = newest.balance
     if len(members) > 1:
         correct_balance_of_earlier_release(members, work.now)
-    await let_needless_write_offs_lapse(work, newest_case, members, may_add_debt=may_add_debt)
+    await let_needless_write_offs_lapse(work, newest_case, members, new_debt_months)
     yield
     if len(members) > 1:
         rebalance_chain(members, work.now)
@@ -170,27 +171,38 @@ async def stop_chain(
     work: UnitOfWork, chain: BenefitChain, reason: ReasonToStopBenefits, *, claims_paid_sum: bool = False
 ) -> None:
     """Stop every benefit of a chain. With `claims_paid_sum`, even a one-time sum that was paid in time is owed."""
-    is_one_time = not chain.entitlements[-1].gives.every
-    async with save_entitlement_and_budget_on_exit(work, chain.entitlements[-1], may_add_debt=True):
-        for case, entitlement in chain.grants:
-            entitlement.stop_benefit(
-                *reason, work.now, case.calendar.zone, claims_paid_sum=claims_paid_sum, counts_as_one_time=is_one_time
-            )
+    terms = {"claims_paid_sum": claims_paid_sum, "counts_as_one_time": not chain.entitlements[-1].gives.every}
+    zone = chain.case.calendar.zone
+    claimed = set()
+    for entitlement in chain.entitlements:
+        spared = entitlement.list_spared_payments(reason.since, zone, **terms)
+        claimed |= entitlement.list_months_claimed_by_stop(reason.since, spared)
+    async with save_entitlement_and_budget_on_exit(work, chain.entitlements[-1], new_debt_months=claimed):
+        for entitlement in chain.entitlements:
+            entitlement.stop_benefit(*reason, work.now, zone, **terms)
 
 
 async def fit_stops_to_corrected_grant(work: UnitOfWork, case: Case, entitlement: Entitlement) -> None:
     """Restate the stops that were entered while a mistaken decision gave another kind of benefit.
 
-    A stop of a one-time sum begins no later than that sum's month, and spares a monthly predecessor's payments.
+    In the earlier cases, a stop that is older than this successor stays as it is.
     """
-    members = (await load_chain(work, case, entitlement)).entitlements if entitlement.stops else []
-    is_periodic = all(member.gives.every for member in members)
-    for member in members:
-        for stop in member.ordinary_stops:
-            since = member.calculate_benefit_stop_date(stop.arose) if member is entitlement else stop.since
-            if since != stop.since or (is_periodic and member.spared_payments[stop]):
-                async with save_entitlement_and_budget_on_exit(work, entitlement):
-                    member.restate_stop(stop._replace(since=since), work.now)
+    if not entitlement.ordinary_stops:
+        return
+    earlier = [one async for _, one in iter_earlier_entitlements(work, case)]
+    is_one_time = not entitlement.gives.every
+    async with save_entitlement_and_budget_on_exit(work, entitlement):
+        for stop in sorted(entitlement.ordinary_stops, key=lambda one: one.arose):
+            claims = is_one_time and entitlement.stop_entries[stop].claims_paid_sum
+            entitlement.restate_stop(stop, entitlement.spared_payments[stop], work.now)
+            for member in earlier:
+                same = member.find_payment_stop(stop.ground, stop.arose)
+                if not (same and member.stop_entries[same].follows_hand_over):
+                    break
+                spared = member.list_spared_payments(
+                    stop.arose, case.calendar.zone, claims_paid_sum=claims, counts_as_one_time=is_one_time
+                )
+                member.restate_stop(same, spared, work.now)
 
 
 async def apply_reasons_to_stop_benefit(

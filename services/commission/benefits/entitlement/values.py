@@ -101,12 +101,13 @@ class ChangeOfSums(NamedTuple):
 
 
 class WriteOff(NamedTuple):
-    """The forgiven debt of each month. `ordinal` counts from 1."""
+    """The forgiven debt of each month. `ordinal` counts from 1. It `covers_refund` if one was owed in those months."""
 
     ordinal: int
     sums: dict[date, Decimal]
     reason: str | None
     at: datetime
+    covers_refund: bool
 
 
 class ReturnedAccount(NamedTuple):
@@ -133,13 +134,14 @@ class StopEntry(NamedTuple):
     """Who entered a `PaymentStop`, and the `id` of the decision that a complaint contests.
 
     Reports of one ground that stop the benefit from the same day are one decision, because the recipient cannot tell them
-    apart.
+    apart. A stop `follows_hand_over` if a successor's benefit had already replaced this one.
     """
 
     id: UUID
     by: UUID
     at: datetime
     claims_paid_sum: bool
+    follows_hand_over: bool
 
 
 BLANK_PAYMENT_STOP = PaymentStop(date.min, "", date.min)

@@ -1,41 +1,45 @@
 """Keeps a write-off from forgiving a later debt, once its own debt has gone."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
+from datetime import date
+from decimal import Decimal
 
 from services.commission.benefits.entitlement.chain_balance import balance_with_sums
 from services.commission.benefits.entitlement.domain import Entitlement
-from services.commission.benefits.entitlement.monthly_sums import MonthlySums, add, cap, deduct, group_by_month
+from services.commission.benefits.entitlement.monthly_sums import add, cap, deduct, group_by_month
 from services.commission.benefits.entitlement.unconfirmed_raises import find_unconfirmed_raise
 from shared.case.case import Case
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 async def let_needless_write_offs_lapse(
-    work: UnitOfWork, newest_case: Case, chain: Sequence[Entitlement], *, may_add_debt: bool
+    work: UnitOfWork, newest_case: Case, chain: Sequence[Entitlement], new_debt_months: Collection[date]
 ) -> None:
     """Call this before the chain changes. It changes no sum.
 
     A write-off is still needed while its own debt may come back: behind an unconfirmed raise, a successor's decision
-    that can be corrected, or a return that can be cancelled. The last two give way to a change that `may_add_debt`.
+    that can be corrected, or a return that can be cancelled. The last two give way in the `new_debt_months`.
     """
-    is_correctable = len(chain) > 1 and not newest_case.progress.ended
-    if not any(member.write_offs for member in chain) or (is_correctable and not may_add_debt):
+    if not any(member.write_offs for member in chain):
         return
     confirmed = deduct(chain[-1].granted_sums, await find_unconfirmed_raise(work, newest_case, chain[-1]))
     balances = balance_with_sums([member.balance for member in chain], confirmed)
     returned = group_by_month((part.month, part.sum) for member in chain for part in member.returned_payments)
-    if may_add_debt:  # No debt can arise in a month that has got nothing.
-        returned = {month: returned[month] for month in returned if not any(month in one.paid for one in balances)}
-    needless = deduct(add(*(one.write_offs for one in balances)), add(returned, *(one.excess for one in balances)))
+    unused = deduct(add(*(one.write_offs for one in balances)), add(*(one.forgivable for one in balances)))
+    is_correctable = len(chain) > 1 and not newest_case.progress.ended
+    needless = {} if is_correctable else deduct(unused, returned)
+    needless |= {month: amount for month, amount in unused.items() if month in new_debt_months}
     for member in reversed(chain):
         needless = _let_unused_sums_lapse(work, member, needless)
 
 
-def _let_unused_sums_lapse(work: UnitOfWork, entitlement: Entitlement, needless: MonthlySums) -> MonthlySums:
+def _let_unused_sums_lapse(
+    work: UnitOfWork, entitlement: Entitlement, needless: dict[date, Decimal]
+) -> dict[date, Decimal]:
     """Start with the latest write-off, and return what is left of `needless`."""
     for write_off in reversed(list(entitlement.write_offs.values())):
         balance = entitlement.balance
-        unused = cap(write_off.sums, deduct(balance.write_offs, balance.excess))
+        unused = cap(write_off.sums, deduct(balance.write_offs, balance.forgivable))
         if lapsed := cap(unused, needless):
             entitlement.let_write_off_lapse(write_off.ordinal, lapsed, work.now)
             needless = deduct(needless, lapsed)
