@@ -389,6 +389,14 @@ async def test_reversal_under_four_eyes_waits_for_a_second_official(office: Offi
     assert await office.find("colleague", IMPORTS, waiting=True) == []
 
 
+async def test_imported_account_is_not_marked_as_changed(office: Office) -> None:
+    unpaid = take_over(BENEFIT | {"paid_through": "2026-10-01"})
+    world = await start(office, unpaid, Move("policy", enter={"four-eyes": True}), Move("draw-pay-list", at="payments"))
+    [request] = await world.list_waiting_requests()
+    [line] = (await office.find("colleague", f"{COMMISSION}/confirmations/{request['id']}"))["lines"]
+    assert not line["account_changed"]
+
+
 async def test_history_approves_a_waiting_reversal(office: Office) -> None:
     policy = Move("policy", enter={"four-eyes": True})
     await play(office, policy, take_over(CONTRACT), Move("reverse-takeover", at="intake A"), until="inspection")

@@ -7,6 +7,7 @@ from decimal import Decimal
 from shared.case.case import Case
 from shared.case.money.carry_out import calculate_first_payment_deadline
 from shared.case.money.payment_details import find_payment_hold_reason, get_payment_details, pays_by_contract
+from shared.case.money.payment_status import withholds_debts
 from shared.case.successors import get_contract_sum
 from shared.contracts.commission import ApplicationDetermined
 from shared.texts.amounts import format_money
@@ -36,6 +37,8 @@ def describe_coming_benefit(case: Case, decision: ApplicationDetermined, told_at
     deadline = calculate_first_payment_deadline(case, decision)
     when = "no-date" if deadline is None else "first-by" if gives.payments > 1 and way != "goods" else "by"
     codes = [*([way] if way else []), "payer", *([] if way == "no-account" else [when])]
+    if withholds_debts(case, gives):
+        codes.append("withholding")
     return _join_sentences(case, codes, {"day": deadline and case.calendar.to_local_date(deadline)})
 
 

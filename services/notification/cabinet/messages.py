@@ -31,6 +31,7 @@ from shared.case.disputes.complaints import is_overpayment_debt_disputed
 from shared.case.events import CaseEvent, get_event_time_sort_key
 from shared.case.money.benefit_texts import describe_benefit
 from shared.case.money.fee import is_unpaid_fee_reported_after_admission
+from shared.case.money.payment_status import withholds_debts
 from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER
 from shared.contracts.case import ApplicationWithdrawn, CaseResumed, CaseSuspended, TermExtended, WithdrawalDeclined
 from shared.contracts.commission import (
@@ -387,6 +388,8 @@ def _build_recalculation_message(case: Case, body: BenefitRecalculated) -> tuple
         "sum": describe_benefit(case.procedure, body.gives)["sum"] if body.gives else None,
         **build_amount_owed_params(case, body.owed_in_all or (body.standing.owed if body.standing else "")),
     }
+    if "owed" in params and body.gives and body.gives.payments and withholds_debts(case, body.gives):
+        params["withheld"] = params["owed"]
     if body.is_indexation:
         return "benefit-indexed", params
     note = build_how_to_complain_params(case, body)

@@ -49,7 +49,8 @@ reduction-we-intend: {kk: "Көмекті азайтуды жоспарлап о
 reduction-state-open: {kk: "Көмекті азайту туралы хабарланды.", ru: "Объявлено об уменьшении помощи.", en: "A reduction of the benefit is announced."}
 reduction-state-refused: {kk: "Тыңдаудан кейін көмек қайта есептелді.", ru: "После заслушивания помощь пересчитана.", en: "The benefit was recalculated after the hearing."}
 reduction-from: {kk: "Азайтуға болатын уақыт", ru: "Уменьшение возможно с", en: "Reduction possible from"}
-reduction-debt: {kk: "Төленген ақшадан қайтару қажет болады", ru: "Из уже выплаченного придётся вернуть", en: "Already paid, and would have to be repaid"}
+reduction-debt: {kk: "Осы хабарламаға дейін төленген ақшадан қайтару қажет болады", ru: "Из выплаченного до этого сообщения придётся вернуть", en: "Paid before this announcement, and would have to be repaid"}
+reduction-warning: {kk: "Шешімге дейін бұрынғы сомалар төленеді. Көмек азайтылса, артық төленгенді қайтару қажет болады.", ru: "До решения выплаты идут в прежнем размере. Если помощь уменьшат, лишнее придётся вернуть.", en: "The old sums are paid until the decision. If the benefit is reduced, you must repay the excess."}
 reduction-payments: {kk: "Төлемдер мынадай болады", ru: "Выплаты станут такими", en: "The payments would be"}
 revocation-hearing: {kk: "Күшін жою алдындағы тыңдау", ru: "Заслушивание перед отменой", en: "The hearing before a cancellation"}
 revocation-we-intend: {kk: "Берілгеннің күшін жоюды жоспарлап отырмыз", ru: "Мы намерены отменить назначенное", en: "We intend to cancel your grant"}

@@ -80,6 +80,11 @@ def is_granted_in_kind(case: Case) -> bool:
     return bool(determination and determination.in_kind)
 
 
+def withholds_debts(case: Case, gives: Giving) -> bool:
+    recovery = case.procedure.gives.recovery if case.procedure.gives else None
+    return bool(recovery and recovery.withheld and gives.every) and not is_granted_in_kind(case)
+
+
 def calculate_payment_status(case: Case, gives: Giving) -> Standing:
     """Return the standing that commission last published for the case's benefit. Until it does, everything is due."""
     by_version = {event.version: event.body for event in case.events.values() if isinstance(event.body, BenefitEvent)}

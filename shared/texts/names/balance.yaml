@@ -23,6 +23,14 @@ withheld:
   kk: "{day} күні {number} ісіндегі борыш есебіне ұсталды."
   ru: "Удержание от {day} в счёт долга по делу {number}."
   en: "Withheld on {day} for the debt in case {number}."
+to-be-withheld:
+  kk: "{number} ісіндегі борыш қайтарылмаса, осы төлемнен {sum} теңге ұсталады."
+  ru: "Если долг по делу {number} не вернут, из этой выплаты удержат {sum} тенге."
+  en: "{sum} tenge will be withheld from this payment, unless the debt in case {number} is repaid."
+given-back:
+  kk: "{sum} теңге борыш ретінде өтелді, сондықтан осы айға төленген болып есептелмейді."
+  ru: "{sum} тенге погашены как долг и не считаются выплаченными за этот месяц."
+  en: "{sum} tenge was given back as a debt, and does not count as paid for this month."
 overpaid:
   kk: "Тағайындалғаннан {sum} теңге артық төленді."
   ru: "Выплачено на {sum} тенге больше назначенного."

@@ -27,3 +27,7 @@ will-tell:
   kk: Төлем расталғанда, оның күні мен сомасы кабинетіңізде көрінеді.
   ru: Когда выплату подтвердят, её день и сумма появятся в вашем кабинете.
   en: Once the payment is confirmed, your cabinet will show its day and sum.
+withholding:
+  kk: Осы көмек бойынша бұрыннан борышыңыз болса, ол алдымен төлемдерден ұсталады.
+  ru: Если у вас остался долг по этой помощи, его сначала удержат из выплат.
+  en: If you still owe an overpayment of this benefit, it is first withheld from the payments.

@@ -10,7 +10,7 @@ cash: {kk: Қолма-қол ақшамен, ru: Наличными, en: In cash
 bic: {kk: БСК, ru: БИК, en: BIC}
 kbe: {kk: БеК, ru: КБе, en: KBe}
 warning: {kk: Ескерту, ru: Предупреждение, en: Warning}
-stopped: {kk: "ТӨЛЕМЕҢІЗ: төлем тоқтатылған", ru: "НЕ ПЛАТИТЬ: выплата прекращена", en: "DO NOT PAY: the payment is stopped"}
+stopped: {kk: "ТӨЛЕМЕҢІЗ: төлем тоқтатылған не азайтылған", ru: "НЕ ПЛАТИТЬ: выплата прекращена или уменьшена", en: "DO NOT PAY: the payment is stopped or reduced"}
 sent-back: {kk: "ТӨЛЕМЕҢІЗ: қайтарылғаны жазылған", ru: "НЕ ПЛАТИТЬ: записан возврат", en: "DO NOT PAY: its return is recorded"}
 account-replaced: {kk: "ТӨЛЕМЕҢІЗ: шот ауыстырылған", ru: "НЕ ПЛАТИТЬ: счёт заменён", en: "DO NOT PAY: the account was replaced"}
 unknown-bank: {kk: Банк белгісіз, ru: Банк неизвестен, en: Unknown bank}

@@ -62,6 +62,19 @@ def test_chain_owes_its_excess_and_is_due_its_gaps() -> None:
         assert (sum(debts), sum(due)) == (max(debt, 0), sum(gap for gap in gaps if gap > 0) + max(-debt, 0)), seed
 
 
+def test_write_off_counts_whichever_case_recorded_it() -> None:
+    for seed in range(400):
+        random = Random(seed)
+        cases = [
+            replace(case, repaid=0, write_offs=by_month(random.choices([0, 10, 50], k=3)))
+            for case in build_random_chain(random, may_cut=False)
+        ]
+        cases[-1] = replace(cases[-1], repaid=random.choice([0, 30]))
+        forgiven = [sum(case.write_offs.get(month, 0) for case in cases) for month in MONTHS]
+        debt = sum(max(-gap - each, 0) for gap, each in zip(list_gaps(cases), forgiven, strict=True))
+        assert sum(find_debts_and_due(*cases)[0]) == max(debt - cases[-1].repaid, 0), seed
+
+
 def test_offsets_neither_lose_nor_make_money() -> None:
     for seed in range(400):
         cases = build_random_chain(Random(seed), may_cut=True)

@@ -258,6 +258,18 @@ class TestWithholding:
             {"granted": 550, "sent": 550},
         ]
 
+    async def test_balance_explains_a_withholding_before_and_after(self, district: District) -> None:
+        async def read_last_reason(month: int) -> str:
+            balance = await district.office.get_json(EXECUTOR, f"/applications/{application}/balance")
+            return balance["months"][month - 4]["why"][-1]
+
+        application = await pay_april(district, withheld=True)
+        await set_rate(district, application, 550)
+        assert (await read_last_reason(5)).endswith("50 теңге ұсталады.")
+        await pay_until_june(district)
+        await replace_grant(district, application, "quarter")
+        assert (await read_last_reason(4)).startswith("50 теңге борыш ретінде өтелді")
+
     async def test_withheld_sum_is_refunded_with_its_debt(self, district: District) -> None:
         application = await pay_april(district, withheld=True)
         await set_rate(district, application, 550)

@@ -351,3 +351,14 @@ async def test_erasure_ends_the_review(district: District) -> None:
     assert await list_causes(district) == []
     review = await district.office.get_json(HEAD, f"/applications/{family}/benefit-review")
     assert (review["causes"], [one["reasons"] for one in review["closed"]]) == ([], [None])
+
+
+async def test_pay_list_warns_of_benefits_that_a_review_may_lower(district: District) -> None:
+    number = (await load_current_case(district, await grant_family(district))).registered.number
+    for line, is_named in (("41000.00", False), ("39000.00", True)):
+        await enter_figure(district, line)
+        assert await list_causes(district) == ["figure-corrected"]
+        await district.office.wait_until_processed()
+        offers = await district.office.get_json(EXECUTOR, f"{district.payments_path}/commands")
+        [form] = [offer for offer in offers if offer["name"] == "draw-pay-list"]
+        assert (number in str(form["says"])) == is_named

@@ -110,6 +110,7 @@ async def test_reduction_waits_for_the_hearing_and_an_increase_does_not(installa
     await chain.send("head", path, **richer, replies=replies)
     state = await get_state(chain)
     assert (state["given"]["owed"], state["hearing"]["state"]) == ("10000.00", "refused")
+    assert "will be withheld from the next payments" in state["messages"][-1]["text"]
     assert (
         "The benefit was recalculated after the hearing"
         in (await open_path(installation, head, f"/cases/{chain.application}")).text

@@ -23,7 +23,7 @@ from services.commission.benefits.entitlement.updates import (
 from shared.case.case import Case
 from shared.case.disputes.complaints import is_overpayment_debt_disputed
 from shared.case.loading import load_case
-from shared.case.money.payment_status import is_granted_in_kind
+from shared.case.money.payment_status import is_granted_in_kind, withholds_debts
 from shared.case.successors import get_ids_of_case_and_predecessors
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
@@ -82,7 +82,7 @@ async def plan_payout(
     gaps, refund = entitlement.balance.select_payable(until, waiting)
     if refund and is_granted_in_kind(case):  # Money and goods are recorded apart.
         gaps = {}
-    if not (gaps and withholds_debts(case, entitlement)):
+    if not (gaps and withholds_debts(case, entitlement.gives)):
         return Payout(case, entitlement, until, add(gaps, refund), refund, (), ())
     owed, lowered = await _load_undisputed_debts(work, case)
     withholdings = _take_for_debts(gaps, owed, [one for other in others for one in other.withholdings])
@@ -113,11 +113,6 @@ async def withhold_for_debts(work: UnitOfWork, payout: Payout, by: UUID) -> None
             debtor.recover_debt(total(sums), payout.case.registered.number, by, work.now)
         async with save_entitlement_and_budget_on_exit(work, payout.entitlement):
             payout.entitlement.withhold_payment(sums, case.registered.number, by, work.now)
-
-
-def withholds_debts(case: Case, entitlement: Entitlement) -> bool:
-    recovery = case.procedure.gives.recovery if case.procedure.gives else None
-    return bool(recovery and recovery.withheld and entitlement.gives.every) and not is_granted_in_kind(case)
 
 
 async def _load_undisputed_debts(work: UnitOfWork, case: Case) -> tuple[list[Debt], list[Debt]]:

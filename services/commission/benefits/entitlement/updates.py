@@ -179,7 +179,7 @@ async def stop_chain(
         claimed |= entitlement.list_months_claimed_by_stop(reason.since, spared)
     async with save_entitlement_and_budget_on_exit(work, chain.entitlements[-1], new_debt_months=claimed):
         for entitlement in chain.entitlements:
-            entitlement.stop_benefit(*reason, work.now, zone, **terms)
+            entitlement.stop_benefit(reason.ground, reason.since, reason.by, work.now, zone, **terms)
 
 
 async def fit_stops_to_corrected_grant(work: UnitOfWork, case: Case, entitlement: Entitlement) -> None:

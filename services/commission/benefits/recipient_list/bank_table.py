@@ -44,7 +44,7 @@ COLUMN_WIDTHS = {
     "address": 50,
     "bic": 22,
     "kbe": 7,
-    "warning": 44,
+    "warning": 54,
 }
 CASH_COLUMN_WIDTHS = {
     **{column: COLUMN_WIDTHS[column] for column in ("position", "number", "name", "address", "sum")},

@@ -61,6 +61,12 @@ TO_RAISE_SQL = (
     "select subject from views.benefit_reviews where kinds <> '{}' and provider = $1 and can_be_raised"
     " order by number, subject limit $2"
 )
+MAY_FALL_SQL = (
+    "select number from views.benefit_reviews where kinds <> '{}' and provider = $1 and not can_be_raised"
+    " and kinds && '{member-reported,figure-corrected,recalculation-not-repeated,answer-not-carried-on}'"
+    " order by number limit $2"
+)
+MAX_BENEFITS_PER_WARNING = 20
 MAX_BENEFITS_PER_ORDER = 10_000
 DECIDING_EVENTS = frozenset(
     event.name() for event in (ApplicationDetermined, ApplicationDecided, ApplicationRefused, RefusalIntended)
@@ -163,6 +169,14 @@ async def count_open_reviews(store: EventStore, offices: list[str]) -> int:
 
 async def query_benefits_to_raise(store: EventStore, provider: str) -> tuple[UUID, ...]:
     return tuple(UUID(row["subject"]) for row in await _fetch(store, TO_RAISE_SQL, provider, MAX_BENEFITS_PER_ORDER))
+
+
+async def build_warning_of_open_reviews(store: EventStore, provider: str) -> dict[str, tuple[str, ...]]:
+    """Return a form's line with the first benefits whose review may lower them, if there are any."""
+    numbers = [row["number"] for row in await _fetch(store, MAY_FALL_SQL, provider, MAX_BENEFITS_PER_WARNING + 1)]
+    if len(numbers) > MAX_BENEFITS_PER_WARNING:
+        numbers[-1] = "…"
+    return {"under_review": tuple(numbers)} if numbers else {}
 
 
 async def _fetch(store: EventStore, query: str, *args: object) -> Sequence[EventRow]:

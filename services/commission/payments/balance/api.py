@@ -8,7 +8,6 @@ from fastapi import APIRouter, Depends, Request
 
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.entitlement.chain import load_chain
-from services.commission.benefits.entitlement.monthly_sums import add
 from services.commission.benefits.entitlement.payout import plan_payout
 from services.commission.benefits.entitlement.unconfirmed_raises import find_unconfirmed_raise
 from services.commission.payments.balance.schemas import BenefitBalance
@@ -52,5 +51,5 @@ async def get_benefit_balance(
     if not grants:
         raise NotFound
     waiting = await find_unconfirmed_raise(work, *grants[-1])
-    postponed = add(*(one.sums for one in (await plan_payout(work, *grants[-1], date.max)).postponed))
-    return build_balance_table(case.registered.number, grants, waiting, postponed, language)
+    payout = await plan_payout(work, *grants[-1], date.max)
+    return build_balance_table(case.registered.number, grants, waiting, payout, language)

@@ -80,7 +80,11 @@ def explain_movements(case: Case, entitlement: Entitlement, balance: CaseBalance
         if isinstance(body := event.body, PaymentWithheld):
             values: dict[str, object] = {"day": case.calendar.to_local_date(event.at), "number": body.number}
             yield from (Reason(month, "withheld", values) for month in body.months)
-    yield from explain_sums("overpaid", deduct(balance.beyond_grant, balance.stopped))
+    overpaid = deduct(balance.beyond_grant, balance.stopped)
+    # A successor may grant that money again, so the month need not be overpaid any more.
+    given_back = cap(overpaid, deduct(balance.settled, balance.refunded)) if balance.is_replaced else {}
+    yield from explain_sums("given-back", given_back)
+    yield from explain_sums("overpaid", deduct(overpaid, given_back))
     yield from explain_sums("refunded", balance.refunded)
     yield from explain_sums("refund", balance.refund)
     yield from explain_sums("unclaimed", cap(balance.unsettled, balance.unclaimed))

@@ -14,7 +14,7 @@ from services.commission.benefits.entitlement.monthly_sums import (
     take,
     total,
 )
-from services.commission.benefits.entitlement.payout import withholds_debts
+from services.commission.benefits.entitlement.payout import Payout
 from services.commission.payments.balance.reasons import (
     explain_decisions,
     explain_movements,
@@ -26,6 +26,7 @@ from services.commission.payments.balance.schemas import BalanceMonth, BalanceSu
 from shared.case.case import Case
 from shared.case.disputes.complaints import is_overpayment_debt_disputed
 from shared.case.money.benefit_texts import get_benefit_definition
+from shared.case.money.payment_status import withholds_debts
 from shared.texts.languages import Language
 
 
@@ -33,12 +34,12 @@ def build_balance_table(
     number: str,
     grants: Sequence[tuple[Case, Entitlement]],
     waiting: MonthlySums,
-    postponed: MonthlySums,
+    payout: Payout,
     language: Language,
 ) -> BenefitBalance:
     """`grants` may lack a successor that the reader does not know of yet.
 
-    `waiting` is an unconfirmed raise, and `postponed` what is held back for a debt that such a raise has lowered.
+    `waiting` is an unconfirmed raise, and `payout` is the plan for all the remaining months.
     """
     case, newest = grants[-1]
     balances = [entitlement.balance for _, entitlement in grants]
@@ -54,7 +55,9 @@ def build_balance_table(
     reasons += explain_sums("counted-elsewhere", deduct(filled, columns["granted"]))
     reasons += explain_sums("counted-here", deduct(columns["granted"], filled))
     reasons += explain_sums("waiting", cap(waiting, columns["due"]))
-    reasons += explain_sums("postponed", postponed)
+    reasons += explain_sums("postponed", add(*(one.sums for one in payout.postponed)))
+    for planned in payout.withholdings:
+        reasons += explain_sums("to-be-withheld", planned.sums, number=planned.case.registered.number)
     return BenefitBalance(
         number=number,
         title=getattr(get_benefit_definition(case.procedure, newest.gives).title, language),
@@ -68,7 +71,7 @@ def build_balance_table(
         ],
         total=BalanceSums(**{name: f"{total(sums):.2f}" for name, sums in columns.items()}),
         debts=[_describe_debt(grant[0], one) for grant, one in zip(grants, balances, strict=True) if one.owed],
-        withholds=withholds_debts(case, newest),
+        withholds=withholds_debts(case, newest.gives),
     )
 
 

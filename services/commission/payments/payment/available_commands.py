@@ -19,19 +19,18 @@ from shared.web.available_commands.offer import CandidateCommand
 
 
 def offer_provider_payment_commands(
-    payer: PayingProvider, summary: PayerTotalsResponse, returned_cases: tuple[str, ...], language: Language
+    payer: PayingProvider, summary: PayerTotalsResponse, warnings: dict[str, tuple[str, ...]], language: Language
 ) -> Iterator[CandidateCommand]:
     path_params = {"provider": payer.code}
     left_off = {reason: summary.counts[reason] for reason in ("unbanked", "returned")}
     due = {"recipients": summary.counts["payable"], **left_off, "total": summary.payable}
-    warning = {"returned_cases": returned_cases} if returned_cases else {}
     yield CandidateCommand(
         "draw-pay-list",
         api.create_pay_list,
         path_params,
         preset_fields={"most": MAX_PAY_LIST_LINES},
         example={"most": 1},
-        summary_values=due | warning,
+        summary_values=due | warnings,
     )
     if payer.stop_grounds:
         yield from _offer_commands_that_stop_benefits(payer, language)

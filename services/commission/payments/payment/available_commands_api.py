@@ -13,6 +13,7 @@ from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.payer import load_payer
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.payout import plan_payout
+from services.commission.decisions.review.projections import build_warning_of_open_reviews
 from services.commission.payments.payment.api import AWAIT_ENTITLEMENTS_PROJECTION
 from services.commission.payments.payment.available_commands import offer_provider_payment_commands
 from services.commission.payments.payment.confirmables import CONFIRMABLE_BY_KIND
@@ -42,9 +43,11 @@ async def list_payment_commands(
     require_may_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(provider))
     work = await begin_unit_of_work_for_reading(request, caller)
     payer = await load_payer(work, provider)
-    returned_cases = await find_cases_whose_account_bounced_payment(work, provider, payer.today)
+    warnings = await build_warning_of_open_reviews(work.store, provider)
+    if returned_cases := await find_cases_whose_account_bounced_payment(work, provider, payer.today):
+        warnings["returned_cases"] = returned_cases
     offers = offer_provider_payment_commands(
-        payer, await build_payment_totals_response(work, payer, language), returned_cases, language
+        payer, await build_payment_totals_response(work, payer, language), warnings, language
     )
     commands = await add_confirmation_commands(
         work, caller, provider, offers, lambda queued: not CONFIRMABLE_BY_KIND[queued.kind].concerns_one_case, language

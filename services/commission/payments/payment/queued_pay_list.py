@@ -16,6 +16,7 @@ from services.commission.benefits.entitlement.payee import (
 )
 from services.commission.benefits.entitlement.payer import load_payer
 from services.commission.benefits.entitlement.payout import Payout, describe_payouts
+from services.commission.decisions.review.projections import build_warning_of_open_reviews
 from services.commission.payments.payment.handlers import (
     find_cases_whose_account_bounced_payment,
     load_queued_pay_list_payments,
@@ -46,6 +47,7 @@ async def _describe_pay_list(
     payer, numbers = await load_payer(work, request.proposal.provider), {p.case.registered.number for p in drawn}
     returned = numbers.intersection(await find_cases_whose_account_bounced_payment(work, payer.code, payer.today))
     warning = {"returned_cases": tuple(sorted(returned))} if returned else {}
+    warning |= await build_warning_of_open_reviews(work.store, payer.code)
     recipients = sum(bool(payment.sums) for payment in drawn)
     return {"recipients": recipients, **left_off, **describe_payouts(drawn), **warning}
 
@@ -60,7 +62,8 @@ async def _list_payees(work: UnitOfWork, request: ConfirmationRequest, page: int
 
 def _build_payee_line(payment: Payout, language: Language) -> ConfirmationLineResponse:
     case, entitlement = payment.case, payment.entitlement
-    payee, sent = get_payee(case, entitlement), entitlement.sent_payments
+    payee = get_payee(case, entitlement)
+    sent = [one for one in entitlement.sent_payments if one.to]  # An imported payment names no account.
     return ConfirmationLineResponse(
         application=case.application,
         entitlement=entitlement.key,
