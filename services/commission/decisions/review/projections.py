@@ -5,13 +5,12 @@ from datetime import date
 from typing import NamedTuple
 from uuid import UUID
 
-from asyncpg import UndefinedTableError
-
 from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.grant_coverage import list_streams_of_rivals
 from services.commission.benefits.entitlement.indexation import compute_digest_of_figure_files
 from services.commission.benefits.entitlement.recipient import BenefitRecipient
 from services.commission.benefits.recipient_list.granting import get_benefit_occasion_date
+from services.commission.benefits.review_table import fetch_reviews
 from services.commission.decisions.determination.handlers import OFFICIAL_DECISION_STEP_KIND
 from services.commission.decisions.recalculation.corrected_index import get_day_of_decision
 from services.commission.decisions.review.causes import CauseKind
@@ -31,19 +30,8 @@ from shared.contracts.hearing import RefusalIntended
 from shared.contracts.intake import ApplicantErased, ApplicationRefused, FigureSet
 from shared.contracts.payment_orders import PaymentConfirmed
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.kernel.projections.sequential import SequentialTables
 from shared.kernel.store.event_store import EventRow, EventStore
 
-CREATE_TABLE_SQL = """drop table if exists views.benefit_reviews;
-create table views.benefit_reviews(
-  subject text primary key, provider text not null, office text not null, number text not null, kinds text[] not null,
-  can_be_raised boolean not null, sources text[] not null, figures text not null, figure_entries int not null,
-  last_figure_day date not null, files_digest text not null
-);
-create index on views.benefit_reviews(provider, number) where kinds <> '{}';
-create index on views.benefit_reviews using gin(sources) with (fastupdate = off);
-create index on views.benefit_reviews(figures, last_figure_day)"""
-REVIEW_TABLES = SequentialTables("benefit_reviews", 2, CREATE_TABLE_SQL)
 DELETE_ROWS_SQL = "delete from views.benefit_reviews where subject = any($1::text[])"
 INSERT_ROW_SQL = "insert into views.benefit_reviews values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)"
 COUNT_ROWS_SQL = "select count(*) from views.benefit_reviews"
@@ -61,12 +49,6 @@ TO_RAISE_SQL = (
     "select subject from views.benefit_reviews where kinds <> '{}' and provider = $1 and can_be_raised"
     " order by number, subject limit $2"
 )
-MAY_FALL_SQL = (
-    "select number from views.benefit_reviews where kinds <> '{}' and provider = $1 and not can_be_raised"
-    " and kinds && '{member-reported,figure-corrected,recalculation-not-repeated,answer-not-carried-on}'"
-    " order by number limit $2"
-)
-MAX_BENEFITS_PER_WARNING = 20
 MAX_BENEFITS_PER_ORDER = 10_000
 DECIDING_EVENTS = frozenset(
     event.name() for event in (ApplicationDetermined, ApplicationDecided, ApplicationRefused, RefusalIntended)
@@ -160,28 +142,14 @@ async def query_open_reviews(
     store: EventStore, offices: list[str], limit: int, skip: int
 ) -> dict[UUID, list[CauseKind]]:
     query = f"select subject, kinds {FROM_OPEN_SQL} order by number, subject limit $2 offset $3"
-    return {UUID(row["subject"]): row["kinds"] for row in await _fetch(store, query, offices, limit, skip)}
+    return {UUID(row["subject"]): row["kinds"] for row in await fetch_reviews(store, query, offices, limit, skip)}
 
 
 async def count_open_reviews(store: EventStore, offices: list[str]) -> int:
-    return sum(row["count"] for row in await _fetch(store, f"select count(*) {FROM_OPEN_SQL}", offices))
+    return sum(row["count"] for row in await fetch_reviews(store, f"select count(*) {FROM_OPEN_SQL}", offices))
 
 
 async def query_benefits_to_raise(store: EventStore, provider: str) -> tuple[UUID, ...]:
-    return tuple(UUID(row["subject"]) for row in await _fetch(store, TO_RAISE_SQL, provider, MAX_BENEFITS_PER_ORDER))
-
-
-async def build_warning_of_open_reviews(store: EventStore, provider: str) -> dict[str, tuple[str, ...]]:
-    """Return a form's line with the first benefits whose review may lower them, if there are any."""
-    numbers = [row["number"] for row in await _fetch(store, MAY_FALL_SQL, provider, MAX_BENEFITS_PER_WARNING + 1)]
-    if len(numbers) > MAX_BENEFITS_PER_WARNING:
-        numbers[-1] = "…"
-    return {"under_review": tuple(numbers)} if numbers else {}
-
-
-async def _fetch(store: EventStore, query: str, *args: object) -> Sequence[EventRow]:
-    """The table is missing until the subscription has started for the first time."""
-    try:
-        return await store.pool.fetch(query, *args)
-    except UndefinedTableError:
-        return []
+    return tuple(
+        UUID(row["subject"]) for row in await fetch_reviews(store, TO_RAISE_SQL, provider, MAX_BENEFITS_PER_ORDER)
+    )

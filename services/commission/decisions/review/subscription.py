@@ -5,8 +5,9 @@ from collections.abc import Iterable
 from contextlib import suppress
 
 from services.commission.benefits.entitlement.indexation import compute_digest_of_figure_files
+from services.commission.benefits.review_table import REVIEW_TABLES
 from services.commission.decisions.review import projections
-from services.commission.decisions.review.projections import REVIEW_TABLES, ReviewRow, project_review
+from services.commission.decisions.review.projections import ReviewRow, project_review
 from shared.kernel.checks.finding import ConsistencyProblem
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
