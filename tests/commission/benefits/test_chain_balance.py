@@ -196,3 +196,8 @@ def test_negative_amount_takes_nothing() -> None:
 
 def test_chain_without_its_successor_still_shows_what_is_due() -> None:
     assert find_debts_and_due(build_case([60, 60], paid=[60], is_replaced=True)) == ([0], [0, 60, 0])
+
+
+def test_refunded_repayment_settles_no_later_debt() -> None:
+    cases = stop(JANUARY, build_case([60], paid=[60], repaid=10), build_case([100], paid=[40], refunded=[10]))
+    assert find_debts_and_due(*cases) == ([60, 40], [0, 0, 0])

@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
-from itertools import pairwise
+from itertools import combinations, pairwise
 
 from services.commission.benefits.entitlement.case_balance import CaseBalance, ChainShare
 from services.commission.benefits.entitlement.monthly_sums import ZERO, MonthlySums, add, cap, deduct, take, total
@@ -22,7 +22,7 @@ def balance_chain(cases: Sequence[CaseBalance]) -> list[CaseBalance]:
         balanced.append(_allow_what_is_kept(placed.case, earlier, placed.kept))
         earlier = add(earlier, deduct(placed.counted, balanced[-1].repaid_within_grant))
     balanced.append(replace(newest.case, share=ChainShare(earlier), is_replaced=False))
-    return _pool_repayments(_pool_write_offs(balanced))
+    return _pool_repayments(_settle_refunds(_pool_write_offs(balanced)))
 
 
 def balance_with_sums(cases: Sequence[CaseBalance], granted: MonthlySums) -> list[CaseBalance]:
@@ -148,6 +148,22 @@ def _pool_write_offs(cases: Sequence[CaseBalance]) -> list[CaseBalance]:
         pooled.append(replace(case, share=case.share._replace(forgiven_elsewhere=moved)) if moved else case)
         pool = deduct(pool, moved)
     return pooled
+
+
+def _settle_refunds(cases: Sequence[CaseBalance]) -> list[CaseBalance]:
+    """A repayment that a successor has refunded settles no new debt of the case that recorded it."""
+    settled = list(cases)
+    for repaying, refunding in combinations(range(len(cases)), 2):
+        moved = min(-_sum_open_refund(settled[repaying]), _sum_open_refund(settled[refunding]))
+        if moved > 0:
+            settled[repaying] = _move_repayment(settled[repaying], -moved)
+            settled[refunding] = _move_repayment(settled[refunding], moved)
+    return settled
+
+
+def _sum_open_refund(case: CaseBalance) -> Decimal:
+    """It is negative if the case has got back more than it has refunded."""
+    return total(cap(case.refunded, case.claimed)) - case.given_back
 
 
 def _pool_repayments(cases: Sequence[CaseBalance]) -> list[CaseBalance]:
