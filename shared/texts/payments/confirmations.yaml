@@ -31,7 +31,7 @@ commands:
       why: {title: {kk: "Не болды", ru: "Что произошло", en: "What happened"}}
       reason: {title: {kk: "Себебі", ru: "Причина", en: "Reason"}}
       decided_total:
-        title: {kk: "Барлық қайта есептеулерге дейін, теңге", ru: "Было до всех перерасчётов, тенге", en: "Total before any recalculation, tenge"}
+        title: {kk: "Шешім бойынша барлығы, теңге", ru: "Всего по решению, тенге", en: "Total of the decision, tenge"}
         format: money
       raised_by:
         title: {kk: "Оның ішінде расталмаған үстеме, теңге", ru: "В том числе неподтверждённая прибавка, тенге", en: "Of that, the unconfirmed raise, tenge"}
