@@ -97,13 +97,19 @@ def list_periods(
     return periods
 
 
-def find_subjects_of_month(chain: Sequence[CaseGrant], month: date) -> dict[str, str]:
-    """Return whom a month's payment is for. One that a successor has kept is for those of the cancelled decision."""
-    case, gives, answers = chain[-1]
+def find_origin_of_payment(chain: Sequence[CaseGrant], month: date) -> tuple[CaseGrant, date]:
+    """Return the grant that calculated a month's payment, and the month whose answers it used."""
+    gives = chain[-1].gives
     month = month if gives.every else date.max
     made = [payment for payment in gives.schedule or () if payment.month <= month]
     if made and made[-1].kept and len(chain) > 1:
-        return find_subjects_of_month(chain[:-1], month)
+        return find_origin_of_payment(chain[:-1], month)
+    return chain[-1], month
+
+
+def find_subjects_of_month(chain: Sequence[CaseGrant], month: date) -> dict[str, str]:
+    """Return whom a month's payment is for. One that a successor has kept is for those of the cancelled decision."""
+    (case, gives, answers), month = find_origin_of_payment(chain, month)
     definition = get_benefit_definition(case.procedure, gives)
     if definition.once_for and not answers and list_calculations_in_force(case):
         answers = find_calculation_of_month(case, month).answers

@@ -192,6 +192,18 @@ async def test_second_successor_repeats_a_members_coming_and_going(district: Dis
     assert await follow_review(district, successor) == [60, 100, 60]
 
 
+@pytest.mark.parametrize("was_reviewed", [False, True])
+async def test_death_opens_a_review_of_a_sum_that_a_successor_kept(district: District, was_reviewed: bool) -> None:
+    family = await grant_family(district)
+    await recalculate(district, family, 4, SPOUSE, CHILD, NEWBORN)
+    successor = await replace_grant(district, family, "help")
+    if was_reviewed:
+        assert await keep(district, successor) is None
+    await district.record_circumstance(NEWBORN, "2016-04-18")
+    assert "member-reported" in await list_causes(district)
+    assert await follow_review(district, successor) == [60, 60, 60]
+
+
 async def test_head_raises_all_benefits_in_batches(district: District, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(indexation, "MAX_BENEFITS_INDEXED_PER_COMMIT", 1)
     monkeypatch.setattr(subscription, "MAX_BENEFITS_PER_COMMIT", 2)

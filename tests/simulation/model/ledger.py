@@ -136,8 +136,8 @@ class Ledger:
         }
         for month in decider.chain.entitled:
             for person, stop in self.reports:
-                is_member = person in decision.get_family(month).people[1:]
-                if is_member and stop.ground == "death" and stop.month < month:
+                is_member = person in {*decision.get_family(month).people, *decision.get_people(month)}
+                if is_member and person != decider.chain.applicant and stop.ground == "death" and stop.month < month:
                     causes.add(f"the member {person} has died")
             if (
                 month in decision.provisional

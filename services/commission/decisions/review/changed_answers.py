@@ -32,7 +32,7 @@ class AnswerHistory:
     """Replays a benefit's recalculations. It keeps each month's facts, and the values that the month should have got.
 
     A recalculation before the `late_start` applies only until then. A member whom it leaves out was covered elsewhere,
-    and rightly stays in the later months.
+    and rightly stays in the later months. `kept_members` are those for whom a month keeps a cancelled decision's sum.
     """
 
     def __init__(
@@ -43,6 +43,7 @@ class AnswerHistory:
         self.decided = decided
         self.facts = dict.fromkeys(months, decided)
         self.changes: list[tuple[Facts, Recalculation]] = []
+        self.kept_members: dict[date, dict[str, Relative]] = {}
         self._starts: list[date] = []
         self._expected: dict[date, dict[FactKey, _Expected]] = {month: {} for month in months}
 

@@ -4,6 +4,8 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from datetime import date
 
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.grant_coverage import load_grants
 from services.commission.benefits.entitlement.payer import PayingProvider, load_payer
 from services.commission.benefits.entitlement.recipient import BenefitRecipient, ReasonToStopBenefits
 from services.commission.benefits.entitlement.updates import load_benefit_recipients
@@ -12,6 +14,8 @@ from services.commission.decisions.review.causes import Cause, CauseKind
 from services.commission.decisions.review.changed_answers import AnswerHistory
 from shared.calendar.deadline import add_months
 from shared.case.case import Case
+from shared.case.money.coverage import find_origin_of_payment
+from shared.case.money.recalculations import find_household_of_month
 from shared.contracts.intake import Relative
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.form_fields import HOUSEHOLD_ROWS_CODE
@@ -20,7 +24,17 @@ from shared.procedure.form_fields import HOUSEHOLD_ROWS_CODE
 def collect_members(history: AnswerHistory) -> dict[str, Relative]:
     """Return everybody who was a member at some time, by pseudonym."""
     versions = [facts for before, change in history.changes for facts in (before, change.facts)]
-    return {member.mark: member for facts in (*versions, history.decided) for member in list_members(facts)}
+    kept = {mark: member for members in history.kept_members.values() for mark, member in members.items()}
+    return kept | {member.mark: member for facts in (*versions, history.decided) for member in list_members(facts)}
+
+
+async def load_kept_members(work: UnitOfWork, case: Case, entitlement: Entitlement) -> dict[date, dict[str, Relative]]:
+    chain = await load_grants(work, case, entitlement)
+    members = {}
+    for payment in (one for one in entitlement.gives.schedule or () if one.kept):
+        grant, month = find_origin_of_payment(chain, payment.month)
+        members[payment.month] = {member.mark: member for member in find_household_of_month(grant.case, month)}
+    return members
 
 
 async def find_member_causes(
@@ -54,7 +68,7 @@ class _MemberReports:
         """The official names the first month without the member: that of the circumstance, or the next."""
         for reason in (reason for reason in self._list_standing() if reason.since <= last_day):
             first = reason.since.replace(day=1)
-            months = [month for month, facts in self.facts.items() if month >= first and self.row in facts]
+            months = [month for month in self.facts if month >= first and self._is_paid_for(month)]
             if months != [first] or add_months(first, 1) not in self.facts:
                 yield self._build_cause("member-reported", reason, {month: {self.row: None} for month in months})
 
@@ -74,6 +88,9 @@ class _MemberReports:
                 months = (month for month in self.facts if (arose if lifting.mistaken else lifted) <= month < until)
                 edits = {month: row for month in months if self.row not in self.facts[month]}
                 yield self._build_cause("report-withdrawn", reason, edits)
+
+    def _is_paid_for(self, month: date) -> bool:
+        return self.row in self.facts[month] or self.member.mark in self.history.kept_members.get(month, {})
 
     def _list_standing(self) -> list[ReasonToStopBenefits]:
         """Leave out a temporary circumstance from before the person joined, because officials then saw newer facts."""

@@ -18,7 +18,7 @@ from services.commission.decisions.review.domain import ReviewLog
 from services.commission.decisions.review.figures import check_figures
 from services.commission.decisions.review.left_out import find_causes_in_months_left_out
 from services.commission.decisions.review.lists import find_benefit_of_list, find_causes_of_list
-from services.commission.decisions.review.members import collect_members, find_member_causes
+from services.commission.decisions.review.members import collect_members, find_member_causes, load_kept_members
 from services.commission.decisions.review.refused import find_calculation_behind_refusal, find_causes_of_refusal
 from shared.case.case import Case
 from shared.case.disputes.complaints import list_quashed_reductions
@@ -89,6 +89,7 @@ async def load_review(work: UnitOfWork, case: Case) -> Review:
     review = Review(await load_review_log(work, case), stopped_since=entitlement.benefit_stopped_since or date.max)
     if gives.schedule is not None:
         history = await _replay_answers(work, case, gives)
+        history.kept_members = await load_kept_members(work, case, entitlement)
         await _add_changed_facts(work, case, review, history, date.max if gives.every else get_day_of_decision(case))
         review.add_causes(await find_causes_in_months_left_out(work, case, entitlement, review.facts))
     has_changed_facts = bool(review.causes)
@@ -121,12 +122,17 @@ async def load_review_log(work: UnitOfWork, case: Case) -> ReviewLog:
 async def _add_changed_facts(
     work: UnitOfWork, case: Case, review: Review, history: AnswerHistory, last_day: date
 ) -> None:
-    """Causes can cancel each other out, for example if the cancelled case removed a member who is alive after all."""
+    """Causes can cancel each other out, for example if the cancelled case removed a member who is alive after all.
+
+    A kept sum does not follow the month's facts, so it is outdated even if those already lack a reported member.
+    """
     review.facts = dict(history.facts)
     review.members = list(collect_members(history))
     review.add_causes(history.iter_causes())
     review.add_causes(await find_member_causes(work, case, history, review.facts, last_day))
     outdated = {month for month, facts in review.facts.items() if facts != history.facts[month]}
+    reported = {month for cause in review.causes if cause.kind == "member-reported" for month in cause.edits}
+    outdated |= reported.intersection(history.kept_members)
     review.causes = [
         replace(cause, edits={month: edits for month, edits in cause.edits.items() if month in outdated})
         for cause in review.causes
