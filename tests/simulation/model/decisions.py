@@ -202,7 +202,8 @@ class Decider:
         for month in (month for month in months if since <= month < end):
             decision.kept_people.pop(month, None)
             decision.kept_sums.pop(month, None)
-            if added & self.find_covered_elsewhere(decision, month) and (month in current.sums or not is_refused):
+            stays_unpaid = is_refused or (month in current.left_out and month > current.start)
+            if added & self.find_covered_elsewhere(decision, month) and (month in current.sums or not stays_unpaid):
                 raise Objection("another grant covers an added member")
             decision.left_out.discard(month)
             if not is_refused and self.is_taken(decision, month):
