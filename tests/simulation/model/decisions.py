@@ -81,6 +81,8 @@ class Decider:
             decision.sums[slot] = before.sums[slot]
             decision.kept_people[slot] = before.get_people(slot)
             decision.kept_sums[slot] = before.sums[slot]
+            if slot in decision.left_out and not self._has_line(slot):
+                decision.provisional.add(slot)
             if before.sums[slot] > decision.count * (decision.mci or 0):
                 decision.mci = None
         if (rest := promised - sum(decision.sums.values())) > 0:
@@ -163,12 +165,21 @@ class Decider:
     def index(self) -> None:
         """If the formula fails in one of a period's provisional months, they all stay provisional."""
         decision = self.chain.decisions[-1]
+        decision.provisional -= {
+            month for month in decision.kept_sums if self._has_line(month) and self._is_frozen(month)
+        }
         for start, end in pairwise([*sorted(decision.families), date.max]):
             months = [month for month in decision.provisional if start <= month < end]
             with suppress(Objection):
                 for month in months:
                     self._calculate_month(decision, month)
                 self.calculate(decision, [month for month in months if self._has_line(month)])
+
+    def _is_frozen(self, month: date) -> bool:
+        """The formula must not replace a kept sum if it would add a person whom another grant covers."""
+        decision = self.chain.decisions[-1]
+        added = set(decision.get_family(month).people) - decision.get_people(month)
+        return bool(added & self.find_covered_elsewhere(decision, month))
 
     def calculate(self, decision: Decision, months: list[date]) -> None:
         for month in months:
@@ -275,7 +286,7 @@ class Decider:
             present = self.find_figures(decision, month)
             if not self._has_line(month):  # A newer provisional line is no correction.
                 present = used if month in decision.kept_sums else present._replace(line=used.line)
-            if present != used:
+            if present != used and not self._is_frozen(month):
                 with suppress(Objection):
                     difference = self._calculate_month(decision, month) - decision.sums[month]
                     if difference > 0 or (difference and month not in decision.kept_sums):

@@ -32,6 +32,7 @@ from shared.case.money.coverage import (
     Slot,
     find_all_subjects,
     find_subjects,
+    find_subjects_of_month,
     list_periods,
     select_months_to_leave_out,
 )
@@ -75,6 +76,25 @@ async def load_case_answers(work: UnitOfWork, case: Case) -> dict[str, str]:
 
 def collect_covered_months(grants: Iterable[EarlierGrant]) -> set[date]:
     return {month for grant in grants for month in grant.covered_months}
+
+
+async def find_kept_months_with_moved_members(
+    work: UnitOfWork, case: Case, entitlement: Entitlement, grants: Iterable[EarlierGrant]
+) -> set[date]:
+    """Return the months whose kept sum is not for somebody whom the successor lists, and whom other `grants` cover.
+
+    The successor's formula counts that person, so a new figure must not let it replace these sums.
+    """
+    gives = entitlement.gives
+    definition = get_benefit_definition(case.procedure, gives)
+    chain = await load_grants(work, case, entitlement)
+    barred = {slot for grant in grants for slot in grant.barred}
+    months = set()
+    for month in (payment.month for payment in gives.schedule or () if payment.kept):
+        periods = list_periods(definition, gives, [month], get_year_of_grant(case))
+        if {slot.subject for slot in barred if slot.period in periods}.difference(find_subjects_of_month(chain, month)):
+            months.add(month)
+    return months
 
 
 async def require_no_overlapping_grant(

@@ -11,7 +11,11 @@ from uuid import UUID
 from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.chain_balance import list_months_of_added_excess
 from services.commission.benefits.entitlement.domain import Entitlement
-from services.commission.benefits.entitlement.earlier_grants import collect_covered_months, find_earlier_grants
+from services.commission.benefits.entitlement.earlier_grants import (
+    collect_covered_months,
+    find_earlier_grants,
+    find_kept_months_with_moved_members,
+)
 from services.commission.benefits.entitlement.indexation_queue import list_provisional_months, load_indexation_queue
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.schedule import (
@@ -145,10 +149,12 @@ async def _index_months(
         gives, create_recalculator(case, used, used.answers, entered, months.__contains__), used.starts_on
     )
     household = find_household_of_month(case, min(months, default=date.min))
-    covered = collect_covered_months(await find_earlier_grants(work, case, definition, used.answers, household))
+    grants = await find_earlier_grants(work, case, definition, used.answers, household)
+    frozen = await find_kept_months_with_moved_members(work, case, entitlement, grants)
+    calculated = [payment for payment in calculated if payment.month not in frozen]
     # A stopped month is indexed even if another grant has taken it, because it may still be resumed.
     own = entitlement.months_covered_by_benefit | list_covered_months(gives, entitlement.months)
-    payable = select_payable_months(case, definition, calculated, covered - own)
+    payable = select_payable_months(case, definition, calculated, collect_covered_months(grants) - own)
     known = {payment.month: payment for payment in payable if not payment.provisional}
     for minimum in gives.schedule or ():
         if minimum.kept and minimum.month in known and Decimal(minimum.sum) >= Decimal(known[minimum.month].sum):

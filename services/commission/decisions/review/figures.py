@@ -6,12 +6,17 @@ from datetime import date
 from decimal import Decimal
 
 from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.earlier_grants import (
+    find_earlier_grants,
+    find_kept_months_with_moved_members,
+)
 from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTACLES, replace_schedule
 from services.commission.decisions.recalculation.calculation import recalculate_from_month, split_into_periods
 from services.commission.decisions.recalculation.corrected_index import apply_corrected_index, get_day_of_decision
 from services.commission.decisions.recalculation.refusals import MonthOutsideBenefit
 from services.commission.decisions.review.causes import Cause, CauseKind
 from shared.case.case import Case
+from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.figures import load_entered_reference_amounts
 from shared.case.money.payment_status import get_granted_sum_by_month
 from shared.case.money.recalculations import (
@@ -131,10 +136,13 @@ async def _check_period(
     payments = {payment.month: payment for payment in present.schedule or ()}
     sums = get_granted_sum_by_month(gives)
     provisional = {payment.month for payment in gives.schedule or () if payment.provisional}
+    definition = get_benefit_definition(case.procedure, gives)
+    grants = await find_earlier_grants(work, case, definition, calculation.answers, household)
+    frozen = await find_kept_months_with_moved_members(work, case, entitlement, grants)
     for month, figures in changed.items():
         corrected = [figure for figure in figures if not figure.provisional]
         if month in payments and payments[month].kept:  # Only a final sum replaces it. Earlier releases indexed none.
-            corrected = [] if month in provisional else list(figures)
+            corrected = [] if month in provisional | frozen else list(figures)
         if corrected and (difference := _find_difference(payments.get(month), sums.get(month, Decimal(0)))):
             check.only_raises &= difference > 0
             payments |= {payment.month: payment for payment in gives.schedule or () if payment.month == month}

@@ -1,0 +1,21 @@
+- {do: register, at: counter calculated, enter: {applicant.number: person-1, household: [person-2]}, name: A}
+- {do: file-report, at: expertise A}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: recalculate-benefit, at: commission A, enter: {since: day+60, household: [], announce: true}}
+- {do: waive-hearing, by: applicant, at: intake A}
+- {do: recalculate-benefit, at: commission A, enter: {since: day+60, household: [], announce: false}}
+- {do: register, at: counter calculated, enter: {applicant.number: person-5, household: []}, name: B}
+- {do: file-report, at: expertise B}
+- {do: grant-service, at: commission B}
+- {do: notify, at: notification B}
+- {do: recalculate-benefit, at: commission B, enter: {since: day+60, household: [person-2]}}
+- {do: complain, by: applicant, at: intake A, enter: {about: decision}}
+- {do: satisfy-complaint, at: intake A}
+- {do: file-report, at: expertise A2}
+- {do: grant-service, at: commission A2}
+- {do: notify, at: notification A2}
+- {do: keep-benefit, at: commission A2}
+- {do: figure, enter: {days: 60, tenge: '37060'}}
+- {do: figure, enter: {days: 0, tenge: '39000.50'}}
+- {do: apply-corrected-figures, at: reviews}
