@@ -21,7 +21,7 @@ from shared.case.case import Case
 from shared.case.entered_answers import AnswersNotValid, require_answers_fit_event
 from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.figures import load_entered_reference_amounts
-from shared.case.money.payment_status import list_payment_months
+from shared.case.money.payment_status import list_covered_months, list_payment_months
 from shared.case.money.recalculations import (
     find_calculation_of_month,
     find_household_of_month,
@@ -48,10 +48,13 @@ async def recalculate_from_month(
     written: Mapping[str, str] | None,
     household: tuple[Relative, ...],
     until: date = date.max,
+    *,
+    keeps_stopped_months: bool = False,
 ) -> tuple[Giving, Calculation]:
     """Return the whole benefit with its new payments, and their calculation. Months from `until` keep their sums.
 
     A ground of refusal that has come to hold ends those payments. One that the decision had departed from does not.
+    A stopped month that another grant has taken loses its sum, unless the caller `keeps_stopped_months`.
     Raises AnswersNotValid, HouseholdDiffersFromRows, MonthOutsideBenefit or one of `CALCULATION_OBSTACLES`.
     """
     gives, definition = entitlement.gives, get_benefit_definition(case.procedure, entitlement.gives)
@@ -79,6 +82,8 @@ async def recalculate_from_month(
     if since not in list_payment_months(gives) and (isinstance(months, Unknown) or since not in months):
         raise MonthOutsideBenefit
     covered = collect_covered_months(await find_earlier_grants(work, case, definition, answers, household))
+    if keeps_stopped_months:
+        covered -= list_covered_months(gives, entitlement.months)
     payable = select_payable_months(case, definition, payments, covered - entitlement.months_covered_by_benefit)
     kept = (payment for payment in gives.schedule or () if not since <= payment.month < until)
     return replace_schedule(gives, [*kept, *payable]), calculation

@@ -63,7 +63,7 @@ async def plan_undoing(
         household = list_members(facts)
         answers = build_answers(case.procedure.form, facts)
         calculated, calculation = await recalculate_from_month(
-            work, case, entitlement, since, answers, household, until
+            work, case, entitlement, since, answers, household, until, keeps_stopped_months=True
         )
         restored = [payment for payment in _choose_payments(calculated, earlier) if since <= payment.month < until]
         gives = _raise_payments(gives, await _leave_out_months_granted_anew(work, case, entitlement, answers, restored))

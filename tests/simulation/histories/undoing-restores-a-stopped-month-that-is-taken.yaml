@@ -1,0 +1,14 @@
+- {do: register, at: counter calculated, enter: {applicant.number: person-2, household: [person-3, person-4]}, name: A}
+- {do: file-report, at: expertise A}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: recalculate-benefit, at: commission A, enter: {household: [], announce: true}}
+- {do: waive-hearing, by: applicant, at: intake A}
+- {do: recalculate-benefit, at: commission A, enter: {household: [], announce: false}}
+- {do: stop-payments, at: benefit A, enter: {ground: moved-away}}
+- {do: register, at: counter calculated, enter: {applicant.number: person-5, household: [person-2, person-4]}, name: B}
+- {do: file-report, at: expertise B}
+- {do: grant-service, at: commission B}
+- {do: complain, by: applicant, at: intake A, enter: {about: reduction}}
+- {do: satisfy-complaint, at: intake A}
+- {do: undo-reduction, at: commission A}
