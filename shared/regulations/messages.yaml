@@ -169,9 +169,9 @@ reduction-intended:
   values: [number, sum, debt, "until:instant", reasons]
   title: {kk: "Көмегіңіз азаюы мүмкін. Қарсылық білдіре аласыз", ru: "Помощь могут уменьшить. Вы можете возразить", en: "We intend to reduce your benefit. You may object"}
   text:
-    kk: "Біз № {number} өтініш бойынша көмекті қайта есептеуді жоспарлап отырмыз. Төлемдер мынадай болады: {sum}. Онда төленген ақшадан {debt} теңгені қайтару қажет болады. Шешімге дейін бұрынғы сомалар төленеді. Көмек азайтылса, артық төленгенді қайтару қажет болады. Бұл түпкілікті шешім емес. Кабинетте не мекемеде қарсылық білдіру мерзімі: {until:instant}. Себептері: {reasons}"
-    ru: "Мы намерены пересчитать помощь по заявлению № {number}. Выплаты станут такими: {sum}. Тогда из уже выплаченного придётся вернуть {debt} тенге. До решения выплаты идут в прежнем размере. Если помощь уменьшат, лишнее придётся вернуть. Это не окончательное решение. Возразить в кабинете или в учреждении можно до этого срока: {until:instant}. Причины: {reasons}"
-    en: "We intend to recalculate the benefit under application {number}. The payments would be: {sum}. You would have to repay {debt} tenge of what was already paid. The old sums are paid until the decision. If the benefit is reduced, you must repay the excess. This is not the final decision. You may object until {until:instant}, in your cabinet or at the counter. Reasons: {reasons}"
+    kk: "Біз № {number} өтініш бойынша көмекті қайта есептеуді жоспарлап отырмыз. Төлемдер мынадай болады: {sum}. Онда төленген ақшадан {debt} теңгені қайтару қажет болады. Шешімге дейін көмектің мөлшері өзгермейді. Көмек азайтылса, артық төленгенді қайтару қажет болады. Бұл түпкілікті шешім емес. Кабинетте не мекемеде қарсылық білдіру мерзімі: {until:instant}. Себептері: {reasons}"
+    ru: "Мы намерены пересчитать помощь по заявлению № {number}. Выплаты станут такими: {sum}. Тогда из уже выплаченного придётся вернуть {debt} тенге. До решения размер помощи не меняется. Если помощь уменьшат, лишнее придётся вернуть. Это не окончательное решение. Возразить в кабинете или в учреждении можно до этого срока: {until:instant}. Причины: {reasons}"
+    en: "We intend to recalculate the benefit under application {number}. The payments would be: {sum}. You would have to repay {debt} tenge of what was already paid. The sums do not change until the decision. If the benefit is reduced, you must repay the excess. This is not the final decision. You may object until {until:instant}, in your cabinet or at the counter. Reasons: {reasons}"
 reduction-dropped:
   title: {kk: "Көмегіңіз азаймайды", ru: "Помощь не уменьшится", en: "Your benefit is not reduced"}
   text:
@@ -363,9 +363,9 @@ benefit-recalculated:
   values: [sum, owed, withheld, reasons]
   title: {kk: Көмек қайта есептелді, ru: Помощь пересчитана, en: Your benefit has been recalculated}
   text:
-    kk: "Енді төлемдер мынадай: {sum}. Артық төленген, қайтарылуға тиіс сома: {owed} теңге. Өзіңіз қайтармасаңыз, {withheld} теңге осы көмектің келесі төлемдерінен ұсталады. Себептері: {reasons}"
-    ru: "Теперь выплаты такие: {sum}. Излишне выплачено и подлежит возврату: {owed} тенге. Если не вернёте сами, {withheld} тенге удержат из следующих выплат этой помощи. Причины: {reasons}"
-    en: "The payments are now: {sum}. Overpaid, to be repaid: {owed} tenge. Unless you repay it, {withheld} tenge will be withheld from the next payments of this benefit. Reasons: {reasons}"
+    kk: "Енді төлемдер мынадай: {sum}. Артық төленген, қайтарылуға тиіс сома: {owed} теңге. Өзіңіз қайтармасаңыз, осы көмектің келесі төлемдері болса, олардан {withheld} теңгеге дейін ұсталады. Себептері: {reasons}"
+    ru: "Теперь выплаты такие: {sum}. Излишне выплачено и подлежит возврату: {owed} тенге. Невозвращённое (до {withheld} тенге) удержат из следующих выплат этой помощи, если они будут. Причины: {reasons}"
+    en: "The payments are now: {sum}. Overpaid, to be repaid: {owed} tenge. Unless you repay it, up to {withheld} tenge will be withheld from the next payments of this benefit, if there are any. Reasons: {reasons}"
 benefit-recalculated-to-nothing:
   values: [owed, reasons]
   title: {kk: Қайта есептеуден кейін көмек тиесілі емес, ru: После перерасчёта помощь не положена, en: After a recalculation no benefit is due}
@@ -377,9 +377,9 @@ benefit-indexed:
   values: [sum, owed, withheld]
   title: {kk: Көмек жаңа көрсеткіш бойынша қайта есептелді, ru: Помощь пересчитана по новому показателю, en: Your benefit follows the new figure}
   text:
-    kk: "Есепте қолданылған көрсеткіш нақтыланды. Енді төлемдер мынадай: {sum}. Артық төленген, қайтарылуға тиіс сома: {owed} теңге. Өзіңіз қайтармасаңыз, {withheld} теңге осы көмектің келесі төлемдерінен ұсталады."
-    ru: "Показатель, взятый для расчёта, уточнён. Теперь выплаты такие: {sum}. Излишне выплачено и подлежит возврату: {owed} тенге. Если не вернёте сами, {withheld} тенге удержат из следующих выплат этой помощи."
-    en: "A figure that the calculation used has been updated. The payments are now: {sum}. Overpaid, to be repaid: {owed} tenge. Unless you repay it, {withheld} tenge will be withheld from the next payments of this benefit."
+    kk: "Есепте қолданылған көрсеткіш нақтыланды. Енді төлемдер мынадай: {sum}. Артық төленген, қайтарылуға тиіс сома: {owed} теңге. Өзіңіз қайтармасаңыз, осы көмектің келесі төлемдері болса, олардан {withheld} теңгеге дейін ұсталады."
+    ru: "Показатель, взятый для расчёта, уточнён. Теперь выплаты такие: {sum}. Излишне выплачено и подлежит возврату: {owed} тенге. Невозвращённое (до {withheld} тенге) удержат из следующих выплат этой помощи, если они будут."
+    en: "A figure that the calculation used has been updated. The payments are now: {sum}. Overpaid, to be repaid: {owed} tenge. Unless you repay it, up to {withheld} tenge will be withheld from the next payments of this benefit, if there are any."
 grant-stopped:
   values: [ground, owed]
   title: {kk: Төлем тоқтатылды, ru: Выплаты прекращены, en: The payments have stopped}

@@ -20,15 +20,17 @@ REVIEW_TABLES = SequentialTables("benefit_reviews", 3, CREATE_TABLE_SQL)
 MAY_FALL_SQL = (
     "select number from views.benefit_reviews where kinds <> '{}' and provider = $1 and not can_be_raised"
     " and kinds && '{member-reported,figure-corrected,recalculation-not-repeated,answer-not-carried-on}'"
-    " order by number limit $2"
+    " and ($3::text[] is null or number = any($3)) order by number desc limit $2"
 )
 MAX_BENEFITS_PER_WARNING = 20
 
 
-async def build_warning_of_open_reviews(store: EventStore, provider: str) -> dict[str, tuple[str, ...]]:
-    """Return a form's line with the first benefits whose review may lower them, if there are any."""
+async def build_warning_of_open_reviews(
+    store: EventStore, provider: str, among: list[str] | None = None
+) -> dict[str, tuple[str, ...]]:
+    """Return a form's line with the newest benefits that a review may lower, if any. `among` limits their numbers."""
     numbers = [
-        row["number"] for row in await fetch_reviews(store, MAY_FALL_SQL, provider, MAX_BENEFITS_PER_WARNING + 1)
+        row["number"] for row in await fetch_reviews(store, MAY_FALL_SQL, provider, MAX_BENEFITS_PER_WARNING + 1, among)
     ]
     if len(numbers) > MAX_BENEFITS_PER_WARNING:
         numbers[-1] = "…"

@@ -50,7 +50,7 @@ reduction-state-open: {kk: "Көмекті азайту туралы хабар�
 reduction-state-refused: {kk: "Тыңдаудан кейін көмек қайта есептелді.", ru: "После заслушивания помощь пересчитана.", en: "The benefit was recalculated after the hearing."}
 reduction-from: {kk: "Азайтуға болатын уақыт", ru: "Уменьшение возможно с", en: "Reduction possible from"}
 reduction-debt: {kk: "Осы хабарламаға дейін төленген ақшадан қайтару қажет болады", ru: "Из выплаченного до этого сообщения придётся вернуть", en: "Paid before this announcement, and would have to be repaid"}
-reduction-warning: {kk: "Шешімге дейін бұрынғы сомалар төленеді. Көмек азайтылса, артық төленгенді қайтару қажет болады.", ru: "До решения выплаты идут в прежнем размере. Если помощь уменьшат, лишнее придётся вернуть.", en: "The old sums are paid until the decision. If the benefit is reduced, you must repay the excess."}
+reduction-warning: {kk: "Шешімге дейін көмектің мөлшері өзгермейді. Көмек азайтылса, артық төленгенді қайтару қажет болады.", ru: "До решения размер помощи не меняется. Если помощь уменьшат, лишнее придётся вернуть.", en: "The sums do not change until the decision. If the benefit is reduced, you must repay the excess."}
 reduction-payments: {kk: "Төлемдер мынадай болады", ru: "Выплаты станут такими", en: "The payments would be"}
 revocation-hearing: {kk: "Күшін жою алдындағы тыңдау", ru: "Заслушивание перед отменой", en: "The hearing before a cancellation"}
 revocation-we-intend: {kk: "Берілгеннің күшін жоюды жоспарлап отырмыз", ru: "Мы намерены отменить назначенное", en: "We intend to cancel your grant"}

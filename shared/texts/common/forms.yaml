@@ -86,7 +86,7 @@ fields:
     title: {kk: "Бір төлемнің мөлшері", ru: "Размер одной выплаты", en: "Amount of each payment"}
     hint: {kk: "Көмек түрінің шегі қалай жазылса, солай: АЕК не теңге. Шегі жазылмаса, бос қалдырыңыз", ru: "В МРП или тенге – как указан предел у вида помощи. Если предела нет, оставьте пустым", en: "In MCI or tenge, like the limit shown beside the benefit. Leave it empty if no limit is shown"}
   total: {title: {kk: "Барлығы, теңге", ru: "Всего, тенге", en: "Total, tenge"}, format: money}
-  under_review: {title: {kk: "Қайта қарауды күтеді, бірақ бұрынғы сомамен төленеді", ru: "Ждут пересмотра, но выплачиваются в прежнем размере", en: "Awaiting a review, but paid at their old sums"}}
+  under_review: {title: {kk: "Қайта қарауды күтеді, сомалары әзірге бұрынғыдай", ru: "Ждут пересмотра, суммы пока прежние", en: "Awaiting a review, and still at their old sums"}}
   withheld: {title: {kk: "Бұдан бөлек борыш есебіне ұсталады, теңге", ru: "Кроме того, удерживается в счёт долга, тенге", en: "Withheld for debts besides, tenge"}, format: money}
   overlooked: {title: {kk: "Ескерілмеген борыш, теңге", ru: "Неучтённый долг, тенге", en: "Overlooked debt, tenge"}, format: money}
   underpaid: {title: {kk: "Жетпеген ақша, теңге", ru: "Недоплата, тенге", en: "Underpaid, tenge"}, format: money}

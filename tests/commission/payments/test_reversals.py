@@ -340,7 +340,7 @@ async def test_banks_tables_mark_the_rows_that_must_no_longer_be_paid(district: 
     await district.office.post_ok(EXECUTOR, f"/lists/{listed}/sent-back", number=IINS[1], reason="-")
     for path in (f"{district.payments_path}/pay-lists/1", f"/lists/{listed}/pay-list.xlsx"):
         assert {IINS.index(row[1]): row[8] for row in await district.read_table_rows(path)} == {
-            0: "ТӨЛЕМЕҢІЗ: төлем тоқтатылған",
+            0: "ТӨЛЕМЕҢІЗ: төлем тоқтатылған не азайтылған",
             1: "ТӨЛЕМЕҢІЗ: қайтарылғаны жазылған",
             2: None,
         }

@@ -47,7 +47,7 @@ async def _describe_pay_list(
     payer, numbers = await load_payer(work, request.proposal.provider), {p.case.registered.number for p in drawn}
     returned = numbers.intersection(await find_cases_whose_account_bounced_payment(work, payer.code, payer.today))
     warning = {"returned_cases": tuple(sorted(returned))} if returned else {}
-    warning |= await build_warning_of_open_reviews(work.store, payer.code)
+    warning |= await build_warning_of_open_reviews(work.store, payer.code, list(numbers))
     recipients = sum(bool(payment.sums) for payment in drawn)
     return {"recipients": recipients, **left_off, **describe_payouts(drawn), **warning}
 
