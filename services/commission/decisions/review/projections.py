@@ -8,9 +8,9 @@ from uuid import UUID
 from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.grant_coverage import list_streams_of_rivals
 from services.commission.benefits.entitlement.indexation import compute_digest_of_figure_files
+from services.commission.benefits.entitlement.projections import fetch_reviews
 from services.commission.benefits.entitlement.recipient import BenefitRecipient
 from services.commission.benefits.recipient_list.granting import get_benefit_occasion_date
-from services.commission.benefits.review_table import fetch_reviews
 from services.commission.decisions.determination.handlers import OFFICIAL_DECISION_STEP_KIND
 from services.commission.decisions.recalculation.corrected_index import get_day_of_decision
 from services.commission.decisions.review.causes import CauseKind

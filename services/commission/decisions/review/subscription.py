@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from contextlib import suppress
 
 from services.commission.benefits.entitlement.indexation import compute_digest_of_figure_files
-from services.commission.benefits.review_table import REVIEW_TABLES
+from services.commission.benefits.entitlement.projections import REVIEW_TABLES
 from services.commission.decisions.review import projections
 from services.commission.decisions.review.projections import ReviewRow, project_review
 from shared.kernel.checks.finding import ConsistencyProblem

@@ -13,7 +13,7 @@ from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.payer import load_payer
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.payout import plan_payout
-from services.commission.benefits.review_table import build_warning_of_open_reviews
+from services.commission.benefits.entitlement.projections import build_warning_of_open_reviews
 from services.commission.payments.payment.api import AWAIT_ENTITLEMENTS_PROJECTION
 from services.commission.payments.payment.available_commands import offer_provider_payment_commands
 from services.commission.payments.payment.confirmables import CONFIRMABLE_BY_KIND

@@ -16,7 +16,7 @@ from services.commission.benefits.entitlement.payee import (
 )
 from services.commission.benefits.entitlement.payer import load_payer
 from services.commission.benefits.entitlement.payout import Payout, describe_payouts
-from services.commission.benefits.review_table import build_warning_of_open_reviews
+from services.commission.benefits.entitlement.projections import build_warning_of_open_reviews
 from services.commission.payments.payment.handlers import (
     find_cases_whose_account_bounced_payment,
     load_queued_pay_list_payments,
