@@ -2,6 +2,8 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
+from datetime import date, datetime
+from typing import Any
 
 from shared.case.case import Case
 from shared.case.disputes.hearing import find_latest_hearing, list_refusal_announcements
@@ -28,20 +30,26 @@ def build_preliminary_decision(
     at, step = intent.happened_at, case.procedure.steps[intent.refusing_step][1]
     day = case.calendar.to_local_date(at)
     ground = find_refusal_ground(case.procedure, intent.ground, day)
-    rule = find_hearing_time_limits(day)
-    assert rule, "an announcement needs the law of its day"
     values = {
         **build_decision_template_values(case, step.kind, intent.reasons.text, official, at),
         **({} if official else {"signers": (), "signed": ()}),
         "ground": to_bilingual_text(ground.title) if ground else None,
         "basis": describe_remedies_against_refusal(case, Refusal(step.code, intent.ground, at))["basis"],
-        "object_until": format_datetime_in_case_time_zone(case, intent.object_until),
-        "law": {language: format_paragraph_reference(rule.paragraph, language) for language in ("kk", "ru")},
+        **build_hearing_values(case, day, intent.object_until),
     }
     document = PdfDocument(
         PRELIMINARY_DECISION_KIND, case.edition, day, values, specimen, office=case.get_step_office(step)
     )
     return add_calculation(document, case.procedure, intent.calculation, intent.departure)
+
+
+def build_hearing_values(case: Case, announced_on: date, object_until: datetime) -> dict[str, Any]:
+    rule = find_hearing_time_limits(announced_on)
+    assert rule, "an announcement needs the law of its day"
+    return {
+        "object_until": format_datetime_in_case_time_zone(case, object_until),
+        "law": {language: format_paragraph_reference(rule.paragraph, language) for language in ("kk", "ru")},
+    }
 
 
 def list_refusal_announcements_of_step(case: Case, step: str) -> list[RefusalIntended]:

@@ -9,8 +9,9 @@ from services.intake.disputes.hearing import handlers as hearing_handlers
 from services.intake.disputes.revocation import api as revocation_api
 from services.intake.disputes.revocation import documents as revocation_documents
 from services.intake.disputes.revocation import handlers as revocation_handlers
+from services.intake.disputes.revocation.announcement import find_announcement_by_code
 from services.intake.disputes.successor import handlers as successor_handlers
-from shared.case.disputes.revocation import REVOCATION_DOCUMENT_KIND
+from shared.case.disputes.revocation import GRANT_ANNOUNCEMENT_KIND, REVOCATION_DOCUMENT_KIND
 from shared.web.area import Area
 
 AREA = Area(
@@ -26,6 +27,7 @@ AREA = Area(
     publishers={complaint_domain.Complaint: complaint_event_to_integration_events},
     document_finders={
         **complaint_documents.VERIFIABLE_DOCUMENT_LOADERS,
+        GRANT_ANNOUNCEMENT_KIND: find_announcement_by_code,
         REVOCATION_DOCUMENT_KIND: revocation_documents.find_revocation_by_code,
     },
 )

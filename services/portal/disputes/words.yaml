@@ -57,7 +57,6 @@ revocation-we-intend: {kk: "Берілгеннің күшін жоюды жос�
 revocation-state-open: {kk: "Берілгеннің күшін жою туралы хабарланды.", ru: "Объявлено об отмене назначенного.", en: "A cancellation of the grant is announced."}
 revocation-state-refused: {kk: "Тыңдаудан кейін берілгеннің күші жойылды.", ru: "После заслушивания назначенное отменено.", en: "The grant was cancelled after the hearing."}
 revocation-from: {kk: "Күшін жоюға болатын уақыт", ru: "Отмена возможна с", en: "Cancellation possible from"}
-revocation-tell-in-person: {kk: "Өтініш берушіде кабинет те, электрондық пошта да жоқ. Себептері мен мерзімін оған жазбаша тапсырыңыз.", ru: "У заявителя нет ни кабинета, ни электронной почты. Вручите ему причины и срок в письменном виде.", en: "The applicant has neither a cabinet nor an e-mail address. Give them the reasons and the deadline in writing."}
 revocation-made: {kk: "Жалған құжаттарға байланысты берілгеннің күші жойылды", ru: "Назначенное отменено из-за ложных документов", en: "The grant is cancelled for false documents"}
 revocation-tag: {kk: "Берілгеннің күші жойылды", ru: "Назначенное отменено", en: "Grant cancelled"}
 revocation-sum: {kk: "Күші жойылған сома", ru: "Отменённая сумма", en: "Cancelled sum"}

@@ -24,6 +24,7 @@ from shared.contracts.revocations import GrantRevoked, RevocationDropped, Revoca
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 REVOCATION_DOCUMENT_KIND = "revocation"
+GRANT_ANNOUNCEMENT_KIND = "grant-announcement"
 
 
 class HearingFields(TypedDict):

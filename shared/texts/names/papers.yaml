@@ -3,6 +3,7 @@ receipt: {kk: қолхат, ru: расписка, en: receipt}
 missing-documents: {kk: жетіспейтін құжаттар тізімі, ru: перечень недостающих документов, en: list of missing documents}
 refusal: {kk: бас тарту туралы дәлелді жауап, ru: мотивированный отказ, en: refusal with its reasons}
 preliminary-decision: {kk: алдын ала шешім, ru: предварительное решение, en: preliminary decision}
+grant-announcement: {kk: берілген туралы алдын ала шешім, ru: предварительное решение о назначенном, en: preliminary decision about the grant}
 recalculation: {kk: қайта есептеу туралы шешім, ru: решение о перерасчёте, en: decision to recalculate the benefit}
 revocation: {kk: күшін жою туралы шешім, ru: решение об отмене, en: decision to cancel the grant}
 complaint-receipt: {kk: шағымның қолхаты, ru: расписка о приёме жалобы, en: receipt for the complaint}

@@ -140,6 +140,8 @@ async def test_late_letter_extends_the_time_to_object(installation: Installation
     path, clock = f"{INTAKE}/applications/{chain.application}", chain.driver.stage.move_demo_clock
     await clock(local_time("2026-04-06 10:00"))
     await chain.send("head", f"{path}/revocation/announcement", reasons=REASONS)
+    text, _ = await read_document(chain, INTAKE, "grant-announcement")
+    assert all(part in text for part in ("об отмене назначенного", REASONS, "срок для возражения")), text
     repeated = await chain.send_refused("head", f"{path}/revocation/announcement", reasons=REASONS)
     assert repeated == "revocation-already-announced"
     await clock(local_time("2026-04-10 10:00"))

@@ -99,7 +99,9 @@ async def test_reduction_waits_for_the_hearing_and_an_increase_does_not(installa
     assert announced["hearing"]["added_debt"] == "10000.00"  # A third of the quarter's 30,000 more.
     assert "You would have to repay 10" in announced["messages"][-1]["text"]
     page = await open_path(installation, await chain.driver.get_applicant_client(), f"/cases/{chain.application}")
-    assert all(part in page.text for part in ("We intend to reduce", "would have to be repaid"))
+    assert all(part in page.text for part in ("We intend to reduce", "would have to be repaid", "Open the preliminary"))
+    text, _ = await read_document(chain, INTAKE, "grant-announcement")
+    assert all(part in text for part in ("об уменьшении помощи", "Табыс өсті.", "38 240", "10 000")), text
     await send_as_applicant(chain, "hearing/objections", text="Келіспеймін.")
     replies = dict.fromkeys((await get_recalculation_form(chain))["replies"]["required"], "Анықтама бар.")
     assert await chain.send_refused("head", path, **richer) == "reduction-not-heard-yet"

@@ -1,4 +1,4 @@
-"""The route that prints the decision to revoke a grant."""
+"""The routes that print the decision to revoke a grant, and the announcement of a revocation or a reduction."""
 
 from typing import Annotated
 from uuid import UUID
@@ -6,6 +6,7 @@ from uuid import UUID
 from fastapi import APIRouter, Query, Request, Response
 
 from services.intake.access import INTAKE_API_PREFIX
+from services.intake.disputes.revocation import announcement
 from services.intake.disputes.revocation.documents import build_revocation_location, load_revocation_document
 from shared.case.disputes.revocation import list_revocations
 from shared.web.documents import PDF_ROUTE_OPTIONS, serve_pdf_with_verification_code
@@ -27,3 +28,17 @@ async def download_revocation(
     ordinal = ordinal or len(list_revocations(case))
     document = await load_revocation_document(request, work, case, ordinal)
     return await serve_pdf_with_verification_code(request, document, build_revocation_location(case, ordinal))
+
+
+@router.get(
+    "/announcement/paper", summary="The latest announcement of a revocation or a reduction", **PDF_ROUTE_OPTIONS
+)
+async def download_grant_announcement(
+    request: Request, application: UUID, caller: CallerAllowedToReadDecisions
+) -> Response:
+    work, case = await open_case_to_read_decision(request, caller, application)
+    hearing = announcement.require_hearing_on_grant(case)
+    document = await announcement.load_announcement_document(request, work, case, hearing)
+    return await serve_pdf_with_verification_code(
+        request, document, announcement.build_announcement_location(case, hearing)
+    )

@@ -1,0 +1,88 @@
+"""The printed announcement of a revocation or a reduction. It is typeset from the event, and the official signs the paper."""
+
+from typing import Any
+
+from fastapi import Request
+
+from shared.case.case import Case
+from shared.case.disputes.reduction import find_hearing_on_grant
+from shared.case.disputes.revocation import GRANT_ANNOUNCEMENT_KIND, GrantHearing
+from shared.case.money.benefit_texts import describe_benefit
+from shared.case.people.officials import load_official_name
+from shared.contracts.recalculations import ReductionIntended
+from shared.contracts.revocations import RevocationIntended
+from shared.documents.calculations import add_calculation
+from shared.documents.decisions import build_decision_template_values, build_signed_decision_values
+from shared.documents.hearing import PRELIMINARY_DECISION_KIND, build_hearing_values
+from shared.documents.issuing import DocumentReplacedByNewerVersion, build_document_location
+from shared.documents.rendering import PdfDocument
+from shared.documents.values import to_bilingual_text
+from shared.identity.roles import Role
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.display_names import get_participant_title
+from shared.procedure.general_law import find_revocation_rule
+from shared.refusal import NotFound
+from shared.texts.amounts import format_money
+from shared.texts.paragraphs import format_paragraph_reference
+from shared.texts.texts import format_month
+from shared.web.documents import is_demo_installation
+from shared.web.documents_by_code import load_case_and_log_anonymous_access
+
+REDUCING_STEP_KIND = "determine"
+
+
+def require_hearing_on_grant(case: Case) -> GrantHearing:
+    if case.is_erased or (hearing := find_hearing_on_grant(case)) is None:
+        raise NotFound
+    return hearing
+
+
+def build_announcement_location(case: Case, hearing: GrantHearing) -> str:
+    return build_document_location(GRANT_ANNOUNCEMENT_KIND, case.application, hearing.announcement.id)
+
+
+async def find_announcement_by_code(
+    request: Request, work: UnitOfWork, _: int | None, application: str, announcement: str
+) -> PdfDocument:
+    case = await load_case_and_log_anonymous_access(request, work, application)
+    hearing = require_hearing_on_grant(case)
+    if str(hearing.announcement.id) != announcement:
+        raise DocumentReplacedByNewerVersion(day=case.calendar.to_local_date(hearing.announcement.at))
+    return await load_announcement_document(request, work, case, hearing)
+
+
+async def load_announcement_document(
+    request: Request, work: UnitOfWork, case: Case, hearing: GrantHearing
+) -> PdfDocument:
+    intent = hearing.intent
+    official = await load_official_name(work, hearing.announcement.author)
+    day = case.calendar.to_local_date(intent.happened_at)
+    common = build_hearing_values(case, day, hearing.object_until) | {"signed": ()}
+    specimen = is_demo_installation(request)
+    if isinstance(intent, RevocationIntended):
+        values = _describe_revocation(case, intent, official) | common
+        return PdfDocument(PRELIMINARY_DECISION_KIND, case.edition, day, values, specimen)
+    values = _describe_reduction(case, intent, official) | common
+    office = case.get_step_office(case.get_current_step(REDUCING_STEP_KIND))
+    document = PdfDocument(PRELIMINARY_DECISION_KIND, case.edition, day, values, specimen, office=office)
+    return add_calculation(document, case.procedure, intent.calculation)
+
+
+def _describe_revocation(case: Case, intent: RevocationIntended, head: str | None) -> dict[str, Any]:
+    role = to_bilingual_text(get_participant_title(case.edition, Role.HEAD))
+    rule = find_revocation_rule(case.calendar.to_local_date(intent.happened_at))
+    assert rule, "a revocation is announced only under a known law"
+    law = {language: format_paragraph_reference(rule.paragraph, language) for language in ("kk", "ru")}
+    return build_signed_decision_values(case, intent.reasons.text, head, role, intent.happened_at) | {"revocation": law}
+
+
+def _describe_reduction(case: Case, intent: ReductionIntended, official: str | None) -> dict[str, Any]:
+    assert intent.gives
+    assert intent.since
+    reduction = {
+        "since": {"kk": format_month(intent.since, "kk"), "ru": format_month(intent.since, "ru")},
+        "sum": describe_benefit(case.procedure, intent.gives.model_copy(update={"paid_before": None}))["sum"],
+        "debt": intent.added_debt and format_money(intent.added_debt),
+    }
+    values = build_decision_template_values(case, REDUCING_STEP_KIND, intent.reasons.text, official, intent.happened_at)
+    return values | {"reduction": reduction}
