@@ -4,7 +4,7 @@ from datetime import date
 from typing import Annotated, Literal
 from uuid import UUID
 
-from pydantic import AwareDatetime
+from pydantic import AwareDatetime, Field
 
 from shared.contracts.common import CaseFact, Contract, PublicFact
 from shared.contracts.payment_details import PaymentDetails
@@ -116,6 +116,7 @@ class ShareChanged(PublicFact, SensitiveModel):
     - `paid_to`: where the payment of `paid_at` was sent.
     - `held`: the sum stays due until an official enters or confirms the payment details.
     - `reports_return`: this very change is the return of the payment. Earlier releases did not say so.
+    - `returned_sum`: what came back with this very change. In earlier releases, it was always `sum`.
     - `movement`: any other money that this very change moved. Earlier releases did not say so either.
     """
 
@@ -135,6 +136,7 @@ class ShareChanged(PublicFact, SensitiveModel):
     paid_to: PaymentDetails | None = None
     held: bool = False
     reports_return: bool = False
+    returned_sum: str | None = Field(default=None, exclude_if=lambda value: value is None)
     movement: Annotated[MoneyMovement | None, Sensitive(None)] = None
 
     def get_data_owner(self) -> DataOwner:

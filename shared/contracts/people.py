@@ -109,3 +109,20 @@ class PeopleHeld(PublicFact):
 
     application: UUID
     part: int
+
+
+class ListRecalculated(CaseFact):
+    """A list's benefit was brought to a corrected MCI. `gives` replaces that of the decision and of each batch.
+
+    If it `follows_payment`, each person is paid the difference separately (see ShareChanged).
+    """
+
+    gives: Giving
+    follows_payment: bool
+
+
+class PeopleRecalculated(PublicFact):
+    """In one batch of a paid list, each person now has a separate benefit with the recalculated sum."""
+
+    application: UUID
+    part: int

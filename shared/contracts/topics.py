@@ -112,6 +112,8 @@ OWNED: dict[str, tuple[type[PublicFact], ...]] = {
         people.PeopleGranted,
         people.ListPaid,
         people.PeopleHeld,
+        people.ListRecalculated,
+        people.PeopleRecalculated,
         payment_details.PaymentDetailsChanged,
         payment_details.PaymentHeld,
         payment_details.PaymentHoldLifted,

@@ -373,6 +373,13 @@ benefit-recalculated-to-nothing:
     kk: "Жаңа есеп бойынша бірде-бір айға төлем тиесілі емес. Артық төленген, қайтарылуға тиіс сома: {owed} теңге. Себептері: {reasons}"
     ru: "По новому расчёту выплата не положена ни за один месяц. Излишне выплачено и подлежит возврату: {owed} тенге. Причины: {reasons}"
     en: "The new calculation gives no payment for any month. Overpaid, to be repaid: {owed} tenge. Reasons: {reasons}"
+list-recalculated:
+  values: [sum]
+  title: {kk: Тізім түзетілген АЕК бойынша қайта есептелді, ru: Список пересчитан по исправленному МРП, en: The list follows the corrected MCI}
+  text:
+    kk: "Есепте қолданылған АЕК түзетілді. Енді әр адамға тиесілі сома: {sum}."
+    ru: "МРП, взятый для расчёта, исправлен. Теперь каждому положено: {sum}."
+    en: "The MCI used in the calculation was corrected. Each person is now entitled to {sum}."
 benefit-indexed:
   values: [sum, owed, withheld]
   title: {kk: Көмек жаңа көрсеткіш бойынша қайта есептелді, ru: Помощь пересчитана по новому показателю, en: Your benefit follows the new figure}

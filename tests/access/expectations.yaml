@@ -262,6 +262,7 @@ intake:
   POST /applications/{application}/revocation/announcement: head
   POST /applications/{application}/revocation/dropping: head
   POST /applications/{application}/revocation: head
+  GET /applications/{application}/revocation/announcement/paper: applicant officials auditor no-example
   GET /applications/{application}/revocation/paper: applicant officials auditor no-example
   POST /applications/{application}/annulment: provider-officials clerk@settlement
   POST /applications/{application}/takeover/reversal: head
@@ -393,6 +394,7 @@ commission:
   GET /applications/{application}/calculations: applicant officials auditor
   GET /applications/{application}/benefit-review: officials auditor
   POST /applications/{application}/benefit-review/closure: officials
+  POST /applications/{application}/benefit-review/list-recalculation: officials
   GET /benefit-reviews: officials*
   GET /benefit-reviews/count: officials*
   GET /benefit-reviews/commands: officials*

@@ -21,7 +21,6 @@ from tests.simulation.model.oracle import Oracle
 from tests.simulation.moves import Move
 from tests.simulation.office import COMMISSION, POVERTY_LINES, Json
 from tests.simulation.world import KnownCase, World
-from tests.support.law_today import ALMATY
 
 FACT_BY_COMMAND = {
     **dict.fromkeys(("grant-service", "grant-instead", "grant-departing"), "grant"),
@@ -35,6 +34,7 @@ FACT_BY_COMMAND = {
     "lift-circumstance": "lift",
     "revoke-grant": "revoke",
     **dict.fromkeys(("keep-benefit", "keep-refusal"), "keep_benefit"),
+    "recalculate-list": "recalculate_list",
     "undo-reduction": "undo_reduction",
     "undo-write-off": "undo_write_off",
 }
@@ -251,12 +251,10 @@ class Reporter:
             self.tell("grant_list", case.name, people=[n for n in numbers if (case.name, n) not in self._struck])
         elif row.type == "ListPaid":
             for share in {f"{case.name} {number}" for number in numbers} - {*self._share_by_entitlement.values()}:
-                self.tell("pay_share", share, on=self.world.today)
+                self.tell("pay_share", share)
         else:
             share = f"{case.name} {self._number_by_account[data['person']]}"
             self._share_by_entitlement[data["entitlement"]] = share
-            paid_on = data["paid_at"] and datetime.fromisoformat(data["paid_at"]).astimezone(ALMATY).date()
-            repaid = (await self.world.office.find("official", f"{COMMISSION}/entitlements/{data['entitlement']}"))[
-                "returned"
-            ]
-            self.tell("pay_share", share, on=paid_on, repaid=repaid)
+            shown = await self.world.office.find("official", f"{COMMISSION}/entitlements/{data['entitlement']}")
+            sent = [(one["sent_on"], one["sum"]) for one in shown["payments"] if not one["returned"]]
+            self.tell("restate_share", share, sent=sent, repaid=shown["returned"])

@@ -41,7 +41,7 @@ class LifeEvents:
         if self.case.is_granted and self.case.kind == "calculated":
             events += [self._recalculate] * 10 + [self._report_death, self._enter_figure, self._move_members] * 2
         if self.case.is_granted and self.case.kind in ("calculated", "list", "direct") and self._uses_mci_of_2027():
-            events.append(self._correct_mci)
+            events += [self._correct_mci] * (3 if self.case.kind == "list" else 1)
         if not (self.case.is_granted or self.case.is_withdrawn) and self.case.kind == "calculated":
             events.append(self._review_refusal)
         if self.case.kind in ("competition", "grant"):
@@ -163,6 +163,9 @@ class LifeEvents:
             yield Move("apply-corrected-figures", at="reviews")
             if (yield from self._decide_recalculation(self.case.name, {})):
                 yield from self._contest_reduction()
+        elif self.case.kind == "list" and self.random.random() < 0.8:
+            yield Move("recalculate-list", at=f"commission {self.case.name}")
+            yield from self._pay()
         else:
             yield Move("keep-benefit", at=f"commission {self.case.name}")
 

@@ -21,6 +21,7 @@ HISTORIES = Path(__file__).with_name("histories")
 ENDING_WITH_A_REFUSED_MOVE = {"successor-stays-in-the-register", "stopped-successor-cannot-switch-to-a-granted-benefit"}
 FOUND_BY_THE_INSPECTION = {
     "annulled-grant-leaves-the-received-benefits",
+    "list-follows-a-corrected-index",
     "return-that-stops-a-chain-is-reconciled",
     "withdrawn-successor-shows-the-recalculated-sum",
 }

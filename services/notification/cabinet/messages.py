@@ -65,6 +65,7 @@ from shared.contracts.intake import (
 from shared.contracts.money import DebtClaimed, DebtWrittenOff, GrantResumed, PaymentReturnCancelled, RepaymentCancelled
 from shared.contracts.notification import ActionEscalated, ApplicantNotified, EscalationWithdrawn
 from shared.contracts.payment_details import PaymentHeld
+from shared.contracts.people import ListRecalculated
 from shared.contracts.recalculations import BenefitRecalculated
 from shared.contracts.result import ResultIssued
 from shared.contracts.takeover import ContractTakenOver, Takeover
@@ -373,6 +374,8 @@ def _build_message_about_commission_event(
             return _build_benefit_stopped_message(case, body)
         case BenefitRecalculated(is_carried_on=False):
             return _build_recalculation_message(case, body)
+        case ListRecalculated():
+            return "list-recalculated", {"sum": describe_benefit(case.procedure, body.gives)["sum"]}
         case GrantResumed():
             return _build_resumption_message(case, body)
         case MoneyReturned() | RepaymentCancelled() | PaymentReturnCancelled() | DebtWrittenOff() | DebtClaimed():

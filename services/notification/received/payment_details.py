@@ -58,11 +58,12 @@ async def build_payment_fields_for_listed_recipient(work: UnitOfWork, case: Case
 
 
 def _find_day_treasury_paid_recipient(work: UnitOfWork, batch_rows: Iterable[EventRow], person: UUID) -> date | None:
-    """Return the day on which the treasury paid a person on a list of benefit recipients, unless the money was returned."""
-    day = None
+    """Return the day on which the treasury made a listed person's latest payment, unless the money was returned."""
+    latest = None
     for row in batch_rows:
         if row.type == ShareConfirmed.name() and (confirmed := work.parse_event(ShareConfirmed, row)).person == person:
-            day = confirmed.on
+            latest = confirmed
         elif row.type == ShareChanged.name() and (share := work.parse_event(ShareChanged, row)).person == person:
-            day = None if share.sent_back else day
-    return day
+            is_paid_again = latest and share.paid_at and share.paid_at > latest.happened_at
+            latest = None if share.sent_back or share.reports_return or is_paid_again else latest
+    return latest.on if latest else None

@@ -19,6 +19,7 @@ from shared.case.money.payment_status import (
     get_titles_of_reasons_to_stop_benefit,
     list_uncancelled_returns,
 )
+from shared.case.money.recalculations import find_recalculated_benefit_of_list
 from shared.case.successors import find_grant_replaced_event
 from shared.case.takeover import find_time_of_old_payment
 from shared.contracts.commission import ApplicationDetermined, Giving, PaymentMade
@@ -85,7 +86,8 @@ class ReceivedBenefitResponse(BaseModel):
 def build_benefit_response_for_listed_recipient(
     case: Case, row: EventRow, payment: dict[str, Any], language: Language
 ) -> ReceivedBenefitResponse:
-    gives, paid = Giving.model_validate_json(row["gives"]), case.get_latest_event(ListPaid)
+    gives = find_recalculated_benefit_of_list(case) or Giving.model_validate_json(row["gives"])
+    paid = case.get_latest_event(ListPaid)
     paid_at = paid.happened_at if paid and not payment["held"] else None
     status = Standing(due=() if paid_at else (gives.first,), owed=ZERO_TENGE)
     is_returned = False

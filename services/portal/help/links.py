@@ -52,6 +52,7 @@ GUIDE_SECTIONS_BY_PATH: dict[str, dict[str, str]] = {
     "/cases/*/intend-refusal*": {ANY_ROLE: "head#refuse"},
     "/benefit-reviews*": {ANY_ROLE: "head#benefit-review"},
     "/cases/*/undo-reduction": {ANY_ROLE: "head#recalculate"},
+    "/cases/*/recalculate-list": {ANY_ROLE: "head#benefit-review"},
     "/cases/*/keep-benefit": {ANY_ROLE: "head#benefit-review"},
     "/cases/*/keep-refusal": {ANY_ROLE: "head#benefit-review"},
     "/cases/*/recalculate-benefit": {ANY_ROLE: "head#recalculate"},

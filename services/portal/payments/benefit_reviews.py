@@ -41,6 +41,7 @@ async def fetch_benefit_review(visit: PortalRequestContext, application: UUID, *
 def is_review_command(command: AvailableCommandResponse) -> bool:
     return (command["name"], command["item"]) in (
         ("recalculate-benefit", "review"),
+        ("recalculate-list", None),
         ("keep-benefit", None),
         ("keep-refusal", None),
     )

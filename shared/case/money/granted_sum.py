@@ -4,7 +4,6 @@ from decimal import Decimal
 
 from shared.case.case import Case
 from shared.case.money.recalculations import get_current_benefit
-from shared.contracts.commission import ApplicationDetermined
 
 
 def has_ended_with_grant(case: Case) -> bool:
@@ -23,6 +22,5 @@ def get_granted_sum(case: Case) -> str | None:
 
 def get_sum_per_listed_person(case: Case) -> Decimal | None:
     """Return what a list of recipients grants to each person in all, or None if it grants no money."""
-    determination = case.get_latest_event(ApplicationDetermined)
-    gives = determination.gives if determination else None
+    gives = get_current_benefit(case)
     return Decimal(gives.sum) * gives.payments if gives and not gives.last else None

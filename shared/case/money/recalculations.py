@@ -10,6 +10,7 @@ from shared.case.case import Case
 from shared.contracts.calculation import Calculation
 from shared.contracts.commission import ApplicationDetermined, Giving
 from shared.contracts.intake import Relative
+from shared.contracts.people import ListRecalculated
 from shared.contracts.recalculations import BenefitRecalculated
 from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
 from shared.texts.languages import Language
@@ -34,8 +35,22 @@ def get_current_benefit(case: Case) -> Giving | None:
     decision = case.get_latest_event(ApplicationDetermined)
     if decision is None or decision.gives is None:
         return None
+    if decision.gives.people:
+        return find_recalculated_benefit_of_list(case) or decision.gives
     recalculations = list_recalculations(case) if decision.gives.schedule or decision.gives.figure else []
     return recalculations[-1].gives or decision.gives if recalculations else decision.gives
+
+
+def get_benefit_of_list(case: Case) -> Giving:
+    """The list must have been granted. Its benefit is public, and outlives an erasure."""
+    gives = get_current_benefit(case)
+    assert gives
+    return gives
+
+
+def find_recalculated_benefit_of_list(case: Case) -> Giving | None:
+    recalculated = case.get_latest_event(ListRecalculated)
+    return recalculated.gives if recalculated else None
 
 
 def list_calculations_in_force(case: Case) -> dict[date, Calculation]:

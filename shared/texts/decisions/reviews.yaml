@@ -18,6 +18,15 @@ commands:
     fields:
       reasons: {title: {kk: "Көмек неге қайта есептелмейді", ru: "Почему помощь не пересчитывается", en: "Why the benefit is not recalculated"}}
       causes_digest: {title: {kk: "Көрсетілген себептер", ru: "Показанные причины", en: "The causes that were shown"}}
+  recalculate-list:
+    title: {kk: "Тізімді түзетілген АЕК бойынша қайта есептеу", ru: "Пересчитать список по исправленному МРП", en: "Recalculate the list at the corrected MCI"}
+    effect:
+      kk: "Төленбеген тізім жаңа сомамен төленеді. Тізім төленген болса, әр адамның айырмасы келесі төлем ведомосына енеді. Бюджет жетпесе де, сома төленуге тиіс болады. Хаттарды қайта басып шығарыңыз."
+      ru: "Невыплаченный список выплатят по новой сумме. Если он уже выплачен, разница каждого войдёт в следующую ведомость. Сумма будет подлежать выплате, даже если бюджета не хватает. Распечатайте письма заново."
+      en: "An unpaid list is paid at the new sum. If it is already paid, each person's difference goes on the next pay list. The sum becomes due even if it overdraws the budget. Print the letters again."
+    done: {kk: "Тізім қайта есептелді", ru: "Список пересчитан", en: "The list has been recalculated"}
+    fields:
+      causes_digest: {title: {kk: "Көрсетілген себептер", ru: "Показанные причины", en: "The causes that were shown"}}
   keep-refusal:
     title: {kk: "Бас тартуды күшінде қалдыру", ru: "Оставить отказ в силе", en: "Let the refusal stand"}
     effect:
@@ -44,6 +53,9 @@ problems:
     title: {kk: "Түзетілген АЕК бүкіл көмекке қолданылады", ru: "Исправленный МРП применяется ко всей помощи", en: "The corrected MCI applies to the whole benefit"}
     detail: {kk: "Бірінші айдың басы: {first}.", ru: "Начало первого месяца: {first}.", en: "Its first month begins on {first}."}
     fix: {kk: "Бірінші айды көрсетіңіз, жауаптар мен отбасы құрамын жібермеңіз.", ru: "Укажите первый месяц, без ответов и состава семьи.", en: "Give the first month, without answers or a household."}
+  paid-list-not-lowered:
+    title: {kk: "Тізім бойынша ақша жіберіліп қойған, сондықтан сома азайтылмайды", ru: "Деньги по списку уже отправлены, поэтому сумму не уменьшают", en: "Money has been sent to people on the list, so its sum is not lowered"}
+    fix: {kk: "Мекеменің қатесі адамдардан өндірілмейді. Көмекті өзгеріссіз қалдырып, себебін жазыңыз.", ru: "Ошибку учреждения с людей не взыскивают. Оставьте помощь без изменений и укажите причину.", en: "The office's mistake is not claimed from them. Leave the benefit unchanged, and give the reason."}
   nothing-to-review:
     title: {kk: "Бұл көмекті қайта қарауға себеп жоқ", ru: "Причин пересматривать эту помощь нет", en: "This benefit has no cause for a review"}
     fix: {kk: "Істі қайта ашыңыз: қайта қарау аяқталған болуы мүмкін.", ru: "Откройте дело заново: возможно, пересмотр уже завершён.", en: "Open the case again. The review may have ended already."}

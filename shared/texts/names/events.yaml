@@ -130,6 +130,8 @@ NamesDisclosed: {kk: Сыртқы ұйымға дербес деректер б�
 ErasurePassedOn: {kk: Ұйымға деректердің жойылғаны туралы хабар дайындалды, ru: Для организации подготовлено сообщение об удалении данных, en: A notice of an erasure was prepared for an agency}
 PersonStruck: {kk: Адам тізімнен шығарылды, ru: Человек исключён из списка, en: A person was removed from the list}
 PeopleGranted: {kk: Тізімдегі адамдарға көмек тағайындалды, ru: Людям из списка назначена помощь, en: The people on the list were granted the benefit}
+ListRecalculated: {kk: Тізім түзетілген АЕК бойынша қайта есептелді, ru: Список пересчитан по исправленному МРП, en: The list was recalculated at the corrected MCI}
+PeopleRecalculated: {kk: Тізімдегі адамдарға айырма есептелді, ru: Людям из списка начислена разница, en: Listed people were granted the difference}
 ListPaid: {kk: Тізім төлеуге берілді, ru: Список передан к выплате, en: The list was sent for payment}
 FigureSet: {kk: Есептік көрсеткіш енгізілді, ru: Внесён расчётный показатель, en: A figure was entered}
 CabinetAccessChanged: {kk: Кабинетке қолжетімділік өзгерді, ru: Изменился доступ к кабинету, en: Access to the cabinet changed}

@@ -32,11 +32,19 @@ month-freed:
   ru: "Эти месяцы не были оплачены из-за другого назначения, а теперь оно их не покрывает: {months}."
   en: "These months were left out because of another grant, which no longer covers them: {months}."
 list-outdated:
-  kk: "АЕК қазір {new:money} теңге, ал тізім {old:money} теңгемен тағайындалған. Әр адамға {right:money} теңге орнына {granted:money} теңге тағайындалды. Тізім қайта есептелмейді: айырманы жүйеден тыс реттеп, қалай реттелгенін себептерде жазыңыз."
-  ru: "МРП теперь равен {new:money} тенге, а по списку взято {old:money} тенге. Каждому назначено {granted:money} тенге вместо {right:money}. Список не пересчитывается: урегулируйте разницу вне системы и укажите в причинах, как это сделано."
-  en: "The MCI is now {new:money} tenge, but the list used {old:money} tenge. Each person was granted {granted:money} tenge instead of {right:money}. A list cannot be recalculated: settle the difference outside the system, and say how in the reasons."
+  kk: "АЕК қазір {new:money} теңге, ал тізім {old:money} теңгемен тағайындалған. Әр адамға {right:money} теңге орнына {granted:money} теңге тағайындалды."
+  ru: "МРП теперь равен {new:money} тенге, а по списку взято {old:money} тенге. Каждому назначено {granted:money} тенге вместо {right:money}."
+  en: "The MCI is now {new:money} tenge, but the list used {old:money} tenge. Each person was granted {granted:money} tenge instead of {right:money}."
 recalculate: {kk: "Өзгерістерді ескеріп қайта есептеу", ru: "Пересчитать с учётом изменений", en: "Recalculate with these changes"}
 filled-in:
   kk: "Таңдалған айдың өзгерістері енгізіліп қойған. Оларды тексеріңіз."
   ru: "Изменения для выбранного месяца уже внесены. Проверьте их."
   en: "The changes for the chosen month are already entered. Check them."
+filled-in-from-next-month:
+  kk: "Өзгерістер келесі айдан бастап енгізілді: ай бөлінбейді, ал адам оның бір бөлігінде отбасында болды. Оларды тексеріңіз."
+  ru: "Изменения внесены со следующего месяца: месяц не делится, а часть его человек был в семье. Проверьте их."
+  en: "The changes are entered from the next month, because a month is not divided and the person was there for a part of it. Check them."
+filled-in-for-last-month:
+  kk: "Бұл соңғы ай, адам оның бір бөлігінде отбасында болды. Қайта есептеу сол күндерді де алып тастайды. Оларды сақтау үшін көмекті өзгеріссіз қалдырыңыз."
+  ru: "Это последний месяц, и часть его человек был в семье. Перерасчёт отнимет и эти дни. Чтобы сохранить их, оставьте помощь без изменений."
+  en: "This is the last month, and the person was there for a part of it. A recalculation takes those days away too. To keep them, leave the benefit unchanged."

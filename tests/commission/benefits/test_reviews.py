@@ -120,7 +120,7 @@ async def test_benefit_follows_a_members_circumstance(
     family = await grant_family(district)
     district.set_date(6, 2)
     assert await list_causes(district) == []
-    await district.record_circumstance(SPOUSE, "2016-05-10", ground)
+    await district.record_circumstance(SPOUSE, "2016-05-01", ground)
     assert await list_causes(district) == ["member-reported"]
     assert await follow_review(district, family) == [60, 20, 20]
     assert await district.lift_circumstance(SPOUSE, why, ground) is None
@@ -128,11 +128,21 @@ async def test_benefit_follows_a_members_circumstance(
     assert await follow_review(district, family) == restored
 
 
-async def test_official_may_remove_a_member_from_the_next_month(district: District) -> None:
+async def test_family_keeps_the_month_in_which_a_member_died(district: District) -> None:
     family = await grant_family(district)
     await district.record_circumstance(SPOUSE, "2016-04-19")
-    await recalculate(district, family, 5, CHILD)
-    assert await list_causes(district) == []
+    assert await follow_review(district, family) == [60, 20, 20]
+    successor = await replace_grant(district, family, "help")
+    assert await list_causes(district) == ["member-reported", "recalculation-not-repeated"]
+    assert await follow_review(district, successor) == [60, 20, 20]
+
+
+async def test_death_of_the_earner_raises_its_own_month(district: District) -> None:
+    answers = build_answers(2, income=0) | {"household.2.income": "180000.00"}
+    family = await district.create_application(0, SPOUSE, CHILD, answers=answers)
+    assert await grant(district, family, "help") is None
+    await district.record_circumstance(SPOUSE, "2016-04-19")
+    assert await follow_review(district, family) == [80, 80, 80]
 
 
 async def test_only_a_permanent_circumstance_from_before_the_application_counts(district: District) -> None:
@@ -199,7 +209,7 @@ async def test_death_opens_a_review_of_a_sum_that_a_successor_kept(district: Dis
     successor = await replace_grant(district, family, "help")
     if was_reviewed:
         assert await keep(district, successor) is None
-    await district.record_circumstance(NEWBORN, "2016-04-18")
+    await district.record_circumstance(NEWBORN, "2016-04-01")
     assert "member-reported" in await list_causes(district)
     assert await follow_review(district, successor) == [60, 60, 60]
 
@@ -324,7 +334,8 @@ async def test_list_is_reviewed_when_its_index_is_corrected(district: District) 
     digits = "".join(filter(str.isdigit, cause["text"]))
     assert all(each in digits for each in ("10605", "11055")), cause
     offers = await district.office.get_json(HEAD, f"/applications/{listed}/commands")
-    assert {"keep-benefit", "recalculate-benefit"} & {offer["name"] for offer in offers} == {"keep-benefit"}
+    names = {offer["name"] for offer in offers if offer["name"].startswith(("keep", "recalculate"))}
+    assert names == {"keep-benefit", "recalculate-list"}
     assert await keep(district, listed) is None
     assert await list_causes(district) == []
 

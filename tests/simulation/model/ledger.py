@@ -467,10 +467,25 @@ class Ledger:
             if not (was_granted or self.build_decider(share).is_taken(decision, ONCE)):
                 self.chains[f"{fact.case} {person}"] = share
 
+    def recalculate_list(self, fact: Fact) -> None:
+        whole = self.get_chain(fact)
+        whole.list_mci = self.build_decider(whole).mci_by_year[law.LIST_YEAR]
+        each = Decimal((law.LIST_BENEFIT_MCI + whole.added_mci) * whole.list_mci)
+        for share in (chain for name, chain in self.chains.items() if name.startswith(f"{fact.case} ")):
+            if share.payments and each < share.granted[ONCE]:
+                raise Objection("a paid list is not lowered")
+            share.decisions[-1] = replace(share.decisions[-1], sums={ONCE: each})
+
     def pay_share(self, fact: Fact) -> None:
-        """`on` is None once the payment has come back. The payment of a whole list has no `repaid`, and skips stopped shares."""
-        if (share := self.chains.get(fact.case)) and ("repaid" in fact.body or share.entitled):
-            share.repaid = Decimal(fact.body.get("repaid") or ZERO)
-            share.payments.clear()
-            if fact.body["on"]:
-                share.payments[fact.case, 1] = Payment(fact.body["on"], Counter(share.decisions[-1].sums))
+        """The payment of a whole list skips stopped shares."""
+        if (share := self.chains.get(fact.case)) and share.entitled:
+            share.payments[fact.case, 0] = Payment(fact.day, share.granted)
+
+    def restate_share(self, fact: Fact) -> None:
+        """`sent` has the day and the sum of each payment that has not come back."""
+        if share := self.chains.get(fact.case):
+            share.repaid = Decimal(fact.body["repaid"])
+            share.payments = {
+                (fact.case, number): Payment(date.fromisoformat(day), Counter({ONCE: Decimal(tenge)}))
+                for number, (day, tenge) in enumerate(fact.body["sent"])
+            }

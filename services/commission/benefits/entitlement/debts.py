@@ -26,10 +26,10 @@ async def write_off_debt(work: UnitOfWork, acting: ActorContext, key: UUID, comm
 
 
 async def cancel_write_off(work: UnitOfWork, acting: ActorContext, key: UUID, command: CancelWriteOff) -> str:
-    _, entitlement = await load_entitlement_for_executor(work, acting, key)
+    case, entitlement = await load_entitlement_for_executor(work, acting, key)
     if command.write_off not in entitlement.write_offs:
         raise UnknownWriteOff
-    async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
+    async with save_entitlement_and_budget_on_exit(work, entitlement):
         if command.write_off in entitlement.write_offs:  # Otherwise its debt had gone, and it has just lapsed.
             reason = get_payee(case, entitlement).as_personal_data(command.reason)
             entitlement.cancel_write_off(command.write_off, reason, acting.account, work.now)

@@ -86,11 +86,13 @@ async def find_kept_months_with_moved_members(
     The successor's formula counts that person, so a new figure must not let it replace these sums.
     """
     gives = entitlement.gives
+    if not (kept := [payment.month for payment in gives.schedule or () if payment.kept]):
+        return set()
     definition = get_benefit_definition(case.procedure, gives)
     chain = await load_grants(work, case, entitlement)
     barred = {slot for grant in grants for slot in grant.barred}
     months = set()
-    for month in (payment.month for payment in gives.schedule or () if payment.kept):
+    for month in kept:
         periods = list_periods(definition, gives, [month], get_year_of_grant(case))
         if {slot.subject for slot in barred if slot.period in periods}.difference(find_subjects_of_month(chain, month)):
             months.add(month)

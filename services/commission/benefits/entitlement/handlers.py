@@ -14,6 +14,7 @@ from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.entitlement.budget import YearlyBudget
 from services.commission.benefits.entitlement.case_benefit import calculate_benefit_of_case
 from services.commission.benefits.entitlement.commands import SetBudget
+from services.commission.benefits.entitlement.corrected_stops import fit_stops_to_corrected_grant
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.earlier_grants import (
     EarlierGrant,
@@ -42,7 +43,6 @@ from services.commission.benefits.entitlement.succession import (
 from services.commission.benefits.entitlement.updates import (
     adjust_money_reserved_in_budgets,
     apply_reasons_to_stop_benefit,
-    fit_stops_to_corrected_grant,
     save_budget,
     save_entitlement_and_budget_on_exit,
 )
@@ -159,7 +159,7 @@ async def _reserve_and_save_entitlement(
         return entitlement
     entitlement = await _create_or_reuse_entitlement(work, case, benefit, at, year, by_payment_year=by_payment_year)
     if by_payment_year:
-        await adjust_money_reserved_in_budgets(work, entitlement, {}, entitlement.reservations)
+        await adjust_money_reserved_in_budgets(work, case.application, entitlement.gives, {}, entitlement.reservations)
     else:
         await reserve_money_in_budget(work, case, gives, benefit, year)
         if stopped_amount := Decimal(benefit.total) - entitlement.cost_to_budget:

@@ -1,6 +1,7 @@
 """Recalculates provisional months when the figure that they have waited for is entered, or arrives in a file."""
 
 import asyncio
+from collections.abc import Collection
 from contextlib import suppress
 from datetime import date
 from decimal import Decimal
@@ -180,8 +181,10 @@ async def apply_recalculation(
     """Replace the entitlement's payments, and return the event to publish. An indexation is due by law, so it may overdraw."""
     assert change.gives
     chain = await load_chain(work, await load_case(work, entitlement.application), entitlement)
-    balances = [member.balance for member in chain.entitlements]
-    overpaid = list_months_of_added_excess(balances, get_granted_sum_by_month(change.gives))
+    overpaid: Collection[date] = ()
+    if any(member.write_offs for member in chain.entitlements):
+        balances = [member.balance for member in chain.entitlements]
+        overpaid = list_months_of_added_excess(balances, get_granted_sum_by_month(change.gives))
     async with save_entitlement_and_budget_on_exit(
         work, entitlement, may_overdraw=change.is_indexation, new_debt_months=overpaid
     ):

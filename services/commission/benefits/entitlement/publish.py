@@ -99,6 +99,7 @@ def _describe_share(case: Case, entitlement: Entitlement, event: DomainEvent, tr
         paid_to=paid.to if paid else None,
         held=find_reason_payment_cannot_be_sent(case, entitlement) is not None,
         reports_return=isinstance(event, Entitlement.PaymentReturnedByBank),
+        returned_sum=translated.sum if isinstance(translated, PaymentSentBack) else None,
         movement=find_money_movement(translated),
     )
 
@@ -185,6 +186,8 @@ def _translate_change(event: DomainEvent, entitlement: Entitlement, now: datetim
             return GrantResumed(happened_at=at)
         case Entitlement.BenefitGrantedAgain():
             return StandingChanged(happened_at=now)
+        case Entitlement.BenefitRecalculated(at=at) if entitlement.share:
+            return StandingChanged(happened_at=at)
         case Entitlement.BenefitHandedOver(successor=successor, number=number, at=at):
             return GrantReplaced(happened_at=at, successor=successor, number=number)
         case Entitlement.BenefitReinstated(at=at):

@@ -69,7 +69,9 @@ async def replace_earlier_entitlement(
     rebalance_chain(members, at)
     if earlier.has_returned_payment:
         hold_payments_if_failed_account_is_reused(work, case, entitlement, earlier_case, earlier)
-    await adjust_money_reserved_in_budgets(work, entitlement, reserved, add_reservations(members))
+    await adjust_money_reserved_in_budgets(
+        work, entitlement.application, entitlement.gives, reserved, add_reservations(members)
+    )
     if entitlement.due_sum_by_month:
         await queue_rejected_grants_again(work, case)
     for member in members:

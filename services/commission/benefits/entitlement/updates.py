@@ -11,7 +11,7 @@ from services.commission.benefits.confirmation.unconfirmed_grants import (
     require_grant_confirmed,
 )
 from services.commission.benefits.entitlement.budget import YearlyBudget
-from services.commission.benefits.entitlement.chain import BenefitChain, iter_earlier_entitlements, load_chain
+from services.commission.benefits.entitlement.chain import BenefitChain, load_chain
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.erasures import hide_benefit_stop_reasons_of_erased_people
 from services.commission.benefits.entitlement.payee import find_reason_payment_cannot_be_sent
@@ -22,15 +22,15 @@ from services.commission.benefits.entitlement.rebalancing import (
 )
 from services.commission.benefits.entitlement.recipient import BenefitRecipient, ReasonToStopBenefits
 from services.commission.benefits.entitlement.refusals import PaymentAwaitsCheckOfReturn
+from services.commission.benefits.entitlement.stop_rules import find_stop_ground, is_chain_stopped_by
 from services.commission.benefits.entitlement.values import PaymentDetailsChange
 from services.commission.benefits.entitlement.write_offs import let_needless_write_offs_lapse
 from shared.case.case import Case
 from shared.case.loading import load_case
+from shared.contracts.commission import Giving
 from shared.contracts.payment_details import PaymentDetailsChanged
 from shared.contracts.people import part_of
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.benefits import Stop
-from shared.procedure.general_law import is_paid_sum_claimed
 
 
 @asynccontextmanager
@@ -59,7 +59,7 @@ async def save_entitlement_and_budget_on_exit(
     needed = add_reservations(members)
     is_no_dearer = sum(needed.values()) <= sum(reserved.values())
     await adjust_money_reserved_in_budgets(
-        work, entitlement, reserved, needed, may_overdraw=may_overdraw or is_no_dearer
+        work, entitlement.application, entitlement.gives, reserved, needed, may_overdraw=may_overdraw or is_no_dearer
     )
     if entitlement.share:
         await work.load_stream_version_before_append(part_of(entitlement.application, entitlement.share.part))
@@ -73,7 +73,8 @@ async def save_entitlement_and_budget_on_exit(
 
 async def adjust_money_reserved_in_budgets(
     work: UnitOfWork,
-    entitlement: Entitlement,
+    application: UUID,
+    gives: Giving,
     before: Mapping[str, Decimal],
     after: Mapping[str, Decimal],
     *,
@@ -88,11 +89,11 @@ async def adjust_money_reserved_in_budgets(
         if difference := after.get(stream, Decimal(0)) - before.get(stream, 0):
             budget = await load_or_open_budget(work, stream, work.actor.account or UUID(int=0))
             if difference < 0:
-                budget.release_reserved_money(entitlement.application, -difference)
-            elif may_overdraw or (entitlement.gives.schedule and budget.year > work.now.year and budget.awaits_amount):
-                budget.reserve_spent_money(entitlement.application, difference)
+                budget.release_reserved_money(application, -difference)
+            elif may_overdraw or (gives.schedule and budget.year > work.now.year and budget.awaits_amount):
+                budget.reserve_spent_money(application, difference)
             else:
-                budget.reserve_money(entitlement.application, difference)
+                budget.reserve_money(application, difference)
             await save_budget(work, budget)
 
 
@@ -182,29 +183,6 @@ async def stop_chain(
             entitlement.stop_benefit(reason.ground, reason.since, reason.by, work.now, zone, **terms)
 
 
-async def fit_stops_to_corrected_grant(work: UnitOfWork, case: Case, entitlement: Entitlement) -> None:
-    """Restate the stops that were entered while a mistaken decision gave another kind of benefit.
-
-    In the earlier cases, a stop that is older than this successor stays as it is.
-    """
-    if not entitlement.ordinary_stops:
-        return
-    earlier = [one async for _, one in iter_earlier_entitlements(work, case)]
-    is_one_time = not entitlement.gives.every
-    async with save_entitlement_and_budget_on_exit(work, entitlement):
-        for stop in sorted(entitlement.ordinary_stops, key=lambda one: one.arose):
-            claims = is_one_time and entitlement.stop_entries[stop].claims_paid_sum
-            entitlement.restate_stop(stop, entitlement.spared_payments[stop], work.now)
-            for member in earlier:
-                same = member.find_payment_stop(stop.ground, stop.arose)
-                if not (same and member.stop_entries[same].follows_hand_over):
-                    break
-                spared = member.list_spared_payments(
-                    stop.arose, case.calendar.zone, claims_paid_sum=claims, counts_as_one_time=is_one_time
-                )
-                member.restate_stop(same, spared, work.now)
-
-
 async def apply_reasons_to_stop_benefit(
     work: UnitOfWork, case: Case, entitlement: Entitlement, circumstances: Iterable[ReasonToStopBenefits]
 ) -> None:
@@ -235,40 +213,3 @@ async def reapply_reasons_to_stop_benefit(work: UnitOfWork, case: Case, entitlem
 
 def get_payee_pseudonym(case: Case, entitlement: Entitlement) -> str | None:
     return entitlement.share.of.mark if entitlement.share else case.registered.applicant.mark
-
-
-def find_stop_ground(case: Case, code: str) -> Stop | None:
-    return case.procedure.gives.find_benefit_stop_reason_by_code(code) if case.procedure.gives else None
-
-
-def is_paid_sum_claimed_by(chain: BenefitChain, circumstance: ReasonToStopBenefits) -> bool:
-    """Return whether a newly entered ground claims back a one-time sum that was sent before it arose."""
-    ground = find_stop_ground(chain.case, circumstance.ground)
-    return bool(ground and is_paid_sum_claimed(ground)) and chain.has_sent_one_time_sum_by(circumstance.since)
-
-
-def is_chain_stopped_by(
-    chain: BenefitChain, circumstance: ReasonToStopBenefits, *, claims_paid_sum: bool = False
-) -> bool:
-    """Return whether this circumstance (such as death or moving away) stops the chain's benefits.
-
-    It does not in these situations:
-
-    - The procedure does not list the ground.
-    - The benefit is a one-time sum that was paid before the ground arose, unless `claims_paid_sum`. This is assumed.
-    - The ground is temporary, and the person applied after it arose. Officials examined that application with the newer
-      facts.
-    - The benefit ended earlier, or is already stopped for this ground and day.
-    - A complaint has cancelled the stop for this ground and day.
-    """
-    (code, since, _), case = circumstance, chain.case
-    if (ground := find_stop_ground(case, code)) is None:
-        return False
-    if not (ground.for_good or case.procedure.people) and since < case.calendar.to_local_date(case.applied_at):
-        return False
-    return not (
-        (chain.was_paid_in_full_by(since) and not claims_paid_sum)
-        or chain.ends_before(since)
-        or chain.is_stopped_for(code, since)
-        or chain.was_stop_quashed(code, since)
-    )

@@ -15,6 +15,7 @@ from services.commission.benefits.recipient_list.handlers import (
     calculate_recipient_list_payment,
     pay_approved_recipient_list,
 )
+from services.commission.benefits.recipient_list.shares import load_recipient_list_payment
 from services.commission.benefits.recipient_list.unbanked import load_payable_people
 from shared.case.loading import load_case
 from shared.contracts.commission import ApplicationDetermined
@@ -47,13 +48,14 @@ async def _list_payees(work: UnitOfWork, request: ConfirmationRequest, part: int
     listed, determined = case.get_latest_event(PeopleProposed), case.get_latest_event(ApplicationDetermined)
     if not (listed and determined and determined.gives):
         return [], 0
+    each = (await load_recipient_list_payment(work, case)).get_benefit(case).sum
     lines = [
         ConfirmationLineResponse(
             application=case.application,
             name=get_personal_text_or_empty(person.name),
             iin=get_personal_text_or_empty(person.number),
             account=format_payment_details(PaymentDetails(iban=person.account), language),
-            sum=determined.gives.sum,
+            sum=each,
         )
         for person in (await load_payable_people(work, case, part) if part <= listed.parts else ())
     ]

@@ -10,7 +10,8 @@ from uuid import UUID
 
 from eventsourcing.domain import event
 
-from shared.contracts.commission import Giving
+from shared.case.case import Case
+from shared.contracts.commission import ApplicationDetermined, Giving
 from shared.contracts.people import ListedPerson, UnbankedPeopleRule
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
@@ -66,6 +67,14 @@ class RecipientListPayment(Aggregate):
     class PersonExcludedFromPayment(Aggregate.Event):
         person: UUID
 
+    class RecipientListRecalculated(Aggregate.Event):
+        """`added` is what the list's own payment gains or loses. It is zero once that has been made."""
+
+        gives: Giving
+        added: str
+        by: UUID
+        at: datetime
+
     class RecipientListPaid(Aggregate.Event):
         """The list of recipients was sent for payment. `held` is the number of people who were left out and are still
         owed.
@@ -94,6 +103,14 @@ class RecipientListPayment(Aggregate):
         self.paid_at: datetime | None = None
         self.unbanked: UnbankedPeopleRule | None = None
         self.held_parts: tuple[int, ...] = ()
+        self.recalculated: Giving | None = None
+
+    def get_benefit(self, case: Case) -> Giving:
+        """Return the benefit that this payment sends. A recalculation after the payment does not change it."""
+        decision = case.get_latest_event(ApplicationDetermined)
+        assert decision
+        assert decision.gives
+        return self.recalculated or decision.gives
 
     def is_held(self, person: ListedPerson) -> bool:
         """Return whether this person was left out of the list's payment because they have no bank account."""
@@ -102,6 +119,11 @@ class RecipientListPayment(Aggregate):
     @event(PersonExcludedFromPayment)
     def exclude_person_from_payment(self, person: UUID) -> None:
         self.withheld.add(person)
+
+    @event(RecipientListRecalculated)
+    def recalculate(self, gives: Giving, added: str, by: UUID, at: datetime) -> None:
+        if self.paid_at is None:
+            self.recalculated = gives
 
     @event(RecipientListPaid)
     def pay_recipient_list(
@@ -123,5 +145,6 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "people.granted": GrantedRecipientBatch.RecipientBatchGranted,
     "people.awaited": RecipientListPayment.RecipientListAwaitsPayment,
     "people.withheld": RecipientListPayment.PersonExcludedFromPayment,
+    "people.recalculated": RecipientListPayment.RecipientListRecalculated,
     "people.paid": RecipientListPayment.RecipientListPaid,
 }

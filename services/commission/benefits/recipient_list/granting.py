@@ -11,7 +11,8 @@ from uuid import UUID
 from services.commission.benefits.entitlement.handlers import release_money_reserved_in_budget, reserve_money_in_budget
 from services.commission.benefits.entitlement.payee import get_payee
 from services.commission.benefits.entitlement.recipient import BenefitRecipient, RecipientListMembership
-from services.commission.benefits.entitlement.updates import find_stop_ground, load_benefit_recipients
+from services.commission.benefits.entitlement.stop_rules import find_stop_ground
+from services.commission.benefits.entitlement.updates import load_benefit_recipients
 from services.commission.benefits.recipient_list.domain import GrantedRecipientBatch
 from services.commission.benefits.recipient_list.refusals import NobodyLeftOnRecipientList
 from services.commission.benefits.recipient_list.shares import (

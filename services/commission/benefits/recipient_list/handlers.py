@@ -138,7 +138,7 @@ async def calculate_recipient_list_payment(work: UnitOfWork, case: Case) -> Reci
 
     Return None until every batch of the list has been granted.
     """
-    listed, determined = case.get_latest_event(PeopleProposed), case.get_latest_event(ApplicationDetermined)
+    listed = case.get_latest_event(PeopleProposed)
     last_part = (
         await work.find_aggregate(
             GrantedRecipientBatch, GrantedRecipientBatch.create_id(case.application, listed.parts)
@@ -146,16 +146,18 @@ async def calculate_recipient_list_payment(work: UnitOfWork, case: Case) -> Reci
         if listed
         else None
     )
-    if last_part is None or determined is None or determined.gives is None:
+    if last_part is None or case.get_latest_event(ApplicationDetermined) is None:
         return None
-    people = last_part.so_far - len((await load_recipient_list_payment(work, case)).withheld)
+    payment = await load_recipient_list_payment(work, case)
+    people = last_part.so_far - len(payment.withheld)
+    each = Decimal(payment.get_benefit(case).sum)
     if is_granted_in_kind(case):
-        return RecipientListAmountsDue(people, Decimal(determined.gives.sum), {}, [])
+        return RecipientListAmountsDue(people, each, {}, [])
     unbanked, returned = (
         await find_unbanked_people(work, case),
         await find_people_whose_account_bounced_payment(work, case),
     )
-    return RecipientListAmountsDue(people, Decimal(determined.gives.sum), unbanked, returned)
+    return RecipientListAmountsDue(people, each, unbanked, returned)
 
 
 @router.command(

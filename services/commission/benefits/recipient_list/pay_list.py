@@ -14,9 +14,8 @@ from services.commission.benefits.recipient_list.bank_table import (
 )
 from services.commission.benefits.recipient_list.domain import RecipientListPayment
 from services.commission.benefits.recipient_list.refusals import RecipientListNotPaidYet
-from services.commission.benefits.recipient_list.shares import load_recipient_list_payment
+from services.commission.benefits.recipient_list.shares import CHANGED_SHARES_SQL, load_recipient_list_payment
 from shared.case.case import Case
-from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.people import PeopleGranted, PeopleListed, PeopleProposed, part_of
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
@@ -24,8 +23,6 @@ RECIPIENT_BATCH_EVENTS_SQL = (
     "select subject, type, data from events where subject = any($1::text[])"
     " and type in ('PeopleListed', 'PeopleGranted')"
 )
-CHANGED_SHARES_SQL = """select distinct data::json ->> 'person' as person, data::json ->> 'entitlement' as key
-  from events where subject = any($1::text[]) and type = 'ShareChanged'"""
 RECIPIENT_BATCHES_PER_QUERY = 5
 """How many batches of listed people are loaded at once. A larger number would block other requests for longer."""
 ENCRYPTED_RECIPIENT_FIELDS = ("number", "name", "account", "address")
@@ -37,10 +34,10 @@ async def load_payments_of_recipient_list(work: UnitOfWork, case: Case) -> Async
     Raises RecipientListNotPaidYet at once, not during the iteration.
     """
     listed, payment = case.get_latest_event(PeopleProposed), await load_recipient_list_payment(work, case)
-    determined = case.get_latest_event(ApplicationDetermined)
-    if listed is None or payment.paid_at is None or determined is None or determined.gives is None:
+    if listed is None or payment.paid_at is None:
         raise RecipientListNotPaidYet
-    each, subjects = determined.gives.sum, [part_of(case.application, part) for part in range(1, listed.parts + 1)]
+    each = payment.get_benefit(case).sum
+    subjects = [part_of(case.application, part) for part in range(1, listed.parts + 1)]
     return (
         await _load_bank_rows_of_recipient_batches(
             work, subjects[start : start + RECIPIENT_BATCHES_PER_QUERY], payment, each
@@ -82,7 +79,7 @@ async def _load_bank_rows_of_recipient_batches(
 async def _find_reasons_not_to_pay(
     work: UnitOfWork, subjects: list[str], people: Collection[str]
 ) -> dict[str, ReasonNotToPay | None]:
-    """Only the few people whose share has changed have a stored entitlement. The list's own payment has the ordinal 0."""
+    """Only people whose share has changed have a stored entitlement. The list's own payment has the ordinal 0."""
     rows = await work.store.pool.fetch(CHANGED_SHARES_SQL, subjects)
     streams = {row["person"]: Entitlement.create_id(UUID(row["key"])) for row in rows if row["person"] in people}
     await work.prefetch_events((), streams.values())

@@ -31,3 +31,7 @@ class PersonNotPaidThroughRecipientList(Refused, code="not-paid-by-list"):
 
     status = 422
     field = "/number"
+
+
+class PaidListNotLowered(Refused):
+    """Money has been sent to people on the list, and the office's own mistake is not claimed from them. This is assumed."""

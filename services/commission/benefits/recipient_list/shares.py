@@ -1,7 +1,7 @@
 """Handles one person's payment (share) within an approved list of benefit recipients.
 
 Nearly all people are paid together with the list, and nothing is stored for them individually. A separate `Entitlement`
-is stored only if a person's payment is stopped, is returned by the bank or waits for an account.
+is stored only if a person's payment is stopped, is returned by the bank, waits for an account or is raised afterwards.
 """
 
 from collections.abc import Sequence
@@ -10,14 +10,18 @@ from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.handlers import get_yearly_budget_stream_id
 from services.commission.benefits.entitlement.recipient import ReasonToStopBenefits, RecipientListMembership
-from services.commission.benefits.entitlement.updates import is_chain_stopped_by, is_paid_sum_claimed_by, stop_chain
+from services.commission.benefits.entitlement.stop_rules import is_chain_stopped_by, is_paid_sum_claimed_by
+from services.commission.benefits.entitlement.updates import stop_chain
 from services.commission.benefits.entitlement.values import RecipientListPersonEntry
 from services.commission.benefits.recipient_list.domain import RecipientListPayment
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.contracts.commission import ApplicationDetermined
+from shared.contracts.commission import Giving
 from shared.contracts.people import ListedPerson, PeopleListed, part_of
 from shared.kernel.commands.unit_of_work import UnitOfWork
+
+CHANGED_SHARES_SQL = """select distinct data::json ->> 'person' as person, data::json ->> 'entitlement' as key
+  from events where subject = any($1::text[]) and type = 'ShareChanged'"""
 
 
 async def load_listed_person_entitlement(
@@ -39,19 +43,24 @@ async def load_listed_person_entitlement(
 async def find_or_build_listed_person_entitlement(
     work: UnitOfWork, case: Case, part: int, person: ListedPerson
 ) -> Entitlement:
-    payment, determined = await load_recipient_list_payment(work, case), case.get_latest_event(ApplicationDetermined)
-    assert determined
-    assert determined.gives
+    payment = await load_recipient_list_payment(work, case)
     share = RecipientListPersonEntry(
         part=part,
         of=person,
         paid_at=None if payment.is_held(person) else payment.paid_at,
         cash=payment.unbanked == "cash",
     )
-    gives = determined.gives.model_copy(update={"people": None, "total": determined.gives.sum, "payments": 1})
+    gives = get_benefit_of_one_person(payment.get_benefit(case))
     stored = await work.find_aggregate(Entitlement, Entitlement.create_id(case.application, share))
-    year = case.calendar.to_local_date(case.registered.moments["day"]).year
-    return stored or Entitlement(case.application, gives, work.now, get_yearly_budget_stream_id(case, year), share)
+    return stored or Entitlement(case.application, gives, work.now, get_budget_of_list(case), share)
+
+
+def get_benefit_of_one_person(gives: Giving) -> Giving:
+    return gives.model_copy(update={"people": None, "total": gives.sum, "payments": 1})
+
+
+def get_budget_of_list(case: Case) -> str | None:
+    return get_yearly_budget_stream_id(case, case.calendar.to_local_date(case.registered.moments["day"]).year)
 
 
 async def stop_benefit_for_recorded_reasons(

@@ -76,9 +76,13 @@ async def find_people_whose_account_bounced_payment(work: UnitOfWork, case: Case
 
 async def load_payable_people(work: UnitOfWork, case: Case, part: int) -> list[ListedPerson]:
     """Return the people in one batch of a list who were granted the benefit and were not excluded from the list's payment."""
+    excluded = (await load_recipient_list_payment(work, case)).withheld
+    return [person for person in await load_granted_people(work, case, part) if person.person not in excluded]
+
+
+async def load_granted_people(work: UnitOfWork, case: Case, part: int) -> list[ListedPerson]:
     rows = {row.type: row for row in await work.load_events(part_of(case.application, part))}
     granted = set(work.parse_event(PeopleGranted, rows[PeopleGranted.name()]).granted)
-    granted -= (await load_recipient_list_payment(work, case)).withheld
     return [p for p in work.parse_event(PeopleListed, rows[PeopleListed.name()]).people if p.person in granted]
 
 

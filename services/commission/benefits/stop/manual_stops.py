@@ -20,10 +20,9 @@ from services.commission.benefits.entitlement.refusals import (
     StopWasQuashed,
     UnknownStop,
 )
+from services.commission.benefits.entitlement.stop_rules import find_stop_ground, is_paid_sum_claimed_by
 from services.commission.benefits.entitlement.updates import (
-    find_stop_ground,
     get_payee_pseudonym,
-    is_paid_sum_claimed_by,
     load_benefit_recipients,
     save_recipient_with_changed_stop_reasons,
     stop_chain,

@@ -27,7 +27,7 @@ async def apply_index_of_day(work: UnitOfWork, case: Case, gives: Giving, day: d
     if index is None or index.tenge == Decimal(gives.figure or 0):
         return None
     each = calculate_payment_of_count(Decimal(gives.count), index.tenge)
-    sums = {"sum": f"{each:.2f}", "total": f"{each * gives.payments:.2f}"}
+    sums = {"sum": f"{each:.2f}", "total": f"{each * gives.payments * (gives.people or 1):.2f}"}
     return gives.model_copy(update={"figure": f"{index.tenge:.2f}", "source": index.source.en, **sums})
 
 

@@ -28,12 +28,14 @@ class Cause:
     - `origin`: identifies the change, so that it stays closed once an official has kept the benefit.
     - `edits`: the months concerned, each with the edits that would bring its facts up to date.
     - `params`: the placeholders of its text.
+    - `left_on`: the day on which a member left the household, if that is the change.
     """
 
     kind: CauseKind
     origin: str
     edits: dict[date, Edits]
     params: dict[str, object] = field(default_factory=dict)
+    left_on: date | None = None
 
     @property
     def key(self) -> str:

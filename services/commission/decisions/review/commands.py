@@ -15,5 +15,13 @@ class KeepBenefit(Command):
     )
 
 
+class RecalculateList(Command):
+    """Brings a list of recipients to the corrected MCI. Once money has been sent, its sum can only rise."""
+
+    causes_digest: str | None = Field(
+        None, max_length=64, description="The review's `digest`, so that no figure is applied unseen"
+    )
+
+
 class ApplyCorrectedFigures(Command):
     """Indexes each benefit whose only cause for a review is a corrected figure that lowers none of its payments."""

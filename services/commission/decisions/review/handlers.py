@@ -1,13 +1,16 @@
-"""The command that ends a review and leaves the benefit or the refusal as it is."""
+"""The commands that end a review by keeping the decision, or by recalculating a list of recipients."""
 
 from uuid import UUID
 
 from services.commission.access import COMMISSION_API_PREFIX
+from services.commission.benefits.recipient_list.recalculation import change_sum_of_list
 from services.commission.decisions.recalculation.handlers import load_case_as_deciding_official
-from services.commission.decisions.review.commands import KeepBenefit
+from services.commission.decisions.recalculation.refusals import NothingToRecalculate
+from services.commission.decisions.review.commands import KeepBenefit, RecalculateList
+from services.commission.decisions.review.lists import apply_corrected_index_to_list
 from services.commission.decisions.review.refusals import NothingToReview, ReviewCausesChanged
 from services.commission.decisions.review.refused import find_calculation_behind_refusal
-from services.commission.decisions.review.review import load_review
+from services.commission.decisions.review.review import Review, load_review
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.contracts.personal import Personal
@@ -22,15 +25,30 @@ router = CommandRouter(prefix=COMMISSION_API_PREFIX + "/applications/{applicatio
 @router.command("/benefit-review/closure", "End a review without changing the decision", roles=OFFICIAL_ROLES)
 async def keep_benefit(work: UnitOfWork, acting: ActorContext, application: UUID, command: KeepBenefit) -> str:
     case = await _load_case_as_reviewer(work, acting, application)
-    review = await load_review(work, case)
-    if not review.causes:
-        raise NothingToReview
-    if command.causes_digest not in (None, review.digest):
-        raise ReviewCausesChanged
+    review = await _load_open_review(work, case, command.causes_digest)
     reasons = Personal(person=case.person, text=command.reasons)
     review.log.keep_benefit(tuple(cause.key for cause in review.causes), reasons, acting.account, work.now)
     work.save_aggregate(review.log)
     return case.subject
+
+
+@router.command("/benefit-review/list-recalculation", "Bring a list to the corrected MCI", roles=OFFICIAL_ROLES)
+async def recalculate_list(work: UnitOfWork, acting: ActorContext, application: UUID, command: RecalculateList) -> str:
+    case = await _load_case_as_reviewer(work, acting, application)
+    await _load_open_review(work, case, command.causes_digest)
+    if (gives := await apply_corrected_index_to_list(work, case)) is None:
+        raise NothingToRecalculate
+    await change_sum_of_list(work, case, gives, acting.account)
+    return case.subject
+
+
+async def _load_open_review(work: UnitOfWork, case: Case, shown_digest: str | None) -> Review:
+    review = await load_review(work, case)
+    if not review.causes:
+        raise NothingToReview
+    if shown_digest not in (None, review.digest):
+        raise ReviewCausesChanged
+    return review
 
 
 async def _load_case_as_reviewer(work: UnitOfWork, acting: ActorContext, application: UUID) -> Case:

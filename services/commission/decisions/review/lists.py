@@ -15,8 +15,13 @@ def find_benefit_of_list(case: Case) -> Giving | None:
     return gives if gives and gives.figure else None
 
 
+async def apply_corrected_index_to_list(work: UnitOfWork, case: Case) -> Giving | None:
+    gives = find_benefit_of_list(case)
+    return gives and await apply_index_of_day(work, case, gives, get_benefit_occasion_date(case))
+
+
 async def find_causes_of_list(work: UnitOfWork, case: Case, gives: Giving) -> list[Cause]:
-    right = await apply_index_of_day(work, case, gives, get_benefit_occasion_date(case))
+    right = await apply_corrected_index_to_list(work, case)
     if right is None:
         return []
     params: dict[str, object] = {"old": gives.figure, "new": right.figure, "granted": gives.sum, "right": right.sum}

@@ -29,9 +29,10 @@ def collect_members(history: AnswerHistory) -> dict[str, Relative]:
 
 
 async def load_kept_members(work: UnitOfWork, case: Case, entitlement: Entitlement) -> dict[date, dict[str, Relative]]:
-    chain = await load_grants(work, case, entitlement)
+    kept = [payment for payment in entitlement.gives.schedule or () if payment.kept]
+    chain = await load_grants(work, case, entitlement) if kept else []
     members = {}
-    for payment in (one for one in entitlement.gives.schedule or () if one.kept):
+    for payment in kept:
         grant, month = find_origin_of_payment(chain, payment.month)
         members[payment.month] = {member.mark: member for member in find_household_of_month(grant.case, month)}
     return members
@@ -90,7 +91,9 @@ class _MemberReports:
                 yield self._build_cause("report-withdrawn", reason, edits)
 
     def _is_paid_for(self, month: date) -> bool:
-        return self.row in self.facts[month] or self.member.mark in self.history.kept_members.get(month, {})
+        """Another cause may remove the member too, but only this one says why."""
+        is_listed = self.row in self.facts[month] or self.row in self.history.facts[month]
+        return is_listed or self.member.mark in self.history.kept_members.get(month, {})
 
     def _list_standing(self) -> list[ReasonToStopBenefits]:
         """Leave out a temporary circumstance from before the person joined, because officials then saw newer facts."""
@@ -102,4 +105,10 @@ class _MemberReports:
     def _build_cause(self, kind: CauseKind, reason: ReasonToStopBenefits, edits: dict[date, Edits]) -> Cause:
         ground = self.payer.stop_grounds.get(reason.ground, reason.ground)
         params: dict[str, object] = {"name": self.member.name.text, "ground": ground, "day": reason.since}
-        return Cause(kind, f"{self.member.mark} {reason.ground} {reason.since}", edits, params)
+        return Cause(
+            kind,
+            f"{self.member.mark} {reason.ground} {reason.since}",
+            edits,
+            params,
+            reason.since if kind == "member-reported" else None,
+        )

@@ -7,7 +7,7 @@ from uuid import UUID
 
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import PAYEE_EVENT_TYPES, get_applicant_name, get_payee
-from services.commission.benefits.entitlement.updates import find_stop_ground
+from services.commission.benefits.entitlement.stop_rules import find_stop_ground
 from services.commission.benefits.recipient_list.shares import load_recipient_list_payment
 from services.commission.payments.journal.entries import ACCOUNTS_BY_KIND, WITHHOLDING_GROUND, Entry, Figure
 from services.commission.payments.journal.schemas import JournalEntry

@@ -14,11 +14,12 @@ from services.commission.benefits.entitlement.budget import YearlyBudget
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.payments.journal.domain import ErasedSubject, KeptTotals
 from services.commission.payments.journal.entries import FIGURES, RESERVED, UNKNOWN_BENEFIT, ZERO, EntryKind, Total
-from services.commission.payments.journal.lists import get_benefit_of_list, get_fund_of_list
+from services.commission.payments.journal.lists import find_sum_in_list_payment, get_fund_of_list
 from services.commission.payments.journal.posting import Fund, Sums, add_sums, get_fund_of_budget
 from services.commission.payments.journal.projections import load_totals_of_subject
 from services.commission.payments.journal.sources import Sources
 from shared.case.case import Case
+from shared.case.money.recalculations import get_benefit_of_list
 from shared.contracts.personal import derive_provider_encryption_key_id
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
@@ -79,15 +80,17 @@ def _find_final_sums(sources: Sources, subject: str, case: Case) -> tuple[Sums, 
 def _find_final_sums_of_listed_person(sources: Sources, subject: str, case: Case) -> tuple[Sums, Sums]:
     """A budget's events name only the list. Its sum is public, and the kinds of events tell whether the person kept it.
 
-    They cannot tell how much was written off, so the stored entries then stand.
+    They cannot tell how much was written off or recalculated, so the stored entries then stand.
     """
-    events = [step.event for step in sources.parse(Entitlement, f"entitlement:{subject}")]
+    steps = sources.parse(Entitlement, f"entitlement:{subject}")
+    events = [step.event for step in steps]
     count, is_paid_with_list = Counter(map(type, events)), events[0].share.paid_at is not None
     sent = is_paid_with_list + count[Entitlement.BenefitPaid] + count[Entitlement.ReturnCancelled]
     is_repaid = count[Entitlement.OverpaymentRepaid] > count[Entitlement.RepaymentCancelled]
     is_stopped = count[Entitlement.BenefitStopped] > count[Entitlement.BenefitResumed]
     is_kept = sent > count[Entitlement.PaymentReturnedByBank] and not (is_stopped and is_repaid)
-    fund, each = get_fund_of_list(case), Decimal(get_benefit_of_list(case).sum)
+    fund = get_fund_of_list(case)
+    each = find_sum_in_list_payment(sources, case, steps[0].row.position)
     is_written_off = count[Entitlement.DebtWrittenOff] > count[Entitlement.WriteOffCancelled]
-    reserved = {} if is_written_off else {fund: ZERO if is_kept else -each}
+    reserved = {} if is_written_off or count[Entitlement.BenefitRecalculated] else {fund: ZERO if is_kept else -each}
     return reserved, {fund: ZERO if is_paid_with_list else -each}

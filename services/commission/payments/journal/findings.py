@@ -9,7 +9,7 @@ from services.commission.benefits.entitlement.monthly_sums import (
     total,
 )
 from services.commission.benefits.entitlement.rebalancing import calculate_error_of_earlier_release
-from services.commission.benefits.entitlement.updates import find_stop_ground
+from services.commission.benefits.entitlement.stop_rules import find_stop_ground
 from services.commission.payments.contract.balance import ContractBalance
 from shared.case.annulment import is_annulled
 from shared.case.case import Case

@@ -11,19 +11,24 @@ from services.commission.payments.journal.posting import Fund, Ledger
 from services.commission.payments.journal.sources import Sources
 from services.commission.payments.outcome.domain import PaymentOutcomes
 from shared.case.case import Case
-from shared.contracts.commission import ApplicationDetermined, Giving
+from shared.case.money.recalculations import get_benefit_of_list
 from shared.contracts.payment_orders import build_recipient_list_order_path
+from shared.contracts.people import ListRecalculated
 
 
 def get_fund_of_list(case: Case) -> Fund:
     return Fund(get_benefit_occasion_date(case).year, bool(case.procedure.gives and case.procedure.gives.budget))
 
 
-def get_benefit_of_list(case: Case) -> Giving:
-    determined = case.get_latest_event(ApplicationDetermined)
-    assert determined
-    assert determined.gives
-    return determined.gives
+def find_sum_in_list_payment(sources: Sources, case: Case, position: int) -> Decimal:
+    """Return what the list's own payment held for each person just before this position in the event store."""
+    earlier = {row.id for row in sources.case_rows[case.subject] if row.position < position}
+    then = case.copy_with_events(
+        event
+        for event in case.events.values()
+        if not isinstance(event.body, ListRecalculated) or (event.id in earlier and not event.body.follows_payment)
+    )
+    return Decimal(get_benefit_of_list(then).sum)
 
 
 def post_batch(sources: Sources, subject: str, case: Case) -> list[Entry]:
@@ -35,10 +40,16 @@ def post_batch(sources: Sources, subject: str, case: Case) -> list[Entry]:
 
 def post_list_payment(sources: Sources, subject: str, case: Case) -> list[Entry]:
     ledger, order = Ledger(sources, subject, case), build_recipient_list_order_path(case.application)
+    fund = get_fund_of_list(case)
+    benefit = get_benefit_of_list(case).what
+    added = ZERO
     for step in sources.parse(RecipientListPayment, subject):
-        if isinstance(step.event, RecipientListPayment.RecipientListPaid):
-            sent, benefit = {get_fund_of_list(case): Decimal(step.event.sum)}, get_benefit_of_list(case).what
-            ledger.post(step, {"sent": sent}, benefit=benefit, payment=0, order_path=order)
+        if isinstance(step.event, RecipientListPayment.RecipientListRecalculated):
+            added += Decimal(step.event.added)
+            ledger.post(step, {**ledger.position, "committed": {fund: added}}, benefit=benefit)
+        elif isinstance(step.event, RecipientListPayment.RecipientListPaid):
+            sent = {fund: Decimal(step.event.sum)}
+            ledger.post(step, {**ledger.position, "sent": sent}, benefit=benefit, payment=0, order_path=order)
     return ledger.entries
 
 
@@ -48,6 +59,6 @@ def post_listed_person(sources: Sources, subject: str, case: Case, person: UUID)
     if not post_entitlement(ledger, year=fund.year):
         gives = get_benefit_of_list(case)
         for step in sources.parse(PaymentOutcomes, f"payment-outcomes:{subject}")[1:]:
-            paid = Decimal(gives.sum) if step.event.outcome == "paid" else ZERO
+            paid = find_sum_in_list_payment(sources, case, step.row.position) if step.event.outcome == "paid" else ZERO
             ledger.post(step, {"paid": {fund: paid}}, benefit=gives.what, payment=0, order_path=step.event.order)
     return ledger.entries

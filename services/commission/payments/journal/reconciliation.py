@@ -32,7 +32,7 @@ from shared.case.disputes.revocation import find_standing_revocation
 from shared.case.loading import load_case
 from shared.case.money.granted_sum import get_granted_sum, get_sum_per_listed_person, has_ended_with_grant
 from shared.contracts.payment_orders import build_contract_order_path
-from shared.contracts.people import PeopleGranted, PeopleProposed, part_of
+from shared.contracts.people import ListRecalculated, PeopleGranted, PeopleProposed, part_of
 from shared.contracts.personal import derive_provider_encryption_key_id
 from shared.kernel.checks.finding import ConsistencyProblem
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -201,7 +201,10 @@ async def compare_lists_with_register(node: ServiceNode, streams: list[str]) -> 
         batches = [GrantedRecipientBatch.create_id(case.application, one + 1) for one in range(listed.parts)]
         async with open_snapshot(node.store) as (connection, outdated):
             committed = await connection.fetchval(COMMITTED_SUM_SQL, batches)
-        if outdated.isdisjoint(batches) and committed != (get_sum_per_listed_person(case) or ZERO) * people:
+        decided = case.copy_with_events(
+            one for one in case.events.values() if not isinstance(one.body, ListRecalculated)
+        )
+        if outdated.isdisjoint(batches) and committed != (get_sum_per_listed_person(decided) or ZERO) * people:
             problems.append(ConsistencyProblem("journal", application, DIFFERS_FROM_REGISTER))
     return problems
 

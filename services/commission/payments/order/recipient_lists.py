@@ -98,7 +98,7 @@ async def load_line_source(work: UnitOfWork, case: Case, payment: RecipientListP
     if not (determined and determined.gives):
         raise NotFound
     last_lines = await _find_last_line_number_of_each_batch(work, case, payment)
-    return RecipientListOrderLineSource(work, case, payment, determined.gives.sum, last_lines)
+    return RecipientListOrderLineSource(work, case, payment, payment.get_benefit(case).sum, last_lines)
 
 
 async def _find_last_line_number_of_each_batch(

@@ -15,6 +15,7 @@ from shared.case.money.payment_status import (
     get_granted_benefit,
     get_latest_payment_change_per_recipient,
 )
+from shared.case.money.recalculations import find_recalculated_benefit_of_list
 from shared.case.successors import find_grant_replaced_event
 from shared.contracts.commission import Giving
 from shared.contracts.money import Standing
@@ -95,8 +96,9 @@ async def load_benefits_granted_to_recipient_batch(
     if batch is None:
         return None
     changes = get_latest_payment_change_per_recipient(rows, work.key_ring)
+    gives = find_recalculated_benefit_of_list(case) or batch.gives
     return {
-        person: Grant.from_benefit(batch.gives, changes[person].standing if person in changes else None)
+        person: Grant.from_benefit(gives, changes[person].standing if person in changes else None)
         for person in batch.granted
         if person in people
     }

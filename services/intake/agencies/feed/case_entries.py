@@ -31,7 +31,7 @@ from shared.contracts.payment_orders import (
     PaymentConfirmed,
     ShareConfirmed,
 )
-from shared.contracts.people import ListPaid
+from shared.contracts.people import ListPaid, ListRecalculated
 from shared.contracts.questions import QuestionAsked
 from shared.contracts.recalculations import BenefitRecalculated
 
@@ -49,6 +49,7 @@ PAYMENT_EVENT_CLASSES = (
     GrantStopped,
     GrantResumed,
     BenefitRecalculated,
+    ListRecalculated,
 )
 """Events about payments. The feed holds them back until the case has ended.
 
@@ -213,10 +214,10 @@ class CaseFeedEntryBuilder:
             case ShareChanged() if body.reports_return or (
                 body.sent_back and not self._was_payment_already_returned(cause, body)
             ):
-                return self._build_feed_entry(cause, at, feed.PaymentReturnedData, sum=body.sum)
+                return self._build_feed_entry(cause, at, feed.PaymentReturnedData, sum=body.returned_sum or body.sum)
             case ShareChanged():
                 return self._build_entry_for_stopped_or_resumed_benefit(cause, body)
-            case BenefitRecalculated(gives=gives):
+            case BenefitRecalculated(gives=gives) | ListRecalculated(gives=gives):
                 return self._build_feed_entry(cause, at, feed.GrantRecalculatedData, sum=gives and gives.total)
             case GrantStopped():
                 return self._build_feed_entry(cause, at, feed.GrantStoppedData, since=body.since)

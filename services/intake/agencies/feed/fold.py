@@ -28,7 +28,7 @@ from shared.contracts.disclosures import ErasurePassedOn
 from shared.contracts.intake import AnyRegistered
 from shared.contracts.money import ShareChanged
 from shared.contracts.payment_orders import PayListDrawn, ShareConfirmed
-from shared.contracts.people import PeopleGranted, PeopleHeld
+from shared.contracts.people import PeopleGranted, PeopleHeld, PeopleRecalculated
 from shared.contracts.scoring import EvaluationApproved, SheetSent
 from shared.contracts.topics import topic_of
 from shared.kernel.commands.cache import get_cached_or_parse_event
@@ -38,7 +38,7 @@ from shared.kernel.store.vault import KeyRing
 from shared.kernel.subscriptions.held_events import EventHoldBackRequest, describe_error
 
 RECIPIENT_BATCH_EVENT_NAMES = frozenset(
-    event.name() for event in (PeopleGranted, PeopleHeld, ShareChanged, ShareConfirmed)
+    event.name() for event in (PeopleGranted, PeopleHeld, PeopleRecalculated, ShareChanged, ShareConfirmed)
 )
 NAMES_OF_EVENTS_WITHOUT_CASE = frozenset(
     event.name() for event in (PayListDrawn, SheetSent, EvaluationApproved, ErasurePassedOn)

@@ -6,6 +6,7 @@ The letters are printed because the list has no email addresses.
 from services.intake.cases.recipient_list.domain import RecipientListEntry
 from shared.case.case import Case
 from shared.case.money.benefit_texts import describe_benefit
+from shared.case.money.recalculations import find_recalculated_benefit_of_list
 from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER
 from shared.contracts.people import PeopleGranted
 from shared.documents.published import LegalActDocumentSettings
@@ -38,7 +39,7 @@ def build_recipient_letters(
             "kk": format_date_with_month_name(granted.day, "kk"),
             "ru": format_date_with_month_name(granted.day, "ru"),
         },
-        "gives": describe_benefit(case.procedure, granted.gives),
+        "gives": describe_benefit(case.procedure, find_recalculated_benefit_of_list(case) or granted.gives),
         "people": [
             {"name": person.name.text or UNKNOWN_NAME_PLACEHOLDER, "address": person.address and person.address.text}
             for person in people

@@ -16,6 +16,7 @@ from shared.case.loading import load_case
 from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.granted_sum import get_granted_sum
 from shared.case.money.payment_status import get_latest_payment_change_per_recipient
+from shared.case.money.recalculations import find_recalculated_benefit_of_list
 from shared.case.successors import (
     calculate_increase_over_earlier_grants,
     find_decision_cancelled_event,
@@ -118,13 +119,14 @@ def _build_history_entry_for_application(case: Case, year: int, language: Langua
 def _build_history_entry_for_listed_recipient(
     case: Case, grant: PeopleGranted, year: int, language: Language
 ) -> EarlierCaseResponse:
+    gives = find_recalculated_benefit_of_list(case) or grant.gives
     return EarlierCaseResponse(
         **_build_common_earlier_case_fields(case, language),
         about=None,
         by_list=True,
         outcome="granted",
-        benefit=_get_benefit_title(case, grant.gives, language),
-        sum=f"{Decimal(grant.gives.sum) * grant.gives.payments:.2f}",
+        benefit=_get_benefit_title(case, gives, language),
+        sum=f"{Decimal(gives.sum) * gives.payments:.2f}",
         this_year=grant.day.year == year,
     )
 

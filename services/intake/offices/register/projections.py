@@ -28,6 +28,7 @@ from services.intake.offices.search.context import load_register_projection_cont
 from services.intake.offices.search.projections import WORDS_MATCH_SQL, SearchCondition
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.projections import is_case_event
+from shared.contracts.people import ListRecalculated
 from shared.contracts.recalculations import BenefitRecalculated
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.projections.projection import Projection
@@ -97,7 +98,8 @@ The first index has few distinct keys, so it is small. A count that the totals c
 
 async def find_successors_of_recalculated_cases(store: EventStore, events: Sequence[EventRow]) -> set[str]:
     """A successor's row shows the cancelled grant's sum until it grants one itself."""
-    recalculated = [event.subject for event in events if event.type == BenefitRecalculated.name()]
+    names = (BenefitRecalculated.name(), ListRecalculated.name())
+    recalculated = [event.subject for event in events if event.type in names]
     query = "select subject from views.register where earlier_cases is not null and earlier_cases && $1::text[]"
     return {row["subject"] for row in await store.pool.fetch(query, recalculated)} if recalculated else set()
 

@@ -1,0 +1,104 @@
+"""Brings a list of recipients to a corrected MCI.
+
+An unpaid list is simply paid at the new sum. On a paid list, each person gets a separate `Entitlement` for the difference,
+one batch at a time.
+"""
+
+from collections.abc import Sequence
+from decimal import Decimal
+from uuid import UUID
+
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.payee import find_reason_payment_cannot_be_sent, get_payee
+from services.commission.benefits.entitlement.rebalancing import add_reservations
+from services.commission.benefits.entitlement.updates import (
+    adjust_money_reserved_in_budgets,
+    load_benefit_recipients,
+    reapply_reasons_to_stop_benefit,
+)
+from services.commission.benefits.recipient_list.handlers import calculate_recipient_list_payment
+from services.commission.benefits.recipient_list.refusals import PaidListNotLowered, RecipientListStillBeingProcessed
+from services.commission.benefits.recipient_list.shares import (
+    CHANGED_SHARES_SQL,
+    find_or_build_listed_person_entitlement,
+    get_benefit_of_one_person,
+    get_budget_of_list,
+    load_recipient_list_payment,
+)
+from services.commission.benefits.recipient_list.unbanked import load_granted_people
+from shared.case.case import Case
+from shared.case.loading import load_case
+from shared.case.money.recalculations import get_benefit_of_list
+from shared.contracts.commission import Giving
+from shared.contracts.people import ListRecalculated, PeopleProposed, PeopleRecalculated, part_of
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.event_store import EventRow
+
+
+async def change_sum_of_list(work: UnitOfWork, case: Case, gives: Giving, by: UUID) -> None:
+    """The new sum is due by law, so it may overdraw. Raises RecipientListStillBeingProcessed or PaidListNotLowered."""
+    payment = await load_recipient_list_payment(work, case)
+    difference = Decimal(gives.sum) - Decimal(get_benefit_of_list(case).sum)
+    shares = [] if payment.paid_at else await _load_separate_shares(work, case)
+    if difference < 0 and (payment.paid_at or any(share.sent_payments for share in shares)):
+        raise PaidListNotLowered
+    added = Decimal(0)
+    if not payment.paid_at:
+        if (due := await calculate_recipient_list_payment(work, case)) is None:
+            raise RecipientListStillBeingProcessed
+        added = difference * due.people
+    payment.recalculate(gives, f"{added:.2f}", by, work.now)
+    work.save_aggregate(payment)
+    if budget := get_budget_of_list(case):
+        await adjust_money_reserved_in_budgets(work, case.application, gives, {}, {budget: added}, may_overdraw=True)
+    await _recalculate_shares(work, case, shares, gives)
+
+
+async def when_paid_list_is_raised_then_raise_next_batch(work: UnitOfWork, row: EventRow) -> None:
+    if row.type == PeopleRecalculated.name():
+        done = PeopleRecalculated.model_validate_json(row.data)
+        await _raise_batch(work, await load_case(work, done.application), done.part + 1)
+    elif ListRecalculated.model_validate_json(row.data).follows_payment:
+        await _raise_batch(work, await load_case(work, row.subject or ""), 1)
+
+
+async def _raise_batch(work: UnitOfWork, case: Case, part: int) -> None:
+    if part > _count_batches(case):
+        return
+    people = await load_granted_people(work, case, part)
+    await load_benefit_recipients(work, case.registered.provider, [person.mark for person in people])  # in one query
+    shares = [await find_or_build_listed_person_entitlement(work, case, part, person) for person in people]
+    await _recalculate_shares(work, case, shares, get_benefit_of_list(case))
+    done = PeopleRecalculated(happened_at=work.now, application=case.application, part=part)
+    work.record_integration_event(part_of(case.application, part), done)
+
+
+async def _recalculate_shares(work: UnitOfWork, case: Case, shares: Sequence[Entitlement], gives: Giving) -> None:
+    """Change the budget once for all of them, so that its stream does not grow with the list."""
+    each = get_benefit_of_one_person(gives)
+    outdated = [one for one in shares if one.gives != each and not get_payee(case, one).is_personal_data_erased]
+    reserved = add_reservations(outdated)
+    for entitlement in outdated:
+        assert entitlement.share
+        await work.load_stream_version_before_append(part_of(case.application, entitlement.share.part))
+        entitlement.recalculate(each, None, work.now)
+        if find_reason_payment_cannot_be_sent(case, entitlement):
+            entitlement.tell_recipient_of_hold(work.now)
+        work.save_aggregate(entitlement)
+    needed = add_reservations(outdated)
+    await adjust_money_reserved_in_budgets(work, case.application, gives, reserved, needed, may_overdraw=True)
+    for entitlement in outdated:
+        await reapply_reasons_to_stop_benefit(work, case, entitlement)
+
+
+async def _load_separate_shares(work: UnitOfWork, case: Case) -> list[Entitlement]:
+    batches = [part_of(case.application, part) for part in range(1, _count_batches(case) + 1)]
+    rows = await work.store.pool.fetch(CHANGED_SHARES_SQL, batches)
+    streams = sorted(Entitlement.create_id(UUID(row["key"])) for row in rows)
+    await work.prefetch_events((), streams)
+    return [await work.load_aggregate(Entitlement, stream) for stream in streams]
+
+
+def _count_batches(case: Case) -> int:
+    listed = case.get_latest_event(PeopleProposed)
+    return listed.parts if listed else 0

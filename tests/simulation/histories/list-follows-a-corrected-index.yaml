@@ -1,0 +1,9 @@
+- {do: register, at: counter list, enter: {applicant.number: firm-1}, name: A}
+- {do: propose-people, at: intake A}
+- {do: admit, at: intake A}
+- {do: grant-service, at: commission A}
+- {do: mci, enter: {of: list, tenge: '4500'}}
+- {do: recalculate-list, at: commission A}
+- {do: pay-list, at: commission A}
+- {do: mci, enter: {of: list, tenge: '4700'}}
+- {do: recalculate-list, at: commission A}
