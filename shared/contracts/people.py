@@ -122,7 +122,8 @@ class ListRecalculated(CaseFact):
 
 
 class PeopleRecalculated(PublicFact):
-    """In one batch of a paid list, each person now has a separate benefit with the recalculated sum."""
+    """In one batch of a paid list, each person now has a separate benefit of this `sum`."""
 
     application: UUID
     part: int
+    sum: str

@@ -63,14 +63,18 @@ async def when_paid_list_is_raised_then_raise_next_batch(work: UnitOfWork, row: 
 
 
 async def _raise_batch(work: UnitOfWork, case: Case, part: int) -> None:
-    if part > _count_batches(case):
+    gives = get_benefit_of_list(case)
+    subject = part_of(case.application, part)
+    rows = (row for row in await work.load_events(subject) if row.type == PeopleRecalculated.name())
+    is_done = any(work.parse_event(PeopleRecalculated, row).sum == gives.sum for row in rows)
+    if is_done or part > _count_batches(case):
         return
     people = await load_granted_people(work, case, part)
     await load_benefit_recipients(work, case.registered.provider, [person.mark for person in people])  # in one query
     shares = [await find_or_build_listed_person_entitlement(work, case, part, person) for person in people]
-    await _recalculate_shares(work, case, shares, get_benefit_of_list(case))
-    done = PeopleRecalculated(happened_at=work.now, application=case.application, part=part)
-    work.record_integration_event(part_of(case.application, part), done)
+    await _recalculate_shares(work, case, shares, gives)
+    done = PeopleRecalculated(happened_at=work.now, application=case.application, part=part, sum=gives.sum)
+    work.record_integration_event(subject, done)
 
 
 async def _recalculate_shares(work: UnitOfWork, case: Case, shares: Sequence[Entitlement], gives: Giving) -> None:
