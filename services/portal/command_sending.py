@@ -1,6 +1,7 @@
 """Sends a command's form. The command runs only once, even if the user presses the button several times."""
 
 import asyncio
+from collections.abc import Sequence
 from typing import NamedTuple
 from urllib.parse import urlsplit
 
@@ -36,6 +37,7 @@ from services.portal.forms import (
 )
 from services.portal.stale_commands import describe_changed_fields, find_changed_fields, merge_changed_fields
 from services.portal.stale_forms import HTTP_STATUS_OF_STALE_FORM, ChangedInput
+from services.portal.stale_rows import MovedRows, find_moved_rows
 from services.portal.typed_fields import ROW_BUTTON_NAMES, apply_row_button, build_body_with_typed_answers
 from services.portal.visit import PortalRequestContext
 from shared.texts.commands import load_command_texts
@@ -76,7 +78,12 @@ class PresentForm(NamedTuple):
     """A sent command as it is offered now, and its inputs whose stored values have changed since the form was opened."""
 
     offer: AvailableCommandResponse
-    changed: list[ChangedInput]
+    changed: Sequence[ChangedInput] = ()
+    moved: Sequence[MovedRows] = ()
+
+    @property
+    def is_stale(self) -> bool:
+        return bool(self.changed or self.moved)
 
 
 async def command_form_page(visit: PortalRequestContext) -> Response:
@@ -136,9 +143,9 @@ async def _send_form(
     body = build_body_with_typed_answers(offer["form"], fields, submitted, offer["zone"])
     present = await _fetch_present_form(visit, offer, fields, submitted)
     is_draft = "keep-draft" in submitted and offer["name"] in DRAFT_KIND_BY_COMMAND
-    if present.changed and (dry_run or is_draft):
+    if present.is_stale and (dry_run or is_draft):
         return await _render_stale_form(visit, offer, present, submitted, back)
-    if not present.changed:
+    if not present.is_stale:
         _refuse_emptied_fields(visit, offer, fields, submitted)
     if offer["name"] in REGISTERING_COMMANDS and not dry_run:
         body |= choose_registration_time(visit, offer, body, submitted)
@@ -150,7 +157,7 @@ async def _send_form(
             offer["href"],
             submitted.get("key", [""])[0],
             dry_run,
-            only_repeat=bool(present.changed),
+            only_repeat=present.is_stale,
             version=None if dry_run else present.offer.get("version"),
             **_build_command_request_arguments(offer, body),
         )
@@ -197,11 +204,13 @@ async def _fetch_present_form(
     """Find no changes if the command is not offered any more. The API then refuses it, or repeats its result."""
     is_check = _get_dry_run_mode(visit) == DRY_RUN_MODE_BY_QUERY_PARAMETER["check"]
     if is_check or not fields or await is_draft_unchanged(visit, offer["name"], submitted):
-        return PresentForm(offer, [])
+        return PresentForm(offer)
     if (present := await none_if_unavailable(find_same_command(visit, offer))) is None:
-        return PresentForm(offer, [])
+        return PresentForm(offer)
     before, now = [await build_filled_fields(visit, one["form"], {}) for one in (offer, present)]
-    return PresentForm(present, find_changed_fields(before, now, submitted))
+    moved = find_moved_rows(before, now, fields)
+    changed = find_changed_fields(before, now, submitted)
+    return PresentForm(present, [one for one in changed if not any(rows.owns(one.name) for rows in moved)], moved)
 
 
 async def _render_stale_form(
@@ -216,6 +225,9 @@ async def _render_stale_form(
     )
     visit.form_changes = describe_changed_fields(visit, present.changed, now, before)
     merged = merge_changed_fields(submitted, present.changed, now)
+    for rows in present.moved:
+        visit.form_changes += rows.describe(visit)
+        merged = rows.merge(merged)
     kept = {name: values for name, values in merged.items() if name != DRAFT_DIGEST_INPUT}
     return await render_command_form(visit, present.offer, kept, back, status=HTTP_STATUS_OF_STALE_FORM)
 

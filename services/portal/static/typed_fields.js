@@ -8,7 +8,11 @@ function hideUnaskedFields() {
     const answer = isAsked(inputs[0].closest("[data-asked-if]")) && chosen?.value;
     return box.dataset.values.split(" ").includes(answer || box.dataset.assumed);
   };
-  for (const box of document.querySelectorAll("[data-asked-if]")) box.hidden = !isAsked(box);
+  for (const box of document.querySelectorAll("[data-asked-if]")) {
+    box.hidden = !isAsked(box);
+    // The browser does not validate a read-only input. Unlike a disabled one, it is sent, and so survives a refused form.
+    for (const input of box.querySelectorAll("input")) input.readOnly = box.hidden;
+  }
 }
 document.addEventListener("change", hideUnaskedFields);
 addEventListener("pageshow", hideUnaskedFields);
