@@ -90,6 +90,7 @@ def _print_locations(console: Console, url: str, home: InstallationHome) -> None
     console.print(f"\nAPI documentation: {url}/api/intake/v1/docs", highlight=False)
     console.print(f"  and the same for {', '.join(SERVICE_API_NAMES_EXCEPT_INTAKE)}", highlight=False)
     console.print(f"Data is stored in {home.path}. Press Ctrl-C to stop.", highlight=False)
+    console.print(f"\nThe portal: [bold]{url}/[/]", highlight=False)
 
 
 def parse_run_mode(mode: str) -> RunMode:

@@ -20,7 +20,7 @@ from shared.contracts.commission import ApplicationDecided, ApplicationScheduled
 from shared.contracts.expertise import ExpertiseCorrected, ReportCorrected
 from shared.contracts.intake import CorrectionsAsked, RegistrationCorrected
 from shared.contracts.payment_details import ApplicantDetailsGiven
-from shared.contracts.people import PeopleProposed, PersonStruck
+from shared.contracts.people import ListRecalculated, PeopleProposed, PersonStruck
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 STEP_KINDS_THAT_CHECK_A_CASE = ("register", "check", "inquire", "report", "compute-income", "examine")
@@ -101,7 +101,10 @@ async def _has_account_helped_decide_case(work: UnitOfWork, case: Case, account:
     """
     events, ids = case.events.values(), {account} | await _find_accountless_member_ids_of_official(work, case, account)
     if any(
-        _get_step_kind_of_event(case, event) in STEP_KINDS_THAT_DECIDE_A_CASE
+        (
+            _get_step_kind_of_event(case, event) in STEP_KINDS_THAT_DECIDE_A_CASE
+            or isinstance(event.body, ListRecalculated)
+        )
         and _get_account_that_decided(event) in ids
         for event in events
     ):

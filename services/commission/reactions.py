@@ -12,7 +12,9 @@ from services.commission.benefits.recipient_list.granting import (
     when_recipient_batch_is_granted_then_grant_next,
     when_recipient_list_is_approved_then_grant_first_batch,
 )
-from services.commission.benefits.recipient_list.recalculation import when_paid_list_is_raised_then_raise_next_batch
+from services.commission.benefits.recipient_list.recalculation import (
+    when_paid_list_is_recalculated_then_update_next_batch,
+)
 from services.commission.benefits.recipient_list.unbanked import when_list_is_paid_then_hold_next_batch
 from services.commission.benefits.stop.cancelled_stops import when_stop_is_cancelled_then_resume_benefit
 from services.commission.chain_updates import when_case_changes_then_update_its_chain
@@ -114,7 +116,7 @@ REACTIONS_BY_EVENT_NAME: dict[str, Reaction] = {
     PeopleGranted.name(): when_recipient_batch_is_granted_then_grant_next,
     **dict.fromkeys((ListPaid.name(), PeopleHeld.name()), when_list_is_paid_then_hold_next_batch),
     **dict.fromkeys(
-        (ListRecalculated.name(), PeopleRecalculated.name()), when_paid_list_is_raised_then_raise_next_batch
+        (ListRecalculated.name(), PeopleRecalculated.name()), when_paid_list_is_recalculated_then_update_next_batch
     ),
     ApplicantErased.name(): when_a_person_is_erased_then_remove_their_documents,
 }

@@ -656,6 +656,7 @@ class ReceivedBenefitResponse(TypedDict):
     held: Literal["no-account", "returned"] | None
     sent_back: bool
     next: str | None
+    remainder: str | None
     stopped: str | None
     since: str | None
     overpaid: str

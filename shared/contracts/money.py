@@ -117,6 +117,7 @@ class ShareChanged(PublicFact, SensitiveModel):
     - `held`: the sum stays due until an official enters or confirms the payment details.
     - `reports_return`: this very change is the return of the payment. Earlier releases did not say so.
     - `returned_sum`: what came back with this very change. In earlier releases, it was always `sum`.
+    - `spared`: what the person keeps although the benefit is stopped, because the stop took only a later raise.
     - `movement`: any other money that this very change moved. Earlier releases did not say so either.
     """
 
@@ -137,6 +138,7 @@ class ShareChanged(PublicFact, SensitiveModel):
     held: bool = False
     reports_return: bool = False
     returned_sum: str | None = Field(default=None, exclude_if=lambda value: value is None)
+    spared: Annotated[str | None, Sensitive(None)] = None
     movement: Annotated[MoneyMovement | None, Sensitive(None)] = None
 
     def get_data_owner(self) -> DataOwner:

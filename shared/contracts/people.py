@@ -122,8 +122,11 @@ class ListRecalculated(CaseFact):
 
 
 class PeopleRecalculated(PublicFact):
-    """In one batch of a paid list, each person now has a separate benefit of this `sum`."""
+    """In one batch of a paid list, each person now has a separate benefit that follows the list's recalculation.
+
+    `ordinal` counts the list's recalculations from 1.
+    """
 
     application: UUID
     part: int
-    sum: str
+    ordinal: int

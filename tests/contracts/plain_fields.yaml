@@ -12,7 +12,7 @@ The steps that a case skips, which its other events show anyway, and which must 
 The benefit of a list of recipients, which belongs to many people: >
   AnyRegistered.what GrantedRecipientBatch.RecipientBatchGranted.gives ListPaid.sum PeopleGranted.gives
   ListRecalculated.gives RecipientListPayment.RecipientListRecalculated.gives
-  RecipientListPayment.RecipientListRecalculated.added PeopleRecalculated.sum ShareChanged.returned_sum
+  RecipientListPayment.RecipientListRecalculated.added ShareChanged.returned_sum
   RecipientListPayment.RecipientListPaid.sum ShareChanged.sum ShareConfirmed.sum StoredApplicationRegistration.what
 
 The path of a payment order, its provider and the codes of its procedures: >

@@ -250,6 +250,7 @@ class Reporter:
         elif row.type == "PeopleGranted":
             self.tell("grant_list", case.name, people=[n for n in numbers if (case.name, n) not in self._struck])
         elif row.type == "ListPaid":
+            self.tell("pay_whole_list", case.name)
             for share in {f"{case.name} {number}" for number in numbers} - {*self._share_by_entitlement.values()}:
                 self.tell("pay_share", share)
         else:

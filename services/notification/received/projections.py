@@ -67,7 +67,9 @@ def _build_rows_for_recipient_batch(subject: str, rows: list[EventRow], context:
         raise EventDependencyMissing(subject)
     granted_parts = [PeopleGranted.model_validate_json(row.data) for row in rows if row.type == PeopleGranted.name()]
     share_by_person = {
-        person: share.model_dump(mode="json", exclude={"payment", "paid_to", "movement"})
+        person: share.model_dump(
+            mode="json", exclude={"payment", "paid_to", "movement", *([] if share.spared else ["spared"])}
+        )
         for person, share in get_latest_payment_change_per_recipient(rows, context.keys).items()
     }
     return [

@@ -11,6 +11,7 @@ from services.notification.received.payment_details import build_payment_fields_
 from shared.case.case import Case
 from shared.case.disputes.complaints import is_overpayment_debt_disputed
 from shared.case.money.benefit_texts import calculate_max_benefit_payment, describe_benefit, get_benefit_definition
+from shared.case.money.list_benefits import get_benefit_of_listed_person
 from shared.case.money.payment_details import PaymentHoldReason
 from shared.case.money.payment_status import (
     ZERO_TENGE,
@@ -19,7 +20,6 @@ from shared.case.money.payment_status import (
     get_titles_of_reasons_to_stop_benefit,
     list_uncancelled_returns,
 )
-from shared.case.money.recalculations import find_recalculated_benefit_of_list
 from shared.case.successors import find_grant_replaced_event
 from shared.case.takeover import find_time_of_old_payment
 from shared.contracts.commission import ApplicationDetermined, Giving, PaymentMade
@@ -73,6 +73,7 @@ class ReceivedBenefitResponse(BaseModel):
     held: PaymentHoldReason | None
     sent_back: bool
     next: date | None
+    remainder: str | None = Field(None, description="What is still due of a one-time sum that was partly sent")
     stopped: str | None
     since: date | None
     overpaid: str
@@ -86,13 +87,13 @@ class ReceivedBenefitResponse(BaseModel):
 def build_benefit_response_for_listed_recipient(
     case: Case, row: EventRow, payment: dict[str, Any], language: Language
 ) -> ReceivedBenefitResponse:
-    gives = find_recalculated_benefit_of_list(case) or Giving.model_validate_json(row["gives"])
+    share = ShareChanged.model_validate_json(row["share"]) if row["share"] else None
+    gives = get_benefit_of_listed_person(case, Giving.model_validate_json(row["gives"]), share)
     paid = case.get_latest_event(ListPaid)
     paid_at = paid.happened_at if paid and not payment["held"] else None
     status = Standing(due=() if paid_at else (gives.first,), owed=ZERO_TENGE)
     is_returned = False
-    if row["share"]:
-        share = ShareChanged.model_validate_json(row["share"])
+    if share:
         status, paid_at, is_returned = share.standing, share.paid_at, share.sent_back
     extra_fields = {"application": None, "day": row["day"], "sent_back": is_returned and bool(status.due)}
     extra_fields |= payment
@@ -151,6 +152,7 @@ def _build_received_benefit_response(
         goods=determined.in_kind.text if determined and determined.in_kind else None,
         paid_at=paid_at and paid_at.astimezone(case.calendar.zone),
         next=min(status.due, default=None),
+        remainder=status.sums[0] if paid_at and status.sums and not gives.every else None,
         stopped=status.ground and get_titles_of_reasons_to_stop_benefit(case, language)[status.ground],
         since=status.since,
         **describe_debt(status),

@@ -69,7 +69,7 @@ class _CaseView:
         visit, application = self.visit, self.application
         may_be_concluded = "timeline" not in state or any(e["event"] == "ExpertiseConcluded" for e in state["timeline"])
         is_refused = "status" in state and state["status"]["code"] == "refused"
-        is_reviewable = bool(state.get("given") or (is_refused and state.get("is_calculated")))
+        is_reviewable = bool(state.get("given") or state.get("people") or (is_refused and state.get("is_calculated")))
         reads = {
             "expertise": fetch_case_expertise(visit, application, may_be_concluded=may_be_concluded),
             "verdict": self._fetch_commission_verdict(state),

@@ -36,7 +36,7 @@ def get_current_benefit(case: Case) -> Giving | None:
     if decision is None or decision.gives is None:
         return None
     if decision.gives.people:
-        return find_recalculated_benefit_of_list(case) or decision.gives
+        return (case.get_latest_event(ListRecalculated) or decision).gives
     recalculations = list_recalculations(case) if decision.gives.schedule or decision.gives.figure else []
     return recalculations[-1].gives or decision.gives if recalculations else decision.gives
 
@@ -46,11 +46,6 @@ def get_benefit_of_list(case: Case) -> Giving:
     gives = get_current_benefit(case)
     assert gives
     return gives
-
-
-def find_recalculated_benefit_of_list(case: Case) -> Giving | None:
-    recalculated = case.get_latest_event(ListRecalculated)
-    return recalculated.gives if recalculated else None
 
 
 def list_calculations_in_force(case: Case) -> dict[date, Calculation]:

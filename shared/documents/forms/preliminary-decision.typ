@@ -29,7 +29,7 @@
     ..(if said.reduction.debt != none { ((both([Қайтаруға тура келеді, теңге], [Придётся вернуть, тенге]), said.reduction.debt),) }))
 } else if "revocation" in said [
   #caption([Негізі], [Основание])
-  #quoted(both([Құжаттар көрінеу жалған болған (#said.revocation.kk).], [Документы были заведомо ложными (#said.revocation.ru).]))
+  #quoted(both([Құжаттар көрінеу жалған деп есептейміз (#said.revocation.kk).], [Мы считаем документы заведомо ложными (#said.revocation.ru).]))
 ] else if said.ground != none [
   #caption([Негізі], [Основание])
   #quoted(pair(said.ground))

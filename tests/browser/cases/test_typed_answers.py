@@ -63,6 +63,10 @@ async def test_field_that_is_not_asked_is_hidden_and_not_sent(installation: Inst
         await expect(arrived).to_be_hidden()
         await tab.select_option("[name='project.hives.2.origin']", "abroad")
         await expect(arrived).to_be_visible()
+        await arrived.press_sequentially("0101")  # a day without a year
+        assert not await arrived.evaluate("input => input.checkValidity()")
+        await tab.select_option("[name='project.hives.2.origin']", "")
+        assert await arrived.evaluate("input => input.checkValidity()")
     page = await visitors.open_plain("clerk", f"{HIVES}/register")
     typed = {
         "hives.1.tag": "A-1",

@@ -6,11 +6,16 @@ from uuid import UUID
 
 import pytest
 
+from shared.case.money.list_benefits import get_benefit_of_listed_person
+from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.intake import FigureSet
+from shared.contracts.money import ShareChanged
 from tests.commission.calculated import require_journal_to_agree
+from tests.commission.confirmations import get_waiting_paths, set_policy
 from tests.commission.district import District, wait_for_last_batch
 from tests.commission.lists import load_memorial_days_edition
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
+from tests.commission.successors import load_current_case
 
 
 @pytest.fixture
@@ -40,7 +45,15 @@ async def enter_mci(district: District, tenge: str) -> None:
 async def recalculate(district: District, listed: UUID, mci: str, by: UUID = HEAD, **fields: str) -> str | None:
     await enter_mci(district, mci)
     response = await district.office.post(by, f"/applications/{listed}/benefit-review/list-recalculation", **fields)
+    for _ in range(3):  # Each batch triggers the next.
+        await district.office.wait_until_processed()
     return response.json().get("code")
+
+
+async def load_share(district: District, listed: UUID, person: int) -> ShareChanged:
+    work = await district.office.node.begin_unit_of_work()
+    rows = await work.load_events(f"{listed}:{person + 1}")
+    return work.parse_event(ShareChanged, [row for row in rows if row.type == "ShareChanged"][-1])
 
 
 @pytest.mark.parametrize(
@@ -65,11 +78,47 @@ async def test_living_people_of_a_paid_list_get_the_difference(district: Distric
     district.set_date(6, 10)
     await district.record_circumstance(1, "2016-06-01")
     assert await recalculate(district, listed, "2211.00") is None
-    await wait_for_last_batch(district.office, listed, "PeopleRecalculated")
     assert await district.issue_pay_list() == [(0, "450.00"), (2, "450.00")]
     assert await district.get_reserved_and_owed() == ("32715.00", "0.00")  # 2 × 11,055 + 10,605
     assert await district.read_paid_sums(f"/lists/{listed}/pay-list.xlsx") == table
     assert await recalculate(district, listed, "2211.00") == "nothing-to-review"
+    case = await load_current_case(district, listed)
+    granted = case.get_latest_event(ApplicationDetermined).gives
+    shown = [get_benefit_of_listed_person(case, granted, await load_share(district, listed, one)) for one in (0, 1)]
+    assert [gives.sum for gives in shown] == ["11055.00", "10605.00"]
+
+
+@pytest.mark.parametrize(("mci", "reserved"), [("2211.00", "132660.00"), ("2000.00", "131760.00")])
+async def test_mistyped_raise_is_taken_back_unless_it_was_sent(district: District, listed: UUID, mci, reserved) -> None:
+    """One person keeps 110,550. The others get 11,055, or keep the 10,605 of the list's payment."""
+    await district.pay_approved_list(listed)
+    district.set_date(5, 10)
+    await recalculate(district, listed, "22110.00")
+    share = await load_share(district, listed, 0)
+    await district.office.post_ok(EXECUTOR, f"/entitlements/{share.entitlement}/payments")
+    assert await recalculate(district, listed, mci) is None
+    assert await district.get_reserved_and_owed() == (reserved, "0.00")
+
+
+async def test_waiting_payment_is_outdated_by_a_new_sum(district: District, listed: UUID) -> None:
+    await set_policy(district, "four-eyes", on=True)
+    await district.office.post_ok(EXECUTOR, f"/lists/{listed}/payment")
+    await recalculate(district, listed, "2211.00")
+    [request] = await get_waiting_paths(district)
+    assert await district.office.post_refused(HEAD, f"{request}/approval") == "confirmation-outdated"
+    await district.office.post_ok(EXECUTOR, f"/lists/{listed}/payment")
+    [request] = await get_waiting_paths(district)
+    await district.office.post_ok(HEAD, f"{request}/approval")
+
+
+async def test_list_without_accounts_gets_its_difference_in_cash(district: District) -> None:
+    district.unbanked = {0}
+    await enter_mci(district, "2121.00")
+    listed = await district.create_approved_list([0])
+    await district.pay_approved_list(listed)
+    await recalculate(district, listed, "2211.00")
+    share = await load_share(district, listed, 0)
+    assert (share.held, share.payment.cash, share.standing.sums) == (False, True, ("450.00",))
 
 
 async def test_paid_list_is_not_lowered(district: District, listed: UUID) -> None:

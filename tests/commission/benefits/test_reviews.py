@@ -137,6 +137,25 @@ async def test_family_keeps_the_month_in_which_a_member_died(district: District)
     assert await follow_review(district, successor) == [60, 20, 20]
 
 
+async def test_each_member_keeps_their_own_month_beside_other_causes(district: District) -> None:
+    family = await district.create_application(0, SPOUSE, CHILD, NEWBORN, answers=build_answers(3))
+    assert await grant(district, family, "help") is None
+    district.set_date(5, 25)
+    await district.record_circumstance(SPOUSE, "2016-04-19")
+    await district.record_circumstance(CHILD, "2016-05-20")
+    await enter_figure(district, "41000.00")
+    assert await follow_review(district, family) == [104, 63, 22]
+
+
+async def test_death_is_reviewed_again_when_its_months_get_sums(district: District) -> None:
+    family = await grant_family(district)
+    await recalculate(district, family, 4, SPOUSE, CHILD, income=360_000)
+    await district.record_circumstance(SPOUSE, "2016-04-01")
+    assert await keep(district, family) is None
+    await undo_reduction(district, family)
+    assert await follow_review(district, family) == [20, 20, 20]
+
+
 async def test_death_of_the_earner_raises_its_own_month(district: District) -> None:
     answers = build_answers(2, income=0) | {"household.2.income": "180000.00"}
     family = await district.create_application(0, SPOUSE, CHILD, answers=answers)
@@ -336,6 +355,7 @@ async def test_list_is_reviewed_when_its_index_is_corrected(district: District) 
     offers = await district.office.get_json(HEAD, f"/applications/{listed}/commands")
     names = {offer["name"] for offer in offers if offer["name"].startswith(("keep", "recalculate"))}
     assert names == {"keep-benefit", "recalculate-list"}
+    assert "under_review" in str(await district.office.get_json(EXECUTOR, f"/applications/{listed}/commands"))
     assert await keep(district, listed) is None
     assert await list_causes(district) == []
 

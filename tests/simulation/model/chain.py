@@ -137,6 +137,8 @@ class Chain:
     pending_complaints: set[str] = field(default_factory=set)
     reviewed: set[str] = field(default_factory=set)
     list_mci: int | None = None
+    mci_by_list: dict[str, int] = field(default_factory=dict)
+    mci_by_paid_list: dict[str, int] = field(default_factory=dict)
     refused_family: Family | None = None
     unconfirmed: Counter[date] = field(default_factory=Counter)
     unconfirmed_without_undoings: Counter[date] = field(default_factory=Counter)

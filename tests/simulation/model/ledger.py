@@ -456,7 +456,7 @@ class Ledger:
     def grant_list(self, fact: Fact) -> None:
         """Each person's share is a chain of its own. Nobody gets one beside another list's, or after a cancelled case's."""
         whole = self.get_chain(fact)
-        whole.list_mci = self.build_decider(whole).mci_by_year[law.LIST_YEAR]
+        whole.list_mci = whole.mci_by_list[fact.case] = self.build_decider(whole).mci_by_year[law.LIST_YEAR]
         sums = {ONCE: Decimal((law.LIST_BENEFIT_MCI + whole.added_mci) * whole.list_mci)}
         for person in fact.body["people"]:
             decision = Decision(
@@ -468,13 +468,19 @@ class Ledger:
                 self.chains[f"{fact.case} {person}"] = share
 
     def recalculate_list(self, fact: Fact) -> None:
+        """Neither the list's sum nor a person's falls below what was sent."""
         whole = self.get_chain(fact)
-        whole.list_mci = self.build_decider(whole).mci_by_year[law.LIST_YEAR]
-        each = Decimal((law.LIST_BENEFIT_MCI + whole.added_mci) * whole.list_mci)
+        mci = max(self.build_decider(whole).mci_by_year[law.LIST_YEAR], whole.mci_by_paid_list.get(fact.case, 0))
+        whole.mci_by_list[fact.case] = mci
+        each = Decimal((law.LIST_BENEFIT_MCI + whole.added_mci) * mci)
         for share in (chain for name, chain in self.chains.items() if name.startswith(f"{fact.case} ")):
-            if share.payments and each < share.granted[ONCE]:
-                raise Objection("a paid list is not lowered")
-            share.decisions[-1] = replace(share.decisions[-1], sums={ONCE: each})
+            kept = min(share.sent.total(), share.granted[ONCE])
+            share.decisions[-1] = replace(share.decisions[-1], sums={ONCE: max(each, kept)})
+        whole.list_mci = whole.list_mci and list(whole.mci_by_list.values())[-1]
+
+    def pay_whole_list(self, fact: Fact) -> None:
+        whole = self.get_chain(fact)
+        whole.mci_by_paid_list[fact.case] = whole.mci_by_list[fact.case]
 
     def pay_share(self, fact: Fact) -> None:
         """The payment of a whole list skips stopped shares."""

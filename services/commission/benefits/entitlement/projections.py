@@ -19,7 +19,7 @@ create index on views.benefit_reviews(figures, last_figure_day)"""
 REVIEW_TABLES = SequentialTables("benefit_reviews", 3, CREATE_TABLE_SQL)
 MAY_FALL_SQL = (
     "select number from views.benefit_reviews where kinds <> '{}' and provider = $1 and not can_be_raised"
-    " and kinds && '{member-reported,figure-corrected,recalculation-not-repeated,answer-not-carried-on}'"
+    " and kinds && '{member-reported,figure-corrected,recalculation-not-repeated,answer-not-carried-on,list-outdated}'"
     " and ($3::text[] is null or number = any($3)) order by number desc limit $2"
 )
 MAX_BENEFITS_PER_WARNING = 20

@@ -81,6 +81,7 @@ def build_payment_confirmed_event(
 def _describe_share(case: Case, entitlement: Entitlement, event: DomainEvent, translated: PublicFact) -> ShareChanged:
     assert entitlement.share
     paid = entitlement.unreturned_payments[-1] if entitlement.unreturned_payments else None
+    kept = [one for one in entitlement.unreturned_payments if not entitlement.is_payment_claimed_back(one.ordinal)]
     return ShareChanged(
         happened_at=translated.happened_at,
         application=entitlement.application,
@@ -100,6 +101,7 @@ def _describe_share(case: Case, entitlement: Entitlement, event: DomainEvent, tr
         held=find_reason_payment_cannot_be_sent(case, entitlement) is not None,
         reports_return=isinstance(event, Entitlement.PaymentReturnedByBank),
         returned_sum=translated.sum if isinstance(translated, PaymentSentBack) else None,
+        spared=_format_total(kept) if kept and entitlement.stops else None,
         movement=find_money_movement(translated),
     )
 

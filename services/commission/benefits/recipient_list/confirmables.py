@@ -4,11 +4,12 @@ from services.commission.benefits.confirmation.confirmable import (
     Confirmable,
     PayeePage,
     QueuedCommandDetails,
-    rely_on_handler,
 )
 from services.commission.benefits.confirmation.domain import ConfirmationRequest
+from services.commission.benefits.confirmation.refusals import ConfirmationOutdated
 from services.commission.benefits.confirmation.schemas import ConfirmationLineResponse
 from services.commission.benefits.entitlement.payee import format_payment_details, get_personal_text_or_empty
+from services.commission.benefits.entitlement.projections import build_warning_of_open_reviews
 from services.commission.benefits.recipient_list.commands import PayListedRecipients
 from services.commission.benefits.recipient_list.handlers import (
     PAYMENT_STEP_KIND,
@@ -18,6 +19,7 @@ from services.commission.benefits.recipient_list.handlers import (
 from services.commission.benefits.recipient_list.shares import load_recipient_list_payment
 from services.commission.benefits.recipient_list.unbanked import load_payable_people
 from shared.case.loading import load_case
+from shared.case.money.list_benefits import list_recalculations_of_list
 from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.payment_details import PaymentDetails
 from shared.contracts.people import PeopleProposed
@@ -39,6 +41,7 @@ async def _describe_payment(
         values["without_account"] = len(due.unbanked)
         values |= {"unbanked": get_choice_titles([rule], language)[rule]} if rule else {}
     values |= {"returned_accounts": len(due.returned)} if due.returned else {}
+    values |= await build_warning_of_open_reviews(work.store, case.registered.provider, [case.registered.number])
     return values | ({"dated": case.calendar.to_local_date(command.at)} if command.at else {})
 
 
@@ -62,12 +65,18 @@ async def _list_payees(work: UnitOfWork, request: ConfirmationRequest, part: int
     return lines, listed.parts
 
 
+async def _require_same_sum(work: UnitOfWork, request: ConfirmationRequest, _: PayListedRecipients) -> None:
+    case = await load_case(work, request.application)
+    if len(list_recalculations_of_list(case)) != request.proposal.confirmed_version:
+        raise ConfirmationOutdated
+
+
 LIST_PAYMENT = Confirmable(
     kind="list-payment",
     command=PayListedRecipients,
     offered_as=("pay-list",),
     run=lambda work, acting, request, command: pay_approved_recipient_list(work, acting, request.application, command),
-    require_current=rely_on_handler,
+    require_current=_require_same_sum,
     describe=_describe_payment,
     list_payees=_list_payees,
     step_kind=PAYMENT_STEP_KIND,

@@ -104,6 +104,7 @@ class RecipientListPayment(Aggregate):
         self.unbanked: UnbankedPeopleRule | None = None
         self.held_parts: tuple[int, ...] = ()
         self.recalculated: Giving | None = None
+        self.is_recalculated_after_payment = False
 
     def get_benefit(self, case: Case) -> Giving:
         """Return the benefit that this payment sends. A recalculation after the payment does not change it."""
@@ -111,6 +112,11 @@ class RecipientListPayment(Aggregate):
         assert decision
         assert decision.gives
         return self.recalculated or decision.gives
+
+    @property
+    def pays_cash(self) -> bool:
+        """If the list was paid without any accounts, a later difference cannot go to a bank either."""
+        return self.unbanked == "cash" or (self.unbanked is None and self.is_recalculated_after_payment)
 
     def is_held(self, person: ListedPerson) -> bool:
         """Return whether this person was left out of the list's payment because they have no bank account."""
@@ -124,6 +130,8 @@ class RecipientListPayment(Aggregate):
     def recalculate(self, gives: Giving, added: str, by: UUID, at: datetime) -> None:
         if self.paid_at is None:
             self.recalculated = gives
+        else:
+            self.is_recalculated_after_payment = True
 
     @event(RecipientListPaid)
     def pay_recipient_list(

@@ -42,6 +42,7 @@ from services.commission.benefits.recipient_list.unbanked import (
 from services.commission.duties import require_not_barred_from_paying_case
 from shared.case.case import Case
 from shared.case.loading import load_case
+from shared.case.money.list_benefits import list_recalculations_of_list
 from shared.case.money.payment_status import is_granted_in_kind
 from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.people import ListedPerson, PeopleProposed, UnbankedPeopleRule
@@ -92,7 +93,13 @@ async def pay_list_or_queue_for_confirmation(
     case = await load_case(work, application)
     pay = partial(pay_approved_recipient_list, acting=acting, application=application, command=command)
     provider = case.registered.provider
-    proposal = Proposal(provider=provider, kind="list-payment", target=f"list:{application}", application=application)
+    proposal = Proposal(
+        provider=provider,
+        kind="list-payment",
+        target=f"list:{application}",
+        application=application,
+        confirmed_version=len(list_recalculations_of_list(case)),
+    )
     body = Personal(person=case.person, text=command.model_dump_json())
     await run_or_queue(work, pay, ConfirmationRequest(uuid4(), proposal, body, None, acting.account, work.now))
     return str(application)

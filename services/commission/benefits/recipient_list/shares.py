@@ -48,7 +48,7 @@ async def find_or_build_listed_person_entitlement(
         part=part,
         of=person,
         paid_at=None if payment.is_held(person) else payment.paid_at,
-        cash=payment.unbanked == "cash",
+        cash=payment.pays_cash,
     )
     gives = get_benefit_of_one_person(payment.get_benefit(case))
     stored = await work.find_aggregate(Entitlement, Entitlement.create_id(case.application, share))

@@ -3,22 +3,18 @@
 from dataclasses import replace
 from datetime import date
 
-from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.decisions.recalculation.available_commands import (
-    REFUSALS_OF_EXAMPLE,
     offer_recalculation,
     present_household,
 )
-from services.commission.decisions.recalculation.calculation import recalculate_from_month
 from services.commission.decisions.recalculation.facts import build_answers, list_members
 from services.commission.decisions.recalculation.in_force import has_recalculable_benefit
 from services.commission.decisions.review.handlers import keep_benefit, recalculate_list
+from services.commission.decisions.review.proposal import propose_recalculation
 from services.commission.decisions.review.refused import find_calculation_behind_refusal
 from services.commission.decisions.review.review import Review, find_causes_before_grant, load_review
 from shared.case.case import Case
 from shared.case.disputes.reduction import find_open_reduction_hearing
-from shared.case.entered_answers import AnswersNotValid
-from shared.case.money.payment_status import get_granted_sum_by_month
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
@@ -66,32 +62,12 @@ async def _fill_in_changes(
     title = get_display_name_for_code("review-causes", "recalculate", language)
     if find_open_reduction_hearing(case) or not review.facts:
         return replace(offers[0], item=REVIEW_ITEM, title=title)
-    since = min(cause.since for cause in review.causes)
-    note = "filled-in"
-    if await _would_lose_days_of_month(work, case, review, since):
-        later = [month for cause in review.causes for month in cause.edits if month > since]
-        note = "filled-in-from-next-month" if later else "filled-in-for-last-month"
-        since = min(later, default=since)
+    since, facts, note = await propose_recalculation(work, case, review)
     offer = next(offer for offer in offers if since.isoformat() in offer.choices["since"])
     present = {
         "since": since.isoformat(),
-        "answers": build_answers(case.procedure.form, review.facts[since]),
-        "household": present_household(list_members(review.facts[since])),
+        "answers": build_answers(case.procedure.form, facts),
+        "household": present_household(list_members(facts)),
     }
     summary = {**offer.summary_values, "filled_in": get_display_name_for_code("review-causes", note, language)}
     return replace(offer, item=REVIEW_ITEM, title=title, present_values=present, summary_values=summary)
-
-
-async def _would_lose_days_of_month(work: UnitOfWork, case: Case, review: Review, month: date) -> bool:
-    """Return whether the month would be lowered only for members who were there for a part of it."""
-    entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(case.application))
-    causes = [cause for cause in review.causes if month in cause.edits]
-    if not (entitlement.gives.every and all(cause.left_on and cause.left_on > month for cause in causes)):
-        return False
-    facts = review.facts[month]
-    answers = build_answers(case.procedure.form, facts)
-    try:
-        gives, _ = await recalculate_from_month(work, case, entitlement, month, answers, list_members(facts))
-    except (*REFUSALS_OF_EXAMPLE, AnswersNotValid):
-        return False
-    return get_granted_sum_by_month(gives).get(month, 0) < entitlement.granted_sums.get(month, 0)

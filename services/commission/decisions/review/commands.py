@@ -16,7 +16,7 @@ class KeepBenefit(Command):
 
 
 class RecalculateList(Command):
-    """Brings a list of recipients to the corrected MCI. Once money has been sent, its sum can only rise."""
+    """Brings a list of recipients to the corrected MCI. Nobody's sum falls below what was sent to them."""
 
     causes_digest: str | None = Field(
         None, max_length=64, description="The review's `digest`, so that no figure is applied unseen"

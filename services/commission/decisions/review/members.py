@@ -1,7 +1,7 @@
 """Finds what was reported about a household's members, or withdrawn, and is not reflected in its benefit."""
 
-from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass, replace
 from datetime import date
 
 from services.commission.benefits.entitlement.domain import Entitlement
@@ -15,7 +15,8 @@ from services.commission.decisions.review.changed_answers import AnswerHistory
 from shared.calendar.deadline import add_months
 from shared.case.case import Case
 from shared.case.money.coverage import find_origin_of_payment
-from shared.case.money.recalculations import find_household_of_month
+from shared.case.money.payment_status import list_payment_months
+from shared.case.money.recalculations import find_household_of_month, get_current_benefit
 from shared.contracts.intake import Relative
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.form_fields import HOUSEHOLD_ROWS_CODE
@@ -71,7 +72,14 @@ class _MemberReports:
             first = reason.since.replace(day=1)
             months = [month for month in self.facts if month >= first and self._is_paid_for(month)]
             if months != [first] or add_months(first, 1) not in self.facts:
-                yield self._build_cause("member-reported", reason, {month: {self.row: None} for month in months})
+                cause = self._build_cause("member-reported", reason, {month: {self.row: None} for month in months})
+                # A review that was closed while the later months had no sums opens again when they get some.
+                stakes = "" if self._has_sum_in(month for month in months if month > first) else " unpaid"
+                yield replace(cause, origin=cause.origin + stakes, left_on=reason.since)
+
+    def _has_sum_in(self, months: Iterable[date]) -> bool:
+        gives = get_current_benefit(self.case)
+        return bool(gives and set(months).intersection(list_payment_months(gives)))
 
     def iter_withdrawn(self) -> Iterator[Cause]:
         """Bring back a member whom the latest change of their membership removed after the circumstance arose."""
@@ -105,10 +113,4 @@ class _MemberReports:
     def _build_cause(self, kind: CauseKind, reason: ReasonToStopBenefits, edits: dict[date, Edits]) -> Cause:
         ground = self.payer.stop_grounds.get(reason.ground, reason.ground)
         params: dict[str, object] = {"name": self.member.name.text, "ground": ground, "day": reason.since}
-        return Cause(
-            kind,
-            f"{self.member.mark} {reason.ground} {reason.since}",
-            edits,
-            params,
-            reason.since if kind == "member-reported" else None,
-        )
+        return Cause(kind, f"{self.member.mark} {reason.ground} {reason.since}", edits, params)

@@ -9,13 +9,13 @@ from services.intake.offices.register.rows import get_case_status_for_register
 from shared.case.annulment import is_annulment_pending_or_done
 from shared.case.case import Case
 from shared.case.disputes.revocation import is_grant_revoked
+from shared.case.money.list_benefits import get_benefit_of_listed_person
 from shared.case.money.payment_status import (
     calculate_payment_status,
     find_last_covered_day,
     get_granted_benefit,
     get_latest_payment_change_per_recipient,
 )
-from shared.case.money.recalculations import find_recalculated_benefit_of_list
 from shared.case.successors import find_grant_replaced_event
 from shared.contracts.commission import Giving
 from shared.contracts.money import Standing
@@ -96,9 +96,9 @@ async def load_benefits_granted_to_recipient_batch(
     if batch is None:
         return None
     changes = get_latest_payment_change_per_recipient(rows, work.key_ring)
-    gives = find_recalculated_benefit_of_list(case) or batch.gives
-    return {
-        person: Grant.from_benefit(gives, changes[person].standing if person in changes else None)
-        for person in batch.granted
-        if person in people
-    }
+    grants = {}
+    for person in (person for person in batch.granted if person in people):
+        share = changes.get(person)
+        status = share.standing if share and not share.spared else None
+        grants[person] = Grant.from_benefit(get_benefit_of_listed_person(case, batch.gives, share), status)
+    return grants

@@ -6,9 +6,8 @@ The letters are printed because the list has no email addresses.
 from services.intake.cases.recipient_list.domain import RecipientListEntry
 from shared.case.case import Case
 from shared.case.money.benefit_texts import describe_benefit
-from shared.case.money.recalculations import find_recalculated_benefit_of_list
 from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER
-from shared.contracts.people import PeopleGranted
+from shared.contracts.people import ListRecalculated, PeopleGranted
 from shared.documents.published import LegalActDocumentSettings
 from shared.documents.rendering import PdfDocument
 from shared.documents.requisites import find_party_official_details
@@ -29,7 +28,9 @@ def build_recipient_letters(
 
     Its pages go to different people, so it has no verification code that would reveal all of them.
     """
-    at, provider = granted.happened_at, find_party_official_details(case.edition, "provider", act_templates.requisites)
+    latest = case.get_latest_event(ListRecalculated) or granted
+    at = latest.happened_at
+    provider = find_party_official_details(case.edition, "provider", act_templates.requisites)
     values = {
         "number": granted.number,
         "day": format_date_in_case_time_zone(case, at),
@@ -39,7 +40,7 @@ def build_recipient_letters(
             "kk": format_date_with_month_name(granted.day, "kk"),
             "ru": format_date_with_month_name(granted.day, "ru"),
         },
-        "gives": describe_benefit(case.procedure, find_recalculated_benefit_of_list(case) or granted.gives),
+        "gives": describe_benefit(case.procedure, latest.gives),
         "people": [
             {"name": person.name.text or UNKNOWN_NAME_PLACEHOLDER, "address": person.address and person.address.text}
             for person in people

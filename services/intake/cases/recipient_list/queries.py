@@ -39,13 +39,15 @@ class RecipientListState:
     """The current state of a list of benefit recipients: who was granted the benefit, who was excluded, and the
     settlements.
 
-    `granted` has an entry for each batch of the list that has been granted so far.
+    `granted` has an entry for each batch of the list that has been granted so far. The people in `without_raise`
+    keep what they were paid, but a stop has cost them a later raise.
     """
 
     people_list: BenefitRecipientList
     granted: dict[int, PeopleGranted]
     exclusions: dict[UUID, BenefitExclusionReason]
     units: list[tuple[str, int]]
+    without_raise: frozenset[UUID]
 
     def select_people_who_get_a_letter(self, people: list[RecipientListEntry]) -> list[RecipientListEntry]:
         """Return the people who get the benefit and whose data was not erased.
@@ -53,7 +55,8 @@ class RecipientListState:
         Return an empty list until a decision has been made for all recipients.
         """
         all_decided = len(self.granted) == self.people_list.parts
-        return [entry for entry in people if all_decided and entry.person not in self.exclusions and entry.name.text]
+        left_out = self.without_raise.union(self.exclusions)
+        return [entry for entry in people if all_decided and entry.person not in left_out and entry.name.text]
 
     def get_recipient_positions_in_settlement(self, unit: int | None) -> range:
         """Return the range of positions that one settlement's people have in the list of benefit recipients.
@@ -80,16 +83,18 @@ async def load_recipient_list_state(work: UnitOfWork, people_list: BenefitRecipi
     keys = await work.vault.load_keys(
         UUID(from_json(row.data)["person"]) for row in rows if row.type == ShareChanged.name()
     )
+    shares = get_latest_payment_change_per_recipient(rows, keys)
     exclusions |= {
         p: BenefitExclusionReason(s.part, s.standing.ground)
-        for p, s in get_latest_payment_change_per_recipient(rows, keys).items()
-        if s.standing.ground is not None
+        for p, s in shares.items()
+        if s.standing.ground is not None and not s.spared
     }
     return RecipientListState(
         people_list,
         {entry.part: entry for entry in grants},
         exclusions,
         await _load_recipient_counts_by_settlement(work, people_list),
+        frozenset(person for person, share in shares.items() if share.spared),
     )
 
 

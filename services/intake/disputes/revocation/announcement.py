@@ -1,12 +1,14 @@
 """The printed announcement of a revocation or a reduction. It is typeset from the event, and the official signs the paper."""
 
 from typing import Any
+from uuid import UUID
 
 from fastapi import Request
 
 from shared.case.case import Case
 from shared.case.disputes.reduction import find_hearing_on_grant
-from shared.case.disputes.revocation import GRANT_ANNOUNCEMENT_KIND, GrantHearing
+from shared.case.disputes.revocation import GRANT_ANNOUNCEMENT_KIND
+from shared.case.events import CaseEvent
 from shared.case.money.benefit_texts import describe_benefit
 from shared.case.people.officials import load_official_name
 from shared.contracts.recalculations import ReductionIntended
@@ -31,33 +33,37 @@ from shared.web.documents_by_code import load_case_and_log_anonymous_access
 REDUCING_STEP_KIND = "determine"
 
 
-def require_hearing_on_grant(case: Case) -> GrantHearing:
-    if case.is_erased or (hearing := find_hearing_on_grant(case)) is None:
+def get_latest_announcement(case: Case) -> CaseEvent:
+    if (hearing := find_hearing_on_grant(case)) is None:
         raise NotFound
-    return hearing
+    return hearing.announcement
 
 
-def build_announcement_location(case: Case, hearing: GrantHearing) -> str:
-    return build_document_location(GRANT_ANNOUNCEMENT_KIND, case.application, hearing.announcement.id)
+def build_announcement_location(case: Case, announcement: CaseEvent) -> str:
+    return build_document_location(GRANT_ANNOUNCEMENT_KIND, case.application, announcement.id)
 
 
 async def find_announcement_by_code(
-    request: Request, work: UnitOfWork, _: int | None, application: str, announcement: str
+    request: Request, work: UnitOfWork, _: int | None, application: str, event: str
 ) -> PdfDocument:
+    """Raise DocumentReplacedByNewerVersion after another announcement of the same kind."""
     case = await load_case_and_log_anonymous_access(request, work, application)
-    hearing = require_hearing_on_grant(case)
-    if str(hearing.announcement.id) != announcement:
-        raise DocumentReplacedByNewerVersion(day=case.calendar.to_local_date(hearing.announcement.at))
-    return await load_announcement_document(request, work, case, hearing)
+    case.require_not_erased()
+    announcement = case.events[UUID(event)]
+    alike = (other for other in case.events.values() if type(other.body) is type(announcement.body))
+    if later := [other.at for other in alike if other.version > announcement.version]:
+        raise DocumentReplacedByNewerVersion(day=case.calendar.to_local_date(min(later)))
+    return await load_announcement_document(request, work, case, announcement)
 
 
 async def load_announcement_document(
-    request: Request, work: UnitOfWork, case: Case, hearing: GrantHearing
+    request: Request, work: UnitOfWork, case: Case, announcement: CaseEvent
 ) -> PdfDocument:
-    intent = hearing.intent
-    official = await load_official_name(work, hearing.announcement.author)
+    intent = announcement.body
+    assert isinstance(intent, RevocationIntended | ReductionIntended)
+    official = await load_official_name(work, announcement.author)
     day = case.calendar.to_local_date(intent.happened_at)
-    common = build_hearing_values(case, day, hearing.object_until) | {"signed": ()}
+    common = build_hearing_values(case, day, intent.object_until) | {"signed": ()}
     specimen = is_demo_installation(request)
     if isinstance(intent, RevocationIntended):
         values = _describe_revocation(case, intent, official) | common

@@ -37,8 +37,8 @@ async def download_grant_announcement(
     request: Request, application: UUID, caller: CallerAllowedToReadDecisions
 ) -> Response:
     work, case = await open_case_to_read_decision(request, caller, application)
-    hearing = announcement.require_hearing_on_grant(case)
-    document = await announcement.load_announcement_document(request, work, case, hearing)
+    event = announcement.get_latest_announcement(case)
+    document = await announcement.load_announcement_document(request, work, case, event)
     return await serve_pdf_with_verification_code(
-        request, document, announcement.build_announcement_location(case, hearing)
+        request, document, announcement.build_announcement_location(case, event)
     )

@@ -15,8 +15,8 @@ from shared.case.disputes.revocation import is_grant_revoked
 from shared.case.loading import load_case
 from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.granted_sum import get_granted_sum
+from shared.case.money.list_benefits import get_benefit_of_listed_person
 from shared.case.money.payment_status import get_latest_payment_change_per_recipient
-from shared.case.money.recalculations import find_recalculated_benefit_of_list
 from shared.case.successors import (
     calculate_increase_over_earlier_grants,
     find_decision_cancelled_event,
@@ -80,16 +80,17 @@ async def build_history(
 async def _find_benefit_granted_to_listed_person(
     work: UnitOfWork, case: Case, part: int, person: UUID
 ) -> PeopleGranted | None:
-    """Return the event that granted a benefit to this person as a member of a list of recipients.
+    """Return the event that granted a benefit to this person on a list of recipients, with the person's present sum.
 
     Return None if the person was granted nothing, or if the benefit is now stopped.
     """
     rows = await work.store.read_streams([f"commission:{part_of(case.application, part)}"])
     change = get_latest_payment_change_per_recipient(rows, work.key_ring).get(person)
-    if change and change.standing.ground:
+    if change and change.standing.ground and not change.spared:
         return None
     grants = (work.parse_event(PeopleGranted, row) for row in rows if row.type == PeopleGranted.name())
-    return next((grant for grant in grants if person in grant.granted), None)
+    found = next((grant for grant in grants if person in grant.granted), None)
+    return found and found.model_copy(update={"gives": get_benefit_of_listed_person(case, found.gives, change)})
 
 
 def _build_history_entry_for_application(case: Case, year: int, language: Language) -> EarlierCaseResponse:
@@ -119,14 +120,13 @@ def _build_history_entry_for_application(case: Case, year: int, language: Langua
 def _build_history_entry_for_listed_recipient(
     case: Case, grant: PeopleGranted, year: int, language: Language
 ) -> EarlierCaseResponse:
-    gives = find_recalculated_benefit_of_list(case) or grant.gives
     return EarlierCaseResponse(
         **_build_common_earlier_case_fields(case, language),
         about=None,
         by_list=True,
         outcome="granted",
-        benefit=_get_benefit_title(case, gives, language),
-        sum=f"{Decimal(gives.sum) * gives.payments:.2f}",
+        benefit=_get_benefit_title(case, grant.gives, language),
+        sum=f"{Decimal(grant.gives.sum) * grant.gives.payments:.2f}",
         this_year=grant.day.year == year,
     )
 
