@@ -53,9 +53,13 @@ async def load_coverage(
 
 
 async def load_coverage_in_force(work: UnitOfWork, case: Case) -> Coverage:
-    """Return the coverage of the case's grant or, until it has one, of the grant that it will replace."""
+    """Return the coverage of the case's grant or, until it has one, of the grant that it will replace.
+
+    An entitlement may have been stored after the case was read. It does not count, and the command then conflicts.
+    """
     own = await work.find_aggregate(Entitlement, Entitlement.create_id(case.application))
-    in_force = (case, own) if own and not own.annulled else await find_earlier_entitlement(work, case)
+    is_decided = case.get_latest_event(ApplicationDetermined) is not None
+    in_force = (case, own) if own and is_decided and not own.annulled else await find_earlier_entitlement(work, case)
     return await load_coverage(work, *in_force) if in_force else Coverage()
 
 
