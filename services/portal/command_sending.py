@@ -50,13 +50,14 @@ The page's JavaScript sends `check` to validate the fields, and `text` to get th
 REDIRECT_PATH_BY_COMMAND = {
     **dict.fromkeys(("register", "register-again", "give-code"), "/cases/{id}/receipt"),
     **dict.fromkeys(
-        ("write-to-office", "write-to-applicant", "request-document", "replace-documents"), "/cases/{id}#conversation"
+        ("write-to-office", "write-to-applicant", "request-document", "replace-documents"),
+        "/cases/{id}?part=messages#conversation",
     ),
     **dict.fromkeys(("ask-applicant", "answer-expert"), "/cases/{id}#conversation"),
     **dict.fromkeys(("add-points", "correct-points"), "/sittings/{id}/ranking"),
     **dict.fromkeys(("turn-away", "list-missing-documents"), "/incomplete/{id}"),
-    "add-note": "/cases/{id}#notes",
-    "write-inquiry": "/cases/{application}?all=1#papers",
+    "add-note": "/cases/{id}?part=messages#notes",
+    "write-inquiry": "/cases/{application}?part=papers",
     "annul-registration": "/cases/{id}/register-again",
     "cancel-refusal": "/cases/{id}",
     "announce-call": "/acts/{act}",

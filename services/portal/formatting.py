@@ -119,11 +119,6 @@ class PageFormatter:
         """Make the first letter lower case, for use inside a sentence."""
         return text[0].lower() + text[1:]
 
-    def get_day_and_short_month(self, text: str) -> tuple[str, str]:
-        """Return the day and the abbreviated month, for a calendar icon."""
-        at = datetime.fromisoformat(text)
-        return str(at.day), _format_day(at.date(), "MMM", self.language).rstrip(".")
-
     def get_deadline_urgency(self, text: str | None) -> str:
         """Return "late" for a past deadline, "soon" for one later today, and "" otherwise."""
         if not text or not self.now:

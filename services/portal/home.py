@@ -171,7 +171,6 @@ async def _fetch_sections_beside_queue(visit: PortalRequestContext) -> dict[str,
     listed = sittings["items"] if sittings else []
     return {
         "sittings": [sitting for sitting in listed if sitting["state"] in ("scheduled", "begun", "recorded")],
-        "has_sittings": bool(listed),
         "unanswered": unanswered,
         "payers": payers or [],
         "counter_requests": counter_requests,

@@ -20,6 +20,8 @@ from services.portal.document_ids import get_document_id
 from services.portal.downloads import DOWNLOAD_TIMEOUT_SECONDS, ProxiedDownloadResponse
 from services.portal.form_signing import ForgedForm, FormSigner
 from services.portal.help.links import find_help_section
+from services.portal.menus import Menu, build_menu, list_audiences
+from services.portal.roles import APPLICANT_ROLES, CASE_HANDLER_ROLES, EVALUATION_ROLES, ROLES_WITHOUT_WORK_QUEUE
 from services.portal.static_files import SCRIPT, STYLE_SHEET
 from services.portal.templating import TEMPLATES
 from services.portal.text_cipher import TextCipher
@@ -37,15 +39,6 @@ WORDS_BY_LANGUAGE = {
     language: {name: translations[language] for name, translations in TRANSLATIONS.items()}
     for language in LANGUAGE_NAMES
 }
-APPLICANT_ROLES = ("applicant", "representative")
-"""The roles of people who apply for services. All other roles are officials."""
-EVALUATION_ROLES = ("evaluator", "evaluated-body", "reporter")
-ROLES_WITHOUT_WORK_QUEUE = (*APPLICANT_ROLES, *EVALUATION_ROLES, "operator", "auditor")
-"""The roles that have no work queue."""
-CASE_HANDLER_ROLES = ("chancellery", "executor", "head", "secretary")
-"""The roles of officials who handle the cases of a service provider (government office) and can search all of its
-cases.
-"""
 SECONDS_PER_YEAR = 365 * 86_400
 OWN_COMMAND_COOKIE, OWN_COMMAND_SECONDS = "after", 5
 """For this long after the user's command on a case, lists wait until their read models include it."""
@@ -184,11 +177,6 @@ class PortalRequestContext:
         return any("/" not in office for office in offices)
 
     @property
-    def can_see_evaluations(self) -> bool:
-        """True if the user takes part in evaluations or audits them."""
-        return any(role in (*EVALUATION_ROLES, "auditor") for role in self.roles)
-
-    @property
     def can_audit(self) -> bool:
         """True if the user is an operator or an auditor."""
         return any(role in ("operator", "auditor") for role in self.roles)
@@ -257,6 +245,17 @@ class PortalRequestContext:
     def build_formatter(self) -> formatting.PageFormatter:
         return formatting.PageFormatter(self.language, self.api.now, WORDS_BY_LANGUAGE[self.language])
 
+    def _build_menu(self) -> Menu:
+        request = self.request
+        start = "/work" if self.start_page == "my-work" else f"/{self.start_page}"
+        places = {"work": self.work_path}
+        own = (code for code in self.provider_codes if "/" not in code and self.holds_role("head", code))
+        if provider := request.path_params.get("provider") or next(own, None):
+            places["provider"] = provider
+        audiences = list_audiences((grant["role"], grant.get("provider")) for grant in self.token_claims.grants)
+        path = start if request.url.path == "/" else request.url.path
+        return build_menu(audiences, path, request.query_params.get("part"), places)
+
     def render_page(self, template: str, status: int = 200, /, **values: object) -> HTMLResponse:
         formatter = self.build_formatter()
         path = self.request.url.path
@@ -266,6 +265,7 @@ class PortalRequestContext:
             "languages": LANGUAGE_NAMES,
             "document_id": get_document_id,
             "help_section": find_help_section(f"/{self.start_page}" if path == "/" else path, self.roles),
+            "menu": self._build_menu(),
             "icon": FAVICON_DATA_URL,
             "style": STYLE_SHEET.url,
             "script": SCRIPT.url,

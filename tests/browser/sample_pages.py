@@ -69,6 +69,8 @@ SAMPLE_PAGES = (
     SamplePage("work", "executor", "/"),
     SamplePage("work-of-head", "head", "/work"),
     SamplePage("overview", "head", "/overview?from=2015-01-01&to=2019-12-31"),
+    SamplePage("overview-delays", "head", "/overview?part=delays"),
+    SamplePage("overview-reports", "head", "/overview?part=reports&from=2015-01-01&to=2019-12-31"),
     SamplePage("home-visits", "executor", "/visits"),
     SamplePage("statistics", "", "/statistics"),
     SamplePage("register", "executor", "/cases"),
@@ -76,6 +78,10 @@ SAMPLE_PAGES = (
     SamplePage("ended-search", "executor", "/cases?search=earlier", 410),
     SamplePage("register-printout", "executor", "/cases/print"),
     SamplePage("case", "executor", "/cases/{late}"),
+    *(
+        SamplePage(f"case-{part}", "executor", f"/cases/{{late}}?part={part}")
+        for part in ("messages", "papers", "history", "commands")
+    ),
     SamplePage("case-diagram", "executor", "/cases/{late}/diagram"),
     SamplePage("examinations", "institute-head", "/examinations"),
     SamplePage("examined-case", "expert-1", "/cases/{examined}"),
@@ -102,6 +108,8 @@ SAMPLE_PAGES = (
     SamplePage("receipt", "clerk", "/cases/{late}/receipt"),
     SamplePage("people", "clerk", "/cases/{listed}/people"),
     SamplePage("people-struck", "clerk", "/cases/{listed}/people?struck=1"),
+    SamplePage("payers", "auditor", "/payments"),
+    SamplePage("pay-lists", "executor", "/payments/sozak-social?part=pay-lists"),
     SamplePage("payments", "executor", "/payments/sozak-social"),
     SamplePage("payments-registry", "executor", "/payments/sozak-social/send-registry"),
     SamplePage("entitlement", "executor", "/entitlements/{share}"),

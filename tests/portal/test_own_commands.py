@@ -34,7 +34,7 @@ async def test_a_list_waits_for_the_users_command_on_a_case(page, route, href, w
     assert (f"after={AFTER}" in address) == waits
 
 
-async def test_an_inquiry_leads_to_the_documents_of_the_whole_page():
+async def test_an_inquiry_leads_to_the_documents_to_print():
     _, response, _ = await send_command("write-inquiry", f"/applications/{CASE_ID}/inquiries")
     url = httpx.URL(response.headers["location"])
-    assert (url.path, "all" in url.params, url.fragment) == (f"/cases/{CASE_ID}", True, "papers")
+    assert (url.path, url.params["part"]) == (f"/cases/{CASE_ID}", "papers")

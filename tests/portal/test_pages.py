@@ -358,14 +358,14 @@ async def test_queue_says_a_step_once_per_group_and_lists_escalated_tasks_last()
     api, _ = stub_api(work=queue_page(*tasks), waiting=403, sittings=403)
     text = (await portal_browser(api, session=fake_token(role="executor")).get("/work?lang=ru")).text
     assert (text.count("Обследование"), text.count("У кого: Участковая комиссия")) == (2, 1)
-    assert "<strong><bdi>Бекова</bdi></strong>" in text
+    assert "<bdi>Бекова</bdi></a>" in text
     assert text.index("Ким") < text.index("Задерживаются у других") < text.index("Әбдіров")
 
 
 async def test_queue_links_to_the_questions_that_await_an_answer():
     api, _ = stub_api(work=queue_page(), waiting=403, sittings=403, counts={"all": 2})
     text = (await portal_browser(api, session=fake_token(role="chancellery")).get("/work?lang=ru")).text
-    assert 'href="/cases?unanswered=true">2 заявителя ждут ответа<' in text
+    assert 'href="/cases?unanswered=true"><small>Ждут ответа</small> <b>2 заявителя<' in text
 
 
 async def test_assignee_is_shown_only_on_other_peoples_tasks():

@@ -1,7 +1,7 @@
 """The page of one application: its current step, available commands, documents and history.
 
-An office's officials first get what the open step needs and every warning. `?all` adds the documents to print and the
-routine commands. Other users always get the whole page.
+An office's officials get it in tabs. The first has what the open step needs, and every warning. `?all` shows all tabs at
+once, and other users always get that.
 """
 
 import asyncio
@@ -26,12 +26,22 @@ from services.portal.cases.person import fetch_applicant_and_office
 from services.portal.cases.state import CaseState, fetch_case_commands, fetch_case_state
 from services.portal.disputes.complaint import COMPLAINT_COMMANDS, fetch_complaints
 from services.portal.disputes.hearing import HEARING_COMMANDS
+from services.portal.menus import Link
 from services.portal.payments.benefit_reviews import fetch_benefit_review, is_review_command
 from services.portal.payments.contracts import CONTRACT_MONEY_COMMANDS, fetch_contract_money
 from services.portal.visit import PortalRequestContext
 
 SERVICES_ASKED_AFTER_STATE = ("intake", "expertise", "commission")
 ROLES_THAT_SEE_VERDICT = {"head", "executor", "chancellery", "auditor"}
+WORD_BY_TAB = {
+    "case": "case-tab-case",
+    "messages": "case-tab-messages",
+    "papers": "case-tab-papers",
+    "history": "case-tab-history",
+    "commands": "case-tab-commands",
+}
+TABS = tuple(WORD_BY_TAB)
+WHOLE_PAGE = "all"
 Commands = list[AvailableCommandResponse]
 
 
@@ -42,18 +52,26 @@ class _CaseView:
     visit: PortalRequestContext
     application: UUID
     after: str | None
-    is_whole: bool
+    part: str
+
+    def shows(self, *parts: str) -> bool:
+        return self.part in (WHOLE_PAGE, *parts)
 
     async def fetch_commands(self, *services: str) -> Commands:
-        part = None if self.is_whole else "due"
+        if not self.shows("case", "messages", "commands"):
+            return []
+        part = "due" if self.part == "case" else None
         return await fetch_case_commands(self.visit, self.application, self.after, services=services, part=part)
 
     async def fetch_documents(self, *services: str, is_needed: bool = False) -> list[PrintableDocumentListItem]:
-        """`is_needed` says that a section of the first view links to a document."""
-        return await fetch_case_documents(self.visit, self.application, services) if self.is_whole or is_needed else []
+        """`is_needed` says that a section of the first tab links to a document."""
+        is_shown = self.shows("papers") or (is_needed and self.shows("case"))
+        return await fetch_case_documents(self.visit, self.application, services) if is_shown else []
 
     def list_services_to_ask(self, state: CaseState) -> list[str]:
-        active = state["active_services"] if "active_services" in state and not self.is_whole else None
+        if self.part == "messages":
+            return ["intake"]
+        active = state["active_services"] if "active_services" in state and self.part == "case" else None
         return [service for service in SERVICES_ASKED_AFTER_STATE if active is None or service in active]
 
     async def fetch_notice_channels(self) -> object:
@@ -66,6 +84,8 @@ class _CaseView:
         )
 
     async def fetch_result_sections(self, state: CaseState) -> dict[str, object]:
+        if not self.shows("case"):
+            return {}
         visit, application = self.visit, self.application
         may_be_concluded = "timeline" not in state or any(e["event"] == "ExpertiseConcluded" for e in state["timeline"])
         is_refused = "status" in state and state["status"]["code"] == "refused"
@@ -110,7 +130,7 @@ class _CaseView:
 async def case_page(visit: PortalRequestContext) -> Response:
     """Notification's answer comes first, because the state says which other services know anything about the case."""
     application, query = visit.request.path_params["application"], visit.request.query_params
-    view = _CaseView(visit, application, query.get("after"), is_whole="all" in query or not visit.handles_cases)
+    view = _CaseView(visit, application, query.get("after"), _choose_part(visit))
     state, channels, notice_commands, notices = await asyncio.gather(
         fetch_case_state(visit, application, view.after),
         view.fetch_notice_channels(),
@@ -122,10 +142,14 @@ async def case_page(visit: PortalRequestContext) -> Response:
         view.fetch_commands(*services),
         view.fetch_documents(*services, is_needed=links_to_documents),
         fetch_applicant_and_office(
-            visit, application, state, view.after, with_history=view.is_whole or not state.get("result")
+            visit,
+            application,
+            state,
+            view.after,
+            with_history=view.shows("history") or (view.shows("case") and not state.get("result")),
         ),
         fetch_conversation(visit, application),
-        fetch_contract_money(visit, application, is_signed=_has_contract_in_force(state)),
+        fetch_contract_money(visit, application, is_signed=view.shows("case") and _has_contract_in_force(state)),
         view.fetch_result_sections(state),
     )
     command_sections = await _prepare_command_sections(visit, commands + notice_commands, person.application, money)
@@ -135,7 +159,9 @@ async def case_page(visit: PortalRequestContext) -> Response:
     return visit.render_page(
         "cases/case.html",
         state=state,
-        is_whole=view.is_whole,
+        part=view.part,
+        is_whole=view.part == WHOLE_PAGE,
+        tabs=_list_tabs(view, conversation) if visit.handles_cases else None,
         headline=select_message_for_case_page_headline(state),
         person=person,
         conversation=conversation,
@@ -144,6 +170,24 @@ async def case_page(visit: PortalRequestContext) -> Response:
         **sections,
         **command_sections,
     )
+
+
+def _choose_part(visit: PortalRequestContext) -> str:
+    query = visit.request.query_params
+    if "all" in query or not visit.handles_cases:
+        return WHOLE_PAGE
+    return query["part"] if query.get("part") in TABS else TABS[0]
+
+
+def _list_tabs(view: _CaseView, conversation: dict[str, object] | None) -> list[Link]:
+    entries = [conversation["thread"], conversation["notes"]] if conversation else []
+    counts = {"messages": sum(len(one) for one in entries if isinstance(one, list))}
+    path = f"/cases/{view.application}"
+    return [
+        Link(WORD_BY_TAB[tab], path if tab == TABS[0] else f"{path}?part={tab}", tab == view.part, counts.get(tab, 0))
+        for tab in TABS
+        if conversation or tab != "messages"
+    ]
 
 
 async def _prepare_command_sections(

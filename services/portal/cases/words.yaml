@@ -67,12 +67,6 @@ thread-attach: {kk: "Құжатты тіркеу", ru: "Приложить до�
 case-notes: {kk: "Қызметтік жазбалар", ru: "Служебные заметки", en: "Internal notes"}
 case-notes-private: {kk: "Өтініш берушінің кабинетінде көрінбейді", ru: "В кабинете заявителя их не видно", en: "Not shown in the applicant's cabinet"}
 case-notes-add: {kk: "Жазба қосу", ru: "Добавить заметку", en: "Add a note"}
-case-show-documents: {kk: "Құжаттарды басып шығару", ru: "Распечатать документы", en: "Print documents"}
-case-show-commands: {kk: "Барлық әрекеттер", ru: "Все действия", en: "All actions"}
-case-show-commands-how:
-  kk: Қатені түзету, құжатты қайта сұрау және басқалары
-  ru: Исправить ошибку, запросить документ заново и другое
-  en: Correct a mistake, ask for a document again, and more
 undo-mistake: {kk: "Қатені түзету", ru: "Исправить ошибку", en: "Correct a mistake"}
 undo-details: {kk: "Аты-жөні, байланыс немесе өзге деректер", ru: "Имя, контакты или другие данные", en: "Name, contacts or other details"}
 undo-scan: {kk: "Бөтен құжатты алып тастау", ru: "Убрать чужой документ", en: "Remove a wrong document"}
@@ -254,3 +248,12 @@ calculation-recalculation: {kk: "Соңғы қайта есептеу кезін
 calculation-decision: {kk: "Шешім қабылданған кездегі есеп", ru: "Расчёт на момент решения", en: "The calculation at the time of the decision"}
 calculation-departure: {kk: "Басшы осы есептен ауытқиды. Себептері:", ru: "Руководитель отступает от этого расчёта. Причины:", en: "The head departs from this calculation, for these reasons:"}
 calculation-rows: {kk: "Әрқайсысы бойынша", ru: "По каждому в отдельности", en: "Row by row"}
+case-tab-case: {kk: "Іс", ru: "Дело", en: "Case"}
+case-tab-messages: {kk: "Хат алмасу және жазбалар", ru: "Переписка и заметки", en: "Messages and notes"}
+case-tab-papers: {kk: "Басып шығаруға", ru: "Для печати", en: "To print"}
+case-tab-history: {kk: "Тарихы мен мерзімдері", ru: "История и сроки", en: "History and deadlines"}
+case-tab-commands: {kk: "Басқа әрекеттер", ru: "Другие действия", en: "Other actions"}
+case-no-commands: {kk: "Қазір басқа әрекеттер жоқ.", ru: "Других действий сейчас нет.", en: "There are no other actions now."}
+case-notices: {kk: "Хабарламалар", ru: "Уведомления", en: "Notices"}
+notices-on-paper: {kk: "тек қағазда", ru: "только на бумаге", en: "on paper only"}
+document-scanned: {kk: "Скан", ru: "Скан", en: "Scan"}

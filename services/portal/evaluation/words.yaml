@@ -115,3 +115,4 @@ sheet-changed:
 tick-sheets: {kk: "Барлығын белгілеу", ru: "Отметить все", en: "Tick all"}
 untick-sheets: {kk: "Барлық белгіні алып тастау", ru: "Снять все отметки", en: "Untick all"}
 day-of-delivery: {kk: "Тапсырылған күн", ru: "День вручения", en: "Day of delivery"}
+evaluated-body-column: {kk: "Мемлекеттік орган", ru: "Государственный орган", en: "State body"}

@@ -87,7 +87,6 @@ security-log-how:
   kk: Жүйеге кірулер, бас тартулар және құқықтардың өзгеруі — кім, қашан және қай мекенжайдан.
   ru: Входы, отказы и изменения прав — кто, когда и с какого адреса.
   en: "Logins, refusals and changes of rights: who, when and from which address."
-open-security-log: {kk: "Журналды ашу", ru: "Открыть журнал", en: "Open the log"}
 log-person: {kk: "Адам: ЖСН немесе аты-жөні", ru: "Человек: ИИН или имя", en: "Person: IIN or name"}
 log-kind: {kk: "Жазба түрі", ru: "Вид записи", en: "Kind of entry"}
 log-since: {kk: "Бірінші күн", ru: "Первый день", en: "First day"}

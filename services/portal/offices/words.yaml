@@ -103,10 +103,6 @@ complaints-state: {kk: "Жағдайы", ru: "Состояние", en: "State"}
 queue-held-by: {kk: "Кімде: {0}", ru: "У кого: {0}", en: "With: {0}"}
 queue-escalated: {kk: "Басқаларда кешігіп жатқан істер", ru: "Задерживаются у других", en: "Delayed by others"}
 queue-own-cases: {kk: "Маған тапсырылған істер", ru: "Порученные мне дела", en: "Cases assigned to me"}
-queue-own-cases-how:
-  kk: "Қазір басқа адамды күтіп тұрғандары да осында."
-  ru: "В том числе те, где сейчас шаг за другими."
-  en: "Including those that now wait for somebody else."
 case-has-question: {kk: "Өтініш беруші жауап күтіп отыр", ru: "Заявитель ждёт ответа", en: "The applicant awaits an answer"}
 queue-sitting: {kk: "Отырыс, {0}", ru: "Заседание, {0}", en: "Sitting, {0}"}
 deadline-passed: {kk: "{0}: мерзімі {1} өтті.", ru: "{0}: срок истёк {1}.", en: "{0} was due on {1}."}

@@ -20,6 +20,14 @@ ROWS_PER_PAGE = 25
 RELOAD_SECONDS = 2
 
 
+async def providers_page(visit: PortalRequestContext) -> Response:
+    """Open the payments of the user's provider, or list the providers if there are several."""
+    payers = await visit.api.read("/api/commission/v1/payments", readable="true")
+    if len(payers) == 1:
+        return visit.redirect(f"/payments/{payers[0]['provider']}")
+    return visit.render_page("payments/providers.html", payers=payers)
+
+
 async def payments_page(visit: PortalRequestContext) -> Response:
     """Show a provider's payments.
 
@@ -28,6 +36,9 @@ async def payments_page(visit: PortalRequestContext) -> Response:
     """
     query, provider, read = visit.request.query_params, visit.request.path_params["provider"], visit.api.read
     part, after, path = query.get("part", ""), query.get("after"), f"{PAYMENTS_PATH}/{provider}"
+    if part == "pay-lists":
+        found = await read("/api/commission/v1/payments/{provider}", provider=provider)
+        return visit.render_page("payments/pay_lists.html", found=found)
     entitlements: Final = "/api/commission/v1/payments/{provider}/entitlements"
     response, rows, commands, queue = await asyncio.gather(
         visit.api.send_request("GET", path, {"Accept": JSON_MEDIA_TYPE}, params={"after": after} if after else None),
@@ -130,6 +141,7 @@ async def payment_review_page(visit: PortalRequestContext) -> Response:
 
 
 ROUTES: tuple[PageRoute, ...] = (
+    ("/payments", providers_page, ()),
     ("/payments/{provider}", payments_page, ()),
     ("/payments/{provider}/pay-lists/{number:number}.xlsx", download_payment_list, ()),
     ("/payments/{provider}/review", payment_review_page, ()),

@@ -279,3 +279,8 @@ budget-of-grants-how:
   ru: Бюджет рассчитан на весь год. Сумма несостоявшегося договора возвращается в него.
   en: The budget covers the whole year. The sum of a contract that is not concluded returns to it.
 requested-sum: {kk: "Сұралғаны", ru: "Запрошено", en: "Requested"}
+no-payer: {kk: "Сіздің мекемеңізде төлемдер жоқ.", ru: "У вашего учреждения нет выплат.", en: "Your office has no payments."}
+no-pay-lists: {kk: "Төлем тізімдері әлі жоқ.", ru: "Платёжных списков пока нет.", en: "There are no pay lists yet."}
+payment-benefit: {kk: "Көмек", ru: "Помощь", en: "Benefit"}
+payment-state: {kk: "Мерзімі мен жай-күйі", ru: "Срок и состояние", en: "Deadline and state"}
+payment-to-send: {kk: "Төленуге тиіс", ru: "К выплате", en: "To be paid"}

@@ -44,6 +44,7 @@ class OwnWork(TypedDict):
 async def overview_page(visit: PortalRequestContext) -> Response:
     query = visit.request.query_params
     scope = {"provider": query["provider"]} if query.get("provider") else {}
+    part = query["part"] if query.get("part") in ("delays", "reports") else "now"
     running, unanswered, complaints, payers, (own_work, reviews), switched_off = await asyncio.gather(
         visit.api.read("/api/intake/v1/register/report", **scope, outcome="running"),
         visit.api.read("/api/intake/v1/register/counts", **scope, unanswered="true"),
@@ -57,10 +58,9 @@ async def overview_page(visit: PortalRequestContext) -> Response:
     period, is_period_invalid = _choose_period(query, today)
     by = "ended" if query.get("by") == "ended" else "received"
     budget_holders = [p["provider"] for p in payers or () if p["provider"] == scope.get("provider", p["provider"])]
-    received, ended, benefits, grant_budgets, checklist, budgets = await asyncio.gather(
+    received, ended, grant_budgets, checklist, budgets = await asyncio.gather(
         visit.api.read("/api/intake/v1/register/report", **scope, **period.filters),
         visit.api.read("/api/intake/v1/register/report", **scope, **period.filters, by="ended"),
-        fetch_benefit_sums(visit, scope | period.filters),
         _fetch_grant_budgets(visit, scope),
         fetch_checklist_in_season(visit),
         asyncio.gather(*(_fetch_budget(visit, provider, today, running) for provider in budget_holders)),
@@ -72,7 +72,8 @@ async def overview_page(visit: PortalRequestContext) -> Response:
         running=running,
         unanswered=unanswered["all"],
         overdue_complaints=complaints["count"],
-        benefits=benefits,
+        part=part,
+        benefits=await fetch_benefit_sums(visit, scope | period.filters) if part == "reports" else None,
         benefit_period=period.widen_to_months(),
         benefit_figures=BENEFIT_FIGURES,
         own_work=own_work,
@@ -89,7 +90,9 @@ async def overview_page(visit: PortalRequestContext) -> Response:
         budgets=[*filter(None, budgets), *grant_budgets],
         switched_off=switched_off,
         checklist=checklist,
-        load=await fetch_public_service_workload(visit, scope, (running, received, ended)),
+        load=await fetch_public_service_workload(visit, scope, (running, received, ended))
+        if part == "delays"
+        else None,
         link_rows=partial(_build_filtered_case_list_url, scope),
     )
 
