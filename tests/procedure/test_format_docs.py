@@ -92,11 +92,14 @@ ACT_FILES = _load_act_files()
 
 
 class TestPublishedSchema:
+    @pytest.mark.parametrize("name", ["act.schema.json", "procedure.schema.json"])
+    def test_schema_is_valid(self, name: str) -> None:
+        Draft202012Validator.check_schema(json.loads((BUILT_IN_LEGAL_ACTS_DIR / name).read_text()))
+
     @pytest.mark.parametrize(("path", "data"), ACT_FILES, ids=lambda v: v.stem if isinstance(v, Path) else "")
     def test_every_built_in_file_validates_against_the_schema(self, path: Path, data: dict[str, Any]) -> None:
         name = "act.schema.json" if path.name == "act.yaml" else "procedure.schema.json"
         schema = json.loads((BUILT_IN_LEGAL_ACTS_DIR / name).read_text())
-        Draft202012Validator.check_schema(schema)
         assert [e.message for e in compile_schema(schema).iter_errors(data)] == []
 
     def test_schema_rejects_an_unknown_key(self) -> None:
