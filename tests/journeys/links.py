@@ -72,10 +72,10 @@ class PartitionableSystem(EmbeddedSystem):
 
     def _build_gateway(self, clock: Clock, notary: SignatureVerifier) -> ASGIApp:
         self.notary = notary
-        with patch("reglament.embedded.system.build_service_apps", _build_apps_with_borrowed_routes):
+        with patch("reglament.embedded.system.build_service_apps", build_apps_with_borrowed_routes):
             return super()._build_gateway(clock, notary)
 
 
-def _build_apps_with_borrowed_routes(node: ServiceNode, *arguments: Any) -> dict[str, ASGIApp]:
+def build_apps_with_borrowed_routes(node: ServiceNode, *arguments: Any) -> dict[str, ASGIApp]:
     with skip_declaring_routes(after_first=node.service.name):
         return {prefix: borrow_routes(api) for prefix, api in build_service_apps(node, *arguments).items()}

@@ -32,6 +32,7 @@ from shared.kernel.store.event_store import EventStorePosition
 from shared.texts.languages import Language
 from shared.web.available_commands.dry_run import CommandWithDryRunResult, dry_run_candidate_commands
 from shared.web.available_commands.offer import CandidateCommand
+from tests.journeys.links import build_apps_with_borrowed_routes
 from tests.simulation.databases import SavedDatabase
 from tests.simulation.loops import Crash, SteppedLoop, is_in_stepped_loop, wait_for_turn
 from tests.simulation.network import Network
@@ -196,6 +197,7 @@ async def run_simulated_system(folder: Path) -> AsyncIterator[SimulatedSystem]:
         system = SimulatedSystem(InstallationHome.open(postgres.home, demonstration=True), postgres)
         replacements = {
             "uuid.os": SimpleNamespace(urandom=system.ids.randbytes, environ=os.environ),
+            "reglament.embedded.system.build_service_apps": build_apps_with_borrowed_routes,
             "shared.kernel.subscriptions.subscription.wait_for_wakeup": wait_for_turn,
             "shared.web.available_commands.dry_run_candidate_commands": system.dry_run_wanted_commands,
             "shared.documents.rendering.compile_in_subprocess": system.compile_document,
