@@ -8,7 +8,7 @@ TEST_WORKERS := 3
 PYTEST_PARALLEL := $(BIN)/pytest -n $(TEST_WORKERS) --no-loadscope-reorder
 
 .DEFAULT_GOAL := help
-.PHONY: help install run demo stack docs bundle quick test parallel-tests test-all coverage prerequisites browser prometheus torture simulate fuzz fuzz-rules bench lint types lock audit clean
+.PHONY: help install run demo stack docs screenshots bundle quick test parallel-tests test-all coverage prerequisites browser prometheus torture simulate fuzz fuzz-rules bench lint types lock audit clean
 
 help: ## list the targets
 	@grep -E '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 15
@@ -38,6 +38,9 @@ stack: install ## run the services as separate processes over Kafka (ARGS="--bro
 
 docs: $(VENV)/.installed-test ## build the manual as build/manual/index.html, and check its links
 	@$(BIN)/mkdocs build
+
+screenshots: $(VENV)/.installed-test ## retake the portal's pictures in the guides, the manual and the README (needs chromium and chromium-l10n)
+	@CHROMIUM=$(or $(CHROMIUM),$(shell command -v chromium)) $(BIN)/python -m tests.browser.pictures
 
 bundle: $(VENV)/.installed-test ## build one file that installs Reglament on a machine without a network (PYTHON_VERSION=3.12)
 	@$(BIN)/python -m deploy.bundle.build $(if $(filter command line,$(origin PYTHON_VERSION)),--python-version=$(PYTHON_VERSION))

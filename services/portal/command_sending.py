@@ -53,7 +53,7 @@ REDIRECT_PATH_BY_COMMAND = {
         ("write-to-office", "write-to-applicant", "request-document", "replace-documents"),
         "/cases/{id}?part=messages#conversation",
     ),
-    **dict.fromkeys(("ask-applicant", "answer-expert"), "/cases/{id}#conversation"),
+    **dict.fromkeys(("ask-applicant", "answer-expert"), "/cases/{id}?part=messages#conversation"),
     **dict.fromkeys(("add-points", "correct-points"), "/sittings/{id}/ranking"),
     **dict.fromkeys(("turn-away", "list-missing-documents"), "/incomplete/{id}"),
     "add-note": "/cases/{id}?part=messages#notes",

@@ -72,7 +72,7 @@ SECTIONS = (
         "/audit",
         ("auditor",),
         ("audit",),
-        (Tab("audit", "/audit"), Tab("security-log", "/audit/log")),
+        (Tab("audit", "/audit"), Tab("security-log", "/audit/log"), Tab("menu-traces", "/traces")),
         adopted=("people", "bodies", "traces", "policies", "agencies", "system"),
     ),
     Section(

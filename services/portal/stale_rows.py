@@ -5,7 +5,7 @@ An input is named after its row's number, so comparing such inputs by name would
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from services.portal.form_types import SubmittedForm
 from services.portal.forms import FormField, list_all_fields
@@ -96,8 +96,18 @@ def find_moved_rows(shown: list[FormField], present: list[FormField], typed: lis
         has_distinct_names = all(_has_distinct_names(rows.schema.get("existing_rows", ())) for rows in versions)
         rows = MovedRows(now[name], *(_read_rows(one, has_distinct_names=has_distinct_names) for one in versions))
         if list(rows.shown) != list(rows.present):
-            moved.append(rows)
+            moved.append(_separate_lookalikes(rows))
     return moved
+
+
+def _separate_lookalikes(rows: MovedRows) -> MovedRows:
+    """If one of several rows that look alike has come or gone, nobody knows which. So they all count as replaced."""
+    before, now = (Counter(identity for identity, _ in version) for version in (rows.shown, rows.present))
+    unclear = {identity for identity in before if before[identity] != now[identity]}
+    present = {
+        (identity, -place if identity in unclear else place): row for (identity, place), row in rows.present.items()
+    }
+    return replace(rows, present=present)
 
 
 def _has_distinct_names(rows: Sequence[dict[str, str]]) -> bool:

@@ -1,10 +1,9 @@
-"""Regenerate the guides' screenshots from a running demonstration: python -m tests.browser.guide_shots URL."""
+"""Takes the guides' screenshots, and the manual's picture of the overview, from a running demonstration."""
 
-import argparse
-import asyncio
 import os
 from base64 import b64decode
 from dataclasses import dataclass
+from pathlib import Path
 
 from playwright.async_api import Page
 
@@ -17,6 +16,7 @@ WEBP_QUALITY = 70
 # services/portal/static/help.css reserves places of these proportions.
 DESKTOP_SIZE = {"width": 1280, "height": 800}
 PHONE_SIZE = {"width": 360, "height": 740}
+OVERVIEW_PICTURE = Path(__file__).parents[2] / "docs" / "handbook" / "overview.png"
 SERVICE_PATH = "/services/sozak-2015/hardship"
 
 
@@ -82,9 +82,7 @@ async def regenerate_screenshots(url: str) -> None:
                     file = GUIDES_DIR / language / f"{screenshot.name}.webp"
                     file.write_bytes(await take_screenshot(page, screenshot, language))
                     print(file)
-
-
-if __name__ == "__main__":
-    parser = argparse.ArgumentParser(prog="python -m tests.browser.guide_shots", description=__doc__)
-    parser.add_argument("url", help="the address of the demonstration, such as http://127.0.0.1:8000")
-    asyncio.run(regenerate_screenshots(parser.parse_args().url))
+        await log_in(page, "office-head")
+        await page.goto("/overview?lang=en")
+        await page.screenshot(path=OVERVIEW_PICTURE, full_page=True)
+        print(OVERVIEW_PICTURE)

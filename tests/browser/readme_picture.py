@@ -1,7 +1,5 @@
-"""Regenerate the README's picture of the first story from a running demo: python -m tests.browser.readme_picture URL."""
+"""Takes the README's picture of the first story from a running demonstration."""
 
-import argparse
-import asyncio
 from pathlib import Path
 
 from tests.browser.chromium import launch_chromium
@@ -24,9 +22,3 @@ async def regenerate_picture(url: str) -> None:
         await page.locator(".panes .now", has_text="16 of 17").wait_for()
         await page.screenshot(path=PICTURE, animations="disabled", clip=WITHOUT_FOOTER)
     print(PICTURE)
-
-
-if __name__ == "__main__":
-    parser = argparse.ArgumentParser(prog="python -m tests.browser.readme_picture", description=__doc__)
-    parser.add_argument("url", help="the address of the demo, such as http://127.0.0.1:8000")
-    asyncio.run(regenerate_picture(parser.parse_args().url))

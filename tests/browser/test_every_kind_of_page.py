@@ -200,3 +200,17 @@ async def assert_scripts_cannot_read_the_session(page: Page, sample: SamplePage)
     assert [cookie["httpOnly"] for cookie in cookies] == ([True, True] if sample.visitor else [])
     readable = await page.evaluate(READ_BROWSER_STORAGE_JS)
     assert [cookie["name"] for cookie in cookies if cookie["value"] in readable] == []
+
+
+@pytest.mark.usefixtures("all_pages")
+@pytest.mark.parametrize("visitor", ["clerk", "member-1", "auditor"])
+async def test_every_section_and_tab_of_a_menu_opens(visitors: Visitors, visitor: str) -> None:
+    page = await visitors.open_plain(visitor, "/account")
+    sections = [link.get("href") for link in page.select("header nav a")]
+    assert len(sections) > 1
+    for section in sections:
+        await page.goto(section)
+        assert page.find("header nav a[aria-current]").get("href") == section
+        for tab in [link.get("href") for link in page.select(".head nav a") if not link.get("aria-current")]:
+            await page.goto(tab)
+            assert page.find(".head nav a[aria-current]").get("href") == tab

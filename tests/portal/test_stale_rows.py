@@ -64,3 +64,11 @@ async def test_members_whom_the_user_replaced_stay_replaced():
     aunt = {"household.1.number": "4", "household.1.name": "Aunt", "answers.household.3.value": "1990"}
     await page.press(page.find("p.actions button"), aunt, 409)
     assert list_rows(page) == [["1985"], ["3", "Daughter", "2015"], ["4", "Aunt", "1990"]]
+
+
+async def test_rows_that_look_alike_get_no_guessed_answer():
+    page, _ = await open_form(offers := [build_report(("Arman", "2012"), ("Arman", "2012"))])
+    offers[0] = build_report(("Arman", "2012"))
+    await page.submit(fill("600", "700"), status=409)
+    assert list_rows(page) == [[""]]
+    assert all(typed in page.read("#stale") for typed in ("600", "700"))

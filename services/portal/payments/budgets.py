@@ -13,7 +13,7 @@ async def budgets_page(visit: PortalRequestContext) -> Response:
     """Show the budgets of all service providers for which the user works, or of the provider named in the URL."""
     code = visit.request.path_params.get("provider")
     providers = [p for p in await visit.api.read("/api/commission/v1/budgets") if code in (None, p["provider"])]
-    if code and not providers:
+    if code and not (providers or code in visit.provider_codes or "auditor" in visit.roles):
         raise ApiError(404, {})
     own = [provider for provider in providers if provider["provider"] in visit.provider_codes]
     route: Final = "/api/commission/v1/budgets/{provider}/commands"

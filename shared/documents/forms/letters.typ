@@ -15,10 +15,11 @@
 
   #ru[Вам назначена социальная помощь. Подавать заявление для этого не нужно.]]
 
+  let gives = one.at("gives", default: said.gives)
   values(
     (both([Қай күнге], [К какому дню]), pair(said.for_day)),
-    (both([Кімдерге беріледі], [Кому полагается]), pair(said.gives.what)),
-    (both([Мөлшері], [Размер]), pair(said.gives.sum)),
-    ..(if "reckoning" in said.gives { ((both([Есебі], [Расчёт]), pair(said.gives.reckoning)),) }))
+    (both([Кімдерге беріледі], [Кому полагается]), pair(gives.what)),
+    (both([Мөлшері], [Размер]), pair(gives.sum)),
+    ..(if "reckoning" in gives { ((both([Есебі], [Расчёт]), pair(gives.reckoning)),) }))
   signers(said.signers)
 }

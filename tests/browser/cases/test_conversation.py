@@ -48,7 +48,7 @@ async def test_question_clears_after_a_reply_and_a_replaced_card_moves_no_deadli
     await citizen.submit({"text": QUESTION}, "Отправить сообщение")
 
     executor = await visitors.open_plain("executor", url, "ru")
-    await executor.follow(text="Добавить заметку")
+    await executor.follow(text="Переписка и заметки")
     await executor.submit({"text": NOTE}, "Сохранить заметку")
     assert NOTE in executor.read("#notes")
     assert "Ждёт ответа" in executor.read("#conversation")
@@ -57,8 +57,11 @@ async def test_question_clears_after_a_reply_and_a_replaced_card_moves_no_deadli
     await executor.submit({"text": "После обследования."}, "Отправить заявителю")
     assert "Ждёт ответа" not in executor.read("#conversation")
     assert not await is_listed_as_unanswered(installation, case)
+    await executor.goto(url)
+    assert NOTE in executor.read("#notes")
     assert not executor.select("[name=document]")
-    await executor.follow(text="Все действия")
+    await executor.follow(text="Другие действия")
+    await executor.follow(text="Запросить документ заново")
     await executor.submit({"document": "identity", "text": "Не видно номера."}, "Запросить документ заново")
 
     await citizen.goto(url)
@@ -106,15 +109,15 @@ async def test_clerk_corrects_a_name_registers_again_after_a_wrong_iin_and_remov
     await page.submit(TYPED_AT_COUNTER | TICKED_AT_COUNTER | mistaken)
     wrong = page.response.url.path.split("/")[-2]
     await installation.wait_until_consistent(wrong)
-    await page.goto(f"/cases/{wrong}")
+    await page.goto(f"/cases/{wrong}?part=messages")
     assert page.select("[data-telephone]")
-    await page.follow(text="Все действия")
+    await page.follow(text="Другие действия")
     await page.follow(text="Имя, контакты или другие данные")
     assert page.select("[name=project.title]")
     assert page.find("[name=name]").get("value") == "Күләш Сейітова"
     await page.submit({"name": "Күләш Сейітқызы", "reason": "Опечатка"}, "Исправить ошибку в регистрации")
 
-    await page.follow(text="Все действия")
+    await page.follow(text="Другие действия")
     await page.follow(text="Неверный ИИН или БИН")
     await page.submit({"reason": "Сверили с удостоверением"}, "Аннулировать регистрацию")
     await page.submit({"applicant.number": number, "consent": "yes"}, "Зарегистрировать с верным ИИН")
@@ -129,8 +132,8 @@ async def test_clerk_corrects_a_name_registers_again_after_a_wrong_iin_and_remov
     assert (await page.http.get(scan)).content == NEW_CARD
     await installation.wait_until_consistent(right)
     await page.goto(f"/cases/{right}")
-    await page.follow(text="Все действия")
+    await page.follow(text="Другие действия")
     await page.follow("[data-command=remove-scan]")
     await page.submit({"reason": "Удостоверение соседа"}, "Убрать файл из дела")
-    assert "Ошибочный файл убран" in page.read("aside")
+    assert "Ошибочный файл убран" in page.read("#documents")
     assert (await page.http.get(scan)).status_code == 410

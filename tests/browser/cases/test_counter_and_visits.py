@@ -65,7 +65,7 @@ async def test_site_commission_prints_its_route_and_blank_acts(
         await register_with_relative(installation, unit, address)
     visitors.numbers["site"] = (await hire_official(installation, ["executor"], ["site-commission/syzgan"])).number
     page = await visitors.open_plain("site", "/", "ru")
-    assert "ул. Абая, 10" in page.read(".queue")
+    assert "ул. Абая, 10" in page.read("#queue")
     await page.follow(text="Маршрутный лист")
     assert [read_text(address) for address in page.select("td bdi")] == ["ул. Абая, 2", "ул. Абая, 10"]
     assert ["Ким Артём" in read_text(act) for act in page.select(".blank-act")] == [True, True]

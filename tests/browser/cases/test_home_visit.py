@@ -31,8 +31,8 @@ async def test_site_commission_finds_its_houses_and_attaches_photographs(
         assert taukent not in page.response.text
         await page.follow(f"main a[href*=/cases/{cases[name]}]")
         assert page.read("h1") == name
-        assert address in page.read(".contact")
-        assert page.read(".contact a[href=tel:+77005550142]") == "+7 700 555 01 42"
+        assert address in page.read("#applicant")
+        assert page.read("#applicant a[href=tel:+77005550142]") == "+7 700 555 01 42"
         assert "4627" not in page.read(), "the account"
         assert "Другие обращения" not in page.read()
     await page.follow("[data-command=file-report]")

@@ -1,6 +1,7 @@
 """Browser tests that an open page updates when its case, sitting or work queue changes."""
 
 import pytest
+from playwright.async_api import expect
 
 from reglament.examples.format import COMMISSION_MEMBER_USERNAMES
 from reglament.examples.loading import load_example_case
@@ -93,7 +94,7 @@ async def test_queue_that_opened_in_a_hidden_tab_catches_up_when_shown(installat
         case = await create_waiting_case(installation, "Жасырын қойындыдағы өтінім")
         await page.evaluate("void (performance.now = () => Infinity)")
         await page.evaluate(SET_VISIBILITY_JS, True)
-        await page.locator(f'.work a[href="/cases/{case.application}"]').wait_for()
+        await page.locator(f'#queue a[href="/cases/{case.application}"]').wait_for()
 
 
 async def test_new_work_appears_on_the_open_page(
@@ -104,4 +105,19 @@ async def test_new_work_appears_on_the_open_page(
         async with page.expect_response("**/live"):
             await page.goto("/")
         case = await create_waiting_case(installation, "Жаңа келген өтінім")
-        await page.locator(f'.work a[href="/cases/{case.application}"]').wait_for()
+        await page.locator(f'#queue a[href="/cases/{case.application}"]').wait_for()
+
+
+async def test_page_warns_during_an_outage_and_then_catches_up(installation, visitors):
+    case = await create_waiting_case(installation)
+    async with visitors.page("executor", DisplaySettings("en")) as page:
+        await page.route("**/live", lambda route: route.fulfill(status=502))
+        try:
+            await page.goto(f"/cases/{case.application}")
+            await page.get_by_text("may be out of date").wait_for()
+            refusal = {"ground": "incomplete-package", "reasons": REFUSAL_REASONS}
+            await case.send_command("executor", f"/api/intake/v1/applications/{case.application}/refusal", refusal)
+        finally:
+            await page.unroute("**/live")
+        await page.get_by_role("heading", name="How to complain").wait_for()
+        await expect(page.locator("#offline")).to_be_hidden()

@@ -22,7 +22,7 @@ async def test_live_update_waits_for_a_half_written_message(installation: Instal
     case = await create_waiting_case(installation)
     async with visitors.page("executor", DisplaySettings("en")) as page:
         async with page.expect_response("**/live"):
-            await page.goto(f"/cases/{case.application}")
+            await page.goto(f"/cases/{case.application}?all")
         message = page.locator("#write-to-applicant-text")
         await message.fill(MESSAGE)
         refusal = {"ground": "incomplete-package", "reasons": REFUSAL_REASONS}
@@ -39,14 +39,15 @@ async def test_live_update_waits_for_a_half_written_message(installation: Instal
         await page.get_by_role("heading", name="How to complain").wait_for()
 
 
-async def test_browser_asks_before_another_language_drops_a_message(
+async def test_browser_asks_before_another_language_or_tab_drops_a_message(
     installation: Installation, visitors: Visitors
 ) -> None:
     case = await create_waiting_case(installation)
     async with visitors.page("executor", DisplaySettings("en")) as page:
-        await page.goto(f"/cases/{case.application}")
+        await page.goto(f"/cases/{case.application}?part=messages")
         await page.fill("#write-to-applicant-text", MESSAGE)
         await page.click(".languages [lang=ru]")  # Playwright answers "Cancel".
+        await page.get_by_role("link", name="To print").click()
         await expect(page.locator("#write-to-applicant-text")).to_have_value(MESSAGE)
         page.once("dialog", lambda dialog: dialog.accept())
         await page.click(".languages [lang=ru]")
@@ -103,7 +104,7 @@ async def test_login_carries_as_many_inputs_as_a_form_may_have(installation: Ins
 async def test_long_message_stays_whole_beside_its_limit(installation: Installation, visitors: Visitors) -> None:
     case = await create_waiting_case(installation)
     for length in (4001, 60_000):  # The API refuses the second one unread.
-        page = await visitors.open_plain("executor", f"/cases/{case.application}")
+        page = await visitors.open_plain("executor", f"/cases/{case.application}?part=messages")
         await page.press(page.find("form[action*=write-to-applicant] button"), {"text": "ж" * length}, 422)
         assert page.read("[name=text]") == "ж" * length
         assert re.search("4,?000", page.read("#text-why"))

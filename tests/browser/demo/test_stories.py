@@ -179,8 +179,8 @@ async def test_grant_office_has_every_stage_and_keeps_its_time_in_a_later_year(
 
 
 async def test_evaluation_story_opens_the_board(module_visitors: Visitors, sizes: StorySizes) -> None:
-    assert len((await open_story(module_visitors, "evaluator")).select("ul.year li")) == sizes.evaluated_bodies
-    assert len((await open_story(module_visitors, "evaluated-body")).select("ul.year li")) == 1
+    assert len((await open_story(module_visitors, "evaluator")).select("#board tbody tr")) == sizes.evaluated_bodies
+    assert len((await open_story(module_visitors, "evaluated-body")).select("#board tbody tr")) == 1
 
 
 async def test_complaint_story_fills_without_the_main_office(

@@ -29,8 +29,8 @@ async def open_task(page: PlainPage, layout: LayoutChecker, case: HeardCase, kin
     await case.installation.wait_until_consistent(case.driver.application)
     await page.goto("/work")
     await layout.assert_fits(page)
-    task = page.find(f"a[data-kind={kind}]", (await case.fetch_state())["number"])
-    await page.goto(task.attrib["href"])
+    task = page.find("#queue tr", (await case.fetch_state())["number"])
+    await page.goto(task.find(f".//a[@data-kind='{kind}']").attrib["href"])
     return read_text(task)
 
 

@@ -126,6 +126,7 @@ async def test_head_learns_what_was_done_and_who_is_late(visitors: Visitors) -> 
 
 async def test_cases_stand_under_those_who_hold_their_steps(visitors: Visitors) -> None:
     page = await visitors.open_plain("head", "/")
+    await page.follow(text="Delays")
     rows = {read_text(row) for row in select_elements(page.find("table.load"), "tbody tr")}
     assert rows == {"Provider's chancellery 2 1", "Head of the provider 1 0", "Site commission · Karakur 1 0"}
     await page.follow("table.load a[href*=site-commission]")
@@ -134,6 +135,7 @@ async def test_cases_stand_under_those_who_hold_their_steps(visitors: Visitors) 
 
 async def test_report_has_the_sums_by_benefit(visitors: Visitors) -> None:
     page = await visitors.open_plain("executor", QUARTER)
+    await page.follow(text="Reports")
     assert [read_text(row) for row in page.select(".benefits tbody tr")] == [
         "Hardship 51 532 ₸ 0 0 0",
         "Low-income family 29 730 ₸ 0 0 0",

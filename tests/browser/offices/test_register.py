@@ -53,9 +53,9 @@ async def test_lateness_is_shown_in_the_queue_and_stays_on_the_case(
     cases: Cases, visitors: Visitors, layout: LayoutChecker
 ) -> None:
     page = await visitors.open_plain("register", "/work?part=overdue", "ru")  # Its open step is still on time.
-    row = f".queue a[href=/cases/{cases['overdue'].application}]"
-    assert "Әбдіров Серік" in page.read(f"{row} strong")
-    assert "срок истёк 04.12.2015" in page.read(row)
+    row = f"#queue a[href=/cases/{cases['overdue'].application}]"
+    assert "Әбдіров Серік" in page.read(row)
+    assert "срок истёк 04.12.2015" in page.read_row(f"/cases/{cases['overdue'].application}")
     await layout.assert_fits_and_is_accessible(page)
     await page.follow(row)
     assert "Дело просрочено" in page.read("div.missed")

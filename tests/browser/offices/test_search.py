@@ -17,12 +17,13 @@ async def test_search_by_name_keeps_it_out_of_urls_and_survives_going_back(
     cases = [await create_waiting_case(installation, APPLICANT_NAME) for _ in range(2)]
     await wait_until_listed(installation, *cases)
     found = await visitors.open_plain("clerk", "/cases", "ru")
-    await found.submit({"sought": "карлыгаш"})
+    await found.press(found.find("[role=search] button"), {"sought": "карлыгаш"})
     await layout.assert_variation_fits(found)
     async with visitors.page("clerk", DisplaySettings("ru", 360)) as page:
         addresses: list[str] = []
         page.on("request", lambda request: addresses.append(unquote(request.url)))
         await page.goto("/")
+        await page.get_by_text("Меню").click()
         await page.fill("[name=sought]", "карлыгаш")
         await page.press("[name=sought]", "Enter")
         rows = page.locator("tbody th", has_text=APPLICANT_NAME).locator("a")
@@ -41,10 +42,12 @@ async def test_a_number_leads_straight_to_the_application(installation: Installa
     head = await installation.stage.get_client("head")
     number = (await head.get(f"/api/notification/v1/applications/{case.application}"))["number"]
     page = await visitors.open_plain("executor", "/cases")
-    await page.submit({"sought": number.lower()})
+    await page.press(page.find("[role=search] button"), {"sought": number.lower()})
     assert page.response.url.path == f"/cases/{case.application}"
     await page.goto("/cases")
-    await page.submit({"sought": f"{'Прошу рассмотреть. ' * 500} ИИН {case.applicant.number}"})
+    await page.press(
+        page.find("[role=search] button"), {"sought": f"{'Прошу рассмотреть. ' * 500} ИИН {case.applicant.number}"}
+    )
     assert number in page.read()
 
 

@@ -119,7 +119,7 @@ async def test_sitting_is_decided_in_one_table_and_its_notices_are_one_pdf(
     assert await sitting.get_open_steps() == [["notify"], ["notify"], ["convene"]] + [["notify"]] * (size - 3)
 
     page = await visitors.open_plain("clerk", "/", "ru")
-    await page.follow(f".as-table a[href*={refused}]")
+    await page.follow(f"[scope=rowgroup] a[href*={refused}]")
     await page.submit({"case": [refused, later, *granted]}, "Подписать без ЭЦП")
     notices = await page.download(text="Распечатать уведомления")
     assert len(PdfReader(BytesIO(notices)).pages) == size - 1

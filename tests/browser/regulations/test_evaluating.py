@@ -22,14 +22,14 @@ async def test_evaluation_runs_from_a_new_body_to_the_comparison(
     page = await visitors.open_plain("evaluator", "/")
     await run_command(page, "Add a body", "Local executive body", bin=BIN, **{"name.kk": "Спорт", "name.ru": BODY_NAME})
     await run_command(page, "Open a year")
-    await page.follow("main li a", "Institutions")
+    await page.follow("[data-label=Institutions] a")
     await import_facts_table(page)
     await page.goto("/")
-    await page.follow("main li a", "Partnerships")
+    await page.follow("[data-label*=Partnerships] a")
     await import_table_with_a_remark(visitors, page.response.url.path)
     await page.goto("/")
     await run_batch(page, "Compute the points (2)", button="Compute and send at once")
-    assert "Not delivered" in page.read(".year")
+    assert "Not delivered" in page.read("#board")
 
     [body] = [
         item["id"] for item in await installation.operator.get(f"{SCORING_API_PATH}/bodies") if item["bin"] == BIN
@@ -37,10 +37,10 @@ async def test_evaluation_runs_from_a_new_body_to_the_comparison(
     await run_batch(page, "Record deliveries (2)", {f"on.{body}": "2024-02-05"})
     await create_user(installation, "evaluated-body", body=body)
     body_page = await visitors.open_plain("evaluated-body", "/")
-    await body_page.follow(".year a", "Institutions")
+    await body_page.follow("[data-label=Institutions] a")
     await run_command(body_page, "Object", "A fact is wrong", words="The act was withdrawn.")
     await page.goto("/")
-    await page.follow(".year a", "An objection to answer")
+    await page.follow("#board a", "An objection to answer")
     await run_command(page, "Answer", "Reject the objection", words="It stands.")
 
     await installation.set_clock("2024-02-20 10:00")  # Ten working days from 5 February end on the 19th.
@@ -48,7 +48,7 @@ async def test_evaluation_runs_from_a_new_body_to_the_comparison(
     await page.follow("#failures a")
     assert (await page.download("a[href*=?whole]", "PDF")).startswith(b"%PDF")
     await page.goto("/")
-    await page.follow(text="Compare bodies and years")
+    await page.follow(text="Comparison")
     assert page.read(".chip[aria-current]") == "Partnerships"
     assert f"{load_sample_evaluations()['evaluation-2022/llp-interests'].expect.total} / 16" in page.read(".compared")
 

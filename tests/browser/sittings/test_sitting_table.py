@@ -77,7 +77,7 @@ async def test_sitting_is_recorded_in_two_submissions_and_one_item_is_voted_on_a
     assert await page.download(text="Скан подписанного протокола") == SCAN
     assert await sitting.get_open_steps() == [["determine"]] * size
     await page.goto("/")
-    await page.follow(text="Все заседания")
+    await page.follow(text="Заседания")
     assert "Протокол №" in page.read_row(f"/sittings/{sitting.id}")
 
     page = await visitors.open_plain("head", f"/cases/{sitting.cases[0].application}", "ru")

@@ -36,15 +36,15 @@ def open_portal(bodies: list[dict[str, object]], role: str = "evaluator", **resp
 async def test_board_is_paginated_but_counts_every_sheet(query: str, bodies: int, to_approve: int) -> None:
     page, _ = open_portal([*map(make_body, range(200)), make_body(200, "abc")])
     await page.goto(f"/evaluations?{query}")
-    assert (len(page.select(".year li")), len(page.select("[data-awaits]"))) == (bodies, 4 * bodies)
-    assert page.read(".batches") == f"Парақтарды бекіту ({to_approve})"
+    assert (len(page.select("#board tbody tr")), len(page.select("[data-awaits]"))) == (bodies, 4 * bodies)
+    assert page.read("#batches") == f"Парақтарды бекіту ({to_approve})"
     assert len(page.response.content) < 50_000
 
 
 async def test_auditor_is_offered_no_batch() -> None:
     page, _ = open_portal([make_body(1)], "auditor")
     await page.goto("/evaluations")
-    assert not page.select(".batches")
+    assert not page.select("#batches")
 
 
 async def test_batch_stops_at_an_outage_and_repeats_with_the_same_key() -> None:

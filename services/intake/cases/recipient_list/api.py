@@ -187,7 +187,7 @@ async def print_recipient_letters(
     act_templates = await load_act_document_settings(work, case.edition.act.code)
     return await serve_pdf(
         request,
-        build_recipient_letters(case, act_templates, people, state.granted[1], is_demo_installation(request)),
+        build_recipient_letters(case, act_templates, people, state, is_demo_installation(request)),
         None,
     )
 

@@ -4,10 +4,12 @@ The letters are printed because the list has no email addresses.
 """
 
 from services.intake.cases.recipient_list.domain import RecipientListEntry
+from services.intake.cases.recipient_list.queries import RecipientListState
 from shared.case.case import Case
 from shared.case.money.benefit_texts import describe_benefit
+from shared.case.money.list_benefits import get_benefit_of_listed_person
 from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER
-from shared.contracts.people import ListRecalculated, PeopleGranted
+from shared.contracts.people import ListRecalculated
 from shared.documents.published import LegalActDocumentSettings
 from shared.documents.rendering import PdfDocument
 from shared.documents.requisites import find_party_official_details
@@ -21,13 +23,14 @@ def build_recipient_letters(
     case: Case,
     act_templates: LegalActDocumentSettings,
     people: list[RecipientListEntry],
-    granted: PeopleGranted,
+    state: RecipientListState,
     specimen: bool,
 ) -> PdfDocument:
     """Build one document with a letter to each of these people.
 
     Its pages go to different people, so it has no verification code that would reveal all of them.
     """
+    granted = state.granted[1]
     latest = case.get_latest_event(ListRecalculated) or granted
     at = latest.happened_at
     provider = find_party_official_details(case.edition, "provider", act_templates.requisites)
@@ -42,7 +45,13 @@ def build_recipient_letters(
         },
         "gives": describe_benefit(case.procedure, latest.gives),
         "people": [
-            {"name": person.name.text or UNKNOWN_NAME_PLACEHOLDER, "address": person.address and person.address.text}
+            {
+                "name": person.name.text or UNKNOWN_NAME_PLACEHOLDER,
+                "address": person.address and person.address.text,
+                "gives": describe_benefit(
+                    case.procedure, get_benefit_of_listed_person(case, granted.gives, state.shares.get(person.person))
+                ),
+            }
             for person in people
         ],
         "signers": [

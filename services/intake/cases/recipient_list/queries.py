@@ -39,15 +39,15 @@ class RecipientListState:
     """The current state of a list of benefit recipients: who was granted the benefit, who was excluded, and the
     settlements.
 
-    `granted` has an entry for each batch of the list that has been granted so far. The people in `without_raise`
-    keep what they were paid, but a stop has cost them a later raise.
+    `granted` has an entry for each batch of the list that has been granted so far. `shares` has the latest change
+    of each person whose benefit is managed separately.
     """
 
     people_list: BenefitRecipientList
     granted: dict[int, PeopleGranted]
     exclusions: dict[UUID, BenefitExclusionReason]
     units: list[tuple[str, int]]
-    without_raise: frozenset[UUID]
+    shares: dict[UUID, ShareChanged]
 
     def select_people_who_get_a_letter(self, people: list[RecipientListEntry]) -> list[RecipientListEntry]:
         """Return the people who get the benefit and whose data was not erased.
@@ -55,8 +55,7 @@ class RecipientListState:
         Return an empty list until a decision has been made for all recipients.
         """
         all_decided = len(self.granted) == self.people_list.parts
-        left_out = self.without_raise.union(self.exclusions)
-        return [entry for entry in people if all_decided and entry.person not in left_out and entry.name.text]
+        return [entry for entry in people if all_decided and entry.person not in self.exclusions and entry.name.text]
 
     def get_recipient_positions_in_settlement(self, unit: int | None) -> range:
         """Return the range of positions that one settlement's people have in the list of benefit recipients.
@@ -94,7 +93,7 @@ async def load_recipient_list_state(work: UnitOfWork, people_list: BenefitRecipi
         {entry.part: entry for entry in grants},
         exclusions,
         await _load_recipient_counts_by_settlement(work, people_list),
-        frozenset(person for person, share in shares.items() if share.spared),
+        shares,
     )
 
 
