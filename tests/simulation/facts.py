@@ -66,6 +66,12 @@ PROCEDURAL_REFUSALS = {
 """These concern the form, the hearing or the official, of which the model knows nothing."""
 
 
+def put_withholding_payments_first(rows: list[EventRow]) -> list[EventRow]:
+    """A debt is withheld from a person's first line on a pay list, but the list's events are not in its order."""
+    withheld = {row.subject for row in rows if row.type == "PaymentWithheld"}
+    return sorted(rows, key=lambda row: bool(withheld) and row.type == "PaymentMade" and row.subject not in withheld)
+
+
 @dataclass
 class Reporter:
     """`requests` has the fact that each waiting request brings about, if any, and the day on which it was entered."""
@@ -162,7 +168,7 @@ class Reporter:
 
     async def report_events(self) -> None:
         system = self.world.office.system
-        for row in system.network.published[self._seen_events :]:
+        for row in put_withholding_payments_first(system.network.published[self._seen_events :]):
             data = json.loads(row.data)
             if case := self.world.find_case(data.get("application", row.subject)):
                 await (self._report_list_event if row.type in LIST_EVENTS else self._report_event)(case, row, data)

@@ -28,6 +28,7 @@ MAX_INPUTS_TRIED = 200
 TAKEOVER_LAGS = 4
 COMMANDS_THAT_MAY_REPEAT_AN_ENTRY = {
     "vote", "score", "discuss", "propose-help", "propose-sum", "opine", "complete-contract", "object-to-sheet",
+    "set-budget",
 }  # fmt: skip
 """These belong to a step, but entering the same values again rightly changes nothing."""
 COMMANDS_FOR_WHICH_NO_INPUT_MAY_FIT = {

@@ -49,6 +49,8 @@ async def load_coverage(
         standing = standing.model_copy(update={"kept": tuple(kept)})
     elif any(one.balance.unsettled for one in chain if not one.gives.every):  # It may have been sent for another month.
         standing = standing.model_copy(update={"kept": (entitlement.gives.first,)})
+    elif not is_spared:  # What is owed for an earlier case's monthly benefit does not hold this one.
+        standing = standing.model_copy(update={"kept": ()})
     return build_coverage(grants, standing, year, is_spared=is_spared)
 
 
