@@ -48,7 +48,7 @@ async def test_site_commission_finds_its_houses_and_attaches_photographs(
     await installation.wait_until_consistent(cases[name])
 
     page = await visitors.open_plain("head", f"/cases/{cases[name]}", "ru")
-    files = page.find(".report-files").findall("a")
+    files = page.select("#findings a.narrow-only")
     assert [read_text(link) for link in files] == ["Подписанный акт", "Фотография 1", "Фотография 2"]
-    assert await page.download(".report-files a", "Фотография 2") == PNG
+    assert await page.download("#findings a", "Фотография 2") == PNG
     assert "4627" in page.read()

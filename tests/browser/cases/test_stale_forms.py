@@ -134,7 +134,6 @@ FORMS_WITHOUT_STORED_VALUES = {
     "offices/operator/parts.html",
     "offices/operator/people.html",
     "offices/operator/system.html",
-    "offices/register/listing.html",
     "offices/register/register.html",
     "offices/selection/form.html",
     "base.html",
