@@ -47,6 +47,8 @@ DRY_RUN_MODE_BY_QUERY_PARAMETER = {"check": "1", "text": "text"}
 
 The page's JavaScript sends `check` to validate the fields, and `text` to get the text that the user must sign.
 """
+REFUSALS_OF_OUTDATED_OFFER = ("opinions-changed", "sum-changed")
+"""The form then needs the new digest or sum."""
 REDIRECT_PATH_BY_COMMAND = {
     **dict.fromkeys(("register", "register-again", "give-code"), "/cases/{id}/receipt"),
     **dict.fromkeys(
@@ -318,9 +320,7 @@ async def _handle_rejected_command(
     if problem.status == 401:
         return await session.render_login(visit, 401, to=back, kept=submitted)
     is_draft_changed = "draft" in visit.request.path_params and problem.status in (404, 409)
-    if (
-        is_draft_changed or problem.details.get("code") == "opinions-changed"
-    ):  # The form needs the new digest or version.
+    if is_draft_changed or problem.details.get("code") in REFUSALS_OF_OUTDATED_OFFER:
         fresh = await none_if_forbidden_or_not_found(find_available_command(visit))
         offer = fresh or offer
     if problem.is_idempotency_key_reused:

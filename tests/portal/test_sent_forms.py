@@ -1,4 +1,4 @@
-"""Tests that a form which was sent for one person does not come back filled in for the next."""
+"""Tests that a refused form does not come back with another person's details or an outdated sum."""
 
 from starlette.responses import JSONResponse
 
@@ -24,3 +24,14 @@ async def test_form_about_a_person_is_cleared_if_it_is_typed_over_and_sent_again
     assert response.status_code == 422
     assert "нысан тазартылды" in response.text
     assert not [text for text in ("Күләш", " checked", 'value="used"') if text in response.text]
+
+
+async def test_form_shows_only_the_new_sum_after_it_has_changed() -> None:
+    old, new = (
+        {**COMMAND, "says": [{"title": "Сома", "format": "text", "value": total}]} for total in ("57 490", "117 490")
+    )
+    changed = JSONResponse({"title": "Өзгерді", "code": "sum-changed"}, 409, media_type="application/problem+json")
+    api, _ = stub_api(refusal=changed, commands=[new])
+    form = {"command": FormSigner(b"secret").sign("a1", old), "reasons": "Негіздеме"}
+    response = await portal_browser(api, session=fake_token()).post("/people/refuse", data=form)
+    assert [text in response.text for text in ("117 490", "Негіздеме", "57 490")] == [True, True, False]

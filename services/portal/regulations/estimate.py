@@ -22,7 +22,7 @@ async def estimate_page(visit: PortalRequestContext) -> Response:
         raise ApiError(404, {})
     submitted = await _read_input(visit, form)
     fields, estimate, problem, status = await build_filled_fields(visit, form, submitted), None, None, 200
-    if submitted and ROW_BUTTON_NAMES.isdisjoint(submitted):
+    if submitted and ROW_BUTTON_NAMES.isdisjoint(submitted) and "unfinished" not in submitted:
         body = build_body_with_typed_answers(form, fields, submitted, None)
         try:
             estimate = await visit.api.post(

@@ -16,3 +16,17 @@ function hideUnaskedFields() {
 }
 document.addEventListener("change", hideUnaskedFields);
 addEventListener("pageshow", hideUnaskedFields);
+
+// An estimate is stored nowhere, so its answers reach the page in another language only by being sent again.
+document.addEventListener("click", (event) => {
+  const link = event.target.closest(".languages a"), form = document.querySelector(".estimate form");
+  if (!link || !form) return;
+  event.preventDefault();
+  const { action } = form, mark = Object.assign(document.createElement("input"), { type: "hidden", name: "unfinished" });
+  if (!document.getElementById("estimate")) form.append(mark);
+  form.action = link.href;
+  form.submit();
+  // The Back button may bring this very form back.
+  form.action = action;
+  mark.remove();
+});

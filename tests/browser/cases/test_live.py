@@ -13,6 +13,7 @@ from tests.browser.sample_pages import (
 )
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.journeys.installation import Installation
+from tests.journeys.officials import hire_official
 from tests.support.whole_system import PROCEDURE
 
 SET_VISIBILITY_JS = """there => {
@@ -121,3 +122,12 @@ async def test_page_warns_during_an_outage_and_then_catches_up(installation, vis
             await page.unroute("**/live")
         await page.get_by_role("heading", name="How to complain").wait_for()
         await expect(page.locator("#offline")).to_be_hidden()
+
+
+async def test_confirmation_survives_a_refresh_of_the_page_head(installation, visitors):
+    visitors.numbers["operator"] = (await hire_official(installation, ["operator"], [None])).number
+    async with visitors.page("operator", DisplaySettings("en")) as page:
+        await page.goto("/system")
+        await page.locator(".head").evaluate("head => head.insertAdjacentHTML('afterend', '<p class=done>Saved</p>')")
+        await page.evaluate("fresh()")
+        assert await page.locator("p.done").all_inner_texts() == ["Saved"]

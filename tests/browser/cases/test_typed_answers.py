@@ -110,3 +110,18 @@ async def test_visitor_gets_an_estimate(installation: Installation, visitors: Vi
     await page.submit({"answers.household.1.income": "90 000"}, "Estimate")
     assert "Total 14 120 ₸" in page.read("#estimate")
     assert "The site commission found no need" in page.read()
+
+
+async def test_estimate_survives_a_change_of_language(installation: Installation, visitors: Visitors) -> None:
+    await enter_poverty_line(installation)
+    async with visitors.page("", DisplaySettings("en", 360)) as tab:
+        await tab.goto(f"{ASSISTANCE}/estimate")
+        await tab.fill("[name='answers.household.1.born']", "1990-01-01")
+        async with tab.expect_event("load"):
+            await tab.click(".languages [lang=ru]")
+        await expect(tab.locator("#estimate")).to_have_count(0)
+        await tab.fill("[name='answers.household.1.income']", "90 000")
+        async with tab.expect_event("load"):
+            await tab.locator("main p.actions button").last.click()
+        await tab.click(".languages [lang=en]")
+        await expect(tab.locator("#estimate tr").last).to_have_text("Total14 120 ₸")
