@@ -3,11 +3,11 @@
 from typing import Any
 
 import pytest
-from starlette.responses import JSONResponse
 
 from services.portal.form_signing import FormSigner
 from services.portal.stale_forms import find_changed_inputs
 from tests.browser.plain_page import PlainPage
+from tests.portal.open_forms import open_form
 from tests.portal.stubs import CASE_ID, COMMAND, fake_token, portal_browser, stub_api
 
 OPTIONS = [{"const": code, "title": code.upper()} for code in "abc"]
@@ -28,20 +28,12 @@ FIELD_KINDS = {
     "people": ({"format": "people"}, [{"number": "1", "name": "A"}], [{"number": "2", "name": "B"}]),
     "documents": (DOCUMENTS, [{"code": "card", "digest": "aa", "sheets": 1}], [{"code": "card", "digest": "bb"}]),
 }
-NOT_SENT_BEFORE = JSONResponse({"title": "No", "code": "not-sent-before"}, 412, media_type="application/problem+json")
 
 
 def build_offer(schema: dict[str, Any], default: Any) -> dict[str, Any]:
     inner = {"value": {"title": "Value", **schema} | ({} if default is None else {"default": default})}
     properties = {"own": {"title": "Own", "type": "string"}, "group": {"title": "Group", "properties": inner}}
     return {**COMMAND, "blocked": None, "papers": [], "says": [], "form": {"properties": properties}}
-
-
-async def open_form(offers: list[dict[str, Any]]) -> tuple[PlainPage, list[Any]]:
-    api, requests = stub_api(commands=offers, refusal=NOT_SENT_BEFORE)
-    page = PlainPage(portal_browser(api, session=fake_token()))
-    await page.goto("/people/refuse")
-    return page, requests
 
 
 def list_inputs(page: PlainPage) -> list[tuple[Any, ...]]:

@@ -1,7 +1,7 @@
 """A typed answer stays with its person, although a colleague has changed the household meanwhile."""
 
+from tests.portal.open_forms import open_form
 from tests.portal.stubs import COMMAND
-from tests.portal.test_stale_forms import open_form
 
 CELL = {"type": "string", "typed": True, "title": "Value"}
 COLUMNS = {"type": "object", "required": [], "properties": {"value": CELL}}
