@@ -28,7 +28,6 @@ MAX_INPUTS_TRIED = 200
 TAKEOVER_LAGS = 4
 COMMANDS_THAT_MAY_REPEAT_AN_ENTRY = {
     "vote", "score", "discuss", "propose-help", "propose-sum", "opine", "complete-contract", "object-to-sheet",
-    "set-budget",
 }  # fmt: skip
 """These belong to a step, but entering the same values again rightly changes nothing."""
 COMMANDS_FOR_WHICH_NO_INPUT_MAY_FIT = {
@@ -130,12 +129,17 @@ class Player:
                     return enter
         return None
 
+    def _repeats_last_budget(self, move: Move, body: Json) -> bool:
+        amounts = [sent.body.get("amount") for sent in self.sent if sent.move.do == "set-budget"]
+        return move.do == "set-budget" and amounts[-1:] == [body.get("amount")]
+
     async def _send_command(self, move: Move, offer: Json) -> bool:
         system = self.world.office.system
         await self.load_choices(move, offer["form"])
         was_settled, body = system.is_settled, self.world.resolve(fill_plainly(offer["form"], move.enter))
         store = system.nodes[offer["href"].split("/")[2]].store
-        is_step = offer["step"] and move.do not in COMMANDS_THAT_MAY_REPEAT_AN_ENTRY and was_settled
+        may_do_nothing = move.do in COMMANDS_THAT_MAY_REPEAT_AN_ENTRY or self._repeats_last_budget(move, body)
+        is_step = offer["step"] and not may_do_nothing and was_settled
         head = await store.get_head_position() if is_step else None
         response = await self._send(move, offer, body)
         if response.is_success:
