@@ -17,6 +17,7 @@ from tests.simulation.acts import PROVIDER, build_amended_edition
 from tests.simulation.bank import Bank
 from tests.simulation.facts import Reporter
 from tests.simulation.forms import PEOPLE, SMALLEST_SUM, Variations, fill_plainly
+from tests.simulation.journal import JournalWatcher
 from tests.simulation.moves import Move
 from tests.simulation.office import INTAKE, Json
 from tests.simulation.takeover import decide_waiting_reversals, import_rows, reverse_spending
@@ -59,6 +60,7 @@ class Player:
     reporter: Reporter
     sent: list[SentCommand] = field(default_factory=list)
     refusals: Counter[tuple[str, str]] = field(default_factory=Counter)
+    journal: JournalWatcher = field(default_factory=JournalWatcher)
     editions: int = 0
     has_corrected_mci: bool = False
 
@@ -88,6 +90,7 @@ class Player:
             raise Violation("logged-error", system.logged_errors[0])
         await self.reporter.report_events()
         if system.is_settled:
+            await self.journal.check(self.world)
             await self.bank.pay_new_orders(was_settled)
 
     async def find_offer(self, move: Move) -> Json | None:

@@ -7,6 +7,7 @@ from uuid import uuid4
 import httpx
 import pytest
 
+from services.commission.benefits.entitlement.domain import Entitlement
 from services.intake.main import publish_calendars
 from shared.calendar import rules
 from shared.calendar.calendar import get_calendar
@@ -16,6 +17,7 @@ from tests.simulation.history import History, replay
 from tests.simulation.inspection import inspect_installation
 from tests.simulation.moves import parse_history
 from tests.simulation.office import COMMISSION, INTAKE, SCORING, Office
+from tests.simulation.violations import Violation
 
 pytestmark = pytest.mark.server
 
@@ -39,6 +41,11 @@ def connect_portal(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
 def grant(what: str, case: str = "A") -> str:
     decision = f"- {{do: grant-service, at: commission {case}, enter: {{what: {what}, count: null}}}}\n"
     return f"{decision}- {{do: notify, at: notification {case}}}\n"
+
+
+PAID_IN_TWO_YEARS = DECEMBER + REGISTER + grant("four-months") + PAY + "- {do: wait, enter: {days: 40}}\n" + PAY
+SUCCESSOR_OF_TWO_YEARS = POLICY_ON + PAID_IN_TWO_YEARS + CANCEL + grant("four-months", "A2")
+RETURN_OF_JANUARY = "- {do: bank, nth: 1, enter: {outcome: returned}}\n"
 
 
 async def play(office: Office, text: str) -> History:
@@ -114,6 +121,23 @@ class TestBudgetYears:
         opening = first + DECEMBER + REGISTER + grant("four-months") + PAY
         await play(office, opening + second + CANCEL + grant("four-months", "A2"))
         assert (await read_years(office, "committed"), await read_years(office, "sent")) == (committed, [8650, 0])
+
+    async def test_return_in_a_cancelled_case_leaves_the_successors_entries_alone(self, office: Office) -> None:
+        """The player checks after each move that no earlier entry has changed."""
+        history = await play(office, SUCCESSOR_OF_TWO_YEARS + RETURN_OF_JANUARY)
+        assert (await read_years(office, "sent"), await read_years(office, "returned")) == ([8650, 8650], [0, 8650])
+        await inspect_installation(history.player.world)
+
+    async def test_entries_that_an_earlier_release_has_moved_stay_where_they_are(
+        self, office: Office, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        with monkeypatch.context() as earlier_release:
+            earlier_release.setattr(Entitlement, "pin_successors_entries", lambda _: None)
+            history = await play(office, SUCCESSOR_OF_TWO_YEARS)
+            with pytest.raises(Violation, match="journal-rewritten"):
+                await go_on(history, RETURN_OF_JANUARY)
+        await go_on(history, "- {do: bank, nth: 0, enter: {outcome: returned}}")
+        assert await read_years(office, "returned") == [8650, 8650]
 
     async def test_next_years_budget_limits_a_grant_under_the_policy(self, office: Office) -> None:
         history = await play(office, POLICY_ON + DECEMBER + REGISTER)

@@ -99,6 +99,8 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
         self.decided_sums = self.granted_sums
         self.earlier_reservations: dict[str, Decimal] = {}
         self.replaced_by: UUID | None = None
+        self.was_handed_over = False
+        self.are_successors_entries_pinned = False
         self.annulled = False
         self._start_empty_records()
         self._clear_adjustments()
@@ -184,6 +186,11 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
         """Replace the benefit of a cancelled decision: move its reserved money here, and count its payments as made."""
         self._record_earlier_benefit_taken_over(reserved)
         self._record_earlier_payments_counted(dict(earlier), at)
+
+    def pin_successors_entries(self) -> None:
+        """Call this before any change. Only a benefit that is charged by payment year splits its sums by its state."""
+        if self.was_handed_over and self.by_payment_year and not self.are_successors_entries_pinned:
+            self._record_successors_entries_pinned()
 
     def set_chain_share(self, share: ChainShare, at: datetime) -> None:
         if share.earlier != self.chain_share.earlier:
@@ -386,6 +393,11 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
     @event(EntitlementEvents.BenefitHandedOver)
     def hand_over(self, successor: UUID, number: str, at: datetime) -> None:
         self.replaced_by = successor
+        self.was_handed_over = True
+
+    @event(EntitlementEvents.SuccessorsEntriesPinned)
+    def _record_successors_entries_pinned(self) -> None:
+        self.are_successors_entries_pinned = True
 
     @event(EntitlementEvents.BenefitReinstated)
     def reinstate(self, at: datetime) -> None:

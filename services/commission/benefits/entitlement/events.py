@@ -80,6 +80,13 @@ class EntitlementEvents:
         sums: Annotated[dict[date, Decimal], Sensitive({})]
         at: datetime
 
+    class SuccessorsEntriesPinned(Aggregate.Event):
+        """From here on, a change of this benefit leaves the journal entries that its successor already has as they are.
+
+        Earlier releases split those entries over the budget years by this benefit's latest state. For their entries, that
+        remains the state at this event.
+        """
+
     class ExcessCredited(Aggregate.Event, SensitiveModel):
         """The excess of reductions counts towards the successor. Only earlier releases wrote this event."""
 

@@ -59,6 +59,8 @@ async def replace_earlier_entitlement(
     chain = await load_chain(work, case, entitlement)
     members = chain.entitlements
     reserved = add_reservations(members[:-1])
+    for member in members:
+        member.pin_successors_entries()
     correct_balance_of_earlier_release(members[:-1], at)
     *replaced, own = balance_chain([member.balance for member in members])
     for member, balance in zip(members, replaced, strict=False):

@@ -50,6 +50,8 @@ async def save_entitlement_and_budget_on_exit(
     newest_case, newest = grants[-1]
     reserved = add_reservations(members)
     before = newest.balance
+    for member in members:
+        member.pin_successors_entries()
     if len(members) > 1:
         correct_balance_of_earlier_release(members, work.now)
     await let_needless_write_offs_lapse(work, newest_case, members, new_debt_months)

@@ -1,10 +1,12 @@
 """Posts an entitlement by replaying it: each entry is a change of the aggregate's own balance."""
 
+from collections import deque
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 from itertools import pairwise
+from uuid import UUID
 
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.monthly_sums import add, cap, deduct, group_by_month, total
@@ -20,7 +22,7 @@ from services.commission.payments.journal.posting import (
     merge_steps,
     split_balance,
 )
-from services.commission.payments.journal.sources import Step
+from services.commission.payments.journal.sources import Step, select_rows_of_command
 from services.commission.payments.outcome.domain import PaymentOutcomes
 
 PAYING_EVENTS = (Entitlement.BenefitPaid, Entitlement.PaymentsBeforeTakeoverCounted)
@@ -35,19 +37,42 @@ def post_entitlement(ledger: Ledger, earlier: Entitlement | None = None, year: i
     if not (steps := ledger.sources.parse(Entitlement, f"entitlement:{ledger.key}")):
         return None
     granted, reports = steps[0], ledger.sources.parse(PaymentOutcomes, f"payment-outcomes:{ledger.key}")[1:]
+    earlier, earlier_steps = _rewind_to_pin(ledger, earlier, granted)
     replay = _Replay(ledger, granted.event.mutate(None), earlier, year or _find_year(ledger, granted), steps)
     if replay.entitlement.share:
         ledger.position = replay.calculate_position()
-    for step, following in pairwise([granted, *merge_steps(steps[1:], reports), None]):
+    unposted = _find_steps_without_balance(steps)
+    for step, following in pairwise([granted, *merge_steps(steps[1:], reports, earlier_steps), None]):
         assert step
+        if earlier and step.row.stream == earlier.id:
+            step.event.mutate(earlier)
+            if not (following and select_rows_of_command([following.row], step.row)):
+                replay.post_change_of_earlier(step)
+            continue
         if isinstance(step.event, Entitlement.BenefitGrantedAgain):
             replay.year = _find_year(ledger, step)
         if step is not granted:
             replay.apply(step)
-        # A successor's balance means nothing until the earlier payments are counted, two events after its grant.
-        if not any(one and isinstance(one.event, Entitlement.EarlierBenefitTakenOver) for one in (step, following)):
+        if step.row.id not in unposted:
             replay.post(step)
     return replay.entitlement
+
+
+def _rewind_to_pin(ledger: Ledger, earlier: Entitlement | None, granted: Step) -> tuple[Entitlement | None, list[Step]]:
+    """Return the replaced entitlement as the successor's first entries see it, and its later events."""
+    if not (earlier and earlier.are_successors_entries_pinned):
+        return earlier, []
+    steps = deque(ledger.sources.parse(Entitlement, earlier.id))
+    rewound: Entitlement = steps.popleft().event.mutate(None)
+    while steps and (not rewound.are_successors_entries_pinned or steps[0].row.at < granted.row.at):
+        steps.popleft().event.mutate(rewound)
+    return rewound, list(steps)
+
+
+def _find_steps_without_balance(steps: Iterable[Step]) -> set[UUID]:
+    """A successor's balance means nothing until the earlier payments are counted, two events after its grant."""
+    pairs = (pair for pair in pairwise(steps) if isinstance(pair[1].event, Entitlement.EarlierBenefitTakenOver))
+    return {step.row.id for pair in pairs for step in pair}
 
 
 def _find_year(ledger: Ledger, step: Step) -> int:
@@ -88,6 +113,11 @@ class _Replay:
         self.ledger.post(
             step, self.calculate_position(), is_return=is_return, benefit=entitlement.gives.what, **details
         )
+
+    def post_change_of_earlier(self, step: Step) -> None:
+        """The counted payments may now belong to other years. The replaced entitlement posts this event too."""
+        benefit = self.entitlement.gives.what
+        self.ledger.post(step, self.calculate_position(), id_suffix=f":{self.ledger.key}", benefit=benefit)
 
     def _locate(self, order: str) -> int:
         """Return the ordinal of the order's payment. In an earlier release's pay list, it is the last one before it."""

@@ -89,7 +89,7 @@ class Ledger:
     entries: list[Entry] = field(default_factory=list)
 
     def post(self, step: Step, position: Position, *, is_return: bool = False, **details: Any) -> None:
-        """Add an entry for each sum that differs from the last position. `details` are further fields of `Entry`."""
+        """Add an entry for each sum that differs from the last position. `details` go to `build_entry`."""
         before, self.position = self.position, position
         changes: list[tuple[EntryKind, Fund, Decimal]] = [
             ("returned", fund, -change) if is_return and kind == "sent" else (kind, fund, change)
@@ -126,12 +126,12 @@ def _describe_event(event: Any) -> dict[str, Any]:
     }
 
 
-def build_entry(step: Step, kind: EntryKind, fund: Fund, amount: Decimal, **fields: Any) -> Entry:
+def build_entry(step: Step, kind: EntryKind, fund: Fund, amount: Decimal, id_suffix: str = "", **fields: Any) -> Entry:
     """The entry's id follows from its event, so it is the same after a rebuild."""
     row, meta = step.row, from_json(step.row.meta)
     author = vars(step.event).get("by") or (UUID(meta["account"]) if meta.get("account") else None)
     return Entry(
-        id=uuid5(row.id, f"{kind}:{fund.year}:{fund.is_budgeted}"),
+        id=uuid5(row.id, f"{kind}:{fund.year}:{fund.is_budgeted}{id_suffix}"),
         source=row.id,
         position=row.position,
         year=fund.year,
