@@ -50,7 +50,7 @@ lint: $(VENV)/.installed-test ## check style and formatting with ruff
 	@$(BIN)/ruff format --check .
 
 types: $(VENV)/.installed-test ## check types with mypy in strict mode
-	@$(MYPY_PREFIX) $(BIN)/mypy
+	@$(BIN)/mypy
 
 # The tests start hundreds of Python processes. Let them share compiled bytecode.
 quick test parallel-tests test-all coverage torture simulate: export PYTHONDONTWRITEBYTECODE :=
@@ -58,10 +58,9 @@ quick test parallel-tests test-all coverage torture simulate: export PYTHONDONTW
 quick: lint types ## run lint, types and the tests that need no server or browser
 	@$(PYTEST_PARALLEL) -q -m "not server"
 
-# mypy runs beside the tests, to use the processor while they wait for servers. Without a low priority, it would
-# take its time from their start, when nothing waits.
+# mypy runs beside the tests, to use the processor while they wait for servers.
 test: prerequisites lint browser ## run lint, types and all tests except the exhaustive variations
-	@$(MAKE) --no-print-directory --jobs 2 types parallel-tests EXHAUSTIVE=$(EXHAUSTIVE) MYPY_PREFIX="nice -n 15"
+	@$(MAKE) --no-print-directory --jobs 2 types parallel-tests EXHAUSTIVE=$(EXHAUSTIVE)
 
 parallel-tests: $(VENV)/.installed-test
 	@$(PYTEST_PARALLEL) $(if $(EXHAUSTIVE),$(EXHAUSTIVE) -m "not alone")

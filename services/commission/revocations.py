@@ -11,7 +11,6 @@ from services.commission.benefits.grant_budget.budget import release_money_if_no
 from services.commission.benefits.stop.confirmables import RESUMPTION
 from services.commission.benefits.stop.manual_stops import resume_stopped_benefit
 from services.commission.benefits.stop.rulings import carry_out_or_queue_ruling, was_ruling_handled
-from services.commission.contract.account import load_case_with_predecessors
 from services.commission.contract.domain import GrantContract, contract_stream_id
 from services.commission.payments.contract.commands import RestoreContract
 from services.commission.payments.contract.confirmables import RESTORATION
@@ -22,7 +21,7 @@ from shared.calendar.deadline import ONE_DAY
 from shared.case.case import Case
 from shared.case.disputes.complaints import find_complaint
 from shared.case.disputes.revocation import find_standing_revocation
-from shared.case.loading import load_case
+from shared.case.loading import load_case, load_case_with_predecessors
 from shared.contracts.complaints import ComplaintDecided
 from shared.contracts.revocations import GrantRevoked
 from shared.kernel.commands.unit_of_work import UnitOfWork

@@ -254,6 +254,7 @@ class HearingResponse(TypedDict):
     is_quashed: bool
     reduced_to: dict[str, str] | None
     added_debt: str | None
+    debt: str | None
     announcement: str
     state: Literal["open", "refused", "granted", "lapsed"]
     announced_at: str

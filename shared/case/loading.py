@@ -3,6 +3,7 @@ applies.
 """
 
 from collections.abc import Iterable, Mapping, Set
+from contextlib import suppress
 from datetime import datetime
 from functools import partial
 from typing import cast
@@ -146,6 +147,15 @@ async def load_case(work: UnitOfWork, application: UUID | str) -> Case:
         work.loaded_subjects[subject] = built[subject].copy() if work.read_scope else built[subject]
     case: Case = work.loaded_subjects[subject]
     return case
+
+
+async def load_case_with_predecessors(work: UnitOfWork, case: Case) -> list[Case]:
+    """Return the earlier cases and this one, oldest first. One that has not reached this service has granted nothing."""
+    earlier = []
+    for predecessor in case.registered.predecessors:
+        with suppress(refusals.UnknownApplication, EventDependencyMissing):
+            earlier.append(await load_case(work, predecessor.application))
+    return [*earlier, case]
 
 
 async def _parse_case(work: UnitOfWork, subject: str, rows: Iterable[EventRow]) -> Case:

@@ -4,6 +4,7 @@ Intake publishes them whichever service is responsible for the case, and after t
 application's earlier cases too. The applicant replies with `ApplicantObjected` or `HearingWaived`.
 """
 
+from typing import Annotated
 from uuid import UUID
 
 from pydantic import Field
@@ -11,7 +12,7 @@ from pydantic import Field
 from shared.contracts.common import CaseFact, Instant
 from shared.contracts.hearing import AnswersObjections
 from shared.contracts.personal import PaperCodes, Personal
-from shared.contracts.sensitive import SensitiveModel, SensitiveText
+from shared.contracts.sensitive import Sensitive, SensitiveModel, SensitiveText
 
 
 class RevocationIntended(CaseFact, SensitiveModel):
@@ -21,6 +22,8 @@ class RevocationIntended(CaseFact, SensitiveModel):
     - `told_at`: when the announcement reached the applicant. The periods are counted from this day.
     - `object_until`: the end of the applicant's time to object.
     - `revoke_from`: the first instant at which the revocation is possible without a waiver.
+    - `debt`: the most that would then be owed, going by what was sent so far. Null if that is nothing, and in earlier
+      releases.
     """
 
     ground: SensitiveText
@@ -28,6 +31,7 @@ class RevocationIntended(CaseFact, SensitiveModel):
     told_at: Instant
     object_until: Instant
     revoke_from: Instant
+    debt: Annotated[str | None, Sensitive(None)] = None
 
 
 class RevocationNoticeDelivered(CaseFact):

@@ -159,12 +159,12 @@ refusal-intended:
     ru: "Мы намерены отказать по заявлению № {number}. Это не окончательное решение. Последний срок для возражения: {until:instant}. Нажмите «Возразить» в личном кабинете или придите туда, где подавали документы, и возразите письменно или устно. Основание: {ground}. Причины: {reasons}"
     en: "We intend to refuse application {number}. This is not the final decision. You may object until {until:instant}. Press “Object” in your cabinet, or come to the counter and object in writing or in person. Ground: {ground}. Reasons: {reasons}"
 revocation-intended:
-  values: [number, "until:instant", reasons]
+  values: [number, debt, "until:instant", reasons]
   title: {kk: "Сізге берілгеннің күші жойылуы мүмкін. Қарсылық білдіре аласыз", ru: "Назначенное вам могут отменить. Вы можете возразить", en: "We intend to cancel your grant. You may object"}
   text:
-    kk: "Біз № {number} өтініш бойынша құжаттарды көрінеу жалған деп санаймыз және берілгеннің күшін жоюды жоспарлап отырмыз. Онда төленгенді қайтару қажет болады. Бұл түпкілікті шешім емес. Қарсылықты жеке кабинеттен немесе құжат тапсырған жерде білдірудің соңғы мерзімі: {until:instant}. Себептері: {reasons}"
-    ru: "Мы считаем документы по заявлению № {number} заведомо ложными и намерены отменить назначенное. Тогда выплаченное придётся вернуть. Это не окончательное решение. Последний срок для возражения в личном кабинете или при личном обращении: {until:instant}. Причины: {reasons}"
-    en: "We believe that the documents of application {number} were knowingly false, and intend to cancel the grant. You would then have to repay what was paid. This is not the final decision. You may object until {until:instant}, in your cabinet or at the counter. Reasons: {reasons}"
+    kk: "Біз № {number} өтініш бойынша құжаттарды көрінеу жалған деп санаймыз және берілгеннің күшін жоюды жоспарлап отырмыз. Онда төленгенді қайтару қажет болады. Бүгінгі күні бұл ең көбі {debt} теңге. Бұл түпкілікті шешім емес. Қарсылықты жеке кабинеттен немесе құжат тапсырған жерде білдірудің соңғы мерзімі: {until:instant}. Себептері: {reasons}"
+    ru: "Мы считаем документы по заявлению № {number} заведомо ложными и намерены отменить назначенное. Тогда выплаченное придётся вернуть. На сегодня это не более {debt} тенге. Это не окончательное решение. Последний срок для возражения в личном кабинете или при личном обращении: {until:instant}. Причины: {reasons}"
+    en: "We believe that the documents of application {number} were knowingly false, and intend to cancel the grant. You would then have to repay what was paid. As of today, that is at most {debt} tenge. This is not the final decision. You may object until {until:instant}, in your cabinet or at the counter. Reasons: {reasons}"
 reduction-intended:
   values: [number, sum, debt, "until:instant", reasons]
   title: {kk: "Көмегіңіз азаюы мүмкін. Қарсылық білдіре аласыз", ru: "Помощь могут уменьшить. Вы можете возразить", en: "We intend to reduce your benefit. You may object"}

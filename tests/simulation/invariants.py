@@ -13,8 +13,10 @@ from shared.case.disputes.complaints import (
     is_benefit_resumption_awaited,
     list_complaints,
 )
+from shared.case.disputes.revocation import find_standing_revocation
 from shared.case.disputes.stops import find_active_decision_to_stop_benefit
 from shared.case.money.payment_status import get_granted_benefit
+from shared.case.money.revocable_sum import calculate_revocable_sum
 from shared.contracts.topics import SERVICES
 from tests.simulation.facts import FACT_BY_COMMAND
 from tests.simulation.model.ledger import Fact
@@ -73,6 +75,7 @@ async def audit(player: Player, is_final: bool = False) -> list[Chain]:
     for chain in chains:
         _check_chain_stops_as_a_whole(chain)
         await _compare_with_model(player, chain, is_final)
+        await _check_revocable_sum(world, chain)
     return chains
 
 
@@ -168,6 +171,17 @@ def _check_cabinet_agrees(audited: AuditedCase) -> None:
 def _check_chain_stops_as_a_whole(chain: Chain) -> None:
     states = {a.known.name: a.is_stopped for a in chain if a.contract or (a.benefit and get_granted_benefit(a.case))}
     require(len(set(states.values())) < 2, "chain-half-stopped", f"whether each is stopped: {states}")
+
+
+async def _check_revocable_sum(world: World, chain: Chain) -> None:
+    """What an announcement would state must be what a revoked chain owes, once its open orders are paid."""
+    if not (find_standing_revocation(chain[-1].case) and any(audited.is_stopped for audited in chain)):
+        return
+    stated = calculate_revocable_sum([await world.load(audited.known, "intake") for audited in chain])
+    owed = sum(audited.owed for audited in chain)
+    orders = [order for audited in chain if audited.contract for order in audited.contract["orders"]]
+    on_its_way = sum(Decimal(order["sum"]) for order in orders if not order["outcome"])
+    require(owed <= stated <= owed + on_its_way, "revocable-sum", f"{stated} is stated, and {owed} is owed")
 
 
 async def _compare_with_model(player: Player, chain: Chain, is_final: bool) -> None:

@@ -10,7 +10,7 @@ from services.commission.benefits.entitlement.values import PaymentDetailsChange
 from services.commission.contract.domain import GrantContract, contract_stream_id
 from services.commission.contract.requisites import ContractDetailsByParty
 from shared.case.case import Case
-from shared.case.loading import load_case
+from shared.case.loading import load_case, load_case_with_predecessors
 from shared.case.money.payment_details import get_payment_details_filed_with_application
 from shared.case.refusals import UnknownApplication
 from shared.case.successors import find_decision_cancelled_event, get_original_application_id
@@ -47,15 +47,6 @@ async def load_replaced_account(work: UnitOfWork, case: Case) -> PaymentDetails 
         if contract and (entered := find_account_in_requisites(case, contract.entered_requisites)):
             return entered
     return None
-
-
-async def load_case_with_predecessors(work: UnitOfWork, case: Case) -> list[Case]:
-    """Return the earlier cases and this one, oldest first. One that has not reached this service has granted nothing."""
-    earlier = []
-    for predecessor in case.registered.predecessors:
-        with suppress(UnknownApplication, EventDependencyMissing):
-            earlier.append(await load_case(work, predecessor.application))
-    return [*earlier, case]
 
 
 async def load_cases_of_application(work: UnitOfWork, case: Case) -> list[Case]:

@@ -50,6 +50,9 @@ class HearingResponse(BaseModel):
     is_quashed: bool = Field(False, description="A satisfied complaint has undone the revocation")
     reduced_to: dict[str, str] | None = Field(None, description="The texts that describe the benefit after a reduction")
     added_debt: str | None = Field(None, description="What the reduction would claim back of the payments so far")
+    debt: str | None = Field(
+        None, description="The most that a revocation would claim of what was sent before it was announced"
+    )
     announcement: UUID
     state: HearingState = Field(description="`lapsed` means that the case went on or ended without this decision")
     announced_at: AwareDatetime
@@ -94,7 +97,8 @@ def _describe_reduction(intent: ReductionIntended) -> dict[str, Any]:
 def _describe_revocation(case: Case, hearing: RevocationHearing) -> dict[str, Any]:
     revoked = case.get_latest_event(GrantRevoked) if hearing.state == "refused" else None
     outcome = {"reasons": revoked.reasons.text, "is_quashed": not find_standing_revocation(case)} if revoked else {}
-    return {"about": "revocation", **outcome}
+    debt = {"debt": hearing.intent.debt} if hearing.intent.debt else {}
+    return {"about": "revocation", **outcome, **debt}
 
 
 def find_pending_objection_deadline(hearing: Mapping[str, Any] | None) -> str | None:
@@ -137,6 +141,7 @@ def select_hearing_message(case: Case, body: CaseFact) -> tuple[str, Mapping[str
             return "revocation-intended", {
                 "number": case.registered.number,
                 "until": until,
+                **({"debt": format_money(body.debt)} if body.debt else {}),
                 "reasons": body.reasons.text,
             }
         case ReductionIntended():

@@ -28,6 +28,9 @@
     (both([Төлемдер мынадай болады], [Выплаты станут такими]), pair(said.reduction.sum)),
     ..(if said.reduction.debt != none { ((both([Қайтаруға тура келеді, теңге], [Придётся вернуть, тенге]), said.reduction.debt),) }))
 } else if "revocation" in said [
+  #if "debt" in said {
+    values((both([Осыған дейін жіберілгеннен қайтарылатын ең көп сома, теңге], [Из уже отправленного придётся вернуть не более, тенге]), said.debt))
+  }
   #caption([Негізі], [Основание])
   #quoted(both([Құжаттар көрінеу жалған деп есептейміз (#said.revocation.kk).], [Мы считаем документы заведомо ложными (#said.revocation.ru).]))
 ] else if said.ground != none [

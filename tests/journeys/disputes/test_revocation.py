@@ -27,13 +27,18 @@ pytestmark = pytest.mark.usefixtures("paper_sittings")
 REASONS = "Анықтама жалған."
 
 
-async def revoke(chain: Chain) -> Json:
+async def revoke(chain: Chain, debt: str | None = None) -> Json:
     """Announce on Monday 6 April, and revoke on the third working day after it."""
     path = f"{INTAKE}/applications/{chain.application}"
     await chain.driver.stage.move_demo_clock(local_time("2026-04-06 10:00"))
     assert await chain.send_refused("head", f"{path}/revocation", reasons=REASONS) == "revocation-not-announced"
     assert "intend-revocation" in {command["name"] for command in await chain.get("head", f"{path}/commands")}
     await chain.send("head", f"{path}/revocation/announcement", reasons=REASONS)
+    [notice] = [one for one in (await get_state(chain))["messages"] if one["template"] == "revocation-intended"]
+    assert ("at most" in notice["text"]) == bool(debt)
+    if debt:
+        paper, _ = await read_document(chain, INTAKE, "grant-announcement")
+        assert all(debt in " ".join(text.split()) for text in (paper, notice["text"]))
     await send_as_applicant(chain, "hearing/objections", text="Анықтама шынайы.")
     assert await chain.send_refused("head", f"{path}/revocation", reasons=REASONS) == "revocation-not-heard-yet"
     await chain.driver.stage.move_demo_clock(local_time("2026-04-09 09:00"))
@@ -84,7 +89,7 @@ async def test_paid_contract_becomes_a_debt_until_a_complaint_restores_it(instal
     )
     path = f"{COMMISSION}/contracts/{chain.application}"
     await chain.send("executor", f"{path}/payments", order=1, on="2026-03-20", reference="PP-1")
-    assert (await revoke(chain))["grant_payment"]["owed"] == "1000000.00"
+    assert (await revoke(chain, "1 000 000"))["grant_payment"]["owed"] == "1000000.00"
     assert await count_revoked(chain) == (1, "1000000.00", [("Granted; Cancelled for false documents", 10**6, 10**6)])
     assert get_benefit_granted_to_applicant(await installation.load_case("intake", chain.application)) is None
     text, shown = await read_document(chain, INTAKE, "revocation")
@@ -171,7 +176,7 @@ async def test_only_a_complaint_resumes_a_revoked_benefit(installation: Installa
     await get_state(chain)
     old = f"{path}/complaints/{(await send_as_applicant(chain, 'complaints', about='decision', text='Аз.'))['id']}"
     await chain.send("clerk", f"{old}/withdrawal")
-    assert (await revoke(chain))["given"]["owed"] == "173000.00"
+    assert (await revoke(chain, "173 000"))["given"]["owed"] == "173000.00"
     earlier = _build_history_entry_for_application(
         await installation.load_case("intake", chain.application), 2026, "en"
     )

@@ -61,8 +61,8 @@ class Proposal(BaseModel):
     - `pinned_versions`: the versions of the entitlements that the official saw. For a contract, it holds the version of
       the payment order.
     - `is_correction`: the account comes from a correction of the registration, so no entitlement may exist yet.
-    - `confirmed_version`: the entitlement's version before the first raise that the request covers. For a list's
-      payment, it is the number of the list's recalculations.
+    - `confirmed_version`: the entitlement's version before the first raise that the request covers.
+    - `list_recalculations`: how often a list had been recalculated when its payment was asked for.
     """
 
     model_config = ConfigDict(frozen=True)
@@ -75,6 +75,7 @@ class Proposal(BaseModel):
     pinned_versions: dict[UUID, int] = {}
     is_correction: bool = False
     confirmed_version: int = 0
+    list_recalculations: int = 0
 
 
 class ConfirmationRequest(Aggregate):

@@ -67,7 +67,7 @@ async def _list_payees(work: UnitOfWork, request: ConfirmationRequest, part: int
 
 async def _require_same_sum(work: UnitOfWork, request: ConfirmationRequest, _: PayListedRecipients) -> None:
     case = await load_case(work, request.application)
-    if len(list_recalculations_of_list(case)) != request.proposal.confirmed_version:
+    if len(list_recalculations_of_list(case)) != request.proposal.list_recalculations:
         raise ConfirmationOutdated
 
 

@@ -11,7 +11,8 @@ from uuid import UUID
 from eventsourcing.domain import event
 
 from shared.case.case import Case
-from shared.contracts.commission import ApplicationDetermined, Giving
+from shared.case.money.list_benefits import get_decided_benefit_of_list
+from shared.contracts.commission import Giving
 from shared.contracts.people import ListedPerson, UnbankedPeopleRule
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
@@ -108,10 +109,7 @@ class RecipientListPayment(Aggregate):
 
     def get_benefit(self, case: Case) -> Giving:
         """Return the benefit that this payment sends. A recalculation after the payment does not change it."""
-        decision = case.get_latest_event(ApplicationDetermined)
-        assert decision
-        assert decision.gives
-        return self.recalculated or decision.gives
+        return self.recalculated or get_decided_benefit_of_list(case)
 
     @property
     def pays_cash(self) -> bool:

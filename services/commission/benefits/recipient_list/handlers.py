@@ -98,7 +98,7 @@ async def pay_list_or_queue_for_confirmation(
         kind="list-payment",
         target=f"list:{application}",
         application=application,
-        confirmed_version=len(list_recalculations_of_list(case)),
+        list_recalculations=len(list_recalculations_of_list(case)),
     )
     body = Personal(person=case.person, text=command.model_dump_json())
     await run_or_queue(work, pay, ConfirmationRequest(uuid4(), proposal, body, None, acting.account, work.now))

@@ -11,9 +11,13 @@ from services.commission.payments.journal.posting import Fund, Ledger
 from services.commission.payments.journal.sources import Sources
 from services.commission.payments.outcome.domain import PaymentOutcomes
 from shared.case.case import Case
+from shared.case.money.list_benefits import (
+    get_decided_benefit_of_list,
+    list_recalculations_of_list,
+    select_benefit_of_list_payment,
+)
 from shared.case.money.recalculations import get_benefit_of_list
 from shared.contracts.payment_orders import build_recipient_list_order_path
-from shared.contracts.people import ListRecalculated
 
 
 def get_fund_of_list(case: Case) -> Fund:
@@ -23,12 +27,8 @@ def get_fund_of_list(case: Case) -> Fund:
 def find_sum_in_list_payment(sources: Sources, case: Case, position: int) -> Decimal:
     """Return what the list's own payment held for each person just before this position in the event store."""
     earlier = {row.id for row in sources.case_rows[case.subject] if row.position < position}
-    then = case.copy_with_events(
-        event
-        for event in case.events.values()
-        if not isinstance(event.body, ListRecalculated) or (event.id in earlier and not event.body.follows_payment)
-    )
-    return Decimal(get_benefit_of_list(then).sum)
+    changes = list_recalculations_of_list(case, among=earlier)
+    return Decimal(select_benefit_of_list_payment(get_decided_benefit_of_list(case), changes).sum)
 
 
 def post_batch(sources: Sources, subject: str, case: Case) -> list[Entry]:

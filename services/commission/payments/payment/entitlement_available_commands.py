@@ -221,4 +221,6 @@ def _list_payment_choices(case: Case, parts: list[SentPayment]) -> dict[str, str
 
 
 def _label(number: int, day: date, amount: Decimal) -> str:
-    return f"№ {number} · {day:%d.%m.%Y} · {format_money(str(amount))}"
+    """The payment to a whole list has the number 0, which is not shown."""
+    label = f"{day:%d.%m.%Y} · {format_money(str(amount))}"
+    return f"№ {number} · {label}" if number else label

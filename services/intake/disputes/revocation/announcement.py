@@ -79,7 +79,9 @@ def _describe_revocation(case: Case, intent: RevocationIntended, head: str | Non
     rule = find_revocation_rule(case.calendar.to_local_date(intent.happened_at))
     assert rule, "a revocation is announced only under a known law"
     law = {language: format_paragraph_reference(rule.paragraph, language) for language in ("kk", "ru")}
-    return build_signed_decision_values(case, intent.reasons.text, head, role, intent.happened_at) | {"revocation": law}
+    values = build_signed_decision_values(case, intent.reasons.text, head, role, intent.happened_at)
+    debt = {"debt": format_money(intent.debt)} if intent.debt else {}
+    return values | {"revocation": law} | debt
 
 
 def _describe_reduction(case: Case, intent: ReductionIntended, official: str | None) -> dict[str, Any]:

@@ -19,7 +19,8 @@ from shared.case.disputes.revocation import (
     find_standing_revocation,
     has_revocable_grant,
 )
-from shared.case.loading import load_case
+from shared.case.loading import load_case_with_predecessors
+from shared.case.money.revocable_sum import calculate_revocable_sum
 from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.personal import Personal
 from shared.contracts.revocations import GrantRevoked, RevocationDropped, RevocationIntended
@@ -43,13 +44,15 @@ async def announce_revocation(
     """Open the hearing, which is held whether or not the policy `hearing` is on."""
     case = await _load_case_as_head(work, acting, application)
     rule = _require_revocable_grant(case, work.now)
-    await _require_no_disputed_debt(work, case)
+    chain = await load_case_with_predecessors(work, case)
+    _require_no_disputed_debt(chain)
     if find_open_revocation_hearing(case):
         raise refusals.RevocationAlreadyAnnounced
     hearing_rule = find_hearing_time_limits(case.calendar.to_local_date(work.now))
     assert hearing_rule, "both rules come from the Code"
     told_at = resolve_announcement_delivery_time(case, work.now, command.told_at or work.now)
     periods = calculate_hearing_periods(hearing_rule, case.calendar, told_at)
+    debt = calculate_revocable_sum(chain)
     intent = RevocationIntended(
         happened_at=work.now,
         ground=rule.ground,
@@ -57,6 +60,7 @@ async def announce_revocation(
         told_at=told_at,
         object_until=periods.object_until,
         revoke_from=periods.refuse_from,
+        debt=f"{debt:.2f}" if debt else None,
     )
     work.record_integration_event(case.subject, intent)
     return case.subject
@@ -83,7 +87,7 @@ async def revoke_grant(
 ) -> str:
     case = await _load_case_as_head(work, acting, application)
     _require_revocable_grant(case, work.now)
-    await _require_no_disputed_debt(work, case)
+    _require_no_disputed_debt(await load_case_with_predecessors(work, case))
     hearing = _require_open_hearing(case)
     if work.now < hearing.earliest_refusal_time:
         raise refusals.RevocationNotHeardYet(revoke_from=case.format_local_time(hearing.earliest_refusal_time))
@@ -126,10 +130,9 @@ def _require_revocable_grant(case: Case, now: datetime) -> RevocationRule:
     return rule
 
 
-async def _require_no_disputed_debt(work: UnitOfWork, case: Case) -> None:
+def _require_no_disputed_debt(chain: list[Case]) -> None:
     """The benefit, and so the complaint, is in an earlier case if this one ended without a decision."""
-    earlier = [await load_case(work, predecessor.application) for predecessor in case.registered.predecessors]
-    for one in (*earlier, case):
+    for one in chain:
         for complaint in list_complaints_that_suspend_debt(one):
             if complaint.about != "revocation":
                 raise refusals.GrantContested(number=complaint.number)

@@ -1,0 +1,45 @@
+"""Adds up what the revocation of a grant would claim back. Earlier releases published only the movements, not their total."""
+
+from collections.abc import Iterable
+from decimal import Decimal
+
+from shared.case.case import Case
+from shared.case.money.payment_orders import find_latest_news_of_contract_money, find_payment_order_of_case
+from shared.case.money.payment_status import calculate_payment_status, get_granted_benefit
+from shared.case.takeover import get_old_grant
+from shared.contracts.commission import PaymentMade, PaymentSentBack
+from shared.contracts.money import PaymentReturnCancelled, PaymentWithheld
+from shared.contracts.payment_orders import ContractBalanceChanged, ContractPaymentReturned
+
+ZERO = Decimal(0)
+
+
+def calculate_revocable_sum(chain: Iterable[Case]) -> Decimal:
+    """Return what was sent in these cases, and is neither back nor forgiven. It includes orders without an outcome."""
+    kept = (_add_up_benefit(case) if case.procedure.gives else _add_up_contract(case) for case in chain)
+    return max(sum(kept, ZERO), ZERO)
+
+
+def _add_up_benefit(case: Case) -> Decimal:
+    if (gives := get_granted_benefit(case)) is None:
+        return ZERO
+    old = get_old_grant(case)
+    sent = Decimal(old.paid) if old else ZERO
+    for event in case.events.values():
+        match event.body:
+            case PaymentMade(sum=amount) | PaymentReturnCancelled(sum=amount) | PaymentWithheld(sum=amount):
+                sent += Decimal(amount)
+            case PaymentSentBack(sum=amount):
+                sent -= Decimal(amount)
+    standing = calculate_payment_status(case, gives)
+    return sent - Decimal(standing.repaid or 0) - Decimal(standing.withheld) - Decimal(standing.written_off)
+
+
+def _add_up_contract(case: Case) -> Decimal:
+    match find_latest_news_of_contract_money(case):
+        case ContractBalanceChanged(committed=committed, due=due, written_off=written_off):
+            return max(Decimal(committed) - Decimal(due) - Decimal(written_off or 0), ZERO)
+        case ContractPaymentReturned():
+            return ZERO
+    order = find_payment_order_of_case(case)
+    return Decimal(order.sum or 0) if order else ZERO
