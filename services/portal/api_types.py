@@ -838,6 +838,7 @@ class PageBenefitReviewListItem(TypedDict):
 @final
 class WebAvailableCommandsStepShown(TypedDict):
     title: str
+    step_title: str
     paragraph: str | None
     due: str | None
     because: list[str]

@@ -8,7 +8,7 @@ from uuid import uuid4
 from starlette.datastructures import QueryParams
 from starlette.responses import Response
 
-from services.portal.agencies.questions import COMMANDS_SHOWING_AGENCY_ANSWERS, fetch_questions_to_agencies
+from services.portal.agencies.questions import fetch_questions_to_agencies
 from services.portal.api_client import CASE_HANDLING_SERVICES, ApiError, none_if_forbidden_or_not_found
 from services.portal.api_types import AvailableCommandResponse, Problem
 from services.portal.cases.calculations import fetch_calculations
@@ -33,10 +33,10 @@ from services.portal.forms import (
     restore_submitted_values,
 )
 from services.portal.resource_commands import fetch_resource_commands
-from services.portal.submit_labels import choose_submit_label
 from services.portal.table_errors import group_spreadsheet_errors
 from services.portal.typed_fields import lay_out_typed_fields
 from services.portal.visit import PortalRequestContext
+from shared.texts.commands import get_command_placement
 
 PROTOCOL_SIGNING_COMMANDS = ("sign-protocol", "approve-protocol", "add-dissent")
 
@@ -170,7 +170,7 @@ async def render_command_form(
         else FORM_TEMPLATE_BY_COMMAND.get(offer["name"], "command.html"),
         status,
         command=offer,
-        submit_label=choose_submit_label(visit, offer),
+        submit_word=get_command_placement(offer["name"]).button,
         back=back,
         problem=problem,
         summary=summary,
@@ -209,7 +209,9 @@ async def _fetch_subject_of_command_form(
         state, institute, questions = await asyncio.gather(
             fetch_case_state(visit, application),
             fetch_institute_form_context(visit, offer["name"], application),
-            fetch_questions_to_agencies(visit, application, is_wanted=offer["name"] in COMMANDS_SHOWING_AGENCY_ANSWERS),
+            fetch_questions_to_agencies(
+                visit, application, is_wanted="agency-answers" in get_command_placement(offer["name"]).evidence
+            ),
         )
         calculations = await fetch_calculations(visit, application, state, offer["name"])
         shown = {"state": state, "questions": questions, "calculations": calculations}

@@ -1,5 +1,6 @@
 """Formats dates, amounts and texts for the portal's templates, in the user's language."""
 
+import re
 from dataclasses import dataclass
 from datetime import date, datetime
 from decimal import Decimal
@@ -21,7 +22,12 @@ from shared.texts.texts import get_display_name_for_code
 
 DEFAULT_TIME_ZONE = ZoneInfo("Asia/Almaty")
 """The time zone for displaying timestamps that are not already in the local time of a legal act."""
-DATE_WITH_YEAR_FORMATS = {"kk": "y\u202f'ж.' d MMMM", "ru": "d MMMM y\u202f'г.'", "en": "d MMMM y"}
+DATE_WITH_YEAR_FORMATS = {"kk": "y\u202f'ж.' d MMMM", "ru": "d MMMM y", "en": "d MMMM y"}
+EARLIEST_CLOSING_TIME = "18:00"
+"""A deadline from this time on is taken for the end of the working day."""
+LEGAL_FORM_PATTERN = re.compile(
+    r'(?:[\w ]*(?:учреждение|institution) )?[«“"]([^«“"]+)[»”"](?: [\w ]*мекемесі)?', re.IGNORECASE
+)
 MAX_CACHED_FORMATTED_VALUES = 2048
 """Babel formats slowly, and pages repeat the same few dates and numbers."""
 
@@ -48,6 +54,12 @@ def _choose_plural_form(number: str, language: Language) -> int:
     return {"one": 0, "few": 1}.get(Locale.parse(BABEL_LOCALES[language]).plural_form(Decimal(number)), -1)
 
 
+def group_digits(amount: str) -> str:
+    """Write a sum for an input, such as 18 000 000. Any other text stays as it is."""
+    match = re.fullmatch(r"([0-9]{1,18})(?:\.00|(\.[0-9]{1,2}))?", amount)
+    return f"{int(match[1]):,}".replace(",", " ") + (match[2] or "") if match else amount
+
+
 @dataclass(frozen=True)
 class PageFormatter:
     """Formats values for one page. Templates access it through the variable `say`.
@@ -72,21 +84,24 @@ class PageFormatter:
         return text.format(*values)
 
     def format_relative_date(self, text: str) -> str:
-        """Return "today", "tomorrow", "yesterday" or the date. The year is shown only if it is not the current one."""
+        """Return "today", "tomorrow", "yesterday" or the date."""
         at, today = datetime.fromisoformat(text), self._today(text)
         near = {-1: "yesterday", 0: "today", 1: "tomorrow"}.get((at.date() - today).days) if today else None
-        if near:
-            return self.words[near]
+        return self.words[near] if near else self.format_date(text)
+
+    def format_date(self, text: str) -> str:
+        """Return the screen's one format of a date, such as «3 мая». It has the year only if that is not the current one."""
+        at, today = datetime.fromisoformat(text), self._today(text)
         pattern = "d MMMM" if today and today.year == at.year else DATE_WITH_YEAR_FORMATS[self.language]
         return _format_day(at.date(), pattern, self.language)
 
     def format_full_date(self, text: str) -> str:
-        """Format a date, always with its year."""
+        """Format a date with its year, for the name of an act or for a printout."""
         return _format_day(datetime.fromisoformat(text).date(), "long", self.language)
 
     @staticmethod
     def format_numeric_date(text: str) -> str:
-        """Format the date of an ISO 8601 text as 04.12.2015, for a table."""
+        """Format the date of an ISO 8601 text as 04.12.2015, for a printed table."""
         return ".".join(reversed(text[:10].split("-")))
 
     def is_not_yet_in_force(self, procedure: ProcedureListItem | ProcedureDetailsResponse) -> bool:
@@ -103,6 +118,18 @@ class PageFormatter:
 
     def format_day_and_time(self, text: str) -> str:
         return f"{self.format_relative_date(text)}, {text[11:16]}"
+
+    def format_deadline(self, text: str) -> str:
+        """The time is shown only if the deadline is today, or falls before the office closes."""
+        is_today = datetime.fromisoformat(text).date() == self._today(text)
+        has_time = is_today or text[11:16] < EARLIEST_CLOSING_TIME
+        return self.format_day_and_time(text) if has_time else self.format_relative_date(text)
+
+    def format_office(self, names: object) -> str:
+        """Return an office's name without its legal form, such as «Государственное учреждение»."""
+        name = self.localise(names)
+        quoted = LEGAL_FORM_PATTERN.fullmatch(name)
+        return quoted[1] if quoted else name[:1].upper() + name[1:]
 
     def format_day_and_time_capitalised(self, text: str) -> str:
         """Format a date and time with a capital first letter, for use at the start of a line."""
@@ -165,8 +192,12 @@ class PageFormatter:
     def get_display_name_for_code(self, kind: str, code: str) -> str:
         return get_display_name_for_code(kind, code, self.language)
 
+    def format_datetime(self, text: str) -> str:
+        at = datetime.fromisoformat(text).astimezone(DEFAULT_TIME_ZONE)
+        return f"{self.format_date(at.isoformat())}, {at:%H:%M}"
+
     def format_full_datetime(self, text: str) -> str:
-        """Format an instant with its full date and time, in the default time zone."""
+        """Format the present instant, which tells the reader the current year."""
         at = datetime.fromisoformat(text).astimezone(DEFAULT_TIME_ZONE)
         return f"{_format_day(at.date(), 'long', self.language)}, {at:%H:%M}"
 
@@ -178,5 +209,5 @@ class PageFormatter:
 
     def _today(self, text: str) -> date | None:
         """Return today's date, by the clock used for legal deadlines, in the time zone of the given timestamp."""
-        zone = datetime.fromisoformat(text).tzinfo
+        zone = datetime.fromisoformat(text).tzinfo or DEFAULT_TIME_ZONE
         return datetime.fromisoformat(self.now).astimezone(zone).date() if self.now else None

@@ -12,7 +12,7 @@ from starlette.responses import Response
 from starlette.routing import Route
 
 STATIC_DIR = Path(__file__).parent / "static"
-FILE_STEMS_BUNDLED_FIRST = ("portal", "fields", "panels", "frame", "records", "lists")
+FILE_STEMS_BUNDLED_FIRST = ("portal", "frame", "panels", "fields", "buttons", "tables")
 """The names, without suffix, of the files that start the CSS or JavaScript bundle. The other files depend on them."""
 INDENTATION_AND_COMMENTS_PATTERN = re.compile(r"^ +|^/\*.*\*/\n|^//.*\n", re.MULTILINE)
 CACHE_FOREVER_HEADER_VALUE = "public, max-age=31536000, immutable"

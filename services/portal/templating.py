@@ -1,12 +1,13 @@
 """The portal's Jinja environment, with shortcuts for the two operations that take most of a template's time."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from functools import cache
 from pathlib import Path
 from types import MethodType
 
-from jinja2 import Environment, FunctionLoader
+from jinja2 import Environment, FunctionLoader, Undefined
 from jinja2.runtime import Context, Macro
+from markupsafe import Markup
 
 from services.portal.static_files import read_minified
 
@@ -38,9 +39,21 @@ class _JsonEnvironment(Environment):
         return super().getattr(obj, attribute)
 
 
+def _render_attributes(values: Mapping[str, object]) -> Markup:
+    """Write `data_fresh` as `data-fresh`, and leave out what is undefined."""
+    given = ((name.replace("_", "-"), value) for name, value in values.items() if not isinstance(value, Undefined))
+    return Markup().join(Markup(' {}="{}"').format(name, value) for name, value in given)
+
+
+def _apply(value: object, function: Callable[..., object], *more: object) -> object:
+    """Let `map` call a macro or a function."""
+    return function(value, *more)
+
+
 TEMPLATES = _JsonEnvironment(
     loader=FunctionLoader(lambda name: (read_minified(TEMPLATES_DIR / name), name, None)),
     autoescape=True,
     trim_blocks=True,
 )
-TEMPLATES.filters["cached"] = cache
+TEMPLATES.filters.update(cached=cache, attributes=_render_attributes, apply=_apply)
+TEMPLATES.globals["ui"] = TEMPLATES.get_template("components.html").module

@@ -120,7 +120,9 @@ def list_evaluation_commands(
         ]
     for stage in build_stage_progress(evaluation, now, language):
         if stage.state == "now":
-            step = StepShown(title=stage.title, paragraph=None, due=stage.due, because=[], by_outcome=[])
+            step = StepShown(
+                title=stage.title, step_title=stage.title, paragraph=None, due=stage.due, because=[], by_outcome=[]
+            )
             yield from (replace(offer, step=step) for offer in stage_commands)
     if evaluation.stage is Stage.SENT and evaluation.delivery and evaluation.delivery.way == "paper":
         yield CandidateCommand(

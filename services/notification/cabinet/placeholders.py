@@ -27,7 +27,7 @@ from shared.case.reports import get_attachment_title
 from shared.contracts.commission import Giving
 from shared.contracts.common import Because
 from shared.procedure.act import RegulationEdition
-from shared.procedure.display_names import get_display_names, get_form_field_title
+from shared.procedure.display_names import get_display_names, get_form_field_title, get_step_title
 from shared.procedure.editions import parse_edition
 from shared.procedure.format import LegalTextContradiction
 from shared.texts.languages import Language
@@ -108,6 +108,7 @@ DISPLAY_NAME_RESOLVERS: Mapping[str, Callable[[RegulationEdition, str], Any]] = 
     "field": lambda edition, code: get_form_field_title(edition, code).text_by_language,
     "ground": lambda edition, code: get_refusal_ground_title(edition.procedure, code),
     "stop": lambda edition, code: get_benefit_stop_reason_title(edition.procedure, code),
+    "step": lambda edition, code: get_step_title(edition.procedure, code).text_by_language,
     "unit": lambda edition, code: edition.act.units[code].text_by_language,
     "what": lambda edition, code: get_benefit_title(edition.procedure, code),
     "attachment": lambda _, code: get_attachment_title(code),

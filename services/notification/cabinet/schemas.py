@@ -255,6 +255,7 @@ class OpenStepResponse(ProcedureStepReference):
     deadline and was later reopened, `overdue` stays false even after that deadline.
     """
 
+    step_title: str = Field(description="Tells the steps of one action apart, as in the work queue")
     role: RoleCode
     role_name: str
     paragraph: str | None = Field(examples=["§5.2"])

@@ -291,6 +291,7 @@ def build_open_step_json(case: Case, opened: OpenStep) -> JsonObject:
     in_time = bool(due and was_reopened_step_completed_on_time(case, opened, due.at))
     return {
         **_build_step_identity_fields(opened.step.code, opened.action.code, case),
+        "step_title": build_display_name_placeholder("step", opened.step.code),
         "role": opened.step.role,
         "role_name": build_display_name_placeholder("who", case.get_step_performer(opened.step)),
         "paragraph": opened.action.paragraph,

@@ -4,8 +4,6 @@ from services.portal.api_client import none_if_forbidden_or_not_found
 from services.portal.api_types import CaseQuestionsResponse
 from services.portal.visit import PortalRequestContext
 
-COMMANDS_SHOWING_AGENCY_ANSWERS = frozenset({"admit", "refuse", "grant-service", "refuse-service", "ask-question"})
-
 
 async def fetch_questions_to_agencies(
     visit: PortalRequestContext, application: str, *, is_wanted: bool = True

@@ -5,6 +5,7 @@ once, and other users always get that.
 """
 
 import asyncio
+from collections import defaultdict
 from dataclasses import dataclass
 from uuid import UUID
 
@@ -15,21 +16,19 @@ from services.portal.api_types import ApplicationResponse, AvailableCommandRespo
 from services.portal.cases.calculations import fetch_calculations
 from services.portal.cases.case_headline import select_message_for_case_page_headline
 from services.portal.cases.conversation import (
-    COMMANDS_SHOWN_IN_OWN_PAGE_SECTIONS,
     fetch_conversation,
-    group_mistake_correction_commands,
     prepare_inline_forms,
 )
 from services.portal.cases.documents import fetch_case_documents
 from services.portal.cases.examination import fetch_case_expertise
 from services.portal.cases.person import fetch_applicant_and_office
 from services.portal.cases.state import CaseState, fetch_case_commands, fetch_case_state
-from services.portal.disputes.complaint import COMPLAINT_COMMANDS, fetch_complaints
-from services.portal.disputes.hearing import HEARING_COMMANDS
+from services.portal.disputes.complaint import fetch_complaints
 from services.portal.menus import Link
-from services.portal.payments.benefit_reviews import fetch_benefit_review, is_review_command
-from services.portal.payments.contracts import CONTRACT_MONEY_COMMANDS, fetch_contract_money
+from services.portal.payments.benefit_reviews import fetch_benefit_review
+from services.portal.payments.contracts import fetch_contract_money
 from services.portal.visit import PortalRequestContext
+from shared.texts.commands import get_command_placement
 
 SERVICES_ASKED_AFTER_STATE = ("intake", "expertise", "commission")
 ROLES_THAT_SEE_VERDICT = {"head", "executor", "chancellery", "auditor"}
@@ -194,30 +193,28 @@ async def _prepare_command_sections(
     visit: PortalRequestContext, commands: Commands, application: ApplicationResponse | None, money: object
 ) -> dict[str, object]:
     """Give each command to the section of the page that shows it."""
-    barred, hearing_commands, step_commands, others = _group_commands(commands)
-    complaints = await fetch_complaints(visit, application, others)
-    money_commands = [c for c in others if money and c["name"] in CONTRACT_MONEY_COMMANDS]
-    review_commands = list(filter(is_review_command, others))
-    others = [c for c in others if c["name"] not in COMPLAINT_COMMANDS and c not in money_commands + review_commands]
+    by_section = defaultdict[str, Commands](list)
+    for command in commands:
+        by_section[_choose_section(command)].append(command)
     return {
-        "barred": barred,
-        "mine": step_commands,
-        "hearing_commands": hearing_commands,
-        "review_commands": review_commands,
-        "complaints": complaints,
-        "money": {"found": money, "commands": money_commands},
-        "forms": await prepare_inline_forms(visit, others),
-        "mistakes": group_mistake_correction_commands(others),
-        "others": [c for c in others if c["name"] not in COMMANDS_SHOWN_IN_OWN_PAGE_SECTIONS],
+        "barred": by_section["barred"],
+        "mine": by_section["task"],
+        "hearing_commands": by_section["hearing"],
+        "review_commands": by_section["review"],
+        "complaints": await fetch_complaints(visit, application, by_section["complaint"]),
+        "money": {"found": money, "commands": by_section["contract-money"]},
+        "forms": await prepare_inline_forms(visit, by_section["conversation"]),
+        "mistakes": [command for command in by_section["mistake"] if not command["blocked"]],
+        "others": by_section["others"] + ([] if money else by_section["contract-money"]),
     }
 
 
-def _group_commands(commands: Commands) -> tuple[Commands, Commands, Commands, Commands]:
-    """Return the commands from which the user is barred, those of the hearing, those of a step, and the others."""
-    barred = [c for c in commands if c["blocked"] and c["blocked"]["barred"]]
-    of_hearing = [c for c in commands if c["name"] in HEARING_COMMANDS and c not in barred]
-    rest = [c for c in commands if c not in barred and c not in of_hearing]
-    return barred, of_hearing, [c for c in rest if c["step"]], [c for c in rest if not c["step"]]
+def _choose_section(command: AvailableCommandResponse) -> str:
+    """A recalculation belongs to the review only if it is filled in from it."""
+    if command["blocked"] and command["blocked"]["barred"]:
+        return "barred"
+    section = "review" if command["item"] == "review" else get_command_placement(command["name"]).section
+    return "task" if command["step"] and section != "hearing" else section or "others"
 
 
 def _has_contract_in_force(state: CaseState) -> bool:

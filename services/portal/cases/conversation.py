@@ -10,26 +10,6 @@ from services.portal.api_types import AvailableCommandResponse, PathValue
 from services.portal.forms import build_form_fields
 from services.portal.visit import PortalRequestContext
 
-COMMANDS_WITH_INLINE_FORM = (
-    "write-to-office",
-    "write-to-applicant",
-    "ask-applicant",
-    "answer-expert",
-    "request-document",
-    "replace-documents",
-    "add-note",
-)
-MISTAKE_CORRECTION_COMMANDS = (
-    "correct-registration",
-    "remove-scan",
-    "annul-registration",
-    "register-again",
-    "reverse-takeover",
-)
-COMMANDS_SHOWN_IN_OWN_PAGE_SECTIONS = frozenset(
-    (*COMMANDS_WITH_INLINE_FORM, *MISTAKE_CORRECTION_COMMANDS, "keep-draft")
-)
-"""The commands that the case page shows in sections of their own instead of its general list of commands."""
 ALWAYS_SHOWN_ENTRIES = 2
 
 
@@ -83,13 +63,4 @@ async def prepare_inline_forms(
             "key": uuid4().hex,
         }
         for command in commands
-        if command["name"] in COMMANDS_WITH_INLINE_FORM
-    }
-
-
-def group_mistake_correction_commands(
-    commands: Sequence[AvailableCommandResponse],
-) -> dict[str, list[AvailableCommandResponse]]:
-    return {
-        name: [c for c in commands if c["name"] == name and not c["blocked"]] for name in MISTAKE_CORRECTION_COMMANDS
     }

@@ -7,21 +7,6 @@ from services.portal.api_client import none_if_forbidden_or_not_found
 from services.portal.api_types import ApplicationResponse, AvailableCommandResponse
 from services.portal.visit import PortalRequestContext
 
-COMPLAINT_COMMANDS = frozenset(
-    {
-        "complain",
-        "satisfy-complaint",
-        "pass-complaint-on",
-        "extend-complaint",
-        "withdraw-complaint",
-        "record-complaint-decision",
-        "record-court-decision",
-        "record-complaint-withdrawal",
-        "retract-complaint-decision",
-    }
-)
-"""The commands that the case page shows in its complaints section instead of its general list of commands."""
-
 
 class CaseComplaints(NamedTuple):
     """`filed` lists the complaints with their commands, newest first.

@@ -112,7 +112,8 @@ deadline-missed-before: {kk: "Бұрынғы мерзімі ({0}) бұзылды
 deadlines-overdue: {kk: "Істің мерзімі өтті", ru: "Дело просрочено", en: "This case is overdue"}
 deadlines-missed: {kk: "Іс мерзімі бұзылып аяқталды", ru: "Дело завершено с нарушением срока", en: "This case missed a deadline"}
 decision-by: {kk: "Шешім мерзімі", ru: "Решение до", en: "Decision by"}
-decision-expected: {kk: "Шешім {0} күнінен кешіктірілмей қабылдануы тиіс.", ru: "Решение должно быть принято не позднее {0}.", en: "The decision is due by {0}."}
+decision-expected: {kk: "Шешім {0} күнінен кешіктірілмей қабылдануы тиіс", ru: "Решение должны принять не позднее {0}", en: "The decision is due by {0}"}
+answer-expected: {kk: "Жауап {0} күнінен кешіктірілмей берілуі тиіс", ru: "Ответ должны дать не позднее {0}", en: "The answer is due by {0}"}
 
 # Words of the pages that do one action for several cases.
 selection-tick: {kk: "Таңдау: {0}", ru: "Выбрать: {0}", en: "Select: {0}"}
@@ -610,3 +611,5 @@ import-budget-overdrawn: {kk: "Бюджеттен асатын сома: {0}. С
 import-budget-missing: {kk: "Бұл бюджет енгізілмеген және нөлдік сомамен ашылады. Одан тағайындау үшін бүкіл жылдық соманы енгізіңіз.", ru: "Этот бюджет не внесён и будет открыт с нулевой суммой. Чтобы назначать из него, внесите сумму на весь год.", en: "That budget is not entered, and will be opened with zero tenge. To grant from it, enter the whole year's amount."}
 import-paid: {kk: "төленгені {0}", ru: "выплачено {0}", en: "paid {0}"}
 import-paid-through: {kk: "төленген соңғы ай: {0}", ru: "последний выплаченный месяц: {0}", en: "paid through {0}"}
+figures-missing: {kk: "Көрсеткіштер енгізілмеген", ru: "Не введены показатели", en: "Figures are missing"}
+budgets-required: {kk: "Бюджетсіз тағайындау мүмкін емес", ru: "Без бюджета нельзя назначать", en: "No grants without a budget"}

@@ -6,7 +6,6 @@ from uuid import UUID
 from starlette.responses import Response
 
 from services.portal.api_client import none_if_unavailable
-from services.portal.api_types import AvailableCommandResponse
 from services.portal.outages import none_if_refused_or_down
 from services.portal.visit import PortalRequestContext
 
@@ -35,13 +34,4 @@ async def fetch_benefit_review(visit: PortalRequestContext, application: UUID, *
         return None
     return await none_if_unavailable(
         visit.api.read("/api/commission/v1/applications/{application}/benefit-review", application=application)
-    )
-
-
-def is_review_command(command: AvailableCommandResponse) -> bool:
-    return (command["name"], command["item"]) in (
-        ("recalculate-benefit", "review"),
-        ("recalculate-list", None),
-        ("keep-benefit", None),
-        ("keep-refusal", None),
     )

@@ -5,19 +5,6 @@ from uuid import UUID
 from services.portal.api_client import none_if_forbidden_or_not_found
 from services.portal.visit import PortalRequestContext
 
-CONTRACT_MONEY_COMMANDS = frozenset(
-    {
-        "set-contract-account",
-        "record-contract-payment",
-        "record-contract-return",
-        "record-contract-repayment",
-        "write-off-contract-debt",
-        "reverse-contract-entry",
-        "restore-grant",
-    }
-)
-"""The commands that the case's page shows beside the contract's money."""
-
 
 async def fetch_contract_money(visit: PortalRequestContext, application: UUID, *, is_signed: bool) -> object:
     if not (visit.is_official and is_signed):

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import Required, TypedDict
 
 from services.portal.api_types import AgendaItemResponse, BenefitOption, Problem, SittingResponse, SittingTableResponse
+from services.portal.formatting import group_digits
 
 ROW_JSON_POINTER_PATTERN = re.compile(r"/items/([^/]+)")
 FORM_CONTROL_FIELDS = ("do", "request", "key", "table")
@@ -129,7 +130,10 @@ class SittingResultsInput:
         application = item["application"]
         row: ResultRow = {"application": application}
         if not options:
-            is_changed = self.get("sum", application) not in ("", get_proposal_form_values(item).get("sum"))
+            is_changed = group_digits(self.get("sum", application)) not in (
+                "",
+                get_proposal_form_values(item).get("sum"),
+            )
             return {**row, "sum": self.get("sum", application)} if is_changed else row
         what = self.get("what", application) or (
             self.get("rest-what") if self.get_vote(application) != "against" else ""
@@ -150,7 +154,7 @@ def get_proposal_form_values(item: AgendaItemResponse) -> dict[str, str]:
     """Return the form values for the benefit or amount that is currently proposed for an agenda item."""
     if item["benefit"]:
         return {"what": item["benefit"]["what"], "count": item["benefit"]["count"]}
-    return {"sum": item["sum"].removesuffix(".00")} if item["sum"] else {}
+    return {"sum": group_digits(item["sum"])} if item["sum"] else {}
 
 
 def list_applications_refused_without_ground(request: ResultsRequest, preview: SittingTableResponse) -> list[str]:

@@ -11,7 +11,7 @@ const keepDraft = async () => {
   const isKept = Boolean(answer?.ok && answer.headers.get("content-type").includes("json"));
   if (isKept) form.elements.replaces.value = (await answer.json()).replaces;
   status.textContent = isKept ? status.dataset.kept : status.dataset.failed;
-  status.classList.toggle("failed", !isKept);
+  status.classList.toggle("late", !isKept);
 };
 document.addEventListener("input", ({ target }) => {
   if (target.form?.querySelector("[data-autosave]")) draftTimer ??= setTimeout(keepDraft, 30_000);

@@ -1,10 +1,10 @@
 // A sitting's table: show each proposal in tenge while it is typed, and hide the vote inputs of absent members.
 const updateSittingTable = () => {
-  const form = document.querySelector("form.results[data-index]");
+  const form = document.querySelector("#results[data-index]");
   if (!form) return;
-  for (const output of form.querySelectorAll(".help output")) {
+  for (const output of form.querySelectorAll("output")) {
     const option = output.parentElement.querySelector("option:checked"), typed = output.parentElement.querySelector("input").value;
-    const count = /^\d+([.,]\d{1,2})?$/.test(typed.trim()) && option.matches(".up-to[data-unit=mci]") ? typed.replace(",", ".") : 0;
+    const count = /^\d+([.,]\d{1,2})?$/.test(typed.trim()) && option.matches("[data-up-to][data-unit=mci]") ? typed.replace(",", ".") : 0;
     const tenge = count * form.dataset.index;
     const text = tenge ? `${tenge.toLocaleString("ru", { maximumFractionDigits: 2 })}\u00a0₸` : option.dataset.size ?? "";
     if (output.value !== text) output.value = text;
@@ -42,7 +42,7 @@ const keepSittingDraft = (form) => {
   form.addEventListener("input", ({ target }) => { draft[target.name] = target[property(target)]; save(); });
   notice.querySelector("button").onclick = () => { sessionStorage.removeItem(key); location.reload(); };
 };
-document.querySelectorAll("form.results[data-index]").forEach(keepSittingDraft);
+document.querySelectorAll("#results[data-index]").forEach(keepSittingDraft);
 document.addEventListener("submit", ({ target, submitter }) => {
   if (target.matches("form.who")) discardSittingDrafts();
   else if (submitter?.matches("[data-ends-draft]")) discardSittingDrafts(target.getAttribute("action"));

@@ -19,7 +19,7 @@ addEventListener("pageshow", hideUnaskedFields);
 
 // An estimate is stored nowhere, so its answers reach the page in another language only by being sent again.
 document.addEventListener("click", (event) => {
-  const link = event.target.closest(".languages a"), form = document.querySelector(".estimate form");
+  const link = event.target.closest(".languages a"), form = document.querySelector("[data-estimate]");
   if (!link || !form) return;
   event.preventDefault();
   const { action } = form, mark = Object.assign(document.createElement("input"), { type: "hidden", name: "unfinished" });

@@ -12,6 +12,7 @@ commands:
         title: {kk: "Сенімхат қай күнге дейін жарамды", ru: "Последний день доверенности", en: "Last day of the power of attorney"}
         hint: {kk: "Бос болса, өкіл тек кеңседе әрекет етеді", ru: "Если не указан, представитель действует только в канцелярии", en: "If left empty, the representative can act only at the counter"}
   admit:
+    evidence: [agency-answers]
     title: {kk: "Қарауға жіберу", ru: "Допустить к рассмотрению", en: "Admit for consideration"}
     effect:
       kk: Құжаттар тексерілді деп саналады, өтініш әрі қарай қаралады. Өтініш беруші мұны кабинетінен көреді.
@@ -19,6 +20,7 @@ commands:
       en: The documents count as checked and the application continues. The applicant sees this in the cabinet.
     done: {kk: "Өтініш қарауға жіберілді", ru: "Заявление допущено к рассмотрению", en: "The application is admitted"}
   refuse:
+    evidence: [current-calculation, agency-answers]
     title: {kk: "Қабылдаудан бас тарту", ru: "Отказать", en: "Refuse"}
     effect:
       kk: Іс осымен аяқталады. Өтініш беруші негізді және сіздің түсіндірмеңізді алады.
@@ -54,6 +56,7 @@ commands:
       en: The application continues without these documents.
     done: {kk: "Құжаттардың түспегені белгіленді", ru: "Отмечено, что документы не поступили", en: "It is recorded that nothing was brought"}
   correct-registration:
+    section: mistake
     routine: true
     title: {kk: "Тіркеудегі қатені түзету", ru: "Исправить ошибку в регистрации", en: "Correct a mistake in the registration"}
     effect:
@@ -115,6 +118,7 @@ commands:
       en: The application is no longer considered. You may file a new one later.
     done: {kk: "Кері қайтарып алу туралы өтініш қабылданды", ru: "Просьба об отзыве принята", en: "The request to withdraw is received"}
   register-again:
+    section: mistake
     rare: [representative]
     title: {kk: "Дұрыс ЖСН-мен тіркеу", ru: "Зарегистрировать с верным ИИН", en: "Register with the right IIN"}
     effect:

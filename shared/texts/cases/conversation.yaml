@@ -1,5 +1,6 @@
 commands:
   write-to-office:
+    section: conversation
     title: {kk: "Хабарлама жіберу", ru: "Отправить сообщение", en: "Send the message"}
     effect:
       kk: Оны өтінішіңізді қарайтын қызметкерлер оқиды. Жауап өтініш бетінде шығады.
@@ -10,6 +11,7 @@ commands:
       text: {title: {kk: "Сұрағыңыз немесе хабарламаңыз", ru: "Ваш вопрос или сообщение", en: "Your question or message"}}
       document: &document {title: {kk: "Қай құжат керек", ru: "Какой документ нужен", en: "Which document is needed"}}
   write-to-applicant:
+    section: conversation
     title: {kk: "Өтініш берушіге жіберу", ru: "Отправить заявителю", en: "Send to the applicant"}
     effect:
       kk: Өтініш беруші хабарламаны өз кабинетінен оқиды. Мәтіні электрондық поштаға жіберілмейді.
@@ -20,6 +22,7 @@ commands:
       text: {title: {kk: "Хабарлама", ru: "Сообщение", en: "Message"}}
       document: *document
   ask-applicant:
+    section: conversation
     title: {kk: "Өтініш берушіге сұрақ қою", ru: "Задать вопрос заявителю", en: "Ask the applicant"}
     effect:
       kk: Сұрақ өтініш берушінің кабинетінде аты-жөніңізсіз көрінеді. Оған қол қоймаңыз. Өтініш беруші кабинетті пайдаланбаса, сұрақты жеткізуді орындаушыдан сұраңыз. Мерзімдер тоқтамайды.
@@ -30,6 +33,7 @@ commands:
       text: {title: {kk: "Сұрағыңыз", ru: "Ваш вопрос", en: "Your question"}}
       document: *document
   answer-expert:
+    section: conversation
     title: {kk: "Сарапшыға жауап беру", ru: "Ответить эксперту", en: "Answer the expert"}
     effect:
       kk: Жауапты сарапшылар мен өтінішіңізді қарайтын қызметкерлер оқиды.
@@ -40,6 +44,7 @@ commands:
       text: {title: {kk: "Сарапшыға жауабыңыз", ru: "Ваш ответ эксперту", en: "Your answer to the expert"}}
       document: *document
   request-document:
+    section: conversation
     routine: true
     title: {kk: "Құжатты қайта сұрату", ru: "Запросить документ заново", en: "Ask for a document again"}
     effect:
@@ -51,6 +56,7 @@ commands:
       text: {title: {kk: "Құжатта не дұрыс емес", ru: "Что не так с документом", en: "What is wrong with it"}}
       document: *document
   replace-documents:
+    section: conversation
     title: {kk: "Жаңа құжатты тапсыру", ru: "Передать новый документ", en: "Hand in the new document"}
     effect:
       kk: Жаңа құжат бұрынғысының орнын басады. Мерзімдер өзгермейді.
@@ -58,6 +64,7 @@ commands:
       en: The new document takes the place of the earlier one. No deadline moves.
     done: {kk: "Жаңа құжат қабылданды", ru: "Новый документ принят", en: "The new document is received"}
   add-note:
+    section: conversation
     routine: true
     title: {kk: "Жазбаны сақтау", ru: "Сохранить заметку", en: "Save the note"}
     effect:

@@ -9,6 +9,7 @@ commands:
       en: You can fill it in over several days, on any device. Nobody else sees it until you sign.
     done: {kk: "Өтінішті толтыра бастауға болады", ru: "Заявление начато, его можно заполнять", en: "Your application is started"}
   give-own-data:
+    button: save-and-go-on
     title: {kk: "Өз мәліметтерімді жазу", ru: "Указать свои данные", en: "Enter the applicant's details"}
     effect:
       kk: Бұл мәліметтер өтінішке жазылады, көрсетілетін қызметті беруші сізбен осылар арқылы байланыса алады. Өтініштің барысын осы кабинеттен көресіз.
@@ -19,6 +20,7 @@ commands:
       name: {title: {kk: "Аты-жөніңіз немесе атауы", ru: "Ваше имя или название организации", en: "Your name, or the organisation's"}}
       unit: {title: {kk: "Қай елді мекенде тұрасыз", ru: "Где вы живёте", en: "Where you live"}}
   give-project:
+    button: save-and-go-on
     title: {kk: "Не сұрайтыныңызды сипаттау", ru: "Описать, о чём вы просите", en: "Describe what you ask for"}
     effect:
       kk: Өтінішіңіз осы мәліметтер бойынша қаралады.
@@ -26,6 +28,7 @@ commands:
       en: Your application will be judged on this description.
     done: {kk: "Сипаттама сақталды", ru: "Описание сохранено", en: "The description is saved"}
   give-documents:
+    button: save-and-go-on
     rare: [removed]
     title: {kk: "Құжаттарды қосу", ru: "Приложить документы", en: "Attach the documents"}
     effect:
@@ -37,6 +40,7 @@ commands:
       removed: {title: {kk: "Құжатты толық алып тастау", ru: "Убрать документ целиком", en: "Remove a whole document"}}
       removed_files: {title: {kk: "Алып тасталатын файлдар", ru: "Какие файлы убрать", en: "Files to remove"}}
   give-draft-representative:
+    button: save-and-go-on
     title: {kk: "Өкілді көрсету", ru: "Указать представителя", en: "Name a representative"}
     effect:
       kk: Сіздің атыңыздан басқа адам әрекет етсе ғана толтырыңыз. Сенімхатты құжаттарға қосыңыз.

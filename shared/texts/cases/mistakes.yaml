@@ -1,5 +1,6 @@
 commands:
   remove-scan:
+    section: mistake
     routine: true
     title: {kk: "Файлды істен алып тастау", ru: "Убрать файл из дела", en: "Remove the file from the case"}
     effect:
@@ -11,6 +12,7 @@ commands:
       document: {title: {kk: "Құжат", ru: "Документ", en: "Document"}}
       reason: {title: {kk: "Файл неге артық", ru: "Почему файл лишний", en: "Why the file does not belong here"}}
   annul-registration:
+    section: mistake
     routine: true
     title: {kk: "Тіркеудің күшін жою", ru: "Аннулировать регистрацию", en: "Annul the registration"}
     effect:

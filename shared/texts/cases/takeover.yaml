@@ -1,5 +1,6 @@
 commands:
   reverse-takeover:
+    section: mistake
     routine: true
     title: {kk: "Істі көшіруді болдырмау", ru: "Отменить перенос дела", en: "Reverse the takeover of the case"}
     effect:

@@ -9,6 +9,7 @@ fields:
 
 commands:
   keep-benefit:
+    section: review
     title: {kk: "Көмекті өзгеріссіз қалдыру", ru: "Оставить помощь без изменений", en: "Leave the benefit unchanged"}
     effect:
       kk: "Қайта қарау аяқталады, төлемдер өзгермейді. Жаңа өзгеріс болса, ол қайта ашылады."
@@ -19,6 +20,7 @@ commands:
       reasons: {title: {kk: "Көмек неге қайта есептелмейді", ru: "Почему помощь не пересчитывается", en: "Why the benefit is not recalculated"}}
       causes_digest: {title: {kk: "Көрсетілген себептер", ru: "Показанные причины", en: "The causes that were shown"}}
   recalculate-list:
+    section: review
     title: {kk: "Тізімді түзетілген АЕК бойынша қайта есептеу", ru: "Пересчитать список по исправленному МРП", en: "Recalculate the list at the corrected MCI"}
     effect:
       kk: "Төленбеген тізім жаңа сомамен төленеді. Тізім төленген болса, әр адамның айырмасы келесі төлем тізіміне енеді. Бюджет жетпесе де, сома төленуге тиіс болады. Хаттарды қайта басып шығарыңыз."
@@ -28,6 +30,7 @@ commands:
     fields:
       causes_digest: {title: {kk: "Көрсетілген себептер", ru: "Показанные причины", en: "The causes that were shown"}}
   keep-refusal:
+    section: review
     title: {kk: "Бас тартуды күшінде қалдыру", ru: "Оставить отказ в силе", en: "Let the refusal stand"}
     effect:
       kk: "Қайта қарау аяқталады. Көрсеткіш тағы түзетілсе, ол қайта ашылады."

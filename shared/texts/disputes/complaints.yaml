@@ -1,5 +1,6 @@
 commands:
   complain:
+    section: complaint
     title: {kk: "Шағым беру", ru: "Подать жалобу", en: "Complain"}
     effect:
       kk: Шағымды мекеме басшысы немесе жоғары тұрған орган қарайды. Шағым бергеннен жағдайыңыз нашарламайды.
@@ -33,6 +34,7 @@ commands:
       at:
         title: {kk: "Шағым бұрын түскен болса, қабылданған уақыты", ru: "Время приёма, если жалоба поступила раньше", en: "When it was received, if that was earlier"}
   pass-complaint-on:
+    section: complaint
     title: {kk: "Жоғары тұрған органға жіберу", ru: "Направить в вышестоящий орган", en: "Pass to the higher body"}
     effect:
       kk: Шағымды іс материалдарымен бірге өзіңіз жіберіп, содан кейін осында белгілеңіз. Өтініш беруші хабарлама алады.
@@ -49,6 +51,7 @@ commands:
           ru: Если не указать, будет взят орган из реквизитов учреждения.
           en: If you leave it empty, it is the body that the office's requisites name.
   extend-complaint:
+    section: complaint
     title: {kk: "Мерзімнің ұзартылғанын жазу", ru: "Записать продление срока", en: "Record more time"}
     effect:
       kk: Мерзім бір рет және аяқталмай тұрып ұзартылады. Өтініш берушіге жаңа мерзім мен себебі хабарланады.
@@ -66,6 +69,7 @@ commands:
           ru: Если не указать, будет самый поздний день, который допускает закон.
           en: If you leave it empty, it is the latest day that the law allows.
   satisfy-complaint:
+    section: complaint
     title: {kk: "Шағымды қанағаттандыру", ru: "Удовлетворить жалобу", en: "Satisfy the complaint"}
     effect:
       kk: Шағым толық қанағаттандырылады, мұны кері қайтаруға болмайды. Келіспесеңіз, кеңсе оны жоғары тұрған органға жібереді.
@@ -80,6 +84,7 @@ commands:
         title: {kk: "Себептері", ru: "Причины", en: "Reasons"}
         hint: {kk: "Оларды өтініш беруші оқиды.", ru: "Их прочитает заявитель.", en: "The applicant will read them."}
   record-complaint-decision:
+    section: complaint
     title: {kk: "Шағым бойынша шешімді жазу", ru: "Записать решение по жалобе", en: "Record the decision on it"}
     effect: &decision-effect
       kk: Шағым қанағаттандырылса, даулы шешімнің немесе тоқтатудың күші бірден жойылады, мұны кері қайтаруға болмайды.
@@ -94,11 +99,13 @@ commands:
       reasons: *reasons
       scans: *scans
   record-court-decision:
+    section: complaint
     title: {kk: "Сот шешімін жазу", ru: "Записать решение суда", en: "Record a court's decision"}
     effect: *decision-effect
     done: {kk: "Сот шешімі жазылды", ru: "Решение суда записано", en: "The court's decision is recorded"}
     fields: *decision-fields
   retract-complaint-decision:
+    section: complaint
     title: {kk: "Қате жазбаны жою", ru: "Отменить ошибочную запись", en: "Retract a mistaken record"}
     effect:
       kk: Соңғы жазылған шешім мен оның хабарламасы күшін жояды. Шағым бұрынғы қалпына, бұрынғы мерзімдерімен келеді. Одан кейін дұрыс шешімді жазуға болады.
@@ -112,6 +119,7 @@ commands:
         title: {kk: "Қате неде", ru: "В чём ошибка", en: "What the mistake was"}
         hint: {kk: "Мұны өтініш беруші оқиды.", ru: "Это прочитает заявитель.", en: "The applicant will read this."}
   withdraw-complaint:
+    section: complaint
     title: {kk: "Шағымды қайтарып алу", ru: "Отозвать жалобу", en: "Take the complaint back"}
     effect:
       kk: Шағым қаралмайды, бәрі бұрынғыдай қалады.
@@ -120,6 +128,7 @@ commands:
     done: {kk: "Шағым қайтарып алынды", ru: "Жалоба отозвана", en: "The complaint is taken back"}
     fields: {complaint: *complaint, about: *about}
   record-complaint-withdrawal:
+    section: complaint
     title: {kk: "Шағымның қайтарып алынғанын жазу", ru: "Записать отзыв жалобы", en: "Record that it was taken back"}
     effect:
       kk: Шағым өтініш берушінің сұрауы бойынша қараусыз қалады.

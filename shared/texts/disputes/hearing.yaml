@@ -1,5 +1,6 @@
 commands:
   intend-refusal:
+    evidence: [current-calculation]
     title: {kk: "Бас тарту туралы алдын ала хабарлау", ru: "Предупредить об отказе", en: "Announce a refusal"}
     effect:
       kk: Заң бойынша бас тарту алдында өтініш берушіні тыңдау керек. Ол алдын ала шешімді алып, қарсылық білдіре алады. Содан кейін ғана бас тартуға болады. Шешім қабылдау мерзімі өзгермейді.
@@ -15,6 +16,7 @@ commands:
           ru: Срок заявителя пойдёт с этого дня. Его можно записать и потом
           en: The applicant's time runs from this day. You can also record it afterwards
   intend-refusal-departing:
+    evidence: [current-calculation]
     title: {kk: "Есептен ауытқып бас тарту туралы алдын ала хабарлау", ru: "Предупредить об отказе вопреки расчёту", en: "Announce a refusal that departs from the calculation"}
     effect:
       kk: Өтініш беруші алдын ала шешімді есеппен және сіздің себептеріңізбен бірге алады, қарсылық білдіре алады. Содан кейін ғана бас тартуға болады.
@@ -23,6 +25,8 @@ commands:
     done: {kk: "Алдын ала шешім жасалды", ru: "Предварительное решение составлено", en: "The refusal is announced"}
     fields: *announcement
   intend-refusal-again:
+    section: hearing
+    evidence: [current-calculation]
     title: {kk: "Жаңа алдын ала шешім жіберу", ru: "Направить новое предварительное решение", en: "Announce the refusal anew"}
     effect:
       kk: Басқа негіз бойынша бас тарту үшін қажет. Мерзімдер қайта басталады, ал тыңдаудан бұрынғы бас тарту есептелмейді.
@@ -32,6 +36,7 @@ commands:
     rare: [told_at]
     fields: *announcement
   record-delivery:
+    section: hearing
     title: {kk: "Табыс етілген күнді жазу", ru: "Записать день вручения", en: "Record the day of delivery"}
     effect:
       kk: Қарсылық білдіру мерзімі өтініш беруші алдын ала шешімді алған күннен есептеледі. Мерзім тек ұзаруы мүмкін.
@@ -41,6 +46,8 @@ commands:
     fields:
       told_at: {title: {kk: "Өтініш беруші қашан алды", ru: "Когда заявитель его получил", en: "When the applicant received it"}}
   object:
+    section: hearing
+    evidence: [calculation]
     title: {kk: "Қарсылық білдіру", ru: "Возразить", en: "Object"}
     effect:
       kk: Неге келіспейтініңізді өз сөзіңізбен жазыңыз. Шешім қабылдайтын қызметкер оны оқып, жауап беруге міндетті. Бұл тегін.
@@ -56,6 +63,8 @@ commands:
           en: You may also write on paper and attach a photo below
       scans: {title: {kk: "Сөзіңізді растайтын құжаттар", ru: "Документы, которые это подтверждают", en: "Documents that support it"}}
   waive-hearing:
+    section: hearing
+    evidence: [calculation]
     title: {kk: "Қарсылығым жоқ", ru: "Возражений нет", en: "I have no objections"}
     effect:
       kk: Мекеме жаңа қарсылық күтпейді және бүгін-ақ сіздің пайдаңызға емес шешім қабылдай алады. Мұны қайтарып алуға болмайды. Күмәніңіз болса, батырманы баспаңыз. Түпкілікті шешімге шағым беру құқығыңыз сақталады.
@@ -63,6 +72,7 @@ commands:
       en: The office will not wait for new objections, and may decide against you today. This cannot be undone. If in doubt, do not press the button. You keep the right to complain of the final decision.
     done: {kk: "Шешімді мерзімді күтпей қабылдауға болатыны жазылды", ru: "Записано, что решение можно принять, не дожидаясь срока", en: "It is recorded that the decision need not wait"}
   record-objection:
+    section: hearing
     title: {kk: "Қарсылықты тіркеу", ru: "Зарегистрировать возражение", en: "Record an objection"}
     effect:
       kk: Жазбаша қарсылықтың немесе ауызша тыңдау хаттамасының сканын тіркеңіз. Оған жауап бермей өтініш берушіге қарсы шешім қабылдауға болмайды.
@@ -73,6 +83,7 @@ commands:
       text: {title: {kk: "Қарсылықтың мәні, қысқаша", ru: "Суть возражения, кратко", en: "The objection in short"}}
       scans: {title: {kk: "Қарсылық немесе тыңдау хаттамасы", ru: "Возражение или протокол заслушивания", en: "The objection or the protocol of the hearing"}}
   record-waiver:
+    section: hearing
     title: {kk: "Тыңдаудан бас тартуды тіркеу", ru: "Зарегистрировать отказ от заслушивания", en: "Record a waiver of the hearing"}
     effect:
       kk: Өтініш беруші күтпей шешуді жазбаша сұрады. Осыдан кейін шешімді бірден қабылдауға болады.

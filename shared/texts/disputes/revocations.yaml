@@ -10,6 +10,7 @@ commands:
       reasons: {title: {kk: "Қай құжаттар жалған және неге (өтініш беруші оқиды)", ru: "Какие документы ложны и почему (это прочтёт заявитель)", en: "Which documents are false, and why (the applicant reads this)"}}
       told_at: {title: {kk: "Хат кейін жетсе, оның жететін уақыты", ru: "Когда дойдёт письмо, если не сегодня", en: "When a letter arrives, if later than today"}}
   revoke-grant:
+    section: hearing
     title: {kk: "Берілгеннің күшін жою", ru: "Отменить назначенное", en: "Cancel the grant"}
     effect:
       kk: "Төленгеннің бәрі қайтарылуға тиіс болады, бұдан былай ештеңе жіберілмейді, қол қойылмаған шарт жабылады. Өтініш берушіге хабарланады. Мұны тек қанағаттандырылған шағым кері қайтарады."
@@ -19,6 +20,7 @@ commands:
     fields:
       reasons: {title: {kk: "Себептері (өтініш беруші оқиды)", ru: "Причины (это прочтёт заявитель)", en: "Reasons (the applicant reads them)"}}
   drop-revocation:
+    section: hearing
     title: {kk: "Берілгенді күшінде қалдыру", ru: "Оставить назначенное в силе", en: "Leave the grant in force"}
     effect:
       kk: "Тыңдау аяқталады. Өтініш берушіге хабарланады."

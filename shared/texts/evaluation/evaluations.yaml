@@ -32,6 +32,7 @@ commands:
         title: {kk: "Ағылшынша", ru: "На английском", en: "In English"}
         hint: {kk: "Бос қалса, орысша атауы тұрады", ru: "Если не заполнить, будет русское название", en: "If it is empty, the Russian name is used"}
   rename-body:
+    button: save
     title: {kk: "Атауын түзету", ru: "Исправить название", en: "Correct the name"}
     effect:
       kk: Жаңа парақтарда орган осылай аталады. Бекітілгендері өзгермейді.
@@ -40,6 +41,7 @@ commands:
     done: {kk: "Атауы түзетілді", ru: "Название исправлено", en: "The name is corrected"}
     fields: *names
   enter-organisation:
+    button: save
     title: {kk: "Ұйым енгізу", ru: "Внести организацию", en: "Enter an organisation"}
     effect:
       kk: Білетініңізді толтырыңыз, қалғанын кейін қосуға болады.
@@ -63,6 +65,7 @@ commands:
         title: {kk: "Мәліметтер", ru: "Сведения", en: "Facts"}
         hint: {kk: "Бос қалған жер ештеңені өзгертпейді", ru: "Пустое поле ничего не меняет", en: "Empty fields change nothing"}
   report-facts:
+    button: save
     title: {kk: "Мәлімет беру", ru: "Внести сведения", en: "Report facts"}
     effect:
       kk: Осы дереккөздегі бұрынғы мәліметіңіздің орнына жаңасы тұрады.

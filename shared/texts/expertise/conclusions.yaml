@@ -25,6 +25,7 @@ commands:
     fields:
       report: &report {title: {kk: "Қосымшалар", ru: "Приложения", en: "Attachments"}}
   keep-draft:
+    section: inside-form
     title: {kk: "Нобайды сақтау", ru: "Сохранить черновик", en: "Save the draft"}
     effect:
       kk: Нобайды тек өзіңіз көресіз. Ол пікір болып саналмайды.

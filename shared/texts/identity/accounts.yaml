@@ -74,6 +74,7 @@ commands:
         format: digits
       body: {title: {kk: "Ұйымды қай орган басқарады", ru: "Какой орган управляет организацией", en: "Which body manages it"}}
   give-contact:
+    button: save
     title: {kk: "Хаттар мекенжайын өзгерту", ru: "Изменить адрес для писем", en: "Change the e-mail address"}
     effect:
       kk: Жұмысы туралы хаттар осы мекенжайға, осы тілде барады.

@@ -22,6 +22,7 @@ commands:
           ru: "Лист с кодами потерян: заменить неиспользованные коды новыми"
           en: "The page of codes was lost: replace the unused codes with new ones"
   hold-roles:
+    button: save
     title: {kk: "Рөлдерін өзгерту", ru: "Изменить роли", en: "Change the roles"}
     effect:
       kk: Белгіленген рөлдер ғана қалады. Алынған рөл бес секунд ішінде тоқтайды, жаңа рөл он бес минут ішінде көрінеді.
@@ -38,6 +39,7 @@ commands:
     fields:
       name: {title: {kk: "Кімге", ru: "Кому", en: "To whom"}}
   call-otherwise:
+    button: save
     title: {kk: "Аты-жөнін түзету", ru: "Исправить имя", en: "Correct the name"}
     effect:
       kk: Жаңа құжаттарда адам осылай аталады. Бұрын берілгендері өзгермейді.

@@ -1,5 +1,6 @@
 commands:
   set-contract-account:
+    section: contract-money
     title: {kk: "Грант шотын көрсету немесе растау", ru: "Указать или подтвердить счёт для гранта", en: "Set or confirm the grant's account"}
     effect:
       kk: "Алушыға хабарланады. Қайтарылған ақшаға жаңа тапсырма беріледі. Нәтижесі белгісіз тапсырма бұрынғы шотын сақтайды және төленгені не қайтарылғаны жазылғанша тоқтатылады."
@@ -7,6 +8,7 @@ commands:
       en: "The payee is told. Money that came back gets a new order. An order without an outcome keeps its old account, and is withheld until it is recorded as paid or returned."
     done: {kk: "Шот енгізілді", ru: "Счёт внесён", en: "The account is entered"}
   record-contract-payment:
+    section: contract-money
     title: {kk: "Грант төлемін жазу", ru: "Записать выплату гранта", en: "Record the grant's payment"}
     effect:
       kk: "Банк құжаты бойынша жазыңыз. Алушыға хабарланады, ал қазынашылық бұл тапсырманы төлемеу керегін көреді."
@@ -18,6 +20,7 @@ commands:
       "on": {title: {kk: "Төлем күні", ru: "День выплаты", en: "Day of the payment"}}
       reference: {title: {kk: "Банк құжатының нөмірі", ru: "Номер документа банка", en: "Number of the bank's document"}}
   record-contract-return:
+    section: contract-money
     title: {kk: "Грант сомасының қайтарылғанын жазу", ru: "Записать возврат гранта банком", en: "Record that the grant came back"}
     effect:
       kk: "Банк ақшаны қайтарғанын немесе оның жіберілмегенін құжат растаса ғана жазыңыз. Тиесілі ақша шот қайта енгізілгеннен кейін жіберіледі; шот бұрын ауыстырылса, бірден жіберіледі."
@@ -29,6 +32,7 @@ commands:
       "on": {title: {kk: "Қайтарылған күн", ru: "День возврата", en: "Day of the return"}}
       reference: {title: {kk: "Банк құжатының нөмірі", ru: "Номер документа банка", en: "Number of the bank's document"}}
   record-contract-repayment:
+    section: contract-money
     title: {kk: "Алушы қайтарған ақшаны жазу", ru: "Записать возврат от получателя", en: "Record a repayment of the grant"}
     effect:
       kk: "Берешек осы сомаға азаяды. Алушыға хабарланады."
@@ -40,6 +44,7 @@ commands:
       "on": {title: {kk: "Ақша түскен күн", ru: "День поступления", en: "Day of the repayment"}}
       reference: {title: {kk: "Банк құжатының нөмірі", ru: "Номер документа банка", en: "Number of the bank's document"}}
   write-off-contract-debt:
+    section: contract-money
     title: {kk: "Грант бойынша борышты есептен шығару", ru: "Списать долг по гранту", en: "Write off the grant's debt"}
     effect:
       kk: "Мекеме бұл соманы енді талап етпейді. Ақша бюджетке қайтпайды. Алушыға хабарланады."
@@ -55,6 +60,7 @@ commands:
         title: {kk: "Себебі", ru: "Причина", en: "Why"}
         hint: {kk: "Мысалы, сот актісінің нөмірі мен күні", ru: "Например, номер и дата судебного акта", en: "For example, the number and date of a court's ruling"}
   reverse-contract-entry:
+    section: contract-money
     title: {kk: "Қате жазбаның күшін жою", ru: "Отменить ошибочную запись", en: "Reverse a mistaken entry"}
     effect:
       kk: "Жазба себебімен бірге тарихта қалады, бірақ енді есепке алынбайды. Нәтижесіз қалған тапсырма оның төлемі немесе қайтарылуы жазылғанша тоқтатылады. Алушыға хабарланады."
@@ -64,6 +70,7 @@ commands:
     fields:
       entry: {title: {kk: "Жазбаның нөмірі", ru: "Номер записи", en: "Number of the entry"}}
   restore-grant:
+    section: contract-money
     title: {kk: "Грантты қалпына келтіру", ru: "Восстановить грант", en: "Restore the grant"}
     effect:
       kk: "Грант қайтадан бюджетке есептеледі, ал берешек жойылады. Алушыға хабарланады."

@@ -13,6 +13,7 @@ commands:
         title: {kk: "Конкурс қаражаты, теңге", ru: "Средства конкурса, тенге", en: "The call's money, tenge"}
         hint: {kk: "Барлық жеңімпазға. Мерзімі ауыстырылған конкурста бос қалдырсаңыз, бұрынғы сома сақталады", ru: "На всех победителей. При переносе приёма оставьте пустым, чтобы сохранить прежнюю сумму", en: "For all winners together. When you move a call, leave it empty to keep its sum"}
   take-over-act:
+    button: values-next
     rare: [zone]
     title: {kk: "Өз өңіріңізге енгізу", ru: "Ввести в своём регионе", en: "Introduce it in your region"}
     effect:

@@ -8,6 +8,7 @@ from shared.calendar.short_explanation import shorten_deadline_explanation
 from shared.case.case import Case
 from shared.case.deadlines.outcome_deadlines import StepOutcomeDeadline, build_outcome_deadlines
 from shared.contracts.schema_names import published_as
+from shared.procedure.display_names import get_step_title
 from shared.texts.languages import Language
 
 
@@ -16,6 +17,7 @@ class StepShown(BaseModel):
     """The unfinished procedure step that a command would perform, with its deadline."""
 
     title: str
+    step_title: str = Field(description="Tells the steps of one action apart, as in the work queue")
     paragraph: str | None
     due: AwareDatetime | None = Field(description="The deadline in the act's time zone; null if the step has none")
     because: list[str] = Field(description="A human-readable explanation of the deadline")
@@ -41,6 +43,7 @@ def describe_open_step(
     reasons = shorten_deadline_explanation(deadline.because, open_step.action.paragraph) if deadline else []
     return StepShown(
         title=getattr(open_step.action.title, language),
+        step_title=getattr(get_step_title(case.procedure, open_step.step.code), language),
         paragraph=open_step.action.paragraph,
         due=deadline.at.astimezone(case.calendar.zone) if deadline else None,
         because=[reason.render(language, case.calendar.zone) for reason in reasons],

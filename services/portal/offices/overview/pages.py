@@ -45,39 +45,31 @@ async def overview_page(visit: PortalRequestContext) -> Response:
     query = visit.request.query_params
     scope = {"provider": query["provider"]} if query.get("provider") else {}
     part = query["part"] if query.get("part") in ("delays", "reports") else "now"
-    running, unanswered, complaints, payers, (own_work, reviews), switched_off = await asyncio.gather(
-        visit.api.read("/api/intake/v1/register/report", **scope, outcome="running"),
-        visit.api.read("/api/intake/v1/register/counts", **scope, unanswered="true"),
-        visit.api.read("/api/intake/v1/register/complaints/overdue", **scope),
-        none_if_refused_or_down(visit.api.read("/api/commission/v1/payments")),
-        asyncio.gather(_count_users_own_tasks(visit), count_benefit_reviews(visit)),
-        fetch_recently_switched_off_policies(visit),
-    )
-    _add_payments_to_confirm(visit, own_work, payers or [])
+    running = await visit.api.read("/api/intake/v1/register/report", **scope, outcome="running")
     today = datetime.fromisoformat(visit.api.now or "").astimezone(DEFAULT_TIME_ZONE).date()
     period, is_period_invalid = _choose_period(query, today)
     by = "ended" if query.get("by") == "ended" else "received"
-    budget_holders = [p["provider"] for p in payers or () if p["provider"] == scope.get("provider", p["provider"])]
-    received, ended, grant_budgets, checklist, budgets = await asyncio.gather(
+
+    async def fetch_tab() -> dict[str, object]:
+        if part == "reports":
+            return {"benefits": await fetch_benefit_sums(visit, scope | period.filters)}
+        return await _fetch_urgent_work_and_budgets(visit, scope, today, running) if part == "now" else {}
+
+    received, ended, tab = await asyncio.gather(
         visit.api.read("/api/intake/v1/register/report", **scope, **period.filters),
         visit.api.read("/api/intake/v1/register/report", **scope, **period.filters, by="ended"),
-        _fetch_grant_budgets(visit, scope),
-        fetch_checklist_in_season(visit),
-        asyncio.gather(*(_fetch_budget(visit, provider, today, running) for provider in budget_holders)),
+        fetch_tab(),
     )
+    if part == "delays":
+        tab["load"] = await fetch_public_service_workload(visit, scope, (running, received, ended))
     report = ended if by == "ended" else received
     return visit.render_page(
         "offices/overview/overview.html",
         422 if is_period_invalid else 200,
         running=running,
-        unanswered=unanswered["all"],
-        overdue_complaints=complaints["count"],
         part=part,
-        benefits=await fetch_benefit_sums(visit, scope | period.filters) if part == "reports" else None,
         benefit_period=period.widen_to_months(),
         benefit_figures=BENEFIT_FIGURES,
-        own_work=own_work,
-        reviews=reviews,
         period=period,
         presets=list_preset_periods(today),
         is_period_invalid=is_period_invalid,
@@ -86,15 +78,39 @@ async def overview_page(visit: PortalRequestContext) -> Response:
         ended=ended["totals"],
         scope=scope,
         outcomes=CASE_OUTCOMES_IN_CHART,
-        chart=build_chart(report, period, today, visit.language) if report["by_week"] else None,
-        budgets=[*filter(None, budgets), *grant_budgets],
-        switched_off=switched_off,
-        checklist=checklist,
-        load=await fetch_public_service_workload(visit, scope, (running, received, ended))
-        if part == "delays"
-        else None,
+        chart=build_chart(report, period, today, visit.language) if part == "now" and report["by_week"] else None,
         link_rows=partial(_build_filtered_case_list_url, scope),
+        **tab,
     )
+
+
+async def _fetch_urgent_work_and_budgets(
+    visit: PortalRequestContext, scope: Mapping[str, str], today: date, running: RegisterReportResponse
+) -> dict[str, object]:
+    unanswered, complaints, payers, own_work, reviews, switched_off = await asyncio.gather(
+        visit.api.read("/api/intake/v1/register/counts", **scope, unanswered="true"),
+        visit.api.read("/api/intake/v1/register/complaints/overdue", **scope),
+        none_if_refused_or_down(visit.api.read("/api/commission/v1/payments")),
+        _count_users_own_tasks(visit),
+        count_benefit_reviews(visit),
+        fetch_recently_switched_off_policies(visit),
+    )
+    _add_payments_to_confirm(visit, own_work, payers or [])
+    budget_holders = [p["provider"] for p in payers or () if p["provider"] == scope.get("provider", p["provider"])]
+    grant_budgets, checklist, budgets = await asyncio.gather(
+        _fetch_grant_budgets(visit, scope),
+        fetch_checklist_in_season(visit),
+        asyncio.gather(*(_fetch_budget(visit, provider, today, running) for provider in budget_holders)),
+    )
+    return {
+        "unanswered": unanswered["all"],
+        "overdue_complaints": complaints["count"],
+        "own_work": own_work,
+        "reviews": reviews,
+        "budgets": [*filter(None, budgets), *grant_budgets],
+        "switched_off": switched_off,
+        "checklist": checklist,
+    }
 
 
 def _add_payments_to_confirm(
