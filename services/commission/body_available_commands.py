@@ -11,6 +11,7 @@ from services.commission.body.refusals import MemberHasAccount, MemberNumberRequ
 from services.commission.body.titles import DecidingBodyTitles
 from shared.identity.roles import Role
 from shared.texts.texts import load_display_names
+from shared.web.available_commands.fields import today_field
 from shared.web.available_commands.offer import CandidateCommand
 
 ROLE_BY_SEAT = {
@@ -59,14 +60,7 @@ def offer_membership_commands(body: DecidingBody, today: date, sample_account: U
                 path_params,
                 preset_fields={"seat": seat, "name": None},
                 choices={"account": PEOPLE_BY_ROLE_URL_TEMPLATE.format(role=role, provider=body.provider)},
-                schema={
-                    "since": {
-                        "type": "string",
-                        "format": "date",
-                        "default": today.isoformat(),
-                        "default_is_today": True,
-                    }
-                },
+                schema={"since": today_field(today)},
                 example={"account": str(sample_account)},
                 item=seat,
                 summary_values={"seat": load_display_names("seats")[seat]},
@@ -82,14 +76,14 @@ def _offer_to_end_appointments(body: DecidingBody, today: date) -> Iterator[Cand
         if not (is_latest and tenure.is_seat_held_on_or_after(today)):
             continue
         name = body.names.get(tenure.account)
-        earliest = max(today, tenure.since).isoformat()
+        earliest = max(today, tenure.since)
         yield CandidateCommand(
             "relieve",
             remove_from_deciding_body,
             {"body": body.body},
             preset_fields={"account": str(tenure.account), "seat": tenure.seat},
-            schema={"until": {"type": "string", "format": "date", "default": earliest, "default_is_today": True}},
-            example={"until": earliest},
+            schema={"until": today_field(earliest)},
+            example={"until": earliest.isoformat()},
             item=f"{tenure.seat}.{tenure.account}",
             summary_values={"account": (name and name.text) or "–", "seat": load_display_names("seats")[tenure.seat]},
         )
@@ -103,7 +97,7 @@ def _offer_to_appoint_person_without_account(
         handlers.appoint_member_without_account,
         {"body": body.body},
         preset_fields={"seat": seat},
-        schema={"since": {"type": "string", "format": "date", "default": today.isoformat(), "default_is_today": True}},
+        schema={"since": today_field(today)},
         example_refusals=(MemberHasAccount, MemberNumberRequired),
         item=seat,
         summary_values={"seat": load_display_names("seats")[seat]},

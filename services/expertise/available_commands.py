@@ -8,13 +8,11 @@ from services.expertise.domain import ExpertExamination
 from services.expertise.draft import Draft, DraftKind
 from services.expertise.form_values import get_form_values, list_form_values
 from shared.case.case import Case
-from shared.documents.scans import SCAN_LIMITS_SCHEMA
 from shared.identity.tokens import Caller
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
+from shared.web.available_commands.fields import group_field, integer_field, text_field, upload_field
 from shared.web.available_commands.offer import CandidateCommand
-
-COMMENT_FIELD_SCHEMA = {"type": "string", "minLength": 1, "maxLength": 8000}
 
 
 def list_examination_commands(
@@ -97,26 +95,14 @@ def _build_findings_fields(
 ) -> dict[str, Any]:
     """Return the form's fields for the points, the comments and the report. Only an opinion's form requires comments."""
     criteria = case.procedure.expertise.criteria if case.procedure.expertise else ()
-    titles = {c.code: {"title": getattr(c.title, language)} for c in criteria}
-    points = {c.code: {"type": "integer", "minimum": 0, "maximum": c.most} | titles[c.code] for c in criteria}
-    comments = {code: COMMENT_FIELD_SCHEMA | title for code, title in titles.items()}
-    required = [] if is_draft else list(titles)
+    titles = {c.code: getattr(c.title, language) for c in criteria}
+    points = {c.code: integer_field(0, c.most, title=titles[c.code]) for c in criteria}
+    comments = {code: text_field(min_length=1, max_length=8000, title=title) for code, title in titles.items()}
     fields = {
-        "points": {"type": "object", "required": required, "properties": points},
-        "comments": {"type": "object", "required": required if kind == "opinion" else [], "properties": comments},
+        "points": group_field(points, required=list(titles), is_optional=is_draft),
+        "comments": group_field(comments, required=list(titles), is_optional=is_draft or kind != "opinion"),
     }
-    return fields | {"report": _build_report_field(case, language)} if kind == "opinion" or is_draft else fields
-
-
-def _build_report_field(case: Case, language: Language) -> dict[str, Any]:
-    title = get_display_name_for_code("attachments", "expert-report", language)
-    return {
-        "type": "array",
-        "format": "documents",
-        "items": {"oneOf": [{"const": "report", "title": title, "needed": False}]},
-        "upload": f"/api/intake/v1/applications/{case.subject}/documents",
-        "digests": True,
-        "paper": False,
-        "required": [],
-        **SCAN_LIMITS_SCHEMA,
-    }
+    if kind == "opinion" or is_draft:
+        title = get_display_name_for_code("attachments", "expert-report", language)
+        fields["report"] = upload_field(case, "report", title, is_needed=False, is_optional=True)
+    return fields

@@ -34,7 +34,14 @@ from services.scoring.importing import api as imports
 from services.scoring.reporting.available_commands import build_add_organisation_command
 from services.scoring.sheet.edition import ScoringRulesEdition
 from shared.texts.languages import Language
-from shared.web import table_uploads
+from shared.web.available_commands.fields import (
+    Option,
+    choice_field,
+    group_field,
+    list_field,
+    spreadsheet_field,
+    text_field,
+)
 from shared.web.available_commands.offer import CandidateCommand
 from shared.web.available_commands.step import StepShown
 
@@ -54,21 +61,20 @@ def list_commands_to_open_evaluations(
     )
     if unopened := [item for item in all_keys if item not in opened]:
         period, body, _ = unopened[0]
-        years = [{"const": year, "title": str(year)} for year in dict.fromkeys(year for year, *_ in unopened)]
+        years = [Option(const=year, title=str(year)) for year in dict.fromkeys(year for year, *_ in unopened)]
+        bodies = {str(body.id): getattr(body.name, language) for body in state_bodies}
+        parts = {code: getattr(title, language) for code, title in get_sheet_part_titles().items()}
         yield CandidateCommand(
             "open-evaluations",
             open_evaluations,
             {},
+            choices={"bodies": bodies, "parts": parts},
             schema={
-                "period": {"type": "integer", "default": period, "suggested": True, "oneOf": years},
-                "bodies": _build_multi_select_schema(
-                    {str(body.id): getattr(body.name, language) for body in state_bodies}
-                ),
-                "parts": _build_multi_select_schema(
-                    {code: getattr(title, language) for code, title in get_sheet_part_titles().items()}
-                ),
+                "period": choice_field(years, value_type="integer", default=period, suggested=True),
+                "bodies": list_field(min_items=1, default=list(bodies), suggested=True),
+                "parts": list_field(min_items=1, default=list(parts), suggested=True),
             },
-            example={"period": period, "bodies": [str(body)], "parts": list(get_sheet_part_titles())},
+            example={"period": period, "bodies": [str(body)], "parts": list(parts)},
         )
     yield from _list_state_body_commands(state_bodies)
 
@@ -79,13 +85,13 @@ def _list_state_body_commands(state_bodies: Sequence[StateBodyResponse]) -> Iter
     for state_body in state_bodies:
         name = state_body.name
         typed = {"kk": name.kk, "ru": name.ru, "en": "" if name.en == name.ru else name.en}
-        name_fields = {code: {"type": "string", "default": text} for code, text in typed.items()}
+        name_fields = {code: text_field(default=text) for code, text in typed.items()}
         yield CandidateCommand(
             "rename-body",
             register_state_body,
             {},
             preset_fields={"bin": state_body.bin, "kind": state_body.kind, "must_be_new": False},
-            schema={"name": {"type": "object", "required": ["kk", "ru"], "properties": name_fields}},
+            schema={"name": group_field(name_fields, required=["kk", "ru"])},
             item=state_body.bin,
             summary_values={"bin": state_body.bin},
             shares_dry_run=True,
@@ -145,7 +151,7 @@ def _list_commands_before_scores_are_sent(
         {"evaluation": evaluation.evaluation},
         f"{API_PREFIX}/evaluations/{evaluation.evaluation}/imports",
     )
-    table = table_uploads.build_spreadsheet_field_schema(f"{imports_path}/template.xlsx?lang={language}", imports_path)
+    table = spreadsheet_field(f"{imports_path}/template.xlsx?lang={language}", imports_path)
     yield CandidateCommand("import-table", imports.import_file, path_params, schema={"file": table})
     yield build_add_organisation_command(
         evaluation, edition, own_bins, edition.evaluation.act.get_local_date(now), language
@@ -211,9 +217,3 @@ def _list_evaluation_review_commands(
         {"confirms_receipt": True},
         choices={"ground": grounds, "row": rows},
     )
-
-
-def _build_multi_select_schema(choices: dict[str, str]) -> dict[str, object]:
-    """Return a multi-select form field with all options selected by default."""
-    options = [{"const": value, "title": title} for value, title in choices.items()]
-    return {"type": "array", "minItems": 1, "default": list(choices), "suggested": True, "items": {"oneOf": options}}

@@ -16,7 +16,6 @@ from shared.kernel.runtime.limited_subprocess import (
     run_in_subprocess,
 )
 from shared.kernel.store.documents import (
-    MAX_FILES_PER_DOCUMENT,
     UnsupportedDocumentFormat,
     detect_media_type,
     require_allowed_file_count,
@@ -25,8 +24,6 @@ from shared.refusal import Refused
 from shared.upload_limits import MAX_DOCUMENT_MEGABYTES
 
 SCAN_FILE_DESCRIPTION = f"PDF, JPEG or PNG, {MAX_DOCUMENT_MEGABYTES} MB at most"
-SCAN_LIMITS_SCHEMA = {"max_files": MAX_FILES_PER_DOCUMENT, "max_megabytes": MAX_DOCUMENT_MEGABYTES}
-"""The limits that the schema of a form states for each scanned document."""
 PDF_CHECK_RESOURCE_LIMITS = ResourceLimits(memory_bytes=1 << 30, cpu_seconds=5)
 MAX_CONCURRENT_SCAN_CHECKS = 4
 

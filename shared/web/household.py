@@ -12,8 +12,6 @@ from shared.refusal import Refused
 from shared.web.commands import Command
 from shared.web.person_fields import IinOrBin, NameText
 
-HOUSEHOLD_SCHEMA = {"type": "array", "format": "people", "items": {"type": "object"}}
-
 
 @published_as("RelativeGiven")
 class HouseholdMemberInput(Command):

@@ -3,7 +3,7 @@
 import hashlib
 import re
 from pathlib import Path
-from typing import Annotated, Any, BinaryIO
+from typing import Annotated, BinaryIO
 
 from fastapi import Form, Request, Response
 from pydantic import Field
@@ -14,6 +14,7 @@ from shared.tables.people import NameDiffersFromKnown
 from shared.tables.remarks import IgnoredColumn, SkippedRows
 from shared.texts.languages import Language, choose_locale
 from shared.texts.pasted import normalize_pasted_text
+from shared.web.available_commands.fields import text_field
 from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.problem import RequestFieldError, build_problem_response
 
@@ -30,12 +31,9 @@ IinsConfirmedDespiteNameMismatch = Annotated[
         " the known person although the name differs",
     ),
 ]
-CONFIRMED_IINS_FIELD_SCHEMA = {
-    "type": "string",
-    "maxLength": MAX_NAME_MISMATCH_CONFIRMATION_CHARS,
-    "required": [],
-    "shown_after": NameDiffersFromKnown.code(),
-}
+CONFIRMED_IINS_FIELD_SCHEMA = text_field(
+    max_length=MAX_NAME_MISMATCH_CONFIRMATION_CHARS, is_optional=True, shown_after=NameDiffersFromKnown
+)
 """The schema of the form field in which a user confirms people whose names differ from the known ones.
 
 A page shows the field only after the error `name-differs`.
@@ -59,14 +57,6 @@ def parse_confirmed_iins(text: str) -> set[str]:
 def build_remarks_on_unread_parts(checked: TableValidationResult, language: Language) -> list[str]:
     parts: list[SkippedRows | IgnoredColumn] = [*checked.skipped_rows, *checked.ignored_columns]
     return [part.localize(language) for part in parts[:MAX_REPORTED_SPREADSHEET_PROBLEMS]]
-
-
-def build_spreadsheet_field_schema(template_url: str, progress_url: str | None = None) -> dict[str, Any]:
-    """Return the form schema of a spreadsheet upload, with the URLs of its blank template and of the upload
-    progress.
-    """
-    progress_entry = {"progress": progress_url} if progress_url else {}
-    return {"format": "file", "accept": [".xlsx", ".csv", ".txt"], "empty": template_url, **progress_entry}
 
 
 def save_upload_and_compute_sha256(upload: BinaryIO, destination: Path) -> str:

@@ -1,7 +1,6 @@
 """The commands that are available on a grant contract."""
 
 from collections.abc import Iterator
-from typing import Any
 
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.contract import api, handlers
@@ -11,18 +10,13 @@ from services.commission.duties import is_account_barred_from_paying_case
 from shared.case.case import Case
 from shared.case.people.representation import can_act_for_applicant
 from shared.documents.published import load_act_document_settings
-from shared.documents.scans import SCAN_LIMITS_SCHEMA
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT_PARTY
 from shared.texts.languages import Language
+from shared.web.available_commands.fields import PAPER_SIGNATURE_SCHEMA
 from shared.web.available_commands.offer import CandidateCommand, preset_fields_to_stop_applicant_backdating
-
-PAPER_SIGNATURE_SCHEMA: dict[str, dict[str, Any]] = {
-    "scan": {"format": "file", "more": "more_scans", **SCAN_LIMITS_SCHEMA},
-    "more_scans": {"type": "array", "items": {"format": "file"}, "part_of": "scan", "required": []},
-}
 
 
 async def offer_to_enter_missing_contract_details(

@@ -24,6 +24,7 @@ from shared.procedure.display_names import get_participant_title
 from shared.procedure.kinds import APPLICANT_PARTY_CODE
 from shared.tables.iban import parse_iban
 from shared.texts.languages import Language
+from shared.web.available_commands.fields import group_field, text_field
 
 ContractDetailsByParty = Mapping[str, Mapping[str, str]]
 DEMO_PARTY_DETAILS = {"bin": "000000000000", "address": "Үлгі / Образец", "account": "KZ000000000000000000"}
@@ -82,20 +83,18 @@ class ContractPartyDetails:
     ) -> dict[str, Any]:
         """Return the JSON schema of a form that asks for these parties' missing details, prefilled with earlier entries."""
         groups = {
-            party: {
-                "type": "object",
-                "title": _capitalise(getattr(get_participant_title(self.case.edition, party), language)),
-                "required": names,
-                "properties": {name: self._build_field_schema(party, name) for name in names},
-            }
+            party: group_field(
+                {name: self._build_field_schema(party, name) for name in names},
+                required=names,
+                title=_capitalise(getattr(get_participant_title(self.case.edition, party), language)),
+            )
             for party in parties
             if (names := self.list_missing_details_of_party(party))
         }
-        return {"type": "object", "required": [p for p in groups if p not in optional], "properties": groups}
+        return group_field(groups, required=[p for p in groups if p not in optional])
 
     def _build_field_schema(self, party: str, name: str) -> dict[str, Any]:
-        present = self.entered.get(party, {}).get(name)
-        return {"type": "string", "maxLength": 200, **({"default": present} if present else {})}
+        return text_field(max_length=200, default=self.entered.get(party, {}).get(name) or None)
 
 
 def get_applicant_bank_account(case: Case, entered: ContractDetailsByParty) -> str | None:

@@ -28,7 +28,7 @@ from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
-from shared.web.available_commands.form import get_request_body_schema
+from shared.web.available_commands.fields import list_field, route_field
 from shared.web.available_commands.offer import CandidateCommand
 from shared.web.available_commands.schemas import AvailableCommandResponse
 
@@ -54,10 +54,11 @@ async def offer_command_to_convene_sitting(
         work, caller, provider, make_agenda_compatibility_key(body.kind, rules), language
     )
     preset_fields, choices = ({"body": next(iter(bodies))}, {}) if len(bodies) == 1 else ({}, {"body": bodies})
-    place = get_request_body_schema(convening.convene_sitting)["properties"]["place"]
+    sittings, _ = await query_sittings_of_bodies(work, [UUID(body_id) for body_id in bodies], limit=1)
+    last_place = sittings[0].place if sittings else None
     schema = {
-        "place": place | {"suggested": True} | await _load_last_sitting_place_as_form_default(work, bodies),
-        "agenda": {"type": "array", "minItems": 1, "default": list(agenda)[:MAX_AGENDA_ITEMS], "suggested": True},
+        "place": route_field(convening.convene_sitting, "place", default=last_place, suggested=True),
+        "agenda": list_field(min_items=1, default=list(agenda)[:MAX_AGENDA_ITEMS], suggested=True),
     }
     offer = CandidateCommand(
         "convene",
@@ -71,15 +72,6 @@ async def offer_command_to_convene_sitting(
         summary_values={"sent_back": reason} if (reason := summary["referral_reason"]) else {},
     )
     return [offer] if bodies else []
-
-
-async def _load_last_sitting_place_as_form_default(work: UnitOfWork, bodies: Iterable[str]) -> dict[str, str]:
-    """Return the place of these commissions' latest sitting, to prefill the form that convenes the next one.
-
-    The result is a JSON Schema fragment with `default`. It is empty if there is no sitting yet.
-    """
-    sittings, _ = await query_sittings_of_bodies(work, [UUID(body) for body in bodies], limit=1)
-    return {"default": sittings[0].place} if sittings else {}
 
 
 def format_case_label_for_agenda_choice(summary: Mapping[str, Any], language: Language) -> str:
@@ -114,13 +106,12 @@ async def offer_agenda_commands(
         return []
     path_params, offers = {"sitting": sitting.sitting}, []
     if sitting.roll is None:
-        moment = {"starts_at": {"type": "string", "format": "date-time"}}
         offers.append(
             CandidateCommand(
                 "postpone-sitting",
                 convening.postpone_sitting,
                 path_params,
-                schema=moment,
+                required_fields=("starts_at",),
                 example={"starts_at": EXAMPLE_SITTING_START_FOR_DRY_RUN},
             )
         )

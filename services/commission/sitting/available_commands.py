@@ -5,7 +5,6 @@ from uuid import UUID
 
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.entitlement.available_commands import DRY_RUN_BENEFIT_PLACEHOLDERS
-from services.commission.contract.available_commands import PAPER_SIGNATURE_SCHEMA
 from services.commission.sitting import api, handlers
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.model.state import AgendaItem
@@ -24,10 +23,10 @@ from services.commission.sitting.protocol.handlers import (
     record_member_did_not_sign,
     sign_protocol,
 )
+from shared.web.available_commands.fields import PAPER_SIGNATURE_SCHEMA, group_field, list_field, text_field
 from shared.web.available_commands.offer import CandidateCommand
 
-STRING_LIST_SCHEMA = {"type": "array", "items": {"type": "string"}}
-TEXT_SCHEMA = {"type": "string", "maxLength": 8000}
+MAX_TEXT_CHARACTERS = 8000
 NamesById = Mapping[UUID, str]
 
 
@@ -55,7 +54,7 @@ def offer_member_commands(sitting: Sitting, items: Iterable[AgendaItem], account
                 sign_protocol,
                 path_params,
                 digest,
-                schema={"dissent": {**TEXT_SCHEMA, "send_blank": True}},
+                schema={"dissent": text_field(max_length=MAX_TEXT_CHARACTERS, send_blank=True)},
                 documents_to_sign=documents,
             )
         if account == protocol.approver:
@@ -142,7 +141,7 @@ def _offer_to_record_paper_signatures(
         choices={"members": unanswered, "dissenting": unanswered},
         step_kind="sign-protocol",
         schema={
-            "members": {"type": "array", "minItems": 1, "default": present, "suggested": True},
+            "members": list_field(min_items=1, default=present, suggested=True),
             **PAPER_SIGNATURE_SCHEMA,
         },
         summary_values={"approver": names[protocol.approver]} if protocol.approver else {},
@@ -183,11 +182,11 @@ def _offer_roll_call_correction(sitting: Sitting, members: Mapping[str, str], ti
     """
     path_params = {"sitting": sitting.sitting}
     decided = {
-        str(i.application): {"title": titles[i.application], **TEXT_SCHEMA}
+        str(i.application): text_field(max_length=MAX_TEXT_CHARACTERS, title=titles[i.application])
         for i in sitting.active_agenda_items
         if i.vote_count and not i.standing
     }
-    reasons = {"reasons": {"type": "object", "properties": decided}} if decided else {}
+    reasons = {"reasons": group_field(decided)} if decided else {}
     return CandidateCommand(
         "correct-roll-call",
         correct_roll_call,
@@ -223,7 +222,7 @@ def _offer_discuss_and_close_vote_commands(
                 path_params,
                 preset_fields={"sum": None},
                 choices={"what": benefit_choices},
-                schema={"what": {"type": "string"}},
+                schema={"what": text_field()},
                 example=DRY_RUN_BENEFIT_PLACEHOLDERS if len(benefit_choices) > 1 else {},
                 step_kind=None if item.proposed else "decide",  # once there is a proposal, the next step is to vote
                 item=item_id,
@@ -239,7 +238,7 @@ def _offer_discuss_and_close_vote_commands(
             step_kind=None if ask_for_silent else "decide",  # the vote can be closed, but the next step is to vote
             example={"silent": list(silent)} if ask_for_silent else {},
             item=item_id,
-            schema={"silent": {**STRING_LIST_SCHEMA, "minItems": len(silent)}} if ask_for_silent else {},
+            schema={"silent": list_field(min_items=len(silent))} if ask_for_silent else {},
             summary_values=_group_voter_names_by_vote(item, names),
         )
 

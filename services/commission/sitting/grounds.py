@@ -14,6 +14,7 @@ from shared.case.policies import Policy, load_policies
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.general_law import find_complaint_time_limits
 from shared.texts.languages import Language
+from shared.web.available_commands.fields import text_field
 from shared.web.available_commands.offer import CandidateCommand
 
 COMMANDS_WITH_REFUSAL_GROUND = ("close-vote", "correct-vote", "correct-reasons")
@@ -82,7 +83,7 @@ def _add_refusal_ground_field(
     return replace(
         offer,
         choices={**offer.choices, "ground": choices},
-        schema={**offer.schema, "ground": {"type": "string"}} if is_required else offer.schema,
+        schema={**offer.schema, "ground": text_field()} if is_required else offer.schema,
         present_values={**offer.present_values, "ground": item.ground},
     )
 

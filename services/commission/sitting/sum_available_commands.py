@@ -9,6 +9,7 @@ from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.model.state import AgendaItem
 from shared.case.money.held_grant import LessThanBefore
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.available_commands.fields import text_field
 from shared.web.available_commands.offer import CandidateCommand
 
 
@@ -35,7 +36,7 @@ async def offer_commands_to_propose_grant_sum(
                 handlers.propose_benefit,
                 {"sitting": sitting.sitting, "application": item.application},
                 preset_fields={"what": None, "count": None},
-                schema={"sum": {"type": "string", "default": item.sum or case.requested_amount}},
+                schema={"sum": text_field(default=item.sum or case.requested_amount)},
                 example={"sum": "1"},
                 example_refusals=(LessThanBefore,),
                 item=str(item.application),

@@ -16,16 +16,20 @@ from shared.case.case import Case
 from shared.case.progress import OpenStep, StepCompletion
 from shared.case.reports import collect_reports
 from shared.contracts.answers import unpack_answers
-from shared.documents.scans import SCAN_LIMITS_SCHEMA
 from shared.identity.tokens import Caller
 from shared.procedure.display_names import get_custom_display_names
 from shared.texts.commands import get_command_text
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
+from shared.web.available_commands.fields import (
+    DocumentOption,
+    build_upload_url,
+    documents_field,
+    group_field,
+    text_field,
+)
 from shared.web.available_commands.offer import CandidateCommand
 from shared.web.available_commands.typed_fields import add_answers_of_step
-
-REPORT_PARTICIPANTS_FIELD_SCHEMA = {"type": "string", "maxLength": 8000, "send_blank": True}
 
 
 def list_commands_for_filing_reports(case: Case, caller: Caller, language: Language) -> Iterator[CandidateCommand]:
@@ -38,22 +42,16 @@ def list_commands_for_filing_reports(case: Case, caller: Caller, language: Langu
     step_titles = _get_open_steps_allowed_for_caller(case, caller, REPORT_STEP_KIND, language)
     yield from _iter_report_commands(file, case, step_titles, language)
     if step_titles := _get_open_steps_allowed_for_caller(case, caller, FORWARD_DOCUMENTS_STEP_KIND, language):
-        yield CandidateCommand(
-            "pass-on",
-            handlers.forward_documents,
-            path_params,
-            *_build_step_field_preset_and_choices(step_titles),
-            step_kind=FORWARD_DOCUMENTS_STEP_KIND,
+        forward = CandidateCommand(
+            "pass-on", handlers.forward_documents, path_params, step_kind=FORWARD_DOCUMENTS_STEP_KIND
         )
+        yield _add_step_field(forward, step_titles)
     yield from _list_inquiry_commands(case, caller, language)
     if _get_open_steps_allowed_for_caller(case, caller, COMPUTE_INCOME_STEP_KIND, language):
-        yield CandidateCommand(
-            "compute-income",
-            handlers.compute_income,
-            path_params,
-            step_kind=COMPUTE_INCOME_STEP_KIND,
-            **_build_household_income_form(case),
+        compute = CandidateCommand(
+            "compute-income", handlers.compute_income, path_params, step_kind=COMPUTE_INCOME_STEP_KIND
         )
+        yield _add_income_fields(compute, case)
     yield from _list_report_correction_commands(case, caller, language)
 
 
@@ -67,7 +65,7 @@ def _iter_report_commands(
     for titles in forms:
         step, title = next(iter(titles.items()))
         present = {} if offer.step_kind else _prefill_report_correction_form(case, titles)
-        command = replace(offer, present_values=present, **_build_report_form(case, titles, language))
+        command = _add_report_fields(replace(offer, present_values=present), case, titles, language)
         if len(forms) > 1 and step in typed:
             command = replace(command, item=step, title=f"{get_command_text(offer.name, language).title}: {title}")
         yield add_answers_of_step(command, case, step, language, may_be_missing=True)
@@ -91,13 +89,9 @@ def _list_report_correction_commands(case: Case, caller: Caller, language: Langu
     if computed := _filter_steps_allowed_for_caller(
         case, caller, COMPUTE_INCOME_STEP_KIND, language, case.progress.done
     ):
-        yield CandidateCommand(
-            "correct-income",
-            corrections.correct_income,
-            path_params,
-            present_values=_prefill_report_correction_form(case, computed),
-            **_build_household_income_form(case),
-        )
+        present = _prefill_report_correction_form(case, computed)
+        command = CandidateCommand("correct-income", corrections.correct_income, path_params, present_values=present)
+        yield _add_income_fields(command, case)
 
 
 def _prefill_report_correction_form(case: Case, steps: Collection[str]) -> dict[str, Any]:
@@ -116,45 +110,44 @@ def _prefill_report_correction_form(case: Case, steps: Collection[str]) -> dict[
     } | ({"members": members} if members else {})
 
 
-def _build_report_form(case: Case, step_titles: dict[str, str], language: Language) -> dict[str, Any]:
-    """Return the `CandidateCommand` arguments for the form that files or corrects a report.
-
-    The form asks who took part only if the regulation's `words.yaml` has a `members` label for the step.
-    """
-    step_preset, choices = _build_step_field_preset_and_choices(step_titles)
-    presets: dict[str, Any] = {**step_preset}
-    schema, example = {"attachments": _build_attachments_field(case, language)}, dict[str, Any](attachments=[])
+def _add_report_fields(
+    offer: CandidateCommand, case: Case, step_titles: dict[str, str], language: Language
+) -> CandidateCommand:
+    """The form asks who took part only if the regulation's `words.yaml` has a `members` label for the step."""
+    offer = _add_step_field(offer, step_titles)
+    schema = {"attachments": _build_attachments_field(case, language)}
     labels = [label for step in step_titles if (label := get_custom_display_names(case.edition).members.get(step))]
-    if labels:
-        texts = {"title": labels[0].title, "description": labels[0].hint}
-        schema["members"] = {
-            key: getattr(text, language) for key, text in texts.items() if text
-        } | REPORT_PARTICIPANTS_FIELD_SCHEMA
-        schema["members"] |= {} if len(labels) == len(step_titles) else {"required": []}
-        example["members"] = "A"
-    else:
-        presets["members"] = []
-    return {"preset_fields": presets, "choices": choices, "schema": schema, "example": example}
+    if not labels:
+        presets = {**offer.preset_fields, "members": []}
+        return replace(offer, preset_fields=presets, schema=schema, example={"attachments": []})
+    schema["members"] = text_field(
+        max_length=8000,
+        title=getattr(labels[0].title, language),
+        description=getattr(labels[0].hint, language, None),
+        send_blank=True,
+        is_optional=len(labels) < len(step_titles),
+    )
+    return replace(offer, schema=schema, example={"attachments": [], "members": "A"})
 
 
 def _build_attachments_field(case: Case, language: Language) -> dict[str, Any]:
     """Return the form field for uploading a report's signed original and photographs. The intake service stores them."""
     options = [
-        {"const": code, "title": get_display_name_for_code("attachments", name, language), "needed": False}
+        DocumentOption(const=code, title=get_display_name_for_code("attachments", name, language), needed=False)
         for code, name in (("act", "act"), ("photo", "photos"))
     ]
-    upload = f"/api/intake/v1/applications/{case.subject}/documents"
-    field = {"type": "array", "format": "documents", "items": {"oneOf": options}, "upload": upload, "paper": False}
-    return field | SCAN_LIMITS_SCHEMA
+    return documents_field(build_upload_url(case), options, paper=False)
 
 
-def _build_household_income_form(case: Case) -> dict[str, Any]:
-    """Return the `CandidateCommand` arguments for a form that has one income field per household member."""
-    members = {str(position): name.text or "–" for position, name in enumerate(list_household_names(case))}
-    fields = {position: {"type": "string", "format": "money", "title": name} for position, name in members.items()}
-    schema = {"incomes": {"type": "object", "required": list(members), "properties": fields}}
-    summary = {"months": case.procedure.means.months} if case.procedure.means else {}
-    return {"schema": schema, "example": {"incomes": dict.fromkeys(members, "0")}, "summary_values": summary}
+def _add_income_fields(offer: CandidateCommand, case: Case) -> CandidateCommand:
+    names = list_household_names(case)
+    fields = {str(position): text_field(format="money", title=name.text or "–") for position, name in enumerate(names)}
+    return replace(
+        offer,
+        schema={"incomes": group_field(fields, required=list(fields))},
+        example={"incomes": dict.fromkeys(fields, "0")},
+        summary_values={"months": case.procedure.means.months} if case.procedure.means else {},
+    )
 
 
 def _get_open_steps_allowed_for_caller(case: Case, caller: Caller, kind: str, language: Language) -> dict[str, str]:
@@ -172,11 +165,7 @@ def _filter_steps_allowed_for_caller(
     }
 
 
-def _build_step_field_preset_and_choices(
-    step_titles: dict[str, str],
-) -> tuple[dict[str, str], dict[str, dict[str, str]]]:
-    """Return the prefilled values and the choices for a form's `step` field.
-
-    If there is only one step, it is prefilled.
-    """
-    return ({}, {"step": step_titles}) if len(step_titles) > 1 else ({"step": next(iter(step_titles))}, {})
+def _add_step_field(offer: CandidateCommand, step_titles: dict[str, str]) -> CandidateCommand:
+    if len(step_titles) > 1:
+        return replace(offer, choices={"step": step_titles})
+    return replace(offer, preset_fields={"step": next(iter(step_titles))})

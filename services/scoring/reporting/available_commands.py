@@ -22,16 +22,17 @@ from services.scoring.sheet.facts import ReportedFact
 from services.scoring.table.columns import ImportTableColumn, get_columns_by_reported_fact_key, load_table_format
 from shared.texts.languages import Language
 from shared.texts.texts import load_display_names
+from shared.web.available_commands.fields import Option, amend_field, choice_field, group_field, text_field, today_field
 from shared.web.available_commands.offer import CandidateCommand
 
 EXAMPLE_BUSINESS_ID = "010140000004"
 """A valid business identification number (BIN) that belongs to no real organisation."""
 IS_STATE_CONTROLLED_COLUMN_CODE = "state-controlled"
-MONEY_FIELD_SCHEMA = {"format": "money"}
-MULTILINE_FIELD_SCHEMA = {"maxLength": 8000}
+MONEY_FIELD_SCHEMA = text_field(format="money")
+MULTILINE_FIELD_SCHEMA = text_field(max_length=8000)
 FIELD_SCHEMA_BY_CELL_READER: Mapping[str, Mapping[str, Any]] = {
-    "day": {"format": "date"},
-    "count": {"format": "digits"},
+    "day": text_field(format="date"),
+    "count": text_field(format="digits"),
     "tenge": MONEY_FIELD_SCHEMA,
     "tenge_or_none": MONEY_FIELD_SCHEMA,
     "tenge_due": MONEY_FIELD_SCHEMA,
@@ -40,7 +41,7 @@ FIELD_SCHEMA_BY_CELL_READER: Mapping[str, Mapping[str, Any]] = {
     "submissions": MULTILINE_FIELD_SCHEMA,
     "indicators": MULTILINE_FIELD_SCHEMA,
 }
-"""Extra JSON Schema keywords for form fields such as dates and amounts.
+"""The form fields for values such as dates and amounts.
 
 The key is the name of the function that parses the field's table cell. Short text fields need no entry.
 """
@@ -79,7 +80,7 @@ def list_organisation_commands(
 ) -> Iterator[CandidateCommand]:
     path_params = {"evaluation": evaluation.evaluation, "bin": organisation.bin}
     current_facts = {fact.key: fact for fact in organisation.scoring_input.facts}
-    detail_fields = {name: {"type": "string", "default": getattr(organisation, name)} for name in ("name", "region")}
+    detail_fields = {name: text_field(default=getattr(organisation, name)) for name in ("name", "region")}
     yield CandidateCommand(
         "report-facts",
         api.report_organisation_data_as_table_row,
@@ -102,7 +103,7 @@ def _list_commands_to_resolve_data_conflicts(
     for fact in (*organisation.overridden_reported_facts, *organisation.scoring_input.facts):
         reports_by_key.setdefault(fact.key, {}).setdefault(fact.content, fact)
     for key, reports in reports_by_key.items():
-        options = [
+        options: list[Option] = [
             {
                 "const": fact.model_dump(mode="json"),
                 "title": f"{format_reported_fact(fact, columns[key], language)} ({format_reported_fact_source(fact, language)})",
@@ -110,7 +111,7 @@ def _list_commands_to_resolve_data_conflicts(
             for fact in reports.values()
         ]
         if len(options) > 1:
-            chosen = {"type": "object", "oneOf": options}
+            chosen = choice_field(options, value_type="object")
             yield CandidateCommand(
                 "settle-fact",
                 handlers.set_final_value_of_reported_fact,
@@ -139,12 +140,10 @@ def _build_reported_data_form_schema(
         )
         for column in required.columns.columns:
             cells[column.code] = _build_field_schema(column, previous.get(column.code), language)
-    must_answer = (
-        [IS_STATE_CONTROLLED_COLUMN_CODE] if IS_STATE_CONTROLLED_COLUMN_CODE in cells and not current_facts else []
-    )
+    must_answer = IS_STATE_CONTROLLED_COLUMN_CODE in cells and not current_facts
     return {
-        "date": {"type": "string", "format": "date", "default": today.isoformat(), "default_is_today": True},
-        "cells": {"type": "object", "properties": cells, **({"required": must_answer} if must_answer else {})},
+        "date": today_field(today),
+        "cells": group_field(cells, required=[IS_STATE_CONTROLLED_COLUMN_CODE] if must_answer else None),
     }
 
 
@@ -152,12 +151,10 @@ def _build_field_schema(column: ImportTableColumn, previous: str | None, languag
     hint: str = getattr(column.hint, language)
     if previous:
         hint = f"{hint}. {load_display_names('reported')['known'].render(language, {'said': previous})}"
-    shape = FIELD_SCHEMA_BY_CELL_READER.get(column.reads, {})
+    field = FIELD_SCHEMA_BY_CELL_READER.get(column.reads, text_field())
     if column.reads == "yes_or_no":
-        shape = {
-            "oneOf": [
-                {"const": word, "title": load_table_format().get_preferred_spellings(word)[language]}
-                for word in ("yes", "no")
-            ]
-        }
-    return {"type": "string", "title": getattr(column.heading, language), "description": hint, **shape}
+        field = choice_field(
+            Option(const=word, title=load_table_format().get_preferred_spellings(word)[language])
+            for word in ("yes", "no")
+        )
+    return amend_field(field, title=getattr(column.heading, language), description=hint)

@@ -44,7 +44,7 @@ def build_command_form_schema(offer: CandidateCommand, language: Language) -> Js
     form = {
         "type": "object",
         **({"partial": True} if offer.is_partial else {}),
-        "required": list(dict.fromkeys([*schema["required"], *described, *verdicts])),
+        "required": list(dict.fromkeys([*schema["required"], *described, *offer.required_fields, *verdicts])),
         "properties": {
             name: _localize_field(name, field_schema, offer, language) for name, field_schema in all_properties.items()
         },

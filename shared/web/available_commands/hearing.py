@@ -17,6 +17,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 from shared.texts.texts import load_display_names
 from shared.web import hearing_routes
+from shared.web.available_commands.fields import group_field, text_field
 from shared.web.available_commands.offer import CandidateCommand
 from shared.web.available_commands.schemas import AvailableCommandResponse
 
@@ -125,7 +126,7 @@ def build_schema_for_answering_objections(
     if not hearing.objections:
         return {}
     fields = {str(o.id): _build_objection_answer_field_schema(case, o, language) for o in hearing.objections}
-    return {"answers": {"type": "object", "required": [*fields] if is_required else [], "properties": fields}}
+    return {"answers": group_field(fields, required=[*fields], is_optional=not is_required)}
 
 
 def _build_objection_answer_field_schema(case: Case, objection: Objection, language: Language) -> dict[str, Any]:
@@ -136,15 +137,13 @@ def _build_objection_answer_field_schema(case: Case, objection: Objection, langu
     texts, body = load_display_names("hearing"), objection.body
     hints = [f"«{body.text.text}»"] if body.text and body.text.text else []
     hints += [texts["has-scans"].render(language, {"count": len(body.scans)})] if body.scans else []
-    return {
-        "type": "string",
-        "maxLength": MAX_OBJECTION_ANSWER_CHARACTERS,
-        "title": texts["answer-to"].render(
-            language, {"received": case.format_local_time(body.happened_at.replace(second=0))}
-        ),
-        "description": " ".join(hints),
-        **({"default": objection.answer_text} if objection.answer_text else {}),
-    }
+    received = case.format_local_time(body.happened_at.replace(second=0))
+    return text_field(
+        max_length=MAX_OBJECTION_ANSWER_CHARACTERS,
+        title=texts["answer-to"].render(language, {"received": received}),
+        description=" ".join(hints),
+        default=objection.answer_text or None,
+    )
 
 
 def has_prefilled_refusal_reasons(commands: Iterable[AvailableCommandResponse]) -> bool:

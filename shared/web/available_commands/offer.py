@@ -28,8 +28,9 @@ class CandidateCommand:
       stored data. They do not hide the command.
     - `item`: the command's target if the command is listed several times, such as one application on an agenda or one
       seat in a commission.
-    - `schema`: JSON Schemas of fields that the route does not fully define, such as a procedure's data. Each such field
-      is required, unless its own schema has `required: []`.
+    - `schema`: fields from the builders in `fields.py`, for what the route does not fully define, such as a procedure's
+      data. Each replaces the route's field, and is required unless it is built with `is_optional`.
+    - `required_fields`: optional fields of the route that this form requires. They follow those of `schema`.
     - `body_rules`: JSON Schema keywords to merge into the route's own schema. Every accepted body must keep them.
     - `summary_values`: values, by field, that the user sees and agrees to before submitting.
     - `documents_to_sign`: the documents to sign, or to look at before submitting, as (kind, URL) pairs.
@@ -53,7 +54,7 @@ class CandidateCommand:
     step_kind: str | None = None
     example: Mapping[str, Any] = field(default_factory=dict)
     item: str | None = None
-    schema: Mapping[str, Any] = field(default_factory=dict)
+    schema: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
     summary_values: Mapping[str, object] = field(default_factory=dict)
     documents_to_sign: Sequence[tuple[str, str]] = ()
     step: StepShown | None = None
@@ -65,6 +66,7 @@ class CandidateCommand:
     field_texts: Mapping[str, str] = field(default_factory=dict)
     example_refusals: tuple[type[Refused], ...] = ()
     omitted_fields: tuple[str, ...] = ()
+    required_fields: tuple[str, ...] = ()
     title: str | None = None
     version: int | None = None
     body_rules: Mapping[str, Any] = field(default_factory=dict)

@@ -16,6 +16,7 @@ from shared.procedure.field_conditions import AskedIf, DependsOn, FieldCondition
 from shared.procedure.form_fields import HOUSEHOLD_ROWS_CODE, NUMBER_TYPES, FormColumn, FormField
 from shared.texts.languages import Language
 from shared.texts.texts import load_display_names
+from shared.web.available_commands.fields import amend_field, group_field, text_field
 from shared.web.available_commands.form import JsonSchemaDict
 from shared.web.available_commands.offer import CandidateCommand
 
@@ -32,7 +33,7 @@ KEYWORDS_BY_FIELD_TYPE: Mapping[str, JsonSchemaDict] = {
 
 def describe_typed_field(field: FormColumn, language: Language) -> JsonSchemaDict:
     """Return the field's title and the kind of its answer, without its condition."""
-    schema = {"type": "string", "typed": True, "title": getattr(field.title, language)}
+    schema = text_field(title=getattr(field.title, language), typed=True)
     if not (values := list_possible_answers(field)):
         return schema | KEYWORDS_BY_FIELD_TYPE[field.type]
     titles = [format_answer(field, value, language) for value in values]
@@ -55,7 +56,7 @@ class TypedForm:
     def build_group(self, heading: str) -> JsonSchemaDict:
         fields = self.conditions.edition.procedure.form.fields
         described = {f.code: self._describe_rows(f) if f.fields else self._describe(f) for f in fields}
-        return {"typed": True, "title": self._say(heading), **_build_object_schema(described)}
+        return amend_field(_build_object_schema(described), title=self._say(heading), typed=True)
 
     def _is_in_form(self, field: FormColumn) -> bool:
         step = self.conditions.edition.procedure.form.fields_by_code[field.code].step
@@ -116,11 +117,11 @@ class TypedForm:
             f"{getattr(c.title, self.language)}: {format_answer(c, text, self.language)}" for c, text in stored if text
         ]
         is_named = rows.code == HOUSEHOLD_ROWS_CODE and number <= len(self.names)
-        return {
-            **({"title": self.names[number - 1]} if is_named else {}),
-            **({"description": " · ".join(known)} if known else {}),
-            **_build_object_schema({column.code: self._describe(column, number) for column in rows.fields}),
-        }
+        return amend_field(
+            _build_object_schema({column.code: self._describe(column, number) for column in rows.fields}),
+            title=self.names[number - 1] if is_named else None,
+            description=" · ".join(known) or None,
+        )
 
     def _say(self, code: str, **params: object) -> str:
         return load_display_names("typed-fields")[code].render(self.language, params)
@@ -129,7 +130,7 @@ class TypedForm:
 def _build_object_schema(described: Mapping[str, JsonSchemaDict | None]) -> JsonSchemaDict:
     properties = {code: schema for code, schema in described.items() if schema}
     required = [code for code, schema in properties.items() if schema.pop("needed")]
-    return {"type": "object", "ordered": True, "required": required, "properties": properties}
+    return group_field(properties, required=required) | {"ordered": True}
 
 
 def add_answers_of_step(

@@ -6,7 +6,6 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
-from typing import Any
 
 from services.commission.benefits.entitlement.available_commands import (
     DRY_RUN_BENEFIT_PLACEHOLDERS,
@@ -61,7 +60,7 @@ from shared.procedure.benefits import BenefitRules
 from shared.procedure.format import Procedure
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
-from shared.web.available_commands.form import get_request_body_schema
+from shared.web.available_commands.fields import checkbox_field
 from shared.web.available_commands.hearing import RefusalAnnouncementCommands
 from shared.web.available_commands.offer import CandidateCommand
 
@@ -91,17 +90,22 @@ async def offer_grant_or_refuse_commands(work: UnitOfWork, case: Case, language:
 async def _build_grant_and_refusal(
     work: UnitOfWork, case: Case, summary: dict[str, object], language: Language, *, is_correction: bool
 ) -> tuple[CandidateCommand, CandidateCommand]:
-    path_params, form = {"application": case.application}, _build_benefit_fields_of_grant_form(case, language)
-    _add_sum_confirmation_fields(form, case.procedure, summary)
-    omitted = (*form.get("omitted_fields", ()), *DEPARTURE_FIELDS, "replies")
-    form |= {"summary_values": summary, "omitted_fields": omitted}
+    path_params = {"application": case.application}
     if is_correction:
-        grant = CandidateCommand("grant-instead", api.replace_decision_with_grant, path_params, **form)
+        grant = CandidateCommand("grant-instead", api.replace_decision_with_grant, path_params)
         refuse = CandidateCommand("refuse-instead", api.replace_decision_with_refusal, path_params)
     else:
-        kind, form["explain_any_refusal"] = OFFICIAL_DECISION_STEP_KIND, "example" not in form
-        grant = CandidateCommand("grant-service", api.grant_application, path_params, step_kind=kind, **form)
+        kind = OFFICIAL_DECISION_STEP_KIND
+        grant = CandidateCommand("grant-service", api.grant_application, path_params, step_kind=kind)
         refuse = CandidateCommand("refuse-service", api.refuse_application, path_params, step_kind=kind)
+    grant = _add_benefit_fields(grant, case, language)
+    grant = replace(
+        grant,
+        summary_values=summary,
+        omitted_fields=(*DEPARTURE_FIELDS, "replies"),
+        explain_any_refusal=not is_correction and "what" not in grant.choices,
+    )
+    grant = _add_sum_confirmation_fields(grant, case.procedure)
     grounds = await list_usable_ground_titles(work, case, language)
     return (
         _add_benefit_renewal_choice(grant, await find_renewable_non_cash_benefits(work, case), language),
@@ -130,14 +134,15 @@ def _find_only_benefit(case: Case) -> str | None:
 
 def build_announce_refusal_commands(case: Case) -> RefusalAnnouncementCommands:
     path_params = {"application": case.application}
-    departure = {"departure": get_request_body_schema(hearing.announce_refusal)["properties"]["departure"]}
     return RefusalAnnouncementCommands(
         OFFICIAL_DECISION_STEP_KIND,
         CandidateCommand("intend-refusal", hearing.announce_refusal, path_params, omitted_fields=DEPARTURE_FIELDS),
         CandidateCommand(
             "intend-refusal-again", hearing.announce_refusal, path_params, omitted_fields=DEPARTURE_FIELDS
         ),
-        CandidateCommand("intend-refusal-departing", hearing.announce_refusal, path_params, schema=departure),
+        CandidateCommand(
+            "intend-refusal-departing", hearing.announce_refusal, path_params, required_fields=("departure",)
+        ),
     )
 
 
@@ -181,54 +186,40 @@ def _add_benefit_renewal_choice(
     return replace(
         grant,
         choices={**grant.choices, "renews": choices},
-        schema={**grant.schema, **_build_required_field_schemas("renews")},
+        required_fields=(*grant.required_fields, "renews"),
     )
 
 
-def _build_benefit_fields_of_grant_form(case: Case, language: Language) -> dict[str, Any]:
-    """Configure the form fields in which an official chooses the benefit to grant and its quantity.
-
-    Return arguments for `CandidateCommand`: preset values, choices, required fields and values for the dry run.
-    """
+def _add_benefit_fields(grant: CandidateCommand, case: Case, language: Language) -> CandidateCommand:
+    """Add the fields in which an official chooses the benefit to grant and its quantity."""
     gives = case.procedure.gives
-    preset_fields: dict[str, Any] = {} if gives and gives.in_kind else {"in_kind": None}
+    presets = {} if gives and gives.in_kind else {"in_kind": None}
     if gives is None or not is_benefit_chosen_by_official(case):
-        return {"preset_fields": {"what": None, "count": None, **preset_fields}}
+        return replace(grant, preset_fields={"what": None, "count": None, **presets})
     up_to = [what.up_to for what in gives.what]
+    if not case.procedure.body:
+        grant = replace(grant, required_fields=("what", "count") if all(up_to) else ("what",))
     if up_to == [False]:
-        return {
-            "preset_fields": {"what": gives.what[0].code, "count": None, **preset_fields},
-            "schema": _build_required_field_schemas("what"),
-        }
-    return {
-        "preset_fields": preset_fields if any(up_to) else {"count": None, **preset_fields},
-        "choices": {"what": {what.code: build_benefit_dropdown_label(what)[language] for what in gives.what}},
-        "schema": _build_required_field_schemas("what", "count")
-        if all(up_to)
-        else _build_required_field_schemas("what"),
-        "example": DRY_RUN_BENEFIT_PLACEHOLDERS,
-    }
+        return replace(grant, preset_fields={"what": gives.what[0].code, "count": None, **presets})
+    return replace(
+        grant,
+        preset_fields=presets if any(up_to) else {"count": None, **presets},
+        choices={"what": {what.code: build_benefit_dropdown_label(what)[language] for what in gives.what}},
+        example=DRY_RUN_BENEFIT_PLACEHOLDERS,
+    )
 
 
-def _add_sum_confirmation_fields(form: dict[str, Any], procedure: Procedure, summary: dict[str, object]) -> None:
+def _add_sum_confirmation_fields(grant: CandidateCommand, procedure: Procedure) -> CandidateCommand:
     """Make the form send the total that it shows, and ask the official to confirm a difference from the vote.
 
     A decision with an earlier date can differ although today's does not, so the checkbox also appears after that error.
     """
-    form["preset_fields"] |= {"total": summary.get("total")}
+    grant = replace(grant, preset_fields={**grant.preset_fields, "total": grant.summary_values.get("total")})
     if not (procedure.gives and procedure.body) or procedure.people:
-        form["omitted_fields"] = ("difference_confirmed",)
-        return
-    on_error = {} if "voted_total" in summary else {"required": [], "shown_after": SumDiffersFromVote.code()}
-    form["schema"] = {"difference_confirmed": {"type": "boolean", **on_error}}
-
-
-def _build_required_field_schemas(*fields: str) -> dict[str, Any]:
-    """Return the JSON schemas of these fields of the grant command, so that its form can require them.
-
-    The HTTP route declares the fields as optional, because some procedures do not use them.
-    """
-    return {name: get_request_body_schema(api.grant_application)["properties"][name] for name in fields}
+        return replace(grant, omitted_fields=(*grant.omitted_fields, "difference_confirmed"))
+    is_different = "voted_total" in grant.summary_values
+    checkbox = checkbox_field() if is_different else checkbox_field(is_optional=True, shown_after=SumDiffersFromVote)
+    return replace(grant, schema={"difference_confirmed": checkbox})
 
 
 async def _build_summary_for_deciding_official(

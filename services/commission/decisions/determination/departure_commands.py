@@ -15,7 +15,7 @@ from shared.case.eligibility import load_excluded_grounds
 from shared.case.money.held_grant import LessThanBefore
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
-from shared.web.available_commands.form import get_request_body_schema
+from shared.web.available_commands.fields import route_field
 from shared.web.available_commands.hearing import build_schema_for_answering_objections
 from shared.web.available_commands.offer import CandidateCommand
 
@@ -27,7 +27,7 @@ async def offer_departing_grant(
     work: UnitOfWork, case: Case, grant: CandidateCommand, what: str | None, language: Language
 ) -> list[CandidateCommand]:
     """`grant` has every benefit among its choices. `what` is the benefit, unless the official chooses among several."""
-    gives, properties = case.procedure.gives, get_request_body_schema(grant.endpoint)["properties"]
+    gives = case.procedure.gives
     benefits = [benefit for benefit in (gives.what if gives else ()) if what in (None, benefit.code)]
     has_formula = any(benefit.amount is not None for benefit in benefits)
     is_advised = (await calculate_advice(work, case, what, work.now, may_fail=True)).outcome == "grant"
@@ -43,7 +43,8 @@ async def offer_departing_grant(
         else CandidateCommand("grant-departing", api.grant_application, grant.path_params),
         choices=grant.choices,
         preset_fields={**grant.preset_fields, "total": None},
-        schema={**grant.schema, **{name: properties[name] for name in required}, **replies},
+        schema={**grant.schema, **replies},
+        required_fields=(*grant.required_fields, *required),
         omitted_fields=omitted if has_formula else (*omitted, "departure_sum"),
         example={**grant.example, **({"departure_sum": "0.01"} if has_formula else {})},
         example_refusals=(LessThanBefore, LowerSumNotAnnounced, NotHeardYet, ObjectionNotAnswered),
@@ -69,6 +70,6 @@ async def offer_departing_refusal(
         if refusal.endpoint is api.replace_decision_with_refusal
         else CandidateCommand("refuse-departing", api.refuse_application, refusal.path_params),
         choices={"ground": {code: title for code, title in titles.items() if code in excluded}},
-        schema={"departure": get_request_body_schema(refusal.endpoint)["properties"]["departure"]},
+        schema={"departure": route_field(refusal.endpoint, "departure")},  # It comes before a hearing's answers.
     )
     return [offer] if offer.choices["ground"] else []

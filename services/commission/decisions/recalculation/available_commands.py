@@ -33,10 +33,11 @@ from shared.procedure.form_fields import HOUSEHOLD_ROWS_CODE
 from shared.texts.commands import load_command_texts
 from shared.texts.languages import Language
 from shared.texts.texts import format_month, format_month_run, load_display_names
+from shared.web.available_commands.fields import HOUSEHOLD_SCHEMA, checkbox_field
 from shared.web.available_commands.hearing import build_schema_for_answering_objections
 from shared.web.available_commands.offer import CandidateCommand
 from shared.web.available_commands.typed_fields import TypedForm, build_typed_answers_rules
-from shared.web.household import HOUSEHOLD_SCHEMA, needs_household_data
+from shared.web.household import needs_household_data
 
 REFUSALS_OF_EXAMPLE = (
     *CALCULATION_OBSTACLES,
@@ -174,9 +175,8 @@ def _build_fields(
 def _build_decision_fields(case: Case, hearing: ReductionHearing | None, language: Language) -> dict[str, Any]:
     """Each checkbox appears only with the error that tells the official the new total."""
     replies = build_schema_for_answering_objections(case, hearing, language, is_required=True) if hearing else {}
-    checkbox = {"type": "boolean", "required": []}
     return {
         **({"replies": replies["answers"]} if replies else {}),
-        "announce": checkbox | {"shown_after": refusals.ReductionNotAnnounced.code()},
-        "total_confirmed": checkbox | {"shown_after": refusals.NewTotalNotConfirmed.code()},
+        "announce": checkbox_field(is_optional=True, shown_after=refusals.ReductionNotAnnounced),
+        "total_confirmed": checkbox_field(is_optional=True, shown_after=refusals.NewTotalNotConfirmed),
     }

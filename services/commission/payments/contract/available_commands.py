@@ -1,8 +1,8 @@
 """The commands that are available on a contract's money."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import date
-from typing import Any
 
 from services.commission.contract.domain import GrantContract
 from services.commission.payments.contract import api
@@ -35,9 +35,11 @@ def _offer_entry_commands(money: ContractMoney, today: date, language: Language)
     example = {"on": today.isoformat(), "reference": "–"}
     for number, state in balance.orders.items():
         values = {"order_number": str(number), "total": f"{state.order.sum:.2f}"}
-        form: dict[str, Any] = {"preset_fields": {"order": number}, "item": str(number), "summary_values": values}
-        yield CandidateCommand("record-contract-payment", api.record_contract_payment, path, example=example, **form)
-        yield CandidateCommand("record-contract-return", api.record_contract_return, path, example=example, **form)
+        for command in (
+            CandidateCommand("record-contract-payment", api.record_contract_payment, path, example=example),
+            CandidateCommand("record-contract-return", api.record_contract_return, path, example=example),
+        ):
+            yield replace(command, preset_fields={"order": number}, item=str(number), summary_values=values)
     if balance.owed:
         yield CandidateCommand(
             "record-contract-repayment", api.record_contract_repayment, path, example=example | {"sum": "0.01"}

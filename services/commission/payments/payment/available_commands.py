@@ -15,6 +15,7 @@ from services.commission.payments.payment.commands import MAX_PAY_LIST_LINES
 from services.commission.payments.payment.schemas import PayerTotalsResponse
 from shared.texts.languages import Language
 from shared.web import table_uploads
+from shared.web.available_commands.fields import spreadsheet_field
 from shared.web.available_commands.offer import CandidateCommand
 
 
@@ -42,7 +43,7 @@ def _offer_commands_that_stop_benefits(payer: PayingProvider, language: Language
     grounds = {"ground": {code: getattr(title, language) for code, title in payer.stop_grounds.items()}}
     template_url = f"{COMMISSION_API_PREFIX}/payments/{payer.code}/circumstances/template.xlsx"
     table = {
-        "table": table_uploads.build_spreadsheet_field_schema(template_url),
+        "table": spreadsheet_field(template_url),
         "same_people": table_uploads.CONFIRMED_IINS_FIELD_SCHEMA,
     }
     yield CandidateCommand("tell-circumstance", record_reason_to_stop_benefits, path_params, choices=grounds)

@@ -20,6 +20,7 @@ from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.commands import get_choice_titles
 from shared.texts.languages import Language
+from shared.web.available_commands.fields import text_field
 from shared.web.available_commands.offer import CandidateCommand
 from shared.web.available_commands.step import describe_open_step
 
@@ -79,7 +80,7 @@ async def offer_confirm_and_reject_commands(
         confirming.confirm_request,
         path_params,
         preset_fields={} if needs_reference else {"reference": None},
-        schema={"reference": {"type": "string", "minLength": 1, "maxLength": 200}} if needs_reference else {},
+        schema={"reference": text_field(min_length=1, max_length=200)} if needs_reference else {},
         item=str(request.request),
         summary_values=values,
         step=step,

@@ -1,9 +1,9 @@
 """The commands that are available on an entitlement after its case has ended."""
 
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
-from typing import Any
 
 from services.commission.benefits.entitlement import api
 from services.commission.benefits.entitlement.chain import BenefitChain
@@ -24,9 +24,10 @@ from shared.case.money.payment_status import get_titles_of_reasons_to_stop_benef
 from shared.texts.amounts import format_money
 from shared.texts.commands import load_command_texts
 from shared.texts.languages import Language
+from shared.web.available_commands.fields import text_field
 from shared.web.available_commands.offer import CandidateCommand
 
-NUMBER_CHOICE_SCHEMA = {"type": "string", "send_blank": True}
+NUMBER_CHOICE_SCHEMA = text_field(send_blank=True)
 """A form's options are texts, even if they are numbers."""
 
 
@@ -61,15 +62,15 @@ def offer_entitlement_commands(chain: BenefitChain, payout: Payout, language: La
 
 def _offer_stop_commands(entitlement: Entitlement, grounds: dict[str, str], today: date) -> Iterator[CandidateCommand]:
     path_params = {"entitlement": entitlement.key}
-    form: dict[str, Any] = {
-        "choices": {"ground": grounds},
-        "example": {"since": min(entitlement.gives.first, today).isoformat()},
-        "example_refusals": (BenefitAlreadyStopped,),
-    }
-    if grounds and not entitlement.gives.last:
-        yield CandidateCommand("stop-payments", circumstances.stop_benefit_payments, path_params, **form)
-    elif grounds:
-        yield CandidateCommand("stop-right", circumstances.stop_benefit_payments, path_params, **form)
+    if grounds:
+        yield replace(
+            CandidateCommand("stop-right", circumstances.stop_benefit_payments, path_params)
+            if entitlement.gives.last
+            else CandidateCommand("stop-payments", circumstances.stop_benefit_payments, path_params),
+            choices={"ground": grounds},
+            example={"since": min(entitlement.gives.first, today).isoformat()},
+            example_refusals=(BenefitAlreadyStopped,),
+        )
     if entitlement.stops:
         yield CandidateCommand(
             "take-stop-back",
@@ -115,7 +116,7 @@ def _offer_to_record_returned_payment(
     )
     is_repeated = bool(case.registered.held) or any(months.count(payment.month) > 1 for payment in returnable)
     needs_day = is_repeated and not needs_number
-    schema = {"sent_on": {"type": "string", "format": "date", "send_blank": True}} if needs_day else {}
+    schema = {"sent_on": text_field(format="date", send_blank=True)} if needs_day else {}
     numbers = {"payment": _list_payment_choices(case, returnable)} if needs_number else {}
     return CandidateCommand(
         "record-sent-back",
@@ -158,7 +159,7 @@ def _offer_repayment_commands(case: Case, entitlement: Entitlement) -> Iterator[
     """Yield the commands to record the repayment of an overpaid amount, and to cancel a repayment."""
     path_params, repayments = {"entitlement": entitlement.key}, entitlement.recorded_repayments
     if entitlement.overpaid_amount:
-        reference = {"reference": {"type": "string", "minLength": 1, "maxLength": 200, "send_blank": True}}
+        reference = {"reference": text_field(min_length=1, max_length=200, send_blank=True)}
         yield CandidateCommand(
             "record-return", api.record_repayment, path_params, example={"sum": "0.01"}, schema=reference
         )

@@ -30,7 +30,7 @@ async def offer_recipient_list_commands(work: UnitOfWork, case: Case) -> list[Ca
                 pay_list_or_queue_for_confirmation,
                 path_params,
                 preset_fields={} if unbanked else {"unbanked": None},
-                schema={"unbanked": {"type": "string", "enum": ["stay-due", "cash"]}} if unbanked else {},
+                required_fields=("unbanked",) if unbanked else (),
                 step_kind=PAYMENT_STEP_KIND,
                 summary_values=totals | unbanked | returned | warning,
             )

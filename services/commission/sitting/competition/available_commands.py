@@ -10,6 +10,7 @@ from services.commission.sitting.model.state import AgendaItem
 from shared.case.loading import load_case
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
+from shared.web.available_commands.fields import group_field, integer_field
 from shared.web.available_commands.offer import CandidateCommand
 
 
@@ -94,15 +95,12 @@ def _offer_commands_that_change_points(
 async def _build_points_form_schema(work: UnitOfWork, item: AgendaItem, language: Language) -> dict[str, Any]:
     scores = (await load_case(work, item.application)).procedure.scores
     fields = {
-        criterion.code: {
-            "type": "integer",
-            "title": f"{getattr(criterion.title, language)} (0–{criterion.most})",
-            "minimum": 0,
-            "maximum": criterion.most,
-        }
+        criterion.code: integer_field(
+            0, criterion.most, title=f"{getattr(criterion.title, language)} (0–{criterion.most})"
+        )
         for criterion in (scores.criteria if scores else ())
     }
-    return {"points": {"type": "object", "properties": fields, "required": list(fields)}}
+    return {"points": group_field(fields, required=list(fields))}
 
 
 def _build_example_points_for_dry_run(sitting: Sitting, recorded: Mapping[str, int] | None) -> dict[str, int]:

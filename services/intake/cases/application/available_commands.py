@@ -1,6 +1,7 @@
 """The intake commands available for an application or a procedure, with their choices and form schemas."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import replace
 from typing import Any
 
 from services.intake.access import INTAKE_API_PREFIX
@@ -38,7 +39,6 @@ from shared.case.deadlines.total_deadline import BRING_DOCUMENTS_STEP_KIND
 from shared.case.money.payment_details import pays_money_to_applicant
 from shared.case.people.address import does_procedure_include_home_visit, get_applicant_address
 from shared.case.people.representation import get_representative
-from shared.documents.scans import SCAN_LIMITS_SCHEMA
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.procedure.act import RegulationEdition
@@ -50,10 +50,18 @@ from shared.procedure.wording import DisplayNameWithHint
 from shared.texts.commands import get_choice_titles, load_command_texts
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
+from shared.web.available_commands.fields import (
+    HOUSEHOLD_SCHEMA,
+    DocumentOption,
+    amend_field,
+    build_upload_url,
+    documents_field,
+    text_field,
+)
 from shared.web.available_commands.offer import CandidateCommand, preset_fields_to_stop_applicant_backdating
 from shared.web.available_commands.time_limits import list_suspend_resume_extend_commands
 from shared.web.available_commands.typed_fields import TypedForm, add_answers_of_step
-from shared.web.household import HOUSEHOLD_SCHEMA, needs_household_data
+from shared.web.household import needs_household_data
 
 POWER_OF_ATTORNEY_DOCUMENT_CODE = "power-of-attorney"
 EXAMPLE_REPRESENTATIVE = {
@@ -122,12 +130,12 @@ def _iter_admit_and_refuse_commands(
 def _build_send_materials_command(case: Case, language: Language) -> CandidateCommand:
     """The form asks for scans only if some documents exist only on paper."""
     paper_only = [d.code for d in corrections.get_current_application_documents(case) if d.digest is None]
-    scans = build_documents_form_schema(case.edition, language, paper_only, paper_only, case) | {"type": "object"}
+    options = list_document_options(case.edition, language, paper_only, paper_only)
     return CandidateCommand(
         "send-materials",
         handlers.send_documents_to_institute,
         {"application": case.application},
-        schema={"scans": scans} if paper_only else {},
+        schema={"scans": documents_field(build_upload_url(case), options, by_code=True)} if paper_only else {},
         omitted_fields=() if paper_only else ("scans",),
         step_kind="send",
     )
@@ -141,10 +149,9 @@ def _iter_correction_password_and_representative_commands(case: Case, language: 
     code_preset = {} if representative and representative.until else {"representative": False}
     yield CandidateCommand("give-code", api.issue_password_code_on_receipt, path_params, code_preset)
     if POWER_OF_ATTORNEY_DOCUMENT_CODE in [document.code for document in case.procedure.documents]:
+        options = list_document_options(case.edition, language, [POWER_OF_ATTORNEY_DOCUMENT_CODE], [])
         power_of_attorney_schema = {
-            "documents": build_documents_form_schema(
-                case.edition, language, [POWER_OF_ATTORNEY_DOCUMENT_CODE], [], case
-            ),
+            "documents": documents_field(build_upload_url(case), options),
             "same_person": NAME_CONFIRMATION_FIELD_SCHEMA,
         }
         preset = {"power_of_attorney": POWER_OF_ATTORNEY_DOCUMENT_CODE}
@@ -198,41 +205,32 @@ def _build_schema_of_correctable_answers(case: Case, language: Language) -> dict
     fixed = select_answers_fixed_at_handover(case, dict.fromkeys(order, ""))
     may_change_typed = bool(case.procedure.form.fields) and not is_past_last_decision(case)
     names = [name for name in order if (case.is_this_service_responsible if name in fixed else may_change_typed)]
-    return {**project, "properties": {name: project["properties"][name] for name in names}, "required": []}
+    properties = {name: project["properties"][name] for name in names}
+    return amend_field(project | {"properties": properties}, is_optional=True)
 
 
 def _iter_submit_documents_commands(case: Case, caller: Caller, language: Language) -> Iterator[CandidateCommand]:
     """Yield the commands for submitting corrected documents, or documents that a later step requires."""
     path_params, preset = {"application": case.application}, preset_fields_to_stop_applicant_backdating(caller)
 
-    def build_document_form_options(codes: Iterable[str]) -> dict[str, Any]:
-        schema = build_documents_form_schema(case.edition, language, codes, codes, case) | (
-            {"paper": False} if preset else {}
+    def ask_for_documents(command: CandidateCommand, codes: Sequence[str]) -> CandidateCommand:
+        options = list_document_options(case.edition, language, codes, codes)
+        return replace(
+            command,
+            preset_fields=preset,
+            schema={"documents": documents_field(build_upload_url(case), options, paper=not preset)},
+            example={"documents": [{"code": code, "sheets": 1} for code in codes]},
+            body_rules={"properties": {"documents": build_documents_rules(case.procedure, codes)}},
         )
-        return {
-            "schema": {"documents": schema},
-            "example": {"documents": [{"code": code, "sheets": 1} for code in codes]},
-            "body_rules": {"properties": {"documents": build_documents_rules(case.procedure, codes)}},
-        }
 
     if pending := corrections.find_unanswered_correction_request(case):
-        yield CandidateCommand(
-            "correct-package",
-            correction_requests.accept_corrected_documents,
-            path_params,
-            preset,
-            **build_document_form_options(pending[1].documents),
-        )
+        correct = CandidateCommand("correct-package", correction_requests.accept_corrected_documents, path_params)
+        yield ask_for_documents(correct, pending[1].documents)
     if any(opened.step.kind == BRING_DOCUMENTS_STEP_KIND for opened in case.progress.open_steps):
-        required_codes = case.get_current_step(BRING_DOCUMENTS_STEP_KIND).documents
-        yield CandidateCommand(
-            "bring-documents",
-            later_documents.submit_documents,
-            path_params,
-            preset,
-            step_kind=BRING_DOCUMENTS_STEP_KIND,
-            **build_document_form_options(required_codes),
+        bring = CandidateCommand(
+            "bring-documents", later_documents.submit_documents, path_params, step_kind=BRING_DOCUMENTS_STEP_KIND
         )
+        yield ask_for_documents(bring, case.get_current_step(BRING_DOCUMENTS_STEP_KIND).documents)
         yield CandidateCommand(
             "record-missed",
             later_documents.record_documents_not_submitted,
@@ -249,6 +247,7 @@ def build_register_application_command(
     unit, counter = _list_settlement_and_counter_choices(edition, caller, language)
     household, pays = needs_household_data(procedure), pays_money_to_applicant(procedure)
     project = build_application_form_schema(edition, language)
+    documents = list_document_options(edition, language, codes, required)
     benefits = _get_benefit_titles_for_recipient_lists(edition, language)
     optional_choices = {"unit": unit, "counter": counter, "what": benefits}
     asked_choices = {name: choices for name, choices in optional_choices.items() if choices and name != "counter"}
@@ -259,11 +258,11 @@ def build_register_application_command(
         preset_fields=_build_values_for_fields_not_on_form(edition, optional_choices),
         choices={"kind": get_choice_titles(procedure.applicants, language), **optional_choices},
         schema={
-            "receipt": {"type": "string", "format": "date-time", "default": now, "default_is_now": True},
+            "receipt": text_field(format="date-time", default=now, default_is_now=True),
             **({"address": ADDRESS_FORM_SCHEMA} if does_procedure_include_home_visit(edition) else {}),
             "project": project,
-            "documents": {**build_documents_form_schema(edition, language, codes, required), "compared": compared},
-            **{name: {"type": "string"} for name in asked_choices},
+            "documents": documents_field(f"{INTAKE_API_PREFIX}/documents", documents, compared=compared),
+            **{name: text_field() for name in asked_choices},
             "consent": build_data_consent_checkbox_schema(edition, language, at_counter=True),
             "same_person": NAME_CONFIRMATION_FIELD_SCHEMA,
             **({"household": HOUSEHOLD_SCHEMA} if household else {}),
@@ -372,42 +371,26 @@ def build_application_form_schema(
 
 def _build_schema_of_plain_fields(edition: RegulationEdition, language: Language) -> dict[str, Any]:
     form, words = edition.procedure.form.project, get_display_names(edition).fields
-    properties = {
-        name: {
-            **field_schema,
-            **_get_field_title_and_hint(
-                words.get(name) or DisplayNameWithHint(title=get_form_field_title(edition, name)), language
-            ),
-        }
-        for name, field_schema in form["properties"].items()
-    }
+    properties = {}
+    for name, field in form["properties"].items():
+        word = words.get(name) or DisplayNameWithHint(title=get_form_field_title(edition, name))
+        hint = getattr(word.hint, language, None)
+        properties[name] = amend_field(field, title=getattr(word.title, language), description=hint)
     heading = {} if "amount" in properties else {"title": getattr(load_command_texts().fields["about"].title, language)}
     return {**form, **heading, "properties": properties}
 
 
-def build_documents_form_schema(
-    edition: RegulationEdition,
-    language: Language,
-    codes: Iterable[str],
-    required: Iterable[str],
-    case: Case | None = None,
-) -> dict[str, Any]:
-    """Return the JSON Schema of the form for submitting these documents.
-
-    Each document is given as a scan or as a number of paper sheets. `upload` is the URL for uploading scans.
-    """
+def list_document_options(
+    edition: RegulationEdition, language: Language, codes: Iterable[str], required: Collection[str]
+) -> list[DocumentOption]:
     words = get_display_names(edition).documents
-    note = {"condition": get_display_name_for_code("typed-fields", "document-in-some-cases", language)}
     conditional = {document.code for document in edition.procedure.documents if document.when} - set(required)
-    options = [
-        {"const": code, **_get_field_title_and_hint(words[code], language), "needed": code in required}
-        | (note if code in conditional else {})
-        for code in codes
-    ]
-    upload = f"{INTAKE_API_PREFIX}/applications/{case.subject}/documents" if case else f"{INTAKE_API_PREFIX}/documents"
-    return {"type": "array", "format": "documents", "items": {"oneOf": options}, "upload": upload, **SCAN_LIMITS_SCHEMA}
-
-
-def _get_field_title_and_hint(word: DisplayNameWithHint, language: Language) -> dict[str, str]:
-    hint = {"description": getattr(word.hint, language)} if word.hint else {}
-    return {"title": getattr(word.title, language), **hint}
+    options = []
+    for code in codes:
+        option = DocumentOption(const=code, title=getattr(words[code].title, language), needed=code in required)
+        if hint := words[code].hint:
+            option["description"] = getattr(hint, language)
+        if code in conditional:
+            option["condition"] = get_display_name_for_code("typed-fields", "document-in-some-cases", language)
+        options.append(option)
+    return options

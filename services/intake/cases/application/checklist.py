@@ -15,6 +15,7 @@ from shared.procedure.form_fields import FormColumn
 from shared.procedure.format import ChecklistQuestion
 from shared.texts.languages import Language
 from shared.texts.paragraphs import format_paragraph_reference
+from shared.web.available_commands.fields import Option, choice_field, group_field
 from shared.web.available_commands.offer import CandidateCommand
 from shared.web.available_commands.typed_fields import describe_typed_field
 
@@ -41,13 +42,13 @@ def add_checklist_to_form(
     if not questions:
         return replace(offer, preset_fields={**offer.preset_fields, "checklist": {}, "checklist_note": None})
     fields = {question.code: _describe_question(question, language) for question in questions}
-    group = {"type": "object", "required": [*fields] if is_required else [], "properties": fields}
+    group = group_field(fields, required=[*fields], is_optional=not is_required)
     return replace(offer, schema={**offer.schema, "checklist": group})
 
 
 def _describe_question(question: ChecklistQuestion, language: Language) -> dict[str, Any]:
     """A question is a yes-no field whose answer the released route takes as a boolean."""
     field = describe_typed_field(FormColumn(code="question", type="yes-no", title=question.title), language)
-    options = [option | {"const": option["const"] == "true"} for option in field["oneOf"]]
-    hint = {"description": format_paragraph_reference(question.paragraph, language)} if question.paragraph else {}
-    return field | hint | {"type": "boolean", "oneOf": options}
+    options = [Option(const=option["const"] == "true", title=option["title"]) for option in field["oneOf"]]
+    hint = format_paragraph_reference(question.paragraph, language) if question.paragraph else None
+    return choice_field(options, value_type="boolean", title=field["title"], description=hint, typed=True)

@@ -7,6 +7,7 @@ from shared.procedure.act import RegulationEdition
 from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
 from shared.texts.texts import load_display_names
+from shared.web.available_commands.fields import checkbox_field
 from shared.web.household import needs_household_data
 
 
@@ -28,7 +29,8 @@ def build_data_consent_checkbox_schema(
     }
     household = ["household-answers"] if rows else ["household"] if has_household else []
     parts = ("operator", "purpose", "data", *household, "recipients", "period")
-    schema = {"type": "boolean", "description": "\n\n".join(texts[part].render(language, params) for part in parts)}
-    if has_household:
-        schema["title"] = texts["applicant-and-household" if at_counter else "own-and-household"].render(language, {})
-    return schema
+    title = texts["applicant-and-household" if at_counter else "own-and-household"]
+    return checkbox_field(
+        title=title.render(language, {}) if has_household else None,
+        description="\n\n".join(texts[part].render(language, params) for part in parts),
+    )

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 from datetime import datetime
-from typing import Any
 from uuid import UUID
 
 from services.intake.cases.application.commands import PaymentInput
@@ -14,14 +13,12 @@ from shared.contracts.personal import Personal
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import Refused
 from shared.tables.iban import parse_iban
+from shared.web.available_commands.fields import checkbox_field, group_field, text_field
 
-PAYMENT_FORM_SCHEMA: dict[str, Any] = {
-    "type": "object",
-    "properties": {"iban": {"type": "string", "maxLength": 64}, "cash": {"type": "boolean"}},
-}
+PAYMENT_FORM_SCHEMA = group_field({"iban": text_field(max_length=64), "cash": checkbox_field()})
 """JSON schema of the form field for a bank account or cash. The field is mandatory in forms but optional in the API."""
 EXAMPLE_PAYMENT = {"payment": {"cash": True}}
-ADDRESS_FORM_SCHEMA: dict[str, Any] = {"type": "string", "minLength": 1, "maxLength": 300}
+ADDRESS_FORM_SCHEMA = text_field(min_length=1, max_length=300)
 """JSON schema of the address field. Forms require it if the procedure has a home visit. In the API it is optional."""
 
 

@@ -7,8 +7,8 @@ from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.application.available_commands import (
     POWER_OF_ATTORNEY_DOCUMENT_CODE,
     build_application_form_schema,
-    build_documents_form_schema,
     get_settlement_names,
+    list_document_options,
     select_form_labels_for_applicant_kinds,
 )
 from services.intake.cases.application.body_rules import (
@@ -30,9 +30,10 @@ from shared.procedure.act import RegulationEdition
 from shared.procedure.display_names import get_display_names
 from shared.texts.commands import get_choice_titles
 from shared.texts.languages import Language
-from shared.web.available_commands.form import get_request_body_schema, prefill_schema_defaults
+from shared.web.available_commands.fields import HOUSEHOLD_SCHEMA, amend_field, documents_field, route_field, text_field
+from shared.web.available_commands.form import prefill_schema_defaults
 from shared.web.available_commands.offer import CandidateCommand
-from shared.web.household import HOUSEHOLD_SCHEMA, needs_household_data
+from shared.web.household import needs_household_data
 
 
 def list_start_application_commands(edition: RegulationEdition) -> Iterator[CandidateCommand]:
@@ -97,14 +98,13 @@ def _build_set_representative_command(draft: LoadedDraftApplication) -> Candidat
         "digest": content.compute_content_digest("representative"),
         "power_of_attorney": POWER_OF_ATTORNEY_DOCUMENT_CODE,
     }
-    field_schemas = get_request_body_schema(handlers.set_representative)["properties"]["representative"]
-    representative_schema = {**prefill_schema_defaults(field_schemas, content.representative), "required": []}
+    field = route_field(handlers.set_representative, "representative", is_optional=True)
     return CandidateCommand(
         "give-draft-representative",
         handlers.set_representative,
         path_params,
         preset,
-        schema={"representative": representative_schema},
+        schema={"representative": prefill_schema_defaults(field, content.representative)},
     )
 
 
@@ -115,20 +115,13 @@ def _build_applicant_details_command(
     email = None if caller.portal else account.get_visible_email(account.counter_scope)
     defaults = {"name": account.name and account.name.text, "email": email and email.text, "language": language}
     entered = draft.content.applicant or defaults | draft.content.suggested.get("applicant", {})
-    field_schemas = get_request_body_schema(handlers.set_applicant_details)["properties"]
-    schema = {
-        name: prefill_schema_defaults(field_schemas[name], entered.get(name))
-        for name in ("kind", "name", "phone", "email", "language")
-    }
     units, household = get_settlement_names(edition, language), needs_household_data(edition.procedure)
-    if units:
-        schema["unit"] = prefill_schema_defaults({"type": "string"}, entered.get("unit"))
-    address = ADDRESS_FORM_SCHEMA | ({} if does_procedure_include_home_visit(edition) else {"required": []})
-    schema["address"] = prefill_schema_defaults(address, entered.get("address"))
+    schema = {"unit": text_field()} if units else {}
+    schema["address"] = amend_field(ADDRESS_FORM_SCHEMA, is_optional=not does_procedure_include_home_visit(edition))
     if household:
-        schema["household"] = prefill_schema_defaults(HOUSEHOLD_SCHEMA, entered.get("household"))
+        schema["household"] = HOUSEHOLD_SCHEMA
     if pays := pays_money_to_applicant(edition.procedure):
-        schema["payment"] = prefill_schema_defaults(PAYMENT_FORM_SCHEMA, entered.get("payment"))
+        schema["payment"] = PAYMENT_FORM_SCHEMA
     return CandidateCommand(
         "give-own-data",
         handlers.set_applicant_details,
@@ -141,6 +134,7 @@ def _build_applicant_details_command(
         },
         choices={"kind": get_choice_titles(edition.procedure.applicants, language), "unit": units},
         schema=schema,
+        present_values=entered,
         body_rules={"properties": {"kind": {"enum": list(edition.procedure.applicants)}}},
         example=({"unit": next(iter(units))} if units else {}) | (EXAMPLE_PAYMENT if pays else {}),
         field_texts=select_form_labels_for_applicant_kinds(edition.procedure),
@@ -152,21 +146,15 @@ def _build_attach_documents_command(draft: LoadedDraftApplication, language: Lan
     edition, attached = draft.edition, draft.content.files
     codes = [document.code for document in list_documents_to_upload(draft.asked_documents)]
     missing = draft.content.find_incomplete_sections(draft.asked_documents).get("documents", [])
-    field_schemas = build_documents_form_schema(edition, language, codes, missing)
-    options = [
-        {**item, "there": item["const"] in attached, "files": attached.get(item["const"], ())}
-        for item in field_schemas["items"]["oneOf"]
-    ]
-    form = field_schemas | {
-        "items": {"oneOf": options},
-        "paper": False,
-        "appends": True,
-        "upload": f"{INTAKE_API_PREFIX}/drafts/{draft.id}/documents",
-    }
+    options = list_document_options(edition, language, codes, missing)
+    for option in options:
+        option["there"] = option["const"] in attached
+        option["files"] = attached.get(option["const"], ())
+    documents = documents_field(f"{INTAKE_API_PREFIX}/drafts/{draft.id}/documents", options, paper=False, appends=True)
     titles = get_display_names(edition).documents
     removable = {code: getattr(titles[code].title, language) for code in attached}
     preset: dict[str, Any] = {} if removable else {"removed": []}
-    removed_files = get_request_body_schema(handlers.update_documents)["properties"]["removed_files"]
+    removed_files = route_field(handlers.update_documents, "removed_files", part_of="documents", is_optional=True)
     path_params, choices = {"draft": draft.id}, {"removed": removable}
     rules = {
         "documents": build_documents_rules(edition.procedure),
@@ -178,7 +166,7 @@ def _build_attach_documents_command(draft: LoadedDraftApplication, language: Lan
         path_params,
         preset,
         choices,
-        schema={"documents": form, "removed_files": {**removed_files, "part_of": "documents", "required": []}},
+        schema={"documents": documents, "removed_files": removed_files},
         example={"documents": []},
         body_rules={"properties": rules},
     )

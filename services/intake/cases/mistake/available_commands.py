@@ -34,6 +34,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
 from shared.texts.texts import load_display_names
+from shared.web.available_commands.fields import amend_field, build_upload_url
 from shared.web.available_commands.offer import CandidateCommand
 
 
@@ -112,7 +113,6 @@ async def _build_register_again_command(
     edition = (await load_edition_in_force(work.store, case.registered.procedure, work.now)).edition
     receipt = case.format_local_time(case.registered.moments["receipt"])
     blank = build_register_application_command(edition, caller, receipt, language)
-    scans = {"copy_from": f"{INTAKE_API_PREFIX}/applications/{case.subject}/documents"}
     return CandidateCommand(
         "register-again",
         register_application,
@@ -122,8 +122,8 @@ async def _build_register_again_command(
         example=blank.example,
         schema={
             **blank.schema,
-            "receipt": blank.schema["receipt"] | {"default_is_now": False, "send_blank": True},
-            "documents": blank.schema["documents"] | scans,
+            "receipt": amend_field(blank.schema["receipt"], default_is_now=False, send_blank=True),
+            "documents": amend_field(blank.schema["documents"], copy_from=build_upload_url(case)),
         },
         present_values=_collect_values_to_prefill_registration(case, caller),
     )

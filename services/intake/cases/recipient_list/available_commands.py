@@ -8,6 +8,7 @@ from shared.case.case import Case
 from shared.case.money.payment_status import get_titles_of_reasons_to_stop_benefit
 from shared.texts.languages import Language
 from shared.web import table_uploads
+from shared.web.available_commands.fields import spreadsheet_field
 from shared.web.available_commands.offer import CandidateCommand
 
 EXAMPLE_IIN = "900101300017"
@@ -26,7 +27,7 @@ def list_commands_for_benefit_recipients(case: Case, language: Language) -> Iter
         api.upload_recipient_list,
         path_params,
         schema={
-            "table": table_uploads.build_spreadsheet_field_schema(template_url),
+            "table": spreadsheet_field(template_url),
             "same_people": table_uploads.CONFIRMED_IINS_FIELD_SCHEMA,
         },
     )

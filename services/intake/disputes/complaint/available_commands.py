@@ -1,10 +1,10 @@
 """The commands that a user may be offered about the complaints in a case."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import datetime
 from typing import Any, get_args
 
-from services.intake.access import INTAKE_API_PREFIX
 from services.intake.disputes.complaint import handlers
 from services.intake.disputes.complaint.subjects import list_subjects_allowed_for_new_complaint
 from shared.case.case import Case
@@ -12,12 +12,12 @@ from shared.case.disputes.complaints import CaseComplaint, describe_complaint_su
 from shared.case.money.reductions import list_standing_reductions
 from shared.case.people.representation import can_act_for_applicant
 from shared.contracts.complaints import ComplaintOutcome
-from shared.documents.scans import SCAN_LIMITS_SCHEMA
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.procedure.general_law import find_complaint_time_limits
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
+from shared.web.available_commands.fields import text_field, upload_field
 from shared.web.available_commands.offer import CandidateCommand
 
 
@@ -29,18 +29,22 @@ def list_complaint_commands(
     if (is_applicant or is_clerk) and find_complaint_time_limits(case.calendar.to_local_date(now)):
         yield from _iter_file_complaint_command(case, now, language, is_applicant)
     for complaint in list_complaints(case):
-        target = _build_common_command_arguments(case, complaint, language)
+        path = {"application": case.application, "complaint": complaint.id}
+        commands = []
         if is_applicant and complaint.is_open:
             preset = {"at": None, "scans": ()}
-            yield CandidateCommand("withdraw-complaint", handlers.withdraw_complaint, preset_fields=preset, **target)
+            commands.append(CandidateCommand("withdraw-complaint", handlers.withdraw_complaint, path, preset))
         if is_head and complaint.is_open:
-            summary = target["summary_values"] | {
-                "consequence": _get_complaint_form_label(f"effect-on-{complaint.about}", language)
-            }
-            arguments = target | {"summary_values": summary, "explain_any_refusal": True}
-            yield CandidateCommand("satisfy-complaint", handlers.satisfy_complaint, **arguments)
+            effect = {"consequence": _get_complaint_form_label(f"effect-on-{complaint.about}", language)}
+            satisfy = CandidateCommand(
+                "satisfy-complaint", handlers.satisfy_complaint, path, summary_values=effect, explain_any_refusal=True
+            )
+            commands.append(satisfy)
         if is_clerk and not is_applicant and complaint.outcome != "cancelled":
-            yield from _iter_clerk_commands(case, complaint, language)
+            commands += _iter_clerk_commands(case, complaint, language)
+        summary = {"complaint": complaint.number, "about": describe_complaint_subject(case, complaint, language)}
+        for command in commands:
+            yield replace(command, item=str(complaint.id), summary_values={**summary, **command.summary_values})
 
 
 def _iter_file_complaint_command(
@@ -52,93 +56,61 @@ def _iter_file_complaint_command(
     if not titles:
         return
     only = next(iter(titles)) if len(titles) == 1 else None
-    scans = _build_scan_upload_field_schema(
-        case, "applicant" if is_online else "complaint", language, is_needed=not is_online
-    )
-    form: dict[str, Any] = {
-        "path_params": {"application": case.application},
-        "preset_fields": ({"about": only} if only else {}) | ({"at": None} if is_online else {}),
-        "choices": {"about": titles},
-        "schema": {"scans": scans} | ({} if only else {"about": {"type": "string"}}),
-        "summary_values": {"about": titles[only]} if only else {},
-        "example": {"text": "–", "scans": []},
-    }
+    scans = _build_scans_field(case, "applicant" if is_online else "complaint", language, is_needed=not is_online)
+    presets = ({"about": only} if only else {}) | ({"at": None} if is_online else {})
     contestable = {grievance.contested for grievance in grievances}
     reductions = {
         str(one.id): one.describe(language) for one in list_standing_reductions(case) if one.id in contestable
     }
-    if len(reductions) > 1:
-        form["choices"]["reduction"] = reductions
-        form["present_values"] = {"reduction": next(iter(reductions))}
-    elif reductions:
-        form["preset_fields"]["reduction"] = next(iter(reductions))
-    else:
-        form["omitted_fields"] = ("reduction",)
-    if is_online:
-        yield CandidateCommand("complain", handlers.file_complaint, **form)
-    else:
-        yield CandidateCommand("register-complaint", handlers.file_complaint, **form)
+    first_reduction = {"reduction": next(iter(reductions), None)}
+    path = {"application": case.application}
+    yield replace(
+        CandidateCommand("complain", handlers.file_complaint, path)
+        if is_online
+        else CandidateCommand("register-complaint", handlers.file_complaint, path),
+        preset_fields=presets | first_reduction if len(reductions) == 1 else presets,
+        present_values=first_reduction,
+        omitted_fields=() if reductions else ("reduction",),
+        choices={"about": titles, "reduction": reductions},
+        schema={"scans": scans} | ({} if only else {"about": text_field()}),
+        summary_values={"about": titles[only]} if only else {},
+        example={"text": "–", "scans": []},
+    )
 
 
 def _iter_clerk_commands(case: Case, complaint: CaseComplaint, language: Language) -> Iterator[CandidateCommand]:
     """Yield the commands that a clerk can run on this complaint, in the order in which they are usually needed."""
-    target = _build_common_command_arguments(case, complaint, language)
-    decision = target | _build_decision_form_arguments(case, language)
+    path = {"application": case.application, "complaint": complaint.id}
     if not complaint.is_open:
         by_court = {"decided_by": "court"}
-        yield CandidateCommand(
-            "record-court-decision", handlers.record_complaint_decision, preset_fields=by_court, **decision
-        )
-        latest = target | {"path_params": target["path_params"] | {"ordinal": max(complaint.decisions_by_ordinal)}}
-        yield CandidateCommand("retract-complaint-decision", handlers.retract_complaint_decision, **latest)
+        record = CandidateCommand("record-court-decision", handlers.record_complaint_decision, path, by_court)
+        yield _add_decision_fields(record, case, language)
+        latest = path | {"ordinal": max(complaint.decisions_by_ordinal)}
+        yield CandidateCommand("retract-complaint-decision", handlers.retract_complaint_decision, latest)
         return
     if complaint.passed_on is None:
-        yield CandidateCommand("pass-complaint-on", handlers.pass_complaint_on, **target)
-    yield CandidateCommand("record-complaint-decision", handlers.record_complaint_decision, **decision)
+        yield CandidateCommand("pass-complaint-on", handlers.pass_complaint_on, path)
+    record = CandidateCommand("record-complaint-decision", handlers.record_complaint_decision, path)
+    yield _add_decision_fields(record, case, language)
     if complaint.extended is None:
-        yield CandidateCommand("extend-complaint", handlers.extend_complaint, **target)
-    schema = {"scans": _build_scan_upload_field_schema(case, "withdrawal", language, is_needed=False)}
-    yield CandidateCommand("record-complaint-withdrawal", handlers.withdraw_complaint, schema=schema, **target)
+        yield CandidateCommand("extend-complaint", handlers.extend_complaint, path)
+    schema = {"scans": _build_scans_field(case, "withdrawal", language, is_needed=False)}
+    yield CandidateCommand("record-complaint-withdrawal", handlers.withdraw_complaint, path, schema=schema)
 
 
-def _build_common_command_arguments(case: Case, complaint: CaseComplaint, language: Language) -> dict[str, Any]:
-    """Return the `CandidateCommand` arguments that all commands on this complaint share."""
-    return {
-        "path_params": {"application": case.application, "complaint": complaint.id},
-        "item": str(complaint.id),
-        "summary_values": {
-            "complaint": complaint.number,
-            "about": describe_complaint_subject(case, complaint, language),
-        },
-    }
+def _add_decision_fields(command: CandidateCommand, case: Case, language: Language) -> CandidateCommand:
+    deciders = {decider: _get_complaint_form_label(f"by-{decider}", language) for decider in ("higher-body", "court")}
+    outcomes = {outcome: _get_complaint_form_label(outcome, language) for outcome in get_args(ComplaintOutcome)}
+    return replace(
+        command,
+        choices={"decided_by": deciders, "outcome": outcomes},
+        schema={"scans": _build_scans_field(case, "decision", language, is_needed=True)},
+        example={"scans": ["0" * 64]},
+    )
 
 
-def _build_decision_form_arguments(case: Case, language: Language) -> dict[str, Any]:
-    return {
-        "choices": {
-            "decided_by": {
-                decider: _get_complaint_form_label(f"by-{decider}", language) for decider in ("higher-body", "court")
-            },
-            "outcome": {
-                outcome: _get_complaint_form_label(outcome, language) for outcome in get_args(ComplaintOutcome)
-            },
-        },
-        "schema": {"scans": _build_scan_upload_field_schema(case, "decision", language, is_needed=True)},
-        "example": {"scans": ["0" * 64]},
-    }
-
-
-def _build_scan_upload_field_schema(case: Case, of: str, language: Language, *, is_needed: bool) -> dict[str, Any]:
-    option = {"const": "scan", "title": _get_complaint_form_label(f"scans-of-{of}", language), "needed": is_needed}
-    return {
-        "type": "array",
-        "format": "documents",
-        "items": {"oneOf": [option]},
-        "upload": f"{INTAKE_API_PREFIX}/applications/{case.subject}/documents",
-        "paper": False,
-        "digests": True,
-        **SCAN_LIMITS_SCHEMA,
-    }
+def _build_scans_field(case: Case, of: str, language: Language, *, is_needed: bool) -> dict[str, Any]:
+    return upload_field(case, "scan", _get_complaint_form_label(f"scans-of-{of}", language), is_needed=is_needed)
 
 
 def _get_complaint_form_label(code: str, language: Language) -> str:

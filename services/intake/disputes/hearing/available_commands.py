@@ -7,16 +7,15 @@ from collections.abc import Iterator
 from datetime import datetime
 from typing import Any
 
-from services.intake.access import INTAKE_API_PREFIX
 from services.intake.disputes.hearing import handlers
 from shared.case.case import Case
 from shared.case.disputes.hearing import find_latest_hearing
 from shared.case.disputes.reduction import find_open_hearing_on_grant
 from shared.case.people.representation import can_act_for_applicant
-from shared.documents.scans import SCAN_LIMITS_SCHEMA
 from shared.identity.tokens import Caller
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
+from shared.web.available_commands.fields import upload_field
 from shared.web.available_commands.hearing import RefusalAnnouncementCommands
 from shared.web.available_commands.offer import CandidateCommand
 
@@ -54,13 +53,4 @@ def build_announce_refusal_commands(case: Case) -> RefusalAnnouncementCommands:
 
 def _build_scan_upload_field_schema(case: Case, language: Language, *, is_required: bool) -> dict[str, Any]:
     title = get_display_name_for_code("hearing", "signed-paper" if is_required else "files", language)
-    schema = {
-        "type": "array",
-        "format": "documents",
-        "digests": True,
-        "paper": False,
-        "items": {"oneOf": [{"const": "files", "title": title, "needed": is_required}]},
-        "upload": f"{INTAKE_API_PREFIX}/applications/{case.subject}/documents",
-        **SCAN_LIMITS_SCHEMA,
-    }
-    return {"scans": schema if is_required else schema | {"required": []}}
+    return {"scans": upload_field(case, "files", title, is_needed=is_required, is_optional=not is_required)}

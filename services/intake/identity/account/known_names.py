@@ -16,13 +16,14 @@ from shared.identity.names import can_be_same_person
 from shared.identity.number import is_bin
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import raise_combined_request_errors
+from shared.web.available_commands.fields import checkbox_field
 
 _OUTCOMES_OF_UNTRUSTED_RECIPIENT_LISTS = ("withdrawn", "refused")
 """The case outcomes after which a list of recipients is no longer trusted as a source of people's names.
 
 Wrong names may be the reason why the list was withdrawn or refused.
 """
-NAME_CONFIRMATION_FIELD_SCHEMA = {"type": "boolean", "required": [], "shown_after": NameDiffersInForm.code()}
+NAME_CONFIRMATION_FIELD_SCHEMA = checkbox_field(is_optional=True, shown_after=NameDiffersInForm)
 """The form schema of the checkbox `same_person`, which confirms that a differing name belongs to the same person.
 
 A page hides the checkbox and sends false until the request fails with NameDiffersInForm.

@@ -20,8 +20,9 @@ from shared.procedure.act import RegulationEdition
 from shared.texts.commands import get_choice_titles
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
+from shared.web.available_commands.fields import Option, choice_field, list_field, spreadsheet_field
 from shared.web.available_commands.offer import CandidateCommand
-from shared.web.table_uploads import CONFIRMED_IINS_FIELD_SCHEMA, build_spreadsheet_field_schema
+from shared.web.table_uploads import CONFIRMED_IINS_FIELD_SCHEMA
 
 INSTALLATION_WIDE_ROLE_GRANTS = tuple(
     AccountRoleGrant(role=role) for role in (Role.OPERATOR, Role.AUDITOR, Role.EVALUATOR)
@@ -33,16 +34,16 @@ EVALUATED_STATE_BODIES_URL = "/api/scoring/v1/bodies"
 
 def build_command_to_create_account(editions: Iterable[RegulationEdition], language: Language) -> CandidateCommand:
     editions = list(editions)
-    grants_schema = _build_role_selection_schema(
+    role = _build_role_choice(
         [*list_required_staff_positions(editions), *INSTALLATION_WIDE_ROLE_GRANTS], editions, language
     )
     preset = {"password": None, "must_be_new": True}
-    return CandidateCommand("open-account", accounts.open_account, {}, preset, schema={"grants": grants_schema})
+    return CandidateCommand("open-account", accounts.open_account, {}, preset, schema={"grants": list_field(role)})
 
 
 def build_import_staff_command() -> CandidateCommand:
     schema = {
-        "file": build_spreadsheet_field_schema(f"{importing.router.prefix}/template.xlsx"),
+        "file": spreadsheet_field(f"{importing.router.prefix}/template.xlsx"),
         "same_people": CONFIRMED_IINS_FIELD_SCHEMA,
     }
     return CandidateCommand("import-staff", importing.import_staff_table, {}, schema=schema)
@@ -94,21 +95,19 @@ def _build_set_roles_command(
             ]
         )
     )
+    role = _build_role_choice(selectable, editions, language)
     example_grants = next(([*held, grant] for grant in selectable if grant not in held), [])
     return CandidateCommand(
         "hold-roles",
         handlers.replace_roles,
         path_params,
-        schema={
-            "grants": _build_role_selection_schema(selectable, editions, language)
-            | {"default": _serialize_role_grants(held)}
-        },
+        schema={"grants": list_field(role, default=_serialize_role_grants(held))},
         example={"grants": _serialize_role_grants(example_grants)},
         version=account.version,
     )
 
 
-def _build_role_selection_schema(
+def _build_role_choice(
     grants: Iterable[AccountRoleGrant], editions: Iterable[RegulationEdition], language: Language
 ) -> dict[str, Any]:
     """Return the form schema for choosing roles, grouped by the organisation at which they are held.
@@ -117,7 +116,7 @@ def _build_role_selection_schema(
     """
     scope_titles = build_provider_and_office_titles(editions)
 
-    def build_role_option(grant: AccountRoleGrant) -> dict[str, Any]:
+    def build_role_option(grant: AccountRoleGrant) -> Option:
         scope_title = scope_titles.get(grant.provider or "")
         group = (
             getattr(scope_title, language)
@@ -130,14 +129,8 @@ def _build_role_selection_schema(
             "group": group,
         }
 
-    return {
-        "type": "array",
-        "items": {
-            "type": "object",
-            "oneOf": [build_role_option(g) for g in grants],
-            "options": f"{EVALUATED_STATE_BODIES_URL}/roles",
-        },
-    }
+    options = map(build_role_option, grants)
+    return choice_field(options, value_type="object", more_options_url=f"{EVALUATED_STATE_BODIES_URL}/roles")
 
 
 def _serialize_role_grants(grants: Iterable[AccountRoleGrant]) -> list[dict[str, Any]]:

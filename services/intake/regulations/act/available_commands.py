@@ -20,7 +20,7 @@ from shared.procedure.display_names import get_display_names
 from shared.procedure.figures import OperatorEnteredReferenceAmounts, get_reference_amount_title
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
-from shared.web.available_commands.form import get_request_body_schema
+from shared.web.available_commands.fields import checkbox_field, group_field, list_field, route_field, text_field
 from shared.web.available_commands.offer import CandidateCommand
 
 ACT_COPY_FORM_FIELD_DEFAULTS: dict[str, Any] = {
@@ -57,8 +57,8 @@ def list_available_commands(
             {"figure": code},
             item=code,
             schema={
-                "since": {"type": "string", "format": "date", "default": since.isoformat()},
-                "change_confirmed": {"type": "boolean", "required": [], "shown_after": LargeChangeOfFigure.code()},
+                "since": text_field(format="date", default=since.isoformat()),
+                "change_confirmed": checkbox_field(is_optional=True, shown_after=LargeChangeOfFigure),
             },
             summary_values={
                 "figure": get_reference_amount_title(code),
@@ -98,7 +98,7 @@ def _build_announce_application_period_command(
         | ({} if procedure.awards_sum else {"tenge": None}),
         choices={"instead": upcoming},
         example=period | ({"tenge": "1"} if procedure.requires_budget_per_call else {}),
-        schema={"tenge": {"type": "string"}} if procedure.requires_budget_per_call and not upcoming else {},
+        schema={"tenge": text_field()} if procedure.requires_budget_per_call and not upcoming else {},
     )
 
 
@@ -123,7 +123,7 @@ def _build_copy_act_for_region_command(
         },
         # This act already exists, so a dry run writes nothing.
         example={"code": act} | ({"since": edition.act.in_force.since.isoformat()} if edition.act.template else {}),
-        schema=schemas | {"policies": {"type": "array", "default": [*RECOMMENDED_POLICIES]}},
+        schema=schemas | {"policies": list_field(default=[*RECOMMENDED_POLICIES])},
     )
 
 
@@ -132,15 +132,14 @@ def _build_optional_fields_of_act_copy_form(act: LegalAct, has_others: bool, lan
 
     These are the fields of the `CopyLegalActForRegion` request that apply only to some acts.
     """
-    fields = get_request_body_schema(handlers.adapt_act_for_region)["properties"]
     offices = {
-        code: fields["name"] | {"title": getattr(office.title, language)}
+        code: route_field(handlers.adapt_act_for_region, "name", title=getattr(office.title, language))
         for code, office in act.offices.items()
         if not office.per_unit
     }
     schemas = {
-        "also": has_others and fields["also"],
-        "units": act.units and fields["units"],
-        "offices": offices and {"type": "object", "properties": offices, "required": [*offices]},
+        "also": has_others and route_field(handlers.adapt_act_for_region, "also"),
+        "units": act.units and route_field(handlers.adapt_act_for_region, "units"),
+        "offices": offices and group_field(offices, required=[*offices]),
     }
     return {name: schema for name, schema in schemas.items() if schema}

@@ -8,6 +8,7 @@ from shared.procedure.field_conditions import FieldConditions
 from shared.procedure.format import Procedure
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
+from shared.web.available_commands.fields import Option, choice_field, group_field
 from shared.web.available_commands.typed_fields import TypedForm
 
 
@@ -32,7 +33,7 @@ def build_estimate_form(edition: RegulationEdition, language: Language) -> dict[
     conditions = FieldConditions(edition, {None, *procedure.steps})
     properties = {"answers": TypedForm(conditions, language, only=codes).build_group("heading-of-estimate")}
     if procedure.gives and any(benefit.when is None for benefit in procedure.gives.what[:-1]):
-        options = [{"const": one.code, "title": getattr(one.title, language)} for one in procedure.gives.what]
+        options = [Option(const=one.code, title=getattr(one.title, language)) for one in procedure.gives.what]
         title = get_display_name_for_code("typed-fields", "benefit-of-estimate", language)
-        properties = {"what": {"type": "string", "title": title, "oneOf": options}, **properties}
-    return {"type": "object", "required": list(properties), "properties": properties}
+        properties = {"what": choice_field(options, title=title), **properties}
+    return group_field(properties, required=list(properties))
