@@ -98,6 +98,24 @@ def test_exemption_matches_a_real_command_that_is_not_listed(pattern: str) -> No
     assert not offered & set(endpoints)
 
 
+MODULES_THAT_WRITE_SCHEMAS = {
+    *(f"shared.web.available_commands.{name}" for name in ("fields", "form", "body_schema", "schemas")),
+    "services.intake.cases.application.body_rules",
+}
+
+
+def test_form_fields_come_from_the_builders() -> None:
+    """Use shared/web/available_commands/fields.py, because mypy cannot check the keywords of a dictionary."""
+    literals = [
+        f"{source}:{number}"
+        for source in list_sources("services", "shared", containing="shared.web.available_commands")
+        if source.module not in MODULES_THAT_WRITE_SCHEMAS
+        for number, line in enumerate(source.text.splitlines(), 1)
+        if re.search(r'"type": "\w+"', line)
+    ]
+    assert literals == []
+
+
 def field_names(schema: dict[str, Any]) -> Iterator[str]:
     for name, inner in schema.get("properties", {}).items():
         if name in FIELDS_WITH_OWN_PAGE:
