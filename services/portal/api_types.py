@@ -473,6 +473,7 @@ class OpenStepResponse(TypedDict):
     kind: Literal["register", "assign", "check", "send", "bring", "examine", "pass-on", "inquire", "report", "compute-income", "convene", "sit", "decide", "draw-protocol", "sign-protocol", "approve-protocol", "determine", "pay", "prepare-result", "sign-result", "register-result", "issue", "sign-contract", "notify"]
     action: str
     title: str
+    step_title: str
     role: Literal["applicant", "representative", "chancellery", "head", "executor", "institute-head", "institute-expert", "secretary", "member", "chair", "financial-agency", "site-commission", "district-department", "registry-officer", "evaluator", "evaluated-body", "reporter", "operator", "auditor", "system", "agency", "payer"]
     role_name: str
     paragraph: str | None
@@ -950,6 +951,7 @@ class BudgetYearResponse(TypedDict):
 class ProviderBudgetsResponse(TypedDict):
     provider: str
     title: str
+    short_title: str
     is_required: bool
     is_active: bool
     grants_this_year: bool
@@ -1265,6 +1267,7 @@ class OrderOutcomesResponse(TypedDict):
 class PayerTotalsResponse(TypedDict):
     provider: str
     title: str
+    short_title: str
     due: str
     payable: str
     owed: str
@@ -1293,6 +1296,7 @@ class ContradictedReturnResponse(TypedDict):
 class PaymentsOverviewResponse(TypedDict):
     provider: str
     title: str
+    short_title: str
     due: str
     payable: str
     owed: str

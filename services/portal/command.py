@@ -221,6 +221,11 @@ async def _fetch_subject_of_command_form(
         return {"sitting": sitting, "table": {}}
     if "act" in params:
         return await _fetch_public_service_for_form(visit, params["act"], params["procedure"])
+    if "entitlement" in params:
+        benefit = await visit.api.read(
+            "/api/commission/v1/entitlements/{entitlement}", entitlement=params["entitlement"]
+        )
+        return {"recipient": benefit}
     if "draft" in params and offer["papers"]:
         return {"draft": await visit.api.read("/api/intake/v1/drafts/{draft}", draft=params["draft"])}
     return {}

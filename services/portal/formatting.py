@@ -25,9 +25,6 @@ DEFAULT_TIME_ZONE = ZoneInfo("Asia/Almaty")
 DATE_WITH_YEAR_FORMATS = {"kk": "y\u202f'ж.' d MMMM", "ru": "d MMMM y", "en": "d MMMM y"}
 EARLIEST_CLOSING_TIME = "18:00"
 """A deadline from this time on is taken for the end of the working day."""
-LEGAL_FORM_PATTERN = re.compile(
-    r'(?:[\w ]*(?:учреждение|institution) )?[«“"]([^«“"]+)[»”"](?: [\w ]*мекемесі)?', re.IGNORECASE
-)
 MAX_CACHED_FORMATTED_VALUES = 2048
 """Babel formats slowly, and pages repeat the same few dates and numbers."""
 
@@ -126,10 +123,7 @@ class PageFormatter:
         return self.format_day_and_time(text) if has_time else self.format_relative_date(text)
 
     def format_office(self, names: object) -> str:
-        """Return an office's name without its legal form, such as «Государственное учреждение»."""
-        name = self.localise(names)
-        quoted = LEGAL_FORM_PATTERN.fullmatch(name)
-        return quoted[1] if quoted else name[:1].upper() + name[1:]
+        return self.capitalise_first_letter(self.localise(names))
 
     def format_day_and_time_capitalised(self, text: str) -> str:
         """Format a date and time with a capital first letter, for use at the start of a line."""

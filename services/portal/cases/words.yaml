@@ -209,7 +209,6 @@ result-mail-failed: {kk: "Нәтижені электрондық поштаға
 case-my-application: {kk: "Өтініш және құжаттар", ru: "Заявление и документы", en: "Application and documents"}
 way-done: {kk: "Орындалған қадамдар: {0}", ru: "Пройдено шагов: {0}", en: "Steps done: {0}"}
 way-ahead: {kk: "Алдағы қадамдар: {0}", ru: "Шагов впереди: {0}", en: "Steps ahead: {0}"}
-case-next-step: {kk: "Келесі қадам", ru: "Следующий шаг", en: "Next step"}
 
 known-find: {kk: "Бұрынғы істерін тексеру", ru: "Проверить прежние дела", en: "Check for earlier cases"}
 known-use: {kk: "Осы деректерді қою", ru: "Подставить эти данные", en: "Fill in these details"}

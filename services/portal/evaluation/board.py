@@ -96,7 +96,11 @@ async def board_page(visit: PortalRequestContext) -> Response:
     bodies, next_offset = paginate(visit, bodies, STATE_BODIES_PER_PAGE)
     titles = {code: name.render(visit.language, {}) for code, name in load_display_names("awaited").items()}
     titles = {NOT_BEGUN: visit.translate("sheet-not-begun"), **titles}
-    batches = {name: sum(counts[step] for step in steps) for name, steps in STEPS_BY_BATCH.items()}
+    batches = {
+        name: sum(counts[step] for step in steps)
+        for name, steps in STEPS_BY_BATCH.items()
+        if not awaits or awaits in steps
+    }
     return visit.render_page(
         "evaluation/board.html",
         board=board,

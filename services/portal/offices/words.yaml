@@ -613,3 +613,4 @@ import-paid: {kk: "төленгені {0}", ru: "выплачено {0}", en: "p
 import-paid-through: {kk: "төленген соңғы ай: {0}", ru: "последний выплаченный месяц: {0}", en: "paid through {0}"}
 figures-missing: {kk: "Көрсеткіштер енгізілмеген", ru: "Не введены показатели", en: "Figures are missing"}
 budgets-required: {kk: "Бюджетсіз тағайындау мүмкін емес", ru: "Без бюджета нельзя назначать", en: "No grants without a budget"}
+bodies-formed: {kk: "Құрылған", ru: "Созданы", en: "Formed"}

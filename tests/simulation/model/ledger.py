@@ -464,7 +464,7 @@ class Ledger:
             )
             share = Chain(whole.kind, person, whole.received, whole.added_mci, [decision])
             was_granted = any(name[0] == fact.case[0] and name.endswith(f" {person}") for name in self.chains)
-            if not (was_granted or self.build_decider(share).is_taken(decision, ONCE)):
+            if not (was_granted or self.build_decider(replace(share, decisions=[])).is_taken(decision, ONCE)):
                 self.chains[f"{fact.case} {person}"] = share
 
     def recalculate_list(self, fact: Fact) -> None:

@@ -4,12 +4,14 @@ Each case has its own `Entitlement`, so every stop and every change of account i
 """
 
 from collections.abc import AsyncIterator, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
 from uuid import UUID
 
+from services.commission.benefits.entitlement.case_balance import CaseBalance
+from services.commission.benefits.entitlement.chain_balance import balance_chain
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.monthly_sums import total
 from services.commission.benefits.entitlement.payee import get_payee, list_payment_details_changes
@@ -49,16 +51,18 @@ class BenefitChain:
         return [entitlement for _, entitlement in self.grants]
 
     def was_paid_in_full_by(self, day: date) -> bool:
-        """Return whether the chain gives a one-time sum, and had paid all of it by this day, whatever it sent later."""
-        payments = [payment for entitlement in self.entitlements for payment in entitlement.unreturned_payments]
-        if not payments or self.entitlements[-1].gives.every or self.entitlements[-1].balance.unpaid:
-            return False
-        paid = sum(self._sum_paid_by(day, entitlement) for entitlement in self.entitlements)
-        return paid >= total(self.entitlements[-1].granted_sums)
+        """Return whether the chain gives a one-time sum, and had paid all of it by this day, whatever it sent later.
 
-    def _sum_paid_by(self, day: date, entitlement: Entitlement) -> Decimal:
+        Another stop does not change the answer, although it keeps an earlier case's money from counting for the successor.
+        """
+        if not any(one.unreturned_payments for one in self.entitlements) or self.entitlements[-1].gives.every:
+            return False
+        balances = balance_chain([replace(one.balance, stopped_since=None, stopped={}) for one in self.entitlements])
+        paid = sum(self._sum_paid_by(day, *pair) for pair in zip(self.entitlements, balances, strict=True))
+        return not balances[-1].unpaid and paid >= total(balances[-1].granted)
+
+    def _sum_paid_by(self, day: date, entitlement: Entitlement, balance: CaseBalance) -> Decimal:
         """Neither a refund nor money beyond the grant counts."""
-        balance = entitlement.balance
         later = [one for one in entitlement.unreturned_payments if self.case.calendar.to_local_date(one.at) > day]
         return total(balance.paid) - max(sum(one.sum - one.refund for one in later), total(balance.beyond_grant))
 

@@ -8,6 +8,7 @@ from shared.case.loading import load_regulation_editions
 from shared.case.money.payment_details import pays_by_contract
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.basics import TrilingualName
+from shared.procedure.display_names import get_display_names
 from shared.refusal import NotFound
 
 REGULATION_EDITION_DIGESTS_SQL = "select subject from events where type = 'EditionPublished' order by at desc, subject"
@@ -23,6 +24,7 @@ class PayingProvider:
 
     code: str
     title: TrilingualName
+    short_title: TrilingualName
     zone: ZoneInfo
     today: date
     stop_grounds: dict[str, TrilingualName] = field(default_factory=dict)
@@ -52,7 +54,8 @@ async def load_payers(work: UnitOfWork) -> dict[str, PayingProvider]:
     editions = (editions_by_digest[digest].edition for digest in digests)
     for edition in sorted(editions, key=lambda one: one.procedure.gives is None):  # payers of benefits come first
         gives, provider, zone = edition.procedure.gives, edition.procedure.provider, ZoneInfo(edition.act.zone)
-        new = PayingProvider(provider.code, provider.title, zone, work.now.astimezone(zone).date())
+        short_title = get_display_names(edition).provider
+        new = PayingProvider(provider.code, provider.title, short_title, zone, work.now.astimezone(zone).date())
         if pays_by_contract(edition.procedure):
             payers_by_code.setdefault(provider.code, new)
         if gives and any(what.count_stated_amounts() for what in gives.what):

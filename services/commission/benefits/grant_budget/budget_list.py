@@ -11,6 +11,7 @@ from shared.case.loading import load_regulation_edition_contents
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.act import RegulationEdition
 from shared.procedure.basics import TrilingualName
+from shared.procedure.display_names import get_display_names
 from shared.procedure.expiry import list_unexpired_editions
 from shared.texts.languages import Language
 
@@ -26,6 +27,7 @@ class GrantingProvider:
 
     code: str
     title: TrilingualName
+    short_title: TrilingualName
     zone: ZoneInfo
     years: tuple[int, int]
     is_required: bool
@@ -65,6 +67,7 @@ def _build_granting_provider(
     return GrantingProvider(
         provider.code,
         provider.title,
+        get_display_names(editions[-1]).provider,
         zone,
         (year, year + 1),
         is_required=any(map(_requires_budget, editions)),
@@ -83,6 +86,7 @@ async def build_provider_budgets_response(
     return ProviderBudgetsResponse(
         provider=holder.code,
         title=getattr(holder.title, language),
+        short_title=getattr(holder.short_title, language),
         is_required=holder.is_required,
         is_active=holder.first_year is not None,
         grants_this_year=holder.first_year is not None and holder.first_year <= holder.years[0],

@@ -39,6 +39,7 @@ class ProviderBudgetsResponse(BaseModel):
 
     provider: str
     title: str
+    short_title: str
     is_required: bool = Field(description="True if a benefit cannot be granted without a budget")
     is_active: bool = Field(description="True if an act under which it grants money has not expired")
     grants_this_year: bool = Field(description="True if such an act is in force, or takes effect later this year")

@@ -197,7 +197,7 @@ def _add_benefit_fields(grant: CandidateCommand, case: Case, language: Language)
     if gives is None or not is_benefit_chosen_by_official(case):
         return replace(grant, preset_fields={"what": None, "count": None, **presets})
     up_to = [what.up_to for what in gives.what]
-    if not case.procedure.body:
+    if not case.procedure.body:  # The released form of an imported case leaves this check to the route.
         grant = replace(grant, required_fields=("what", "count") if all(up_to) else ("what",))
     if up_to == [False]:
         return replace(grant, preset_fields={"what": gives.what[0].code, "count": None, **presets})

@@ -65,6 +65,7 @@ async def _count_open_payments(work: UnitOfWork, payer: PayingProvider, year: in
     return OpenPayments(
         provider=payer.code,
         title=getattr(payer.title, language),
+        short_title=getattr(payer.short_title, language),
         benefits=totals["due"] + totals["goods"],
         held=totals["unbanked"] + totals["returned"],
         contracts=sum((await count_contract_tasks(work.store, payer.code)).values()),

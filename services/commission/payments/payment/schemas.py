@@ -60,6 +60,7 @@ class PayerTotalsResponse(BaseModel):
 
     provider: str
     title: str
+    short_title: str
     due: str = Field(examples=["636300.00"])
     payable: str
     owed: str
@@ -197,6 +198,7 @@ async def build_payment_totals_response(
     return PayerTotalsResponse(
         provider=payer.code,
         title=getattr(payer.title, language),
+        short_title=getattr(payer.short_title, language),
         due=f"{totals['sum']:.2f}",
         payable=f"{totals['payable_sum']:.2f}",
         owed=f"{totals['owed']:.2f}",

@@ -97,7 +97,7 @@ def _iter_budget_lines(visit: PortalRequestContext, money: NewYearMoney, year: i
         )
         has_form = visit.holds_role("head", budget["provider"]) and not budget["is_set"]
         href = f"{page}/set-budget?item={year}" if has_form else page
-        yield Line(say.translate(name, year), budget["title"], "head", href, is_open)
+        yield Line(say.translate(name, year), budget["short_title"], "head", href, is_open)
 
 
 def _build_expiring_line(visit: PortalRequestContext, counts: ExpiringBenefitCounts, period: dict[str, str]) -> Line:
@@ -117,4 +117,4 @@ def _iter_payment_lines(visit: PortalRequestContext, money: NewYearMoney, year: 
         parts = [say.translate(f"new-year-open-{name}", count, year - 1) for name, count in counts.items() if count]
         title = say.capitalise_first_letter("; ".join(parts) or say.translate("new-year-all-paid", year - 1))
         href = f"/payments/{payer['provider']}" if payer["provider"] in visit.provider_codes else None
-        yield Line(title, payer["title"], "executor", href, is_open=bool(parts))
+        yield Line(title, payer["short_title"], "executor", href, is_open=bool(parts))

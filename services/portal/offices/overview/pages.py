@@ -171,7 +171,12 @@ async def _fetch_budget(
         payments := await none_if_refused_or_down(read("/api/commission/v1/payments/{provider}", provider=provider))
     ) is None:
         return None
-    entry: dict[str, object] = {"provider": provider, "title": payments["title"], "year": year, "amounts": None}
+    entry: dict[str, object] = {
+        "provider": provider,
+        "short_title": payments["short_title"],
+        "year": year,
+        "amounts": None,
+    }
     if amounts := payments["budgets"].get(year):
         proposed = next((line["proposed"] for line in running["by_provider"] if line["key"] == provider), None) or "0"
         after_decisions = Decimal(amounts["left"]) - Decimal(proposed)

@@ -65,9 +65,7 @@ class CaseProgressHighlighter:
         return [d for d in self.state["deadlines"] if d["action"] == box.action and d["running"] == running]
 
     def _format_date_of_latest_step(self, steps: Sequence[CaseStepState]) -> str:
-        return self.say.format_numeric_date(
-            max((step["at"] for step in steps if step["at"]), key=datetime.fromisoformat)
-        )
+        return self.say.format_date(max((step["at"] for step in steps if step["at"]), key=datetime.fromisoformat))
 
     def _build_box_highlight(self, box: Node) -> Mark | None:
         """Return the highlight for one box of the diagram, or None if it needs none.
@@ -107,7 +105,7 @@ class CaseProgressHighlighter:
         if "reopened" in self.state and set(box.steps) & set(self.state["reopened"]):
             notes.append(self.say.translate("diagram-again"))
         if "pauses" in self.state and (pause := next(filter(self._is_current_pause, self.state["pauses"]), None)):
-            notes.append(self.say.translate("diagram-paused", self.say.format_numeric_date(pause["end"])))
+            notes.append(self.say.translate("diagram-paused", self.say.format_date(pause["end"])))
         if overdue := self._find_overdue_deadline(box):
             return Mark("overdue", (self._describe_deadline("diagram-due-was", overdue), *notes))
         due: list[Deadline] = [
@@ -136,17 +134,17 @@ class CaseProgressHighlighter:
         return self.say.now is not None and start <= datetime.fromisoformat(self.say.now) < end
 
     def _describe_deadline(self, text_key: str, deadline: Deadline) -> str:
-        return self.say.translate(text_key, self.say.format_numeric_date(deadline["due"] or ""))
+        return self.say.translate(text_key, self.say.format_date(deadline["due"] or ""))
 
     def _build_end_node_highlight(self, node: Node) -> Mark | None:
         ending = self.state["path"]["ending"]
         if ending is None or node.code != f"end_{ending['number']}":
             return None
-        notes = [self.say.format_numeric_date(ending["at"])]
+        notes = [self.say.format_date(ending["at"])]
         if (
             "succession" in self.state
             and self.state["succession"]
             and (cancelled := self.state["succession"].get("cancelled"))
         ):
-            notes.append(self.say.translate("diagram-cancelled", self.say.format_numeric_date(cancelled["at"])))
+            notes.append(self.say.translate("diagram-cancelled", self.say.format_date(cancelled["at"])))
         return Mark("refused" if node.kind == "refusal" else "done", tuple(notes))

@@ -1,0 +1,14 @@
+# A one-time sum was paid before the death. A claim that is later quashed must not leave it stopped for that death.
+- {do: register, at: counter direct, enter: {applicant.number: person-1, project.title: A}, name: A}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: draw-pay-list, at: payments}
+- {do: wait, enter: {days: 37}}
+- {do: complain, by: applicant, at: intake A}
+- {do: satisfy-complaint, at: intake A}
+- {do: grant-service, at: commission A2}
+- {do: notify, at: notification A2}
+- {do: stop-payments, at: benefit A2, enter: {ground: unreliable-data, since: day+0}}
+- {do: tell-circumstance, at: payments, enter: {number: person-1, ground: death, since: day+0}}
+- {do: complain, by: applicant, at: intake A2}
+- {do: satisfy-complaint, at: intake A2}
