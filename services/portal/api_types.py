@@ -1220,6 +1220,7 @@ class UnbankedPeopleResponse(TypedDict):
 class NewYearBudget(TypedDict):
     provider: str
     title: str
+    short_title: str
     is_set: bool
     is_required: bool
 
@@ -1228,6 +1229,7 @@ class NewYearBudget(TypedDict):
 class OpenPayments(TypedDict):
     provider: str
     title: str
+    short_title: str
     benefits: int
     held: int
     contracts: int

@@ -43,8 +43,8 @@ CHECK_MARKUP_JS = f"""async ([markup, axeOptions]) => {{
 }}"""
 MEASURE_CASE_JS = f"""markup => {{
   ({SHOW_MARKUP_JS})(markup);
-  const status = document.querySelector('section.now .next-step')
-    ?? document.querySelector(':is(.complaint, section.now) h2');
+  const status = document.querySelector('#nothing-needed')
+    ?? document.querySelector(':is([data-complaint], section.now) h2');
   return [status.getBoundingClientRect().bottom, document.documentElement.scrollHeight];
 }}"""
 
@@ -93,7 +93,7 @@ class LayoutChecker:
 
 def assert_page_is_small(page: PlainPage) -> None:
     """Check the size of a page, both as it is sent and after it is decompressed."""
-    response, agenda_items = page.response, len(page.select("form.results tbody"))
+    response, agenda_items = page.response, len(page.select("#results tbody"))
     size, limit = len(response.content), max(MAX_PAGE_BYTES, agenda_items * MAX_AGENDA_ITEM_BYTES)
     assert response.num_bytes_downloaded <= MAX_TRANSFERRED_BYTES, (response.url, response.num_bytes_downloaded)
     assert size < limit, (response.url, size)

@@ -365,7 +365,7 @@ async def test_queue_says_a_step_once_per_group_and_lists_escalated_tasks_last()
 async def test_queue_links_to_the_questions_that_await_an_answer():
     api, _ = stub_api(work=queue_page(), waiting=403, sittings=403, counts={"all": 2})
     text = (await portal_browser(api, session=fake_token(role="chancellery")).get("/work?lang=ru")).text
-    assert 'href="/cases?unanswered=true"><small>Ждут ответа</small> <b>2 заявителя<' in text
+    assert 'href="/cases?unanswered=true">Ждут ответа <b>2 заявителя<' in text
 
 
 async def test_assignee_is_shown_only_on_other_peoples_tasks():
@@ -544,9 +544,9 @@ async def test_task_with_only_a_refusal_deadline_shows_that_deadline():
     api, _ = stub_api(work=queue_page(later, waits), waiting=403, sittings={"items": []})
     visitor = portal_browser(api, session=fake_token())
     english = (await visitor.get("/", headers={"Accept-Language": "en"})).text
-    assert "Отказ by 6 November 2019, 18:30" in english
+    assert "Отказ by 6 November 2019\n" in english
     text = (await visitor.get("/", headers={"Accept-Language": "ru"})).text
-    assert "Отказ, срок: 6 ноября 2019 г., 18:30" in text.replace("\u202f", " ")
+    assert "Отказ, срок: 6 ноября 2019\n" in text
     assert "Без срока" not in text
     assert text.index("/cases/a") < text.index("/cases/b")
 

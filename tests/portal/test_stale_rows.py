@@ -53,7 +53,7 @@ async def test_namesakes_are_told_apart_by_their_earlier_answers():
 async def test_two_corrections_merge_person_by_person():
     page, _ = await open_form(offers := [build_correction(Father="1983", Son="2012", Daughter="2015")])
     offers[0] = build_correction(Son="2012", Daughter="2016")
-    await page.press(page.find("p.actions button"), {"answers.household.3.value": "2011"}, 409)
+    await page.press(page.find(".bar button"), {"answers.household.3.value": "2011"}, 409)
     assert list_rows(page) == [["1985"], ["2", "Son", "2011"], ["3", "Daughter", "2016"]]
     assert all(part in page.read("#stale") for part in ("Father", "Daughter", "2016"))
 
@@ -62,7 +62,7 @@ async def test_members_whom_the_user_replaced_stay_replaced():
     page, _ = await open_form(offers := [build_correction(Father="1983", Son="2012")])
     offers[0] = build_correction(Son="2012", Daughter="2015")
     aunt = {"household.1.number": "4", "household.1.name": "Aunt", "answers.household.3.value": "1990"}
-    await page.press(page.find("p.actions button"), aunt, 409)
+    await page.press(page.find(".bar button"), aunt, 409)
     assert list_rows(page) == [["1985"], ["3", "Daughter", "2015"], ["4", "Aunt", "1990"]]
 
 

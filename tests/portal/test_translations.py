@@ -5,6 +5,7 @@ from pathlib import Path
 
 from services.portal.visit import PORTAL_DIR, TRANSLATIONS
 from shared.texts.bundled_yaml import load_bundled_yaml
+from shared.texts.commands import load_command_texts
 
 PORTAL_SOURCE_TEXT = "".join(
     p.read_text() for p in [*Path(PORTAL_DIR).rglob("*.py"), *Path(PORTAL_DIR).rglob("*.html")]
@@ -32,6 +33,7 @@ def test_every_text_is_used():
     prefixes += tuple(re.findall(r'translate\(f"([\w-]*-)\{', PORTAL_SOURCE_TEXT))
     suffixes = {"-hearing", "-state-open", "-state-refused", "-from"}
     quoted |= {about + suffix for about in ("reduction", "revocation") for suffix in suffixes}
+    quoted |= {text.button for text in load_command_texts().commands.values()}
     unquoted = [name for name in TRANSLATIONS if not {name, name.removesuffix("-how")} & quoted]
     assert [name for name in unquoted if not name.startswith(prefixes)] == []
 

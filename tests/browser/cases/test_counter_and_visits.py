@@ -26,11 +26,11 @@ async def test_known_details_fill_only_empty_fields_without_a_script(
     await register_with_relative(installation, "shu", "ул. Новая, 27", number)
     page = await visitors.open_plain("clerk", FORM, "ru")
     await page.press(page.find("[name=find-applicant]"), {"applicant.number": number[:-1]})
-    assert "Проверьте номер" in page.read(".known")
+    assert "Проверьте номер" in page.read("[data-known-applicant]")
     await page.press(
         page.find("[name=find-applicant]"), {"applicant.number": number, "applicant.phone": "+77011112233"}
     )
-    assert "уже есть дело в работе" in page.read(".known")
+    assert "уже есть дело в работе" in page.read("[data-known-applicant]")
     await layout.assert_fits_and_is_accessible(page)
     await page.press(page.find("[name=use-known-details]"), {})
     expected = {"applicant.name": "Ким <b>Ольга", "applicant.phone": "+77011112233", "address": "ул. Новая, 27"}
@@ -51,11 +51,11 @@ async def test_offer_follows_the_typed_iin(installation: Installation, visitors:
     async with visitors.page("clerk", DisplaySettings("ru")) as page:
         await page.goto(FORM)
         await page.fill("[name='applicant.number']", number)
-        await expect(page.locator(".known .finding")).to_be_visible()
+        await expect(page.locator("[data-known-applicant] .notice")).to_be_visible()
         await page.click("[name=use-known-details]")
         await expect(page.locator("[name=address]")).to_have_value("ул. Новая, 27")
         await page.fill("[name='applicant.number']", installation.new_iin())
-        await expect(page.locator(".known [aria-live]")).to_contain_text("нет заявлений этого человека")
+        await expect(page.locator("[data-known-applicant] [aria-live]")).to_contain_text("нет заявлений этого человека")
 
 
 async def test_site_commission_prints_its_route_and_blank_acts(

@@ -123,7 +123,7 @@ async def test_photos_are_added_one_after_another_and_removed_singly(visitors: V
             await (page.get_by_label(removed) if removed else page.locator("[name=removed_files]").first).click()
             await page.click("main form button")
             await page.locator("[role=status]").wait_for()
-        links = [await link.get_attribute("href") or "" for link in await page.locator(".scans .narrow-only").all()]
+        links = [await link.get_attribute("href") or "" for link in await page.locator("#scans .narrow-only").all()]
         files = [await (await page.request.get(link)).body() for link in links]
     assert files == [make_sample_scan_pdf("back"), make_sample_scan_pdf("third")]
 
@@ -137,7 +137,7 @@ async def test_applicant_with_a_counter_code_can_file_without_javascript(
     await clerk.submit(FormFiller({"numeric": number}).choose_answers(clerk.find("main form")))
 
     page = await visitors.open_plain("", "/password", "kk")
-    await page.submit({"number": number, "code": clerk.read(".code"), "password": "үйден беремін"})
+    await page.submit({"number": number, "code": clerk.read("[data-code]"), "password": "үйден беремін"})
     await page.follow(text="Қызметті таңдау")
     await page.follow(f"[href=/services/{PROCEDURE}]")
     await fill_draft(page, visitors)

@@ -63,11 +63,11 @@ async def test_ballot_appears_on_a_members_open_page_after_the_discussion(instal
     )
     async with visitors.page("member-1", DisplaySettings("kk", 360)) as page:
         await page.goto(f"/sittings/{case.sitting}")
-        assert await page.locator(".ballot").count() == 0
+        assert await page.locator("#ballot").count() == 0
         await case.send_command(
             "secretary", f"{sitting}/items/{case.application}/note", {"note": "Сұрақтарға жауап берілді."}
         )
-        await page.locator(".ballot").wait_for()
+        await page.locator("#ballot").wait_for()
 
 
 async def test_confirmation_stays_when_an_update_reloads_the_page(

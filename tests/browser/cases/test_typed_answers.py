@@ -30,22 +30,22 @@ async def test_clerk_adds_and_removes_members_without_a_script(installation: Ins
     await page.submit({"household.0.name": "Wrong", "project.household.2.away": "custody"}, "Add a family member")
     typed = {"household.1.number": child, "household.1.name": "Аружан", "project.household.3.born": "1800-01-01"}
     await page.submit(typed, "Remove")
-    await page.press(page.select("p.actions button")[0], {}, status=422)
+    await page.press(page.select(".bar button")[0], {}, status=422)
     assert "Family member 2. Date of birth" in page.read(".errors")
     assert read_initial_values(page.find("[name=household.0.number]")) == [child]
-    await page.press(page.select("p.actions button")[0], {"project.household.2.born": "2022-03-03"})
+    await page.press(page.select(".bar button")[0], {"project.household.2.born": "2022-03-03"})
     case = page.response.url.path.removesuffix("/receipt")
     await page.goto(case)
     assert "Аружан 03.03.2022 With the family" in page.read("#answers")
 
     first, second = [await visitors.open_plain("clerk", f"{case}/correct-registration") for _ in range(2)]
-    await first.press(first.select("p.actions button")[0], {"project.household.2.born": "2021-03-03", "reason": "Typo"})
-    await second.press(second.select("p.actions button")[0], {"household.0.name": "Аяжан", "reason": "Typo"}, 409)
-    await second.press(second.select("p.actions button")[0], {})
+    await first.press(first.select(".bar button")[0], {"project.household.2.born": "2021-03-03", "reason": "Typo"})
+    await second.press(second.select(".bar button")[0], {"household.0.name": "Аяжан", "reason": "Typo"}, 409)
+    await second.press(second.select(".bar button")[0], {})
     assert "Аяжан 03.03.2021" in second.read("#answers")
     await second.goto(f"{case}/correct-registration")
     await second.submit({"reason": "Lives elsewhere"}, "Remove")
-    await second.press(second.select("p.actions button")[0], {})
+    await second.press(second.select(".bar button")[0], {})
     assert "Аяжан" not in second.read("#answers")
 
 
@@ -76,7 +76,7 @@ async def test_field_that_is_not_asked_is_hidden_and_not_sent(installation: Inst
         "address": "Hill",
     }
     answers = {f"project.{path}": text for path, text in typed.items()} | {"applicant.number": installation.new_iin()}
-    await page.press(page.select("p.actions button")[0], AT_COUNTER | answers)
+    await page.press(page.select(".bar button")[0], AT_COUNTER | answers)
     await page.goto(page.response.url.path.removesuffix("/receipt"))
     assert page.read("#answers").endswith("1 A-1 Local 10 ₸ Rented no")
 
@@ -122,6 +122,6 @@ async def test_estimate_survives_a_change_of_language(installation: Installation
         await expect(tab.locator("#estimate")).to_have_count(0)
         await tab.fill("[name='answers.household.1.income']", "90 000")
         async with tab.expect_event("load"):
-            await tab.locator("main p.actions button").last.click()
+            await tab.locator("main .bar button").last.click()
         await tab.click(".languages [lang=en]")
         await expect(tab.locator("#estimate tr").last).to_have_text("Total14 120 ₸")

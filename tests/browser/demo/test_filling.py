@@ -286,7 +286,7 @@ async def test_figures_of_the_statement_open_their_entries(
     session = await installation.http.post(f"{DEMONSTRATION}/people/office-head/sessions")
     page = await module_visitors.open_plain("", "/help", "ru")
     page.http.cookies["session"] = session.json()["token"]
-    for link in (".headline a", "tbody a", "tfoot a"):
+    for link in (".figures a", "tbody a", "tfoot a"):
         await page.goto("/payments/sozak-social/statement?year=2016")
         figure = page.read(link)
         await page.follow(link)

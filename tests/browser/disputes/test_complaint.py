@@ -24,21 +24,21 @@ async def test_citizen_complains_in_kazakh_and_the_head_satisfies_it(
     assert "Ауданда тұрақты тұрмайды" in citizen.read("main form")
     assert citizen.select("label[for=text]", "Немен келіспейсіз?")
     await citizen.submit({"text": TEXT, "scans.scan.scan": ("a.pdf", CERTIFICATE)}, "Шағым беру")
-    assert "13 мамыр" in citizen.read(".complaint")
+    assert "13 мамыр" in citizen.read("[data-complaint]")
     assert not citizen.select("a", "Шағым беру")
     await layout.assert_fits(citizen)
     await installation.wait_until_consistent(case.driver.application)
 
     head = await visitors.open_plain("head", url, "ru")
-    assert TEXT in head.read(".complaint")
-    assert await head.download(".complaint a[href*=/documents/]") == CERTIFICATE
+    assert TEXT in head.read("[data-complaint]")
+    assert await head.download("[data-complaint] a[href*=/documents/]") == CERTIFICATE
     await head.follow(text="Удовлетворить жалобу")
     await head.submit({"reasons": REASONS})
     await installation.wait_until_consistent(case.driver.application)
 
     await citizen.goto(url)
-    assert citizen.read(".complaint h2") == "Шағым қанағаттандырылды"
-    assert REASONS in citizen.read(".complaint")
+    assert citizen.read("[data-complaint] h2") == "Шағым қанағаттандырылды"
+    assert REASONS in citizen.read("[data-complaint]")
 
     head = await visitors.open_plain("head", "/overview", "kk")
     await head.follow("section a[href*=/cases/complaints]", "Қанағаттандырылды")

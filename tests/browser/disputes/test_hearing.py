@@ -49,15 +49,15 @@ async def test_head_answers_an_objection_while_the_queue_shows_each_stage(
     assert all(day in dates for day in ("10 наурыз, 18:30", "11 наурыз, 09:00", "13 наурыз, 18:30"))
 
     objector = await visitors.open_plain("objector", "/", "kk")
-    assert "10 наурыз" in objector.read(".objection-awaited")
-    await objector.follow(text=objector.read(".objection-awaited"))
-    assert "10 наурыз" in objector.read(".hearing-date")
+    assert "10 наурыз" in objector.read(".work .soon")
+    await objector.follow(text=objector.read(".work .soon"))
+    assert "10 наурыз" in objector.read(".now .large")
     await case.set_clock("2026-03-10 11:00")
     await objector.follow("[data-command=object]")
     assert REASONS in objector.read("main form")
     await objector.submit({"text": OBJECTION, "scans.files.scan": ("a.pdf", make_sample_scan_pdf("Residence"))})
-    assert OBJECTION in objector.read(".objection")
-    assert len(objector.select(".objection a")) == 1
+    assert OBJECTION in objector.read("[data-objection]")
+    assert len(objector.select("[data-objection] a")) == 1
     await installation.wait_until_consistent(case.driver.application)
 
     await case.set_clock("2026-03-11 09:00")

@@ -101,8 +101,8 @@ async def adopt_procedure(page: PlainPage) -> None:
 
 
 async def set_up_second_factor(page: PlainPage) -> None:
-    await page.submit({"code": generate_totp_code(page.read(".secret").replace(" ", ""))})
-    assert len(page.select(".secret")) == 10
+    await page.submit({"code": generate_totp_code(page.read("main code").replace(" ", ""))})
+    assert len(page.select("main code")) == 10
     await page.submit()
 
 
@@ -113,7 +113,7 @@ async def add_clerk(page: PlainPage) -> str:
     await page.submit({"number": CLERK_IIN, "name": "Сәуле Ахметова"})
     await page.follow(text="Give a one-time code")
     await page.submit()
-    return page.read("p.code")
+    return page.read("[data-code]")
 
 
 async def register_application(page: PlainPage) -> None:

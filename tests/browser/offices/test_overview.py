@@ -100,8 +100,8 @@ def read_rows(workbook: bytes) -> list[tuple]:
 async def test_head_learns_what_was_done_and_who_is_late(visitors: Visitors) -> None:
     """The grants are 15 and 26 MCI of 1,982 tenge: 81,262 tenge. Another 10 MCI await the head."""
     page = await visitors.open_plain("head", "/")
-    assert page.read(".finished").endswith("earlier: 3 Granted: 2 worth 81 262 ₸ Refused: 1")
-    assert "19 820 ₸" in page.read(".budget")
+    assert page.read("p.legend").endswith("earlier: 3 Granted: 2 worth 81 262 ₸ Refused: 1")
+    assert "19 820 ₸" in page.read("[data-budget]")
     await page.follow(text="case is overdue")
     assert len(page.select(ROWS_SELECTOR)) == 1
     await page.goto("/")
@@ -127,16 +127,16 @@ async def test_head_learns_what_was_done_and_who_is_late(visitors: Visitors) -> 
 async def test_cases_stand_under_those_who_hold_their_steps(visitors: Visitors) -> None:
     page = await visitors.open_plain("head", "/")
     await page.follow(text="Delays")
-    rows = {read_text(row) for row in select_elements(page.find("table.load"), "tbody tr")}
+    rows = {read_text(row) for row in select_elements(page.find("table.compact"), "tbody tr")}
     assert rows == {"Provider's chancellery 2 1", "Head of the provider 1 0", "Site commission · Karakur 1 0"}
-    await page.follow("table.load a[href*=site-commission]")
+    await page.follow("table.compact a[href*=site-commission]")
     assert "Now with: Site commission" in page.read(".applied")
 
 
 async def test_report_has_the_sums_by_benefit(visitors: Visitors) -> None:
     page = await visitors.open_plain("executor", QUARTER)
     await page.follow(text="Reports")
-    assert [read_text(row) for row in page.select(".benefits tbody tr")] == [
+    assert [read_text(row) for row in page.select("#benefits tbody tr")] == [
         "Hardship 51 532 ₸ 0 0 0",
         "Low-income family 29 730 ₸ 0 0 0",
     ]
@@ -165,7 +165,5 @@ async def test_figures_of_a_chosen_period_open_their_rows(installation: Installa
     case = await create_paid_list_case(installation)
     await installation.wait_until_consistent(case.application)
     page = await visitors.open_plain("head", "/")
-    await page.submit(
-        dict.fromkeys(("from", "to"), case.example_case.acts[0].at[:10]), page.read(".other-period button")
-    )
-    await assert_links_open_their_rows(page, ".figures", ".bars", ".tally")
+    await page.submit(dict.fromkeys(("from", "to"), case.example_case.acts[0].at[:10]), page.read(".filters button"))
+    await assert_links_open_their_rows(page, ".figures", ".bars", ".sheet")

@@ -48,7 +48,7 @@ async def test_clerk_passes_on_selected_cases_of_which_one_was_withdrawn_meanwhi
     await clerk.command(f"{INTAKE}/applications/{cases[0].application}/withdrawal", {})
     await installation.wait_until_consistent(cases[0].application)
 
-    await page.submit(button=page.read("form.for-all button"))
+    await page.submit(button=page.read("form.panel button"))
     assert page.read("h1") == f"{count - 1} done, 1 failed"
     assert "Күләш Омарова" in page.read("#failures")
     recorded = await count_events(installation, cases)
@@ -67,7 +67,7 @@ async def test_head_assigns_an_executor_to_cases_selected_in_the_register(
     register = "/cases?procedure=sozak-2015/hardship&outcome=running&from=2015-11-23&to=2015-11-23"
     page = await visitors.open_plain("head", register)
     await page.submit({"case": [case.application for case in cases]}, "Act on the selected")
-    await page.submit({"executor": executor}, page.read("form.for-all button"))
+    await page.submit({"executor": executor}, page.read("form.panel button"))
     assert page.read("h1") == "Done for all 2 cases"
     await installation.wait_until_consistent(cases[0].application)
     state = await (await cases[0].stage.get_client("head")).get(

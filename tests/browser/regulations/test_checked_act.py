@@ -23,5 +23,5 @@ async def test_checked_act_is_published_and_its_amendment_is_marked(
     await form.goto("/acts")
     await form.submit({"file": ("act.zip", zip_act(act))}, form.read("[name=check]"))
     assert [box.get("data-steps") for box in form.select(".in-column g[data-state=changed]")] == ["examine"]
-    assert "Earlier time limit: 5 working days" in form.read(".changes")
+    assert "Earlier time limit: 5 working days" in form.read(".panel ul.plain")
     await layout.assert_fits_and_is_accessible(form)

@@ -49,8 +49,8 @@ async def test_evaluation_runs_from_a_new_body_to_the_comparison(
     assert (await page.download("a[href*=?whole]", "PDF")).startswith(b"%PDF")
     await page.goto("/")
     await page.follow(text="Comparison")
-    assert page.read(".chip[aria-current]") == "Partnerships"
-    assert f"{load_sample_evaluations()['evaluation-2022/llp-interests'].expect.total} / 16" in page.read(".compared")
+    assert page.read(".tabs [aria-current]") == "Partnerships"
+    assert f"{load_sample_evaluations()['evaluation-2022/llp-interests'].expect.total} / 16" in page.read("table")
 
 
 async def import_table_with_a_remark(visitors: Visitors, sheet: str) -> None:
@@ -63,7 +63,7 @@ async def import_table_with_a_remark(visitors: Visitors, sheet: str) -> None:
         await expect(tab.locator("p.done")).to_be_visible()
         await tab.evaluate("fresh()")
         await tab.get_by_role("link", name="Continue").click()
-        await expect(tab.locator(".big-number")).to_be_visible()
+        await expect(tab.locator("#points")).to_be_visible()
 
 
 async def approve_while_one_sheet_changes(page: PlainPage, sheet_page: PlainPage) -> None:
@@ -94,14 +94,14 @@ async def import_facts_table(page: PlainPage) -> None:
     table = read_sample_table("state-institutions")
     await page.follow(text="Import a table")
     for cell, status, selector, expected in (
-        ("much", 422, ".mistakes dt", "I4"),
-        ("", 200, ".lacking", "спорт бөлімі"),
+        ("much", 422, "#mistakes dt", "I4"),
+        ("", 200, "#lacking", "спорт бөлімі"),
     ):
         assert BODY_NAME in page.read("main form")
         await page.submit({"file": ("facts.csv", table.replace(";-2000;", f";{cell};").encode())}, status=status)
         assert expected in page.read(selector)
     evaluation = page.response.url
-    await page.follow(".lacking a", "спорт бөлімі")
+    await page.follow("#lacking a", "спорт бөлімі")
     await run_command(
         page,
         "Report facts",

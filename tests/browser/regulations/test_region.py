@@ -100,7 +100,7 @@ async def change_amount(page: PlainPage, layout: LayoutChecker, district: Instal
     await page.submit({amount: "двадцать"}, status=422)
     assert page.read(f"{LOW_INCOME} .why")
     await page.submit({amount: "2", "hardship/total/term.count": "8", "compared": "yes"})
-    assert "не сходится со сроками шагов" in page.read("[id='hardship/total'] .finding")
+    assert "не сходится со сроками шагов" in page.read("[id='hardship/total'] .notice")
     await page.submit(button="Добавить свой вид помощи")
     added = page.find("[value=new]").attrib["name"].removesuffix("row")
     await page.submit({amount: "20", f"{added}public_title.ru": "Диабет", f"{added}amount": "5"})
@@ -124,15 +124,15 @@ async def import_staff(page: PlainPage, layout: LayoutChecker, posts: list[tuple
     for iin, (role, office) in zip(IINS, posts, strict=False):
         book.worksheets[0].append([iin, "Сәуле Ахметова", role, office])
     for role, status, selector, count in (
-        ("оператор", 422, ".mistakes dt", 1),
-        ("канцелярия", 200, ".slips li", len(posts)),
+        ("оператор", 422, "#mistakes dt", 1),
+        ("канцелярия", 200, ".slip", len(posts)),
     ):
         book.worksheets[0]["C2"] = role
         book.save(content := BytesIO())
         await page.submit({"file": ("staff.xlsx", content.getvalue())}, status=status)
         assert len(page.select(selector)) == count
     await layout.assert_fits_and_is_accessible(page)
-    return page.read(".slips strong")
+    return page.read(".slip strong")
 
 
 async def amend_texts(page: PlainPage, layout: LayoutChecker) -> None:
@@ -176,6 +176,6 @@ async def hide_title_of_benefit_that_has_only_one(page: PlainPage, district: Ins
     amendment = {"values": {"gives": {"own-1a2b3c": {"title": title, "mci": "2"}}}}
     await district.send_ok(district.operator, f"{INTAKE}/procedures/aqsuat-2026/hardship/amendments", amendment)
     await page.goto("/acts/aqsuat-2026")
-    await page.follow(".finding a", "Астма")
+    await page.follow(".notice a", "Астма")
     await page.submit({"hardship/gives/own-1a2b3c/hide": "on"})
     assert "В делах и документах: «Категория № 2». На странице услуги: «Астма»" in page.read("#changes")

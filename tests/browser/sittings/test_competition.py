@@ -24,13 +24,13 @@ def split_points(application: str, total: int) -> dict[str, str]:
 async def score_as_member(visitors: Visitors, layout: LayoutChecker, competition: SampleCompetition) -> None:
     """Score four applications, step aside from the last, and correct the first."""
     page = await visitors.open_plain("member-1", f"/sittings/{competition.sitting}", "kk")
-    assert page.select(".ballot") + page.select("[data-command=vote]") == []
+    assert page.select("#ballot") + page.select("[data-command=vote]") == []
     await layout.assert_fits(page)
     await page.follow(text="Өтініштерді бағалау")
     for application, (title, _, total) in zip(competition.applications[:4], PROJECTS, strict=False):
         assert page.read("h1") == title
         await page.submit(split_points(application, 2 if title == "Наубайхана" else total), "Сақтап, жалғастыру")
-    assert page.read(".scored-so-far") == "Бағаланғаны: 4 / 5"
+    assert page.read(".progress") == "Бағаланғаны: 4 / 5"
     await layout.assert_fits(page)
     await page.follow("[data-command=recuse]")
     await page.submit({"reason": "Өтініш берушінің туысымын."})
@@ -42,9 +42,9 @@ async def score_as_member(visitors: Visitors, layout: LayoutChecker, competition
 
 
 async def enter_last_sheet_from_paper(page: PlainPage, layout: LayoutChecker, competition: SampleCompetition) -> None:
-    assert not page.select("form.results")
+    assert not page.select("#results")
     await page.follow("[data-page=ranking]")
-    assert page.read(".scorers h2") == "Бағалап болғандар: 4 / 5"
+    assert page.read("#scorers h2") == "Бағалап болғандар: 4 / 5"
     await layout.assert_fits(page)
     await page.follow(text="Қағаздан енгізу")
     await page.submit({f"{competition.applications[0]}.need": "8"}, "Балдарды жазу", status=422)
@@ -58,17 +58,17 @@ async def enter_last_sheet_from_paper(page: PlainPage, layout: LayoutChecker, co
 
 def read_row_below(page: PlainPage, selector: str) -> str:
     rows = page.select("tr")
-    return read_text(rows[rows.index(page.find(selector)) + 1])
+    return read_text(rows[rows.index(next(page.find(selector).iterancestors("tr"))) + 1])
 
 
 async def close_ranking(page: PlainPage, layout: LayoutChecker, competition: SampleCompetition) -> None:
     """Two projects take 2,297,500 of 3,000,000 tenge, and the third does not fit. The last is under the threshold."""
     await page.follow(f"#item-{competition.applications[3]} [data-command=add-points]")
     await page.submit({"points": "1", "reason": "Жас кәсіпкер, 15-тармақ."})
-    assert page.read(f"#item-{competition.applications[3]} .mean") == "13,00 балл"
-    assert "702 500" in page.read(".line.budget")
-    assert "Жылыжай" in read_row_below(page, ".line.budget")
-    assert "Кофехана" in read_row_below(page, ".line.threshold")
+    assert page.read(f"#item-{competition.applications[3]} td b") == "13,00 балл"
+    assert "702 500" in page.read("#ranking .notice.soon")
+    assert "Жылыжай" in read_row_below(page, "#ranking .notice.soon")
+    assert "Кофехана" in read_row_below(page, "#ranking .notice.late")
     await page.follow("[data-command=close-ranking]")
     assert "Жеңімпаздар: 2, бас тарту: 3." in page.read("main form")
     late_change = f"{SITTINGS_PATH}/{competition.sitting}/items/{competition.applications[4]}/points"
@@ -143,7 +143,7 @@ async def test_scoring_ranking_and_hearing_on_a_phone(
     await installation.wait_until_consistent(competition.applications[1])
     page = await visitors.open_plain("head", "/budgets", "kk")
     await page.follow("a[href*=/calls/example-phone/competition/spring]")
-    assert "1 702 500" in page.read(".call-money")
+    assert "1 702 500" in page.read(".figures")
     assert len(page.select("[data-command=cancel-refusal]")) == 2
     await layout.assert_fits(page)
     await page.follow("[data-command=cancel-refusal]")

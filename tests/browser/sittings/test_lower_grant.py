@@ -53,7 +53,7 @@ async def assert_three_million_are_stated(
     installation: Installation, visitors: Visitors, case: ExampleCaseDriver
 ) -> None:
     page = await visitors.open_plain("head", f"/cases/{case.application}", "ru")
-    assert "3 000 000 ₸ из запрошенных 5 000 000 ₸" in page.read(".verdict")
+    assert "3 000 000 ₸ из запрошенных 5 000 000 ₸" in page.read("#verdict")
     await page.goto("/budgets/karaganda-region")
     assert "1 000 000 ₸ свободно" in page.read()
     head = await installation.stage.get_client("head")
@@ -76,7 +76,7 @@ async def test_head_sees_the_verdict_in_tenge_and_a_short_budget_makes_raising_i
     await head.command(path, {"amount": budget["reserved"]}, method="PUT")
     try:
         page = await visitors.open_plain("head", f"/cases/{case.application}", "ru")
-        assert "118 920 ₸" in page.read(".verdict")  # 60 × 1,982
+        assert "118 920 ₸" in page.read("#verdict")  # 60 × 1,982
         assert list_main_commands(page) == ["set-budget"]
         await page.follow("section.now [data-command=set-budget]")
         await page.submit({"amount": budget["amount"]})

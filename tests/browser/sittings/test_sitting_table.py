@@ -112,7 +112,7 @@ async def test_member_adds_a_dissenting_opinion_to_a_paper_signature(
     await page.submit({"dissent": "  "}, "Подписать без ЭЦП", status=422)
     assert page.select("[name=dissent][aria-invalid=true]")
     await page.submit({"dissent": "Ущерб больше."}, "Подписать без ЭЦП")
-    assert len(page.select(".voters li", "с особым мнением")) == 1
+    assert len(page.select("#signers .tag", "с особым мнением")) == 1
 
 
 async def convene_on_named_applicants(installation: Installation, count: int) -> HardshipSitting:

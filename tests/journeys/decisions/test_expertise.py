@@ -194,7 +194,7 @@ class TestMaterialsSent:
         """The `examined` case gives the experts a workload."""
         head = await sent.stage.get_client("institute-head")
         page = await open_page(installation, head, f"/cases/{sent.application}/name-experts")
-        assert LEAD_NAME in page.read(".expert-loads")
+        assert LEAD_NAME in page.read("#workloads")
 
     async def test_the_institute_grants_a_withdrawal(self, installation: Installation) -> None:
         case = await play_until_materials_sent(installation)
@@ -380,7 +380,7 @@ class TestFiledConclusion:
         page = await open_page(
             installation, await convened.stage.get_client("member-1"), f"/sittings/{convened.sitting}"
         )
-        assert "How innovative the project is 10 / 10" in page.read(".conclusion")
+        assert "How innovative the project is 10 / 10" in page.read("[id*=conclusion]")
         text = extract_pdf_text(await page.download("a", "The signed conclusion"))
         assert all(words in text for words in (LEAD_NAME, "Рекомендуется поддержать проект", "Лист подписей"))
         code = re.findall(r"[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{5}", text)[0]
@@ -511,7 +511,7 @@ class TestExpertsWork:
         seen_by_head = await get_expertise(case)
         assert (seen_by_head["answered"], seen_by_head["drafts"]) == ([], {})
         before = await self.count_awaited(head)
-        answers = {f.attrib["name"]: "4" for f in page.select(".expert-criterion [required]") if not f.text}
+        answers = {f.attrib["name"]: "4" for f in page.select(".scored [required]") if not f.text}
         await page.submit({**answers, "recommended": "false", "words": "No market."})
         await installation.wait_until_consistent(case.application)
         [opinion], row = (await expert.get(expertise_path(case)))["opinions"], await find_register_row(case)
@@ -531,14 +531,14 @@ class TestExpertsWork:
     async def conclude(self, installation: Installation, case: StepwiseDriver) -> None:
         await give_opinion(installation, case, LEAD)
         page = await open_page(installation, await case.stage.get_client(LEAD), f"/cases/{case.application}/conclude")
-        assert page.read(".opinions tbody tr").endswith("mean: 7 4 / 10 Half a thought 10 / 10")
-        answers = {field.attrib["name"]: "6" for field in page.select(".expert-criterion [required]")}
+        assert page.read("#opinions tbody tr").endswith("mean: 7 4 / 10 Half a thought 10 / 10")
+        answers = {field.attrib["name"]: "6" for field in page.select(".scored [required]")}
         own = {"points": (await get_expertise(case))["opinions"][-1]["points"], "recommended": True, "words": "Changed"}
         await (await case.stage.get_client(LEAD)).command(expertise_path(case, "opinions"), own)
         await page.submit({**answers, "recommended": "false", "words": "The market is small."}, status=409)
         assert "The experts' opinions have changed" in page.read("#errors")
         await page.submit()
-        assert "Not recommended The market is small." in page.read(".conclusion")
+        assert "Not recommended The market is small." in page.read("[id*=conclusion]")
         assert "Second thoughts" not in page.read()
         await page.goto(f"/cases/{case.application}/correct-conclusion")
         await page.submit({"reason": "A slip."}, status=409)

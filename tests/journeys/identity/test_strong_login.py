@@ -98,9 +98,9 @@ class TestPortal:
             credentials = {"number": head.number, "password": PASSWORD, "to": "/cases"}
             page = await submit(await browser.post("/login", data=credentials), code="12345")
             assert (page.status_code, "session" in browser.cookies) == (422, False)
-            secret = re.findall(r'class="secret">([^<]+)', page.text)[0].replace(" ", "")
+            secret = re.findall(r"<code>([^<]+)", page.text)[0].replace(" ", "")
             page = await submit(page, code=generate_totp_code(secret))
-            codes = re.findall(r'class="secret">([^<]+)', page.text)
+            codes = re.findall(r"<code>([^<]+)", page.text)
             assert (len(codes), (await submit(page)).headers["location"]) == (10, "/cases")
 
             await browser.post("/logout")
@@ -111,4 +111,4 @@ class TestPortal:
 
             change = {"change": "recovery-codes", "password": PASSWORD, "code": codes[0]}
             page = await browser.post("/account/second-factor", data=change)
-            assert len({*re.findall(r'class="secret">([^<]+)', page.text)} - {*codes}) == 10
+            assert len({*re.findall(r"<code>([^<]+)", page.text)} - {*codes}) == 10

@@ -29,7 +29,7 @@ def open_portal(bodies: list[dict[str, object]], role: str = "evaluator", **resp
     [
         ("from=x", 20, 803),
         (f"year={'9' * 50}&from=200", 1, 803),
-        ("awaits=not-begun", 1, 803),
+        ("awaits=not-begun", 1, 0),
         ("named=мадениет+117", 1, 4),
     ],
 )
@@ -37,7 +37,8 @@ async def test_board_is_paginated_but_counts_every_sheet(query: str, bodies: int
     page, _ = open_portal([*map(make_body, range(200)), make_body(200, "abc")])
     await page.goto(f"/evaluations?{query}")
     assert (len(page.select("#board tbody tr")), len(page.select("[data-awaits]"))) == (bodies, 4 * bodies)
-    assert page.read("#batches") == f"Парақтарды бекіту ({to_approve})"
+    offered = [link.text for link in page.select("#batches a")]
+    assert offered == ([f"Парақтарды бекіту ({to_approve})"] if to_approve else [])
     assert len(page.response.content) < 50_000
 
 
@@ -52,7 +53,7 @@ async def test_batch_stops_at_an_outage_and_repeats_with_the_same_key() -> None:
     await page.goto("/evaluations/batches/approve-sheet")
     await page.submit({"sheet": []}, status=422)
     await page.submit({"sheet": [str(UUID(int=5)), str(UUID(int=6))]})
-    assert len(page.select("#failures li")) == 2
+    assert len(page.select("#failures tr")) == 2
     await page.submit()
     first, second = [(path, headers["idempotency-key"]) for method, path, headers in requests if method == "POST"]
     assert first == second

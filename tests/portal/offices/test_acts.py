@@ -94,7 +94,7 @@ async def test_system_page_lists_an_act_that_is_not_yet_in_force():
     ahead = ACT | {"figures": [], "procedures": [PROCEDURE | {"in_force": False}]}
     visitor, _ = operator_browser(**HEALTHY_SYSTEM_RESPONSES | {"acts": response_with_legal_time([ahead])})
     text = (await visitor.get("/system", headers=RUSSIAN)).text
-    assert ("Приём заявлений не объявлен" in text, "вступит в силу: 1 февраля 2027" in text) == (True, True)
+    assert ("Приём заявлений не объявлен" in text, "вступит в силу: 1 февраля" in text) == (True, True)
     assert "Выбрать регламент" not in text
 
 

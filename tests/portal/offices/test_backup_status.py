@@ -40,5 +40,5 @@ async def test_missing_backup_needs_attention_once_an_act_is_in_force(has_act: b
     acts = [{"procedures": [procedure], "figures": []}] if has_act else []
     operator, _ = operator_browser(**HEALTHY_SYSTEM_RESPONSES | {"acts": acts})
     text = (await operator.get("/system", headers={"Accept-Language": "ru"})).text
-    assert f"<h1>{headline}</h1>" in text
+    assert f"<h2>{headline}</h2>" in text
     assert text.count('id="backup"') == 1

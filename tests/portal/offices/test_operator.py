@@ -114,7 +114,7 @@ async def test_member_who_leaves_later_is_not_yet_a_former_member():
     page = await browser.get(f"/bodies/{ACCOUNT}", headers={"Accept-Language": "en"})
     current, former = page.text.split("Former members")
     assert [re.findall("Asel|Bolat|Dana", part) for part in (current, former)] == [["Asel"], ["Bolat"]]
-    assert "leaves on 2 December 2026" in current
+    assert "leaves on 2 December<" in current
 
 
 async def test_person_search_text_never_appears_in_a_url():
@@ -274,7 +274,7 @@ async def test_dead_letter_is_retried_by_its_button():
 
 @pytest.mark.parametrize(
     ("error", "mark", "message"),
-    [("KeyError", "failed", "failed to process it (KeyError)"), (None, "waits", "waits for other events")],
+    [("KeyError", "done late", "failed to process it (KeyError)"), (None, "soon", "waits for other events")],
 )
 async def test_trace_marks_a_failed_or_deferred_event(error, mark, message):
     common_fields = {"stream": "intake:1", "type": "", "readers": []}
@@ -285,7 +285,7 @@ async def test_trace_marks_a_failed_or_deferred_event(error, mark, message):
     api, _ = stub_api(parked=[DEAD_LETTER | {"error": error}], spans=NO_SPANS, **{ACCOUNT: events})
     operator = portal_browser(api, session=fake_token(role="operator"))
     text = (await operator.get(f"/traces/{ACCOUNT}", headers={"Accept-Language": "en"})).text
-    assert re.findall(r'<li class="(\w+)"', text) == ["done", mark]
+    assert re.findall(r'<li class="([\w ]+)"', text) == ["done", mark]
     assert (message in text, "Stuck: 1" in text) == (True, True)
 
 

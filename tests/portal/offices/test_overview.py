@@ -114,7 +114,7 @@ async def test_invalid_period_is_explained(query):
 
 
 async def test_budget_shows_what_the_supported_cases_would_leave():
-    payer = {"provider": "abai", "title": "Abai", "unconfirmed": 2}
+    payer = {"provider": "abai", "short_title": "Abai", "unconfirmed": 2}
     budgets = {"2016": {"amount": "1000.00", "reserved": "900.00", "left": "100.00"}}
     line = COUNTS | {"key": "abai", "title": "Abai", "sum": "0.00", "proposed": "250.00"}
     report = JSONResponse(
@@ -137,14 +137,17 @@ async def test_tasks_due_today_include_those_at_sittings():
 
 async def test_own_queue_leaves_out_other_peoples_tasks():
     page = (await open_portal(work=make_queue(15, own=7)).get("/")).text
-    assert "<b>7</b> <span>tasks in your queue<small>8 tasks of other officials are also overdue" in page
+    assert ">7</b> <span>tasks in your queue<small>8 tasks of other officials are also overdue" in page
 
 
 @pytest.mark.parametrize(
     ("responses", "expected"),
     [
         ({"work": make_queue(1, own=1)}, "No case is overdue"),
-        ({"overdue": {"count": 1}}, 'href="/cases/complaints?overdue=true" class="late"><b>1</b> <span>complaint is'),
+        (
+            {"overdue": {"count": 1}},
+            'href="/cases/complaints?overdue=true" class="late"><b class="large">1</b> <span>complaint is',
+        ),
         ({"work": make_queue(1, own=1, late=1)}, "1 is overdue"),
         ({"work": make_queue(1, own=0)}, "task is also overdue"),
     ],

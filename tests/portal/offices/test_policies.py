@@ -49,7 +49,7 @@ async def test_page_for_publishing_an_act_preselects_the_policies():
     ("role", "unconfirmed", "has_work"), [("head", 2, True), ("head", 0, False), ("chancellery", 2, False)]
 )
 async def test_start_page_lists_unconfirmed_payments_for_those_who_confirm(role, unconfirmed, has_work):
-    payer = {"provider": "abai", "title": "Abai", "due": "0.00", "counts": {"due": 0}, "unconfirmed": unconfirmed}
+    payer = {"provider": "abai", "short_title": "Abai", "due": "0.00", "counts": {"due": 0}, "unconfirmed": unconfirmed}
     api, _ = stub_api(payments=[payer])
     page = (await portal_browser(api, session=fake_token(role=role)).get("/", headers=ENGLISH)).text
     assert ("Nothing is waiting for you now" in page) != has_work

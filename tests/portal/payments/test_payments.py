@@ -6,7 +6,8 @@ from starlette.responses import JSONResponse
 from tests.portal.stubs import fake_token, portal_browser, stub_api
 
 PAYMENTS = {
-    "provider": "district", "title": "District", "due": "777.00", "payable": "777.00", "owed": "0.00", "disputed": "0.00",
+    "provider": "district", "short_title": "District", "due": "777.00",
+    "payable": "777.00", "owed": "0.00", "disputed": "0.00",
     "counts": {"due": 1, "payable": 1}, "budgets": {}, "pay_lists": [], "accounts_withheld": False,
     "contracts": 0, "contradicted": [],
 }  # fmt: skip

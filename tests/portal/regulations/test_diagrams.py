@@ -58,12 +58,12 @@ class TestProgressOfCase:
     def test_running_case_shows_late_skipped_overdue_and_later_actions(self) -> None:
         """The visit had 2 working days, the income has 1, and the decision 8 from the registration."""
         assert mark_case(visit_home("11-26").build_case(), today="12-07") == {
-            "register": Mark("done", ("23.11.2015",)),
-            "send": Mark("done", ("23.11.2015",)),
-            "household": Mark("done", ("26.11.2015", "Missed the deadline of 25.11.2015")),
+            "register": Mark("done", ("23 November",)),
+            "send": Mark("done", ("23 November",)),
+            "household": Mark("done", ("26 November", "Missed the deadline of 25 November")),
             "akim": NOT_TAKEN,
-            "inquire": Mark("overdue", ("It was due by 27.11.2015",)),
-            "determine": Mark("overdue", ("It was due by 04.12.2015", "Not begun yet")),
+            "inquire": Mark("overdue", ("It was due by 27 November",)),
+            "determine": Mark("overdue", ("It was due by 4 December", "Not begun yet")),
         }
 
     def test_step_that_was_sent_back_is_current_again_and_names_a_pause(self) -> None:
@@ -72,7 +72,7 @@ class TestProgressOfCase:
         pauses = [{"start": at("11-24").isoformat(), "end": at("11-30").isoformat()}]
         marks = mark_case(history.build_case(), "11-25", reopened=["household"], pauses=pauses)
         assert marks["household"].state == "current"
-        assert marks["household"].notes[-2:] == ("It is being done again", "The time limit is paused until 30.11.2015")
+        assert marks["household"].notes[-2:] == ("It is being done again", "The time limit is paused until 30 November")
         assert "inquire" not in marks
 
     def test_box_that_a_withdrawal_interrupted_is_not_done(self) -> None:
@@ -90,7 +90,7 @@ class TestProgressOfCase:
         marks = mark_case(simulate_case("refused-by-commission"), succession=cancelled)
         assert (marks["end_2"].state, marks["end_2"].notes[1]) == (
             "refused",
-            "The decision was cancelled on 10.01.2020",
+            "The decision was cancelled on 10 January 2020",
         )
         assert (marks["sign-contract"], "end_1" in marks) == (NOT_TAKEN, False)
 

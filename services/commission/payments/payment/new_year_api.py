@@ -44,6 +44,7 @@ async def get_money_of_new_year(
         NewYearBudget(
             provider=code,
             title=getattr(one.title, language),
+            short_title=getattr(one.short_title, language),
             is_set=await _has_budget(work, code, year),
             is_required=one.is_required,
         )

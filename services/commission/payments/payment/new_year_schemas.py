@@ -8,6 +8,7 @@ class NewYearBudget(BaseModel):
 
     provider: str
     title: str
+    short_title: str
     is_set: bool
     is_required: bool = Field(description="True if a benefit cannot be granted without a budget")
 
@@ -17,6 +18,7 @@ class OpenPayments(BaseModel):
 
     provider: str
     title: str
+    short_title: str
     benefits: int = Field(description="The benefits with an unpaid month before the year")
     held: int = Field(description="Those of them that wait for a usable account")
     contracts: int = Field(description="The contracts of any year whose money waits for an official or the treasury")

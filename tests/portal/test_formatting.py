@@ -1,0 +1,33 @@
+"""Screens have one format for dates, and group the digits of sums."""
+
+import pytest
+
+from services.portal.formatting import PageFormatter, group_digits
+
+WORDS = {"today": "сегодня", "tomorrow": "завтра", "yesterday": "вчера"}
+
+
+@pytest.mark.parametrize(
+    ("due", "shown"),
+    [
+        ("2026-05-03T18:30", "3 мая"),
+        ("2026-05-03T10:20", "3 мая, 10:20"),
+        ("2026-04-29T18:30", "сегодня, 18:30"),
+        ("2026-04-30T18:30", "завтра"),
+        ("2027-05-03T18:30", "3 мая 2027"),
+    ],
+)
+def test_deadline_has_its_year_and_time_only_where_they_matter(due, shown):
+    assert PageFormatter("ru", "2026-04-29T06:00:00Z", WORDS).format_deadline(f"{due}:00+05:00") == shown
+
+
+def test_year_turns_at_midnight_in_kazakhstan():
+    say = PageFormatter("ru", "2026-12-31T19:30:00Z", WORDS)
+    assert [say.format_date("2026-12-30"), say.format_date("2027-01-05")] == ["30 декабря 2026", "5 января"]
+
+
+@pytest.mark.parametrize(
+    ("amount", "shown"), [("18000000.00", "18 000 000"), ("1500.05", "1 500.05"), ("1.500", "1.500"), ("", "")]
+)
+def test_input_groups_the_digits_of_a_sum(amount, shown):
+    assert group_digits(amount) == shown
