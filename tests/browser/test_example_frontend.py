@@ -1,13 +1,8 @@
 """The manual's TypeScript example, started by its own commands and used in Chromium from another origin."""
 
-import asyncio
 import json
-import os
 import re
-import shutil
-import signal
 from collections.abc import AsyncIterator
-from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -15,13 +10,18 @@ import pytest
 from playwright.async_api import Browser, Page, Route, WebSocketRoute, expect
 
 from deploy.kafka.addresses import find_free_ports
-from tests.architecture.sources import ROOT
+from tests.browser.example_frontend import (
+    EXAMPLE,
+    file_application,
+    install_example,
+    log_in,
+    run_program,
+    serve_example,
+)
 from tests.journeys.installation import Installation
 from tests.support.whole_system import run_installation
 
-EXAMPLE = ROOT / "docs/integration/examples/frontend"
 SOURCES = sorted(EXAMPLE.glob("src/*.ts"))
-NPM_VARIABLES = {"npm_config_audit": "false", "npm_config_fund": "false", "npm_config_update_notifier": "false"}
 FIND_UNCHECKED_TYPES_SCRIPT = """
 import { readFileSync } from "node:fs";
 import ts from "typescript";
@@ -35,24 +35,6 @@ for (const file of process.argv.slice(1)) visit(ts.createSourceFile(file, readFi
 """
 
 pytestmark = [pytest.mark.exhaustive, pytest.mark.server, pytest.mark.own_installation]
-
-
-async def start_program(folder: Path, *command: str, **variables: str) -> asyncio.subprocess.Process:
-    return await asyncio.create_subprocess_exec(
-        *command,
-        cwd=folder,
-        env=os.environ | NPM_VARIABLES | variables,
-        stdout=asyncio.subprocess.PIPE,
-        stderr=asyncio.subprocess.STDOUT,
-        start_new_session=True,
-    )
-
-
-async def run_program(folder: Path, *command: str) -> str:
-    process = await start_program(folder, *command)
-    output, _ = await process.communicate()
-    assert process.returncode == 0, output.decode()
-    return output.decode()
 
 
 @pytest.fixture(scope="module")
@@ -71,26 +53,14 @@ async def installation(port: int, tmp_path_factory: pytest.TempPathFactory) -> A
 @pytest.fixture(scope="module")
 async def project(tmp_path_factory: pytest.TempPathFactory) -> Path:
     folder = tmp_path_factory.mktemp("example") / "frontend"
-    shutil.copytree(EXAMPLE, folder, ignore=shutil.ignore_patterns("node_modules", "generated"))
-    await run_program(folder, "npm", "ci")
+    await install_example(folder)
     return folder
 
 
 @pytest.fixture(scope="module")
 async def address(project: Path, installation: Installation, port: int) -> AsyncIterator[str]:
-    """The page's address. `npm start` serves it only if the generated client and the example compile."""
-    server = await start_program(project, "npm", "start", REGLAMENT_URL=installation.url, FRONTEND_PORT=str(port))
-    try:
-        output, url = b"", f"http://127.0.0.1:{port}"
-        while f"Open {url}".encode() not in output:
-            line = await server.stdout.readline()
-            assert line, output.decode()
-            output += line
+    async with serve_example(project, installation.url, port) as url:
         yield url
-    finally:
-        with suppress(ProcessLookupError):
-            os.killpg(server.pid, signal.SIGTERM)
-        await server.wait()
 
 
 @pytest.fixture
@@ -118,25 +88,6 @@ class CabinetLink:
     async def cut(self, code: int) -> None:
         self.is_up = False
         await self.browser_side.close(code=code)
-
-
-async def log_in(page: Page) -> None:
-    await page.goto("/")
-    await page.get_by_role("button", name="Log in").click()
-    await expect(page.locator("#connection")).to_have_text("Live")
-
-
-async def file_application(page: Page, title: str) -> str:
-    """Return the new application's id."""
-    await page.get_by_role("button", name="Start an application").click()
-    await page.get_by_label("Project", exact=True).fill(title)
-    await page.get_by_role("button", name="Attach sample scans").click()
-    await expect(page.locator("input[type=file]:invalid")).to_have_count(0)
-    await page.get_by_role("button", name="Continue").click()
-    await expect(page.locator("#consent")).to_contain_text("years")
-    await page.get_by_label("I consent").check()
-    await page.get_by_role("button", name="Sign and file").click()
-    return str(await page.locator("article", has_text=title).get_attribute("id"))
 
 
 async def test_example_has_no_unchecked_types(project: Path) -> None:
