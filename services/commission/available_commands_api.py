@@ -125,7 +125,7 @@ async def list_sitting_commands(
 def _shows_household(command: AvailableCommandResponse) -> bool:
     names = {value.name for value in command.says}
     return command.name == "recalculate-benefit" or not names.isdisjoint(
-        {"review_causes", "review_after_grant", "left_out"}
+        {"review_causes", "review_after_grant", "left_out", "other_birth_date"}
     )
 
 

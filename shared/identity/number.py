@@ -1,6 +1,7 @@
 """Validate a person's IIN and a legal entity's BIN. Both have twelve digits, and the last is a check digit."""
 
 import re
+from datetime import date
 from enum import StrEnum
 from typing import Literal, NewType
 
@@ -17,7 +18,7 @@ _LEGAL_ENTITY_TYPE_DIGITS = "45"
 _JOINT_BUSINESS_TYPE_DIGIT = "6"
 """The fifth digit of a BIN: 4 or 5 for a legal entity, and 6 for a joint business of entrepreneurs.
 
-No other digit says anything. Since decree 853 of 26 August 2013, an IIN need not contain a date of birth or a sex.
+No other digit proves anything. Since decree 853 of 26 August 2013, an IIN need not contain a date of birth or a sex.
 """
 _ID_HOLDER_KINDS_BY_APPLICANT_KIND = {
     "citizen": ("person",),
@@ -107,6 +108,15 @@ def find_iin_or_bin_warning(
     if can_id_number_belong_to(number, kind):
         return None
     return IdentificationNumberWarning(f"not-of-{'an' if kind == 'entrepreneur' else 'a'}-{kind}")
+
+
+def begins_with_other_date(iin: str, born: date) -> bool:
+    """Return whether the first six digits are a date, but not this one. That justifies a hint, and never a refusal."""
+    try:
+        date.fromisoformat(f"20{iin[:6]}")
+    except ValueError:
+        return False
+    return not iin.startswith(f"{born:%y%m%d}")
 
 
 def is_bin(number: str) -> bool:

@@ -6,12 +6,14 @@ an act that is uploaded as an archive: its editions include their display names.
 """
 
 from collections.abc import Collection, Iterator, Sequence
+from typing import Literal
 
 from pydantic import Field
 
 from shared.contracts.schema_names import published_as
 from shared.procedure.basics import Code, RegulationModel, TrilingualName
 from shared.procedure.checks import RegulationFault
+from shared.procedure.form_fields import HOUSEHOLD_ROWS_CODE, NUMBER_TYPES
 from shared.procedure.format import Procedure
 from shared.texts.sentences import translate_message
 from shared.texts.texts import load_display_names
@@ -43,6 +45,9 @@ class DisplayNamesFile(RegulationModel):
       the official name, which may leave out a diagnosis on purpose.
     - `members`: the heading of the list of people in a report that a commission files, by step code. The report's form
       then requires that list.
+    - `totals`: the period over which a number is added up, by the code of a typed field. Its hint names the months.
+    - `compared_with_iin`: what a date in the household's rows is, by the column's code. Officials get a hint if the
+      person's IIN begins with another date.
     """
 
     procedures: dict[Code, TrilingualName] = Field(default_factory=dict)
@@ -55,6 +60,8 @@ class DisplayNamesFile(RegulationModel):
     eligibility: dict[Code, TrilingualName] = Field(default_factory=dict)
     benefits: dict[Code, DisplayNameWithHint] = Field(default_factory=dict)
     members: dict[Code, DisplayNameWithHint] = Field(default_factory=dict)
+    totals: dict[str, Literal["previous-quarter"]] = Field(default_factory=dict)
+    compared_with_iin: dict[str, Literal["date-of-birth"]] = Field(default_factory=dict)
 
 
 def select_used_display_names(wording: DisplayNamesFile, *procedures: Procedure) -> DisplayNamesFile:
@@ -84,6 +91,7 @@ def check_display_name_codes(wording: DisplayNamesFile, procedures: Sequence[Pro
 
 def _get_valid_codes_by_section(procedures: Sequence[Procedure]) -> dict[str, Collection[str]]:
     """Return the codes that can be given a display name, by section of the file `words.yaml`."""
+    typed = [placed for p in procedures for placed in p.form.fields_with_key_paths]
     return {
         "procedures": [p.code for p in procedures],
         "services": [p.code for p in procedures],
@@ -95,4 +103,6 @@ def _get_valid_codes_by_section(procedures: Sequence[Procedure]) -> dict[str, Co
         "eligibility": [p.code for p in procedures],
         "benefits": {benefit.code for p in procedures if p.gives for benefit in p.gives.what},
         "members": {code for p in procedures for code, (_, step) in p.steps.items() if step.kind == "report"},
+        "totals": {t.field.code for t in typed if t.field.type in NUMBER_TYPES},
+        "compared_with_iin": {t.field.code for t in typed if t.rows == HOUSEHOLD_ROWS_CODE and t.field.type == "date"},
     }

@@ -26,13 +26,18 @@ ACTS: tuple[dict[str, Any], ...] = (
 )
 
 
-async def grant_assistance(installation: Installation, name: str, until: str | None = None) -> Chain:
-    """Grant the case in which a child turns seven in February, at a poverty line of 37,060 tenge."""
+async def prepare_assistance(installation: Installation, name: str, until: str | None = None) -> Chain:
     edition = take_over_procedure("social-code-2026/targeted-assistance", name)
     edition["act"] |= {"template": False, "in_force": {"since": "2026-01-01", "assumed": True}}
     edition["procedure"]["gives"]["what"][0] |= {"until": until} if until else {}
     chain = Chain(installation, await prepare_case(installation, parse_edition(canonical(edition)), ACTS))
     await enter_poverty_line(chain, "2026-01-01", "37060")
+    return chain
+
+
+async def grant_assistance(installation: Installation, name: str, until: str | None = None) -> Chain:
+    """Grant the case in which a child turns seven in February, at a poverty line of 37,060 tenge."""
+    chain = await prepare_assistance(installation, name, until)
     await chain.play(*ACTS)
     await chain.decide("2026-02-12")
     return chain

@@ -143,6 +143,7 @@ fields:
   for_day: {title: {kk: "Қай күнге", ru: "К какому дню", en: "For the day"}}
   recorded: {title: {kk: "Өтініш беруші туралы тоқтату негізі жазылған", ru: "О заявителе записано основание прекращения", en: "A ground for stopping payments is recorded for the applicant"}}
   unfavourable: {title: {kk: "Қорытындысы теріс", ru: "Заключение отрицательное", en: "Unfavourable report"}}
+  other_birth_date: {title: {kk: "Туған күнін тексеріңіз", ru: "Проверьте дату рождения", en: "Check the date of birth"}}
   other_name:
     title:
       kk: "Тізілімде осы ЖСН басқа аты-жөнімен көрсетілген. Тізілімді берген органнан нақтылаңыз. Қате болса, орындаушы төлемдер бетінде тоқтату негізін «Қате жазылған» деп алып тастайды"

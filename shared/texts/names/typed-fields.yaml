@@ -11,6 +11,14 @@ depends-on:
   en: "Not everybody is asked this. It depends on: {fields}."
 optional: {kk: "Толтырмауға болады.", ru: "Можно не заполнять.", en: "You may leave it empty."}
 tenge: {kk: "Теңгемен.", ru: "В тенге.", en: "In tenge."}
+total-of-quarter:
+  kk: "Үш айдың бәрін қосып жазыңыз: {months}."
+  ru: "Укажите сумму за все три месяца: {months}."
+  en: "Add up all three months: {months}."
+total-of-unknown-quarter:
+  kk: "Өтініш берілген тоқсанның алдындағы тоқсанның үш айын қосып жазыңыз."
+  ru: "Укажите сумму за все три месяца квартала, предшествующего кварталу подачи заявления."
+  en: "Add up all three months of the calendar quarter before the application."
 at-least: {kk: "Кемінде {bound}.", ru: "Не меньше {bound}.", en: "At least {bound}."}
 at-most: {kk: "Ең көбі {bound}.", ru: "Не больше {bound}.", en: "At most {bound}."}
 document-in-some-cases:
@@ -21,3 +29,7 @@ members-are-listed-elsewhere:
   kk: "Отбасы мүшелерін өз деректеріңіз бар бөлімде қосыңыз."
   ru: "Членов семьи добавляют в разделе с вашими данными."
   en: "Add family members in the section with your own details."
+other-birth-date:
+  kk: "ЖСН-нің алғашқы цифрлары туған күніне сәйкес келмейді. Бұл қате болмауы да мүмкін. Құжатпен салыстырыңыз."
+  ru: "Первые цифры ИИН не совпадают с датой рождения. Это не всегда ошибка. Сверьте с документом."
+  en: "The IIN's first digits differ from the date of birth. This is not always a mistake. Compare both with the document."

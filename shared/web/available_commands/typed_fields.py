@@ -5,17 +5,21 @@ The keywords are listed in docs/integration/typed-answers.md.
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
+from datetime import date
 from typing import Any
 
+from shared.calendar.deadline import add_months
 from shared.case.answers import collect_case_answers, list_household_row_names
+from shared.case.birth_dates import find_rows_with_doubtful_birth_date, get_birth_date_hint
 from shared.case.case import Case
 from shared.procedure.answer_tables import format_answer
 from shared.procedure.answer_values import MAX_ANSWER_LENGTH
+from shared.procedure.display_names import get_custom_display_names
 from shared.procedure.explanation import describe_answer_path, format_decimal
 from shared.procedure.field_conditions import AskedIf, DependsOn, FieldConditions, list_possible_answers
 from shared.procedure.form_fields import HOUSEHOLD_ROWS_CODE, NUMBER_TYPES, FormColumn, FormField
 from shared.texts.languages import Language
-from shared.texts.texts import load_display_names
+from shared.texts.texts import format_month, load_display_names
 from shared.web.available_commands.fields import amend_field, group_field, text_field
 from shared.web.available_commands.form import JsonSchemaDict
 from shared.web.available_commands.offer import CandidateCommand
@@ -46,12 +50,15 @@ class TypedForm:
     """The part of a form that asks for typed answers.
 
     `names` are those of the household, if it is known. With `only`, the other fields and columns are left out.
+    `estimated_on` stands for the day of the application in hints. `doubtful_rows` get the hint about a date of birth.
     """
 
     conditions: FieldConditions
     language: Language
     names: Sequence[str] = ()
     only: Collection[str] | None = None
+    estimated_on: date | None = None
+    doubtful_rows: Collection[int] = ()
 
     def build_group(self, heading: str) -> JsonSchemaDict:
         fields = self.conditions.edition.procedure.form.fields
@@ -87,10 +94,19 @@ class TypedForm:
         elif isinstance(asked, DependsOn):
             titles = "; ".join(describe_answer_path(procedure, name, self.language) for name in asked.names)
             hints.append(self._say("depends-on", fields=titles))
+        if field.code in get_custom_display_names(self.conditions.edition).totals:
+            hints.append(self._describe_previous_quarter())
         hints += [self._say("tenge")] if field.type == "tenge" else []
         for word, bound in (("at-least", field.min), ("at-most", field.max)) if field.type in NUMBER_TYPES else ():
             hints += [self._say(word, bound=format_decimal(bound, self.language))] if bound else []
         return hints if field.required else [*hints, self._say("optional")]
+
+    def _describe_previous_quarter(self) -> str:
+        if not (day := self.conditions.received or self.estimated_on):
+            return self._say("total-of-unknown-quarter")
+        quarter_start = date(day.year, day.month - (day.month - 1) % 3, 1)
+        months = [format_month(add_months(quarter_start, offset), self.language) for offset in (-3, -2, -1)]
+        return self._say("total-of-quarter", months=", ".join(months))
 
     def _describe_rows(self, rows: FormField) -> JsonSchemaDict | None:
         if rows.code in self.conditions.earlier:
@@ -117,6 +133,8 @@ class TypedForm:
             f"{getattr(c.title, self.language)}: {format_answer(c, text, self.language)}" for c, text in stored if text
         ]
         is_named = rows.code == HOUSEHOLD_ROWS_CODE and number <= len(self.names)
+        if is_named and number in self.doubtful_rows:
+            known.append(get_birth_date_hint(self.language))
         return amend_field(
             _build_object_schema({column.code: self._describe(column, number) for column in rows.fields}),
             title=self.names[number - 1] if is_named else None,
@@ -163,7 +181,9 @@ def _build_form_of_step(case: Case, step: str, language: Language) -> JsonSchema
         path: text for path, text in answers.items() if form.fields_by_code[path.rpartition(".")[2]].step != step
     }
     conditions = FieldConditions(case.edition, {step}, earlier, case.calendar.to_local_date(case.applied_at))
-    group = TypedForm(conditions, language, list_household_row_names(case)).build_group("heading-of-step")
+    doubtful_rows = find_rows_with_doubtful_birth_date(case)
+    typed = TypedForm(conditions, language, list_household_row_names(case), doubtful_rows=doubtful_rows)
+    group = typed.build_group("heading-of-step")
     return group if group["properties"] else None
 
 

@@ -41,6 +41,7 @@ from services.commission.decisions.determination.handlers import (
 )
 from services.commission.decisions.determination.referral import find_advisory_commission_sitting, send_application_back
 from services.commission.decisions.determination.refusals import SumDiffersFromVote
+from shared.case.birth_dates import build_birth_date_warning
 from shared.case.case import Case
 from shared.case.eligibility import list_usable_ground_titles
 from shared.case.money.benefit_texts import (
@@ -250,6 +251,7 @@ async def _build_summary_for_deciding_official(
         "covered_elsewhere": await describe_members_covered_elsewhere(work, case, _find_only_benefit(case), language),
         "recorded": await _describe_reasons_to_stop_benefits(work, case, language),
         "unfavourable": unfavourable,
+        "other_birth_date": build_birth_date_warning(case, language),
         "granted_before": case.registered.held and case.registered.held.sum,
         "recalculated_before": await _list_months_recalculated_before(work, case, language),
         "left": budget and f"{budget.available_amount:.2f}",

@@ -6,6 +6,7 @@ from uuid import UUID
 from pydantic import AwareDatetime, BaseModel, Field
 
 from services.intake.cases.application.schemas import DeadlineWithExplanation, render_deadline_explanation
+from shared.case.birth_dates import build_birth_date_warning
 from shared.case.case import Case
 from shared.contracts.common import StepDone
 from shared.contracts.intake import Document
@@ -53,7 +54,9 @@ class ApplicationReceiptResponse(BaseModel):
     code_unconfirmed: bool = Field(
         False, description="The code sets a new password only once a second official confirms"
     )
-    warning: str | None = Field(description="For the clerk: an anomaly in the applicant's IIN or BIN")
+    warning: str | None = Field(
+        description="For the clerk: an anomaly in the applicant's IIN or BIN, or a date of birth that differs from an IIN"
+    )
 
 
 def build_receipt_response(
@@ -76,7 +79,7 @@ def build_receipt_response(
         code=code and code.code,
         code_for=code and code.holder,
         code_unconfirmed=bool(code and code.unconfirmed),
-        warning=_get_iin_or_bin_warning(case, language),
+        warning=_get_iin_or_bin_warning(case, language) or build_birth_date_warning(case, language),
     )
 
 

@@ -68,4 +68,5 @@ async def get_service_guide(
     work = await node.begin_unit_of_work()
     published, day = select_current_edition(editions, work.now, on)
     guide = build_service_guide(published.edition, day, await load_entered_reference_amounts(work, act))
-    return guide.model_copy(update={"estimate_form": build_estimate_form(published.edition, language)})
+    today = published.edition.provider_calendar.to_local_date(work.now)  # An estimate is never for another day.
+    return guide.model_copy(update={"estimate_form": build_estimate_form(published.edition, today, language)})

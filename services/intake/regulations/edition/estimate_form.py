@@ -1,5 +1,6 @@
 """The questions of a service's estimate: everybody's fields that its grounds and amounts read."""
 
+from datetime import date
 from typing import Any
 
 from shared.procedure.act import RegulationEdition
@@ -25,13 +26,14 @@ def list_fields_of_estimate(procedure: Procedure) -> set[str]:
     return codes
 
 
-def build_estimate_form(edition: RegulationEdition, language: Language) -> dict[str, Any] | None:
+def build_estimate_form(edition: RegulationEdition, today: date, language: Language) -> dict[str, Any] | None:
     """Return the form of the estimate's request, in the format of a command's `form`."""
     procedure = edition.procedure
     if not (codes := list_fields_of_estimate(procedure)):
         return None
     conditions = FieldConditions(edition, {None, *procedure.steps})
-    properties = {"answers": TypedForm(conditions, language, only=codes).build_group("heading-of-estimate")}
+    typed = TypedForm(conditions, language, only=codes, estimated_on=today)
+    properties = {"answers": typed.build_group("heading-of-estimate")}
     if procedure.gives and any(benefit.when is None for benefit in procedure.gives.what[:-1]):
         options = [Option(const=one.code, title=getattr(one.title, language)) for one in procedure.gives.what]
         title = get_display_name_for_code("typed-fields", "benefit-of-estimate", language)

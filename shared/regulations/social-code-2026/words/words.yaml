@@ -10,3 +10,7 @@ eligibility:
     kk: "Жан басына шаққандағы табысы өңірдің кедейлік шегінен аспайтын азаматтар, қандастар, босқындар, сондай-ақ Қазақстанда тұрақты тұратын шетелдіктер мен азаматтығы жоқ адамдар."
     ru: "Граждане, кандасы, беженцы, а также постоянно живущие в Казахстане иностранцы и лица без гражданства, у которых доход на человека не выше черты бедности региона."
     en: "Citizens, kandas, refugees, and foreigners and stateless people who live in Kazakhstan permanently, if their income per person is not above the region's poverty line."
+totals:
+  income: previous-quarter
+compared_with_iin:
+  born: date-of-birth

@@ -46,6 +46,13 @@ def is_marked_for_review(code: str) -> bool:
     return is_bundled and not load_all_editions()[code].edition.act.template
 
 
+def test_copy_of_a_template_keeps_the_hints_of_its_fields(tmp_path: Path) -> None:
+    run_act_new(tmp_path / "abai-2027", "social-code-2026/targeted-assistance")
+    words = yaml.safe_load((tmp_path / "abai-2027/words/words.yaml").read_text())
+    assert words["totals"] == {"income": "previous-quarter"}
+    assert words["compared_with_iin"] == {"born": "date-of-birth"}
+
+
 def test_copy_of_a_template_says_what_it_keeps(tmp_path: Path) -> None:
     exit_code, warning = run_act_new(tmp_path / "abai-2027", "social-code-2026/targeted-assistance")
     assert (exit_code, "keeps its title, number" in warning, "sample settlements" in warning) == (0, True, True)
