@@ -80,11 +80,12 @@ def select_used_display_names(wording: DisplayNamesFile, *procedures: Procedure)
 def check_display_name_codes(wording: DisplayNamesFile, procedures: Sequence[Procedure]) -> Iterator[RegulationFault]:
     """Report display names given for codes that the legal act does not have.
 
-    Otherwise a misspelled code would be silently ignored.
+    Otherwise a misspelled code would be silently ignored. The hints of typed fields are exempt, because a copy of a
+    template may replace its whole form and keep its `words.yaml`.
     """
     for part, codes in _get_valid_codes_by_section(procedures).items():
         for code in getattr(wording, part):
-            if code not in codes:
+            if code not in codes and part not in ("totals", "compared_with_iin"):
                 message = "the act has no {code} here; available: {known}"
                 yield RegulationFault((part, code), translate_message(message, code=code, known=sorted(codes)))
 

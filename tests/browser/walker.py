@@ -18,7 +18,7 @@ from tests.browser.input_methods import PointerInput
 from tests.browser.plain_page import PlainPage, parse_html, read_initial_values, read_text, select_elements
 from tests.browser.visitors import DisplaySettings, Visitors
 
-ACTION_BUTTON_PATTERN = re.compile(r'class="(button|ballot)\b')
+ACTION_BUTTON_PATTERN = re.compile(r'class="button\b|id="ballot"')
 """Matches a button or ballot. A work list also shows items that wait for other people, and those have neither."""
 DEFAULT_ANSWERS = {
     "number": "2",

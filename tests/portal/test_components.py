@@ -11,7 +11,7 @@ MAX_CLASSES = 180
 MAX_STYLE_BYTES = 50_000
 SOURCES = {str(path.relative_to(TEMPLATES_DIR)): path.read_text() for path in TEMPLATES_DIR.rglob("*.html")}
 SELECTORS = " ".join(re.findall(r"([^{}]+)\{", STYLE_SHEET.content.decode()))
-STYLED_CLASSES = set(re.findall(r"\.([a-z][\w-]*)", SELECTORS))
+STYLED_CLASSES = set(re.findall(r"\.([a-z][\w-]*)", re.sub(r"\[.*?\]", "", SELECTORS)))
 COMPONENT_CLASSES = {"sheet", "compact", "tabs", "panel", "figures", "tag", "notice", "way", "bar"}
 EXPRESSION = r"\{\{.*?\}\}|\{%.*?%\}"
 

@@ -101,6 +101,7 @@ async def open_points(installation: Installation, visitors: Visitors) -> TwoTabs
     return TwoTabs("member-1", address, {f"{application}.need": "1"}, {f"{application}.plan": "2"}, "Now: “1”")
 
 
+FORM_PATTERN = re.compile(r'method="post".*?(?:</form>|\{% endcall)', re.DOTALL)
 INPUT_OR_MACRO_PATTERN = re.compile(r'<input(?! type="hidden")|<select|<textarea|\{\{ (?!t\(|say\.)[\w.]+\(|\{% call')
 SCENARIOS_BY_TEMPLATE = {
     "command.html": (open_roles, open_registration),
@@ -194,7 +195,7 @@ def test_every_template_with_a_form_is_known() -> None:
     """A new form with stored values needs a scenario above."""
     folder, found = PORTAL_DIR / "templates", set()
     for path in folder.rglob("*.html"):
-        forms = re.findall(r'<form[^>]*method="post".*?</form>', path.read_text(), re.DOTALL)
+        forms = FORM_PATTERN.findall(path.read_text())
         if any(INPUT_OR_MACRO_PATTERN.search(form) for form in forms):
             found.add(str(path.relative_to(folder)))
     assert found == {*SCENARIOS_BY_TEMPLATE, *TABLES_OF_CASES, *FORMS_WITHOUT_STORED_VALUES}

@@ -96,7 +96,7 @@ async def test_report_asks_only_for_the_incomes_that_count(installation: Install
     await page.submit({"outcome": "positive", "findings": "Checked", "answers.conditional": "true"}, status=422)
     await page.submit({"answers.household.1.income": "90 000"})
     await page.goto(f"/cases/{case.application}/correct-report?item=income")
-    assert read_initial_values(page.find("[name=answers.household.1.income]")) == ["90000.00"]
+    assert read_initial_values(page.find("[name=answers.household.1.income]")) == ["90 000"]
     await page.submit({"answers.household.1.income": "80 000", "reason": "Mistyped"})
     assert "80 000" in page.read("#answers")
 
@@ -122,6 +122,6 @@ async def test_estimate_survives_a_change_of_language(installation: Installation
         await expect(tab.locator("#estimate")).to_have_count(0)
         await tab.fill("[name='answers.household.1.income']", "90 000")
         async with tab.expect_event("load"):
-            await tab.locator("main .bar button").last.click()
+            await tab.locator("main .actions button").last.click()
         await tab.click(".languages [lang=en]")
         await expect(tab.locator("#estimate tr").last).to_have_text("Total14 120 ₸")

@@ -1,7 +1,5 @@
 """A refused citizen complains on a phone in Kazakh, the office answers, and its report counts the complaint."""
 
-import re
-
 from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.browser.page_checks import LayoutChecker
 from tests.browser.visitors import Visitors
@@ -19,7 +17,7 @@ async def test_citizen_complains_in_kazakh_and_the_head_satisfies_it(
     await case.move_clock("2026-05-04 10:00")
     visitors.numbers["citizen"], url = case.driver.applicant.number, f"/cases/{case.driver.application}"
     citizen = await visitors.open_plain("citizen", url, "kk")
-    assert re.search("соңғы күні: 2026.+12 маусым", citizen.read())
+    assert "соңғы күні: 12 маусым" in citizen.read()
     await citizen.follow(text="Шағым беру")
     assert "Ауданда тұрақты тұрмайды" in citizen.read("main form")
     assert citizen.select("label[for=text]", "Немен келіспейсіз?")

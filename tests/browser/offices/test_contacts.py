@@ -11,7 +11,7 @@ async def test_head_enters_the_contacts_and_loses_nothing_to_a_mistake(
     await installation.set_clock("2015-11-23 10:00")
     visitors.numbers["akim"] = (await hire_official(installation, ["head"], ["akim/tasty"])).number
     page = await visitors.open_plain("akim", "/account", "ru")
-    await page.follow(text="Контакты учреждения")
+    await page.follow(text="Настройки")
     await page.submit({"address.ru": "с. Тасты, ул. Абая, 1", "telephone": "8 725 464 12 34"}, "Сохранить", status=422)
     assert page.read(".errors li").startswith("Часы приёма: Заполните хотя бы на одном языке.")
     await page.submit({"hours.kk": "09:00–18:30"}, "Сохранить")

@@ -36,9 +36,9 @@ async def test_head_finds_overdue_and_late_cases_and_takes_them_away(
 ) -> None:
     paths = {name: f"/cases/{case.application}" for name, case in cases.items()}
     page = await visitors.open_plain("register", "/cases?from=2015-11-23&to=2015-11-23&sort=due", "ru")
-    assert "До 24.12.2015" in page.read_row(paths["asked"])
+    assert "До 24 декабря" in page.read_row(paths["asked"])
     await page.follow(".tabs a", "Просрочено")
-    assert "Срок истёк 04.12.2015" in page.read_row(paths["overdue"])
+    assert "Срок истёк 4 декабря" in page.read_row(paths["overdue"])
     assert [name for name in ("granted", "asked") if page.select(f"a[href={paths[name]}]")] == []
     await page.follow(".tabs a", "Срок нарушен")
     assert "51 532 ₸" in page.read_row(paths["granted"])
@@ -55,10 +55,10 @@ async def test_lateness_is_shown_in_the_queue_and_stays_on_the_case(
     page = await visitors.open_plain("register", "/work?part=overdue", "ru")  # Its open step is still on time.
     row = f"#queue a[href=/cases/{cases['overdue'].application}]"
     assert "Әбдіров Серік" in page.read(row)
-    assert "срок истёк 04.12.2015" in page.read_row(f"/cases/{cases['overdue'].application}")
+    assert "срок истёк 4 декабря" in page.read_row(f"/cases/{cases['overdue'].application}")
     await layout.assert_fits_and_is_accessible(page)
     await page.follow(row)
     assert "Дело просрочено" in page.read(".notice.late")
-    assert "Выполнено с опозданием. Срок истёк 25.11.2015" in page.read(".way .done.late")
+    assert "Выполнено с опозданием. Срок истёк 25 ноября" in page.read(".way .done.late")
     await page.goto(f"/cases/{cases['granted'].application}")
     assert "Дело завершено с нарушением срока" in page.read(".notice.late")

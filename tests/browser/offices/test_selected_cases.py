@@ -102,7 +102,7 @@ async def test_sitting_is_decided_in_one_table_and_its_notices_are_one_pdf(
     await page.submit({"case": [refused, returned, *granted]}, "Подписать без ЭЦП")
     for _ in range(2):
         assert page.read("h1") == f"Выполнено: {size - 3}, не выполнено: 2"
-        assert "Основание отказа" in page.read(f"#failures a[href=/cases/{refused}]")
+        assert "Основание отказа" in page.read_row(f"/cases/{refused}")
         await page.reload()
     await page.submit(button="Открыть таблицу с оставшимися")
     assert [box.get("value") for box in page.select("[name=case]")] == [refused, later]

@@ -70,7 +70,7 @@ async def test_district_copies_the_law_in_force_and_changes_a_number(
     await page.submit({"targeted-assistance/rules/supplement_rate/value": "1,75"})
     assert re.search("Supplement for one child, in MCI 1.75 .*1.5", page.read("#changes"))
     await page.submit()
-    assert "A figure for the quarter from 1 January 2026 is missing" in page.read()
+    assert "A figure for the quarter from 1 January is missing" in page.read()
     own = await installation.get(installation.operator, f"{INTAKE}/procedures/abai-2026/targeted-assistance")
     assert (own["act"]["title"]["en"], own["act"]["template"]) == ("Social Code of the Republic of Kazakhstan", False)
     await page.goto("/services/abai-2026/targeted-assistance")

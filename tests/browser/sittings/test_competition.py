@@ -1,5 +1,7 @@
 """A member scores, the secretary closes the ranking and answers an objection: in Kazakh, on a phone."""
 
+from itertools import pairwise
+
 import pytest
 
 from reglament.demo.driver import ExampleCaseDriver
@@ -57,8 +59,8 @@ async def enter_last_sheet_from_paper(page: PlainPage, layout: LayoutChecker, co
 
 
 def read_row_below(page: PlainPage, selector: str) -> str:
-    rows = page.select("tr")
-    return read_text(rows[rows.index(next(page.find(selector).iterancestors("tr"))) + 1])
+    found = page.find(selector)
+    return next(read_text(below) for row, below in pairwise(page.select("tr")) if found in row.iter())
 
 
 async def close_ranking(page: PlainPage, layout: LayoutChecker, competition: SampleCompetition) -> None:
