@@ -23,8 +23,8 @@ from shared.texts.texts import get_display_name_for_code
 DEFAULT_TIME_ZONE = ZoneInfo("Asia/Almaty")
 """The time zone for displaying timestamps that are not already in the local time of a legal act."""
 DATE_WITH_YEAR_FORMATS = {"kk": "y\u202f'ж.' d MMMM", "ru": "d MMMM y", "en": "d MMMM y"}
-EARLIEST_CLOSING_TIME = "18:00"
-"""A deadline from this time on is taken for the end of the working day."""
+CLOSING_TIME = "18:30"
+"""The end of the national calendar's working day. An office that closes earlier always sees its deadlines' times."""
 MAX_CACHED_FORMATTED_VALUES = 2048
 """Babel formats slowly, and pages repeat the same few dates and numbers."""
 
@@ -117,10 +117,16 @@ class PageFormatter:
         return f"{self.format_relative_date(text)}, {text[11:16]}"
 
     def format_deadline(self, text: str) -> str:
+        return self.format_relative_date(text) + self._format_deadline_time(text)
+
+    def format_dated_deadline(self, text: str) -> str:
+        """For a sentence in which "today" or "tomorrow" would not fit."""
+        return self.format_date(text) + self._format_deadline_time(text)
+
+    def _format_deadline_time(self, text: str) -> str:
         """The time is shown only if the deadline is today, or falls before the office closes."""
-        is_today = datetime.fromisoformat(text).date() == self._today(text)
-        has_time = is_today or text[11:16] < EARLIEST_CLOSING_TIME
-        return self.format_day_and_time(text) if has_time else self.format_relative_date(text)
+        is_today, time = datetime.fromisoformat(text).date() == self._today(text), text[11:16]
+        return f", {time}" if time and (is_today or time < CLOSING_TIME) else ""
 
     def format_office(self, names: object) -> str:
         return self.capitalise_first_letter(self.localise(names))

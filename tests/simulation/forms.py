@@ -15,6 +15,8 @@ RELATIVES = ("person-2", "person-3", "person-4")
 SUMS = ("1000", "20000", "200000", "600000", "1000000")
 SMALLEST_SUM = "0.01"
 COUNTS = ("10", "40", "70", "100")
+LARGEST_GRANT = {"what": "hardship", "count": "300"}
+"""After the MCI was lowered, a successor may need more than any of `COUNTS` to reach its old sum."""
 NEVER_FILLED = {"signature", "at", "same_person", "same_people", "happened_on", "cash"}
 UUID_PATTERN = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 PLAIN_VALUE_BY_FIELD = {"project.amount": "600000", "amount": "20000000", "count": "40", "starts_at": "soon"}

@@ -96,18 +96,16 @@ async def board_page(visit: PortalRequestContext) -> Response:
     bodies, next_offset = paginate(visit, bodies, STATE_BODIES_PER_PAGE)
     titles = {code: name.render(visit.language, {}) for code, name in load_display_names("awaited").items()}
     titles = {NOT_BEGUN: visit.translate("sheet-not-begun"), **titles}
-    batches = {
-        name: sum(counts[step] for step in steps)
-        for name, steps in STEPS_BY_BATCH.items()
-        if not awaits or awaits in steps
-    }
+    batches = {name: sum(counts[step] for step in steps) for name, steps in STEPS_BY_BATCH.items()}
+    waiting = {name: count for name, count in batches.items() if count and "evaluator" in visit.roles}
     return visit.render_page(
         "evaluation/board.html",
         board=board,
         named=visit.request.query_params.get("named", ""),
         awaits=awaits,
+        has_undelivered="record-sheet-delivery" in waiting,
         tabs=[("", visit.translate("all"), counts.total()), *((c, title, counts[c]) for c, title in titles.items())],
-        batches={name: count for name, count in batches.items() if count and "evaluator" in visit.roles},
+        batches={name: count for name, count in waiting.items() if not awaits or awaits in STEPS_BY_BATCH[name]},
         commands=[c for c in commands if not c["item"]],
         renamings={c["item"]: c for c in commands if c["item"]},
         titles=parts,

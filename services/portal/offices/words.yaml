@@ -112,8 +112,8 @@ deadline-missed-before: {kk: "Бұрынғы мерзімі ({0}) бұзылды
 deadlines-overdue: {kk: "Істің мерзімі өтті", ru: "Дело просрочено", en: "This case is overdue"}
 deadlines-missed: {kk: "Іс мерзімі бұзылып аяқталды", ru: "Дело завершено с нарушением срока", en: "This case missed a deadline"}
 decision-by: {kk: "Шешім мерзімі", ru: "Решение до", en: "Decision by"}
-decision-expected: {kk: "Шешім {0} күнінен кешіктірілмей қабылдануы тиіс", ru: "Решение должны принять не позднее {0}", en: "The decision is due by {0}"}
-answer-expected: {kk: "Жауап {0} күнінен кешіктірілмей берілуі тиіс", ru: "Ответ должны дать не позднее {0}", en: "The answer is due by {0}"}
+decision-expected: {kk: "Шешім қабылдаудың соңғы мерзімі: {0}", ru: "Решение должны принять не позднее {0}", en: "The decision is due by {0}"}
+answer-expected: {kk: "Жауап берудің соңғы мерзімі: {0}", ru: "Ответ должны дать не позднее {0}", en: "The answer is due by {0}"}
 
 # Words of the pages that do one action for several cases.
 selection-tick: {kk: "Таңдау: {0}", ru: "Выбрать: {0}", en: "Select: {0}"}

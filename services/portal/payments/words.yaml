@@ -126,13 +126,11 @@ line-account-changed: {kk: "Шоты өзгертілген", ru: "Счёт из
 line-repeated: {kk: "Қайта жіберіледі", ru: "Повторная выплата", en: "Sent again"}
 line-left-off: {kk: "Кірмейді: кейін өзгерген", ru: "Не войдёт: есть изменения", en: "Left off: changed since"}
 payment-review: {kk: "Төлемдерді бақылау", ru: "Контроль выплат", en: "Review of payments"}
-payment-review-how: {kk: "Өзгертілген және ортақ шоттар, қайталанған төлемдер.", ru: "Изменённые и общие счета, повторные выплаты.", en: "Changed and shared accounts, and repeated payments."}
 payment-review-lead:
   kk: "Бұлардың әрқайсысының заңды себебі болуы мүмкін, бірақ ақша осылай бөтен қолға да кетеді. Банк құжаттарымен және алушының өзімен тексеріңіз."
   ru: "У каждого такого случая может быть законная причина, но так бывает и при хищении денег. Сверьте с документами банка и спросите самого получателя."
   en: "Each of these can have an honest reason, but this is also how money is diverted. Check the bank's papers, and ask the recipient."
 statement-link: {kk: "Жылдық қаржы есебі", ru: "Годовой финансовый отчёт", en: "Yearly statement"}
-statement-link-how: {kk: "Жыл ішінде қанша тағайындалды, төленді және қайтарылды.", ru: "Сколько за год назначено, выплачено и возвращено.", en: "How much was granted, paid and given back in a year."}
 statement-workbook: {kk: "XLSX жүктеп алу", ru: "Скачать XLSX", en: "Download XLSX"}
 statement-no-budget: {kk: "Енгізілмеген", ru: "Не внесён", en: "Not set"}
 statement-commitment:

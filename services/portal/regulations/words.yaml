@@ -201,6 +201,7 @@ diagram-not-published:
 diagram-publish-checked: {kk: Осы мұрағатты жариялау, ru: Опубликовать этот архив, en: Publish this archive}
 
 # A region's own values.
+values-next: {kk: "Әрі қарай: сомалар мен мерзімдер", ru: "Далее: суммы и сроки", en: "Next: amounts and time limits"}
 values-title: {kk: "Сомалар, мерзімдер және деректемелер", ru: "Суммы, сроки и реквизиты", en: "Amounts, time limits and requisites"}
 values-to-confirm:
   kk: Мұнда әзірге үлгі актінің мәндері тұр. Оларды өз актіңізбен салыстырып, өзгешесін түзетіңіз. Әлі ештеңе жарияланған жоқ.

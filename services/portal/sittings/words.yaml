@@ -66,7 +66,7 @@ rest-all-for:
 rest-help: {kk: "Жолда басқасы таңдалмаса, берілетін көмек", ru: "Какая помощь, если в строке не выбрана другая", en: "The benefit, unless a row has another"}
 held-earlier: {kk: "Отырыс бұрынырақ өтті", ru: "Заседание прошло раньше", en: "The sitting was held earlier"}
 held-at: {kk: "Дауыс берілген уақыт", ru: "Когда голосовали", en: "When the members voted"}
-items-decided: {kk: "Қаралған мәселелер: {0} / {1}", ru: "Решено вопросов: {0} из {1}", en: "{0} of {1} items decided"}
+items-decided: {kk: "Жазылған шешімдер: {0} / {1}", ru: "Записано решений: {0} из {1}", en: "{0} of {1} items decided"}
 supported-in-all: {kk: "Қолдау көрсетілген сома: {0}", ru: "Поддержано на {0}", en: "{0} supported"}
 budget-will-have: {kk: "Жылдық бюджетте {0} қалады", ru: "В бюджете года останется {0}", en: "The year's budget will have {0} left"}
 budget-falls-short: {kk: "Жылдық бюджетте {0} жетпейді", ru: "В бюджете года не хватает {0}", en: "The year's budget is {0} short"}
