@@ -7,6 +7,7 @@ inputs that the user left alone, and says what has changed.
 Why: docs/decisions/0044-compare-a-sent-form-with-what-it-showed.md
 """
 
+import re
 from collections.abc import Callable, Collection, Mapping, Sequence
 from typing import NamedTuple
 
@@ -57,8 +58,13 @@ def _is_as_shown(box: str, shown: Sequence[str], typed: Sequence[str]) -> bool:
 
 
 def are_alike(first: Sequence[str], second: Sequence[str]) -> bool:
-    """Ignore white space, because a browser changes line breaks."""
-    return [text.split() for text in first] == [text.split() for text in second]
+    """Ignore white space, because a browser changes line breaks. Ignore the grouping of a sum's digits too."""
+    return [*map(_list_words, first)] == [*map(_list_words, second)]
+
+
+def _list_words(text: str) -> list[str]:
+    words = text.split()
+    return ["".join(words)] if re.fullmatch(r"[\d\s.]+", text) and words else words
 
 
 def find_changed_texts(

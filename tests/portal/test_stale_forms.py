@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from services.portal.form_signing import FormSigner
-from services.portal.stale_forms import find_changed_inputs
+from services.portal.stale_forms import find_changed_inputs, find_changed_texts
 from tests.browser.plain_page import PlainPage
 from tests.portal.open_forms import open_form
 from tests.portal.stubs import CASE_ID, COMMAND, fake_token, portal_browser, stub_api
@@ -93,3 +93,7 @@ async def test_sending_a_cases_form_asks_only_the_commands_own_service() -> None
     form = {"command": FormSigner(b"secret").sign("a1", offer), "reasons": "Жоқ"}
     await portal_browser(api, session=fake_token()).post(f"/cases/{CASE_ID}/refuse", data=form)
     assert [path.split("/")[2] for _, path, _ in requests if path.endswith("/commands")] == ["intake"]
+
+
+def test_same_sum_without_grouping_is_no_conflict():
+    assert find_changed_texts({"sum": "9 000"}, {"sum": "80 000"}, {"sum": "80000"}) == []

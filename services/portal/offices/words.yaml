@@ -57,7 +57,7 @@ register-step-or-outcome: {kk: "Сатысы немесе нәтижесі", ru:
 register-due: {kk: "Мерзімі", ru: "Срок", en: "Deadline"}
 register-sum: {kk: "Сомасы", ru: "Сумма", en: "Sum"}
 register-question: {kk: "Сұрағы бар", ru: "Есть вопрос", en: "Has a question"}
-register-due-on: {kk: "{0} дейін", ru: "До {0}", en: "By {0}"}
+register-due-on: {kk: "Мерзімі: {0}", ru: "До {0}", en: "By {0}"}
 register-due-today: {kk: "Бүгін, {0} дейін", ru: "Сегодня до {0}", en: "Today by {0}"}
 register-overdue-since: {kk: "Мерзімі {0} өтті", ru: "Срок истёк {0}", en: "Overdue since {0}"}
 register-on-time: {kk: "мерзімінде", ru: "в срок", en: "on time"}
@@ -113,7 +113,7 @@ deadlines-overdue: {kk: "Істің мерзімі өтті", ru: "Дело пр
 deadlines-missed: {kk: "Іс мерзімі бұзылып аяқталды", ru: "Дело завершено с нарушением срока", en: "This case missed a deadline"}
 decision-by: {kk: "Шешім мерзімі", ru: "Решение до", en: "Decision by"}
 decision-expected: {kk: "Шешім қабылдаудың соңғы мерзімі: {0}", ru: "Решение должны принять не позднее {0}", en: "The decision is due by {0}"}
-answer-expected: {kk: "Жауап берудің соңғы мерзімі: {0}", ru: "Ответ должны дать не позднее {0}", en: "The answer is due by {0}"}
+answer-expected: {kk: "Мекеме жауабының соңғы мерзімі: {0}", ru: "Вам должны ответить не позднее {0}", en: "The office must answer by {0}"}
 
 # Words of the pages that do one action for several cases.
 selection-tick: {kk: "Таңдау: {0}", ru: "Выбрать: {0}", en: "Select: {0}"}
@@ -509,7 +509,7 @@ begin-here:
 of-day: {kk: "№ {0}, {1}", ru: "№ {0}, {1}", en: "No. {0}, {1}"}
 in-force: {kk: "Күшінде", ru: "Действует", en: "In force"}
 comes-into-force: {kk: "Қолданысқа енеді", ru: "Вступит в силу", en: "Comes into force"}
-no-more-from: {kk: "{0} дейін", ru: "до {0}", en: "until {0}"}
+no-more-from: {kk: "{0} күніне дейін", ru: "до {0}", en: "until {0}"}
 act-published: {kk: "Регламент жарияланды", ru: "Регламент опубликован", en: "The regulation is published"}
 publish-act: {kk: "Регламентті жариялау", ru: "Опубликовать регламент", en: "Publish a regulation"}
 publish-act-how:

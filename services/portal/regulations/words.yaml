@@ -146,7 +146,7 @@ diagram-due-was: {kk: "Соңғы күні: {0}", ru: "Срок был до {0}"
 diagram-due-missed: {kk: "Мерзімі ({0}) бұзылды", ru: "Нарушен срок: {0}", en: "Missed the deadline of {0}"}
 diagram-not-begun: {kk: Әлі басталған жоқ, ru: Ещё не начато, en: Not begun yet}
 diagram-again: {kk: Қайта орындалады, ru: Выполняется повторно, en: It is being done again}
-diagram-paused: {kk: "Мерзім {0} дейін тоқтатыла тұрды", ru: "Срок приостановлен до {0}", en: "The time limit is paused until {0}"}
+diagram-paused: {kk: "Мерзім {0} күніне дейін тоқтатыла тұрды", ru: "Срок приостановлен до {0}", en: "The time limit is paused until {0}"}
 diagram-cancelled: {kk: "Шешімнің күші {0} жойылды", ru: "Решение отменено {0}", en: "The decision was cancelled on {0}"}
 
 diagram-load: {kk: Істер қай жерде кідіреді, ru: Где задерживаются дела, en: Where cases are held up}

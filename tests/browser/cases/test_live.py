@@ -121,7 +121,27 @@ async def test_page_warns_during_an_outage_and_then_catches_up(installation, vis
         finally:
             await page.unroute("**/live")
         await page.get_by_role("heading", name="How to complain").wait_for()
+        await expect(page.locator("section.now")).to_contain_text(REFUSAL_REASONS)
         await expect(page.locator("#offline")).to_be_hidden()
+
+
+async def test_refresh_keeps_a_fold_open(installation, visitors):
+    visitors.numbers["operator"] = (await hire_official(installation, ["operator"], [None])).number
+    async with visitors.page("operator", DisplaySettings("en")) as page:
+        await page.goto("/system")
+        await page.locator("[data-fresh] summary").first.click()
+        await page.evaluate("document.querySelector('[data-fresh] h2').remove(); fresh()")
+        await expect(page.locator("[data-fresh] details").first).to_have_attribute("open", "")
+
+
+async def test_tab_counts_a_message_that_has_just_come(installation, visitors):
+    case = await create_waiting_case(installation)
+    clerk = await visitors.open_plain("clerk", f"/cases/{case.application}?part=messages")
+    async with visitors.page("executor", DisplaySettings("en")) as page:
+        async with page.expect_response("**/live"):
+            await page.goto(f"/cases/{case.application}?part=papers")
+        await clerk.submit({"text": "Please call us."})
+        await expect(page.locator(".head nav b")).to_have_text("1")
 
 
 async def test_confirmation_survives_a_refresh_of_the_page_head(installation, visitors):
