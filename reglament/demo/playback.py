@@ -13,6 +13,7 @@ from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
 from reglament.demo.people import DEMO_APPLICANT, DemoUser
 from reglament.demo.policies import disable_provider_policies, enable_provider_policies
+from reglament.demo.seed_data import enter_figures_of_example_case
 from reglament.examples.format import ExampleCase
 from shared.procedure.editions import PublishedEdition
 from shared.refusal import NotFound, Refused
@@ -148,6 +149,7 @@ class ExampleCasePlayback:
         same name.
         """
         stage = await DemoEnvironment(operator.http, operator, self.published).prepare_for_case(self.example_case)
+        await enter_figures_of_example_case(operator, self.published.edition, self.example_case)
         await stage.add_user(DEMO_APPLICANT.handle, DEMO_APPLICANT.number, "")
         driver, gives = ExampleCasePlaybackDriver(stage, self.example_case), self.published.edition.procedure.gives
         if gives and gives.once_a_year and not driver.procedure.people:

@@ -100,7 +100,7 @@ async def test_paid_contract_becomes_a_debt_until_a_complaint_restores_it(instal
     head = await chain.driver.stage.get_client("head")
     for page, words in (
         (f"/cases/{chain.application}", "Open the decision"),
-        ("/cases?revoked=true", "Cancelled for false documents on 09.04.2026"),
+        ("/cases?revoked=true", "Cancelled for false documents on 9 April"),
         ("/overview?from=2026-01-01&to=2026-12-31", "revoked=true"),
     ):
         assert words in (await open_path(installation, head, page)).text

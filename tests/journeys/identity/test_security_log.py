@@ -108,7 +108,7 @@ async def test_citizen_sees_which_office_opened_their_data_but_not_the_official(
         base_url=installation.url, cookies={"session": citizen.token}, trust_env=False
     ) as browser:
         page = get_visible_text(await browser.get("/account/disclosures?lang=en"))
-    assert page.index("Operator, auditor") < page.index(f"{by_head['office'][1:]} Head")
+    assert page.index("Operator, auditor") < page.index("Head") < page.index(by_head["office"][1:])
 
     grants = [
         AccountRoleGrant(role=Role.HEAD, provider="karaganda-region"),
