@@ -118,6 +118,11 @@ class TestDemoPlay:
         )
         assert details["application"] in {found["id"] for found in own.json()["items"]}
 
+    async def test_play_enters_the_figures_that_its_example_needs(self, installation: Installation) -> None:
+        play = await self.start_play(installation, "granted", procedure="social-code-2026/targeted-assistance")
+        count = len((await self.get_play(installation, play))["acts"])
+        assert (await self.wait_for_act_states(installation, play, *["done"] * count))["problem"] is None
+
     async def test_manual_play_waits_for_each_step_and_can_be_taken_over(self, installation: Installation) -> None:
         play = await self.start_play(installation, "refused", by_itself=False)
         await asyncio.sleep(0.1)

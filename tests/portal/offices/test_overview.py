@@ -101,6 +101,17 @@ async def test_only_the_head_of_an_office_above_a_settlement_starts_at_the_overv
     assert "<title>My work –" in (await browser.get("/work")).text
 
 
+async def test_late_protocol_is_one_row_of_the_heads_queue():
+    task = dict.fromkeys(("due", "since", "case_deadline", "complaint", "held")) | {"by_outcome": [], "why": []}
+    task |= dict.fromkeys(("kind", "step", "title", "step_title"), "sign-protocol")
+    task |= {"application": "c1", "number": "1", "role": "member", "office": "abai", "escalated": True, "overdue": True}
+    tasks = [task | {"holder": {"account": name, "name": name}} for name in ("Aigul", "Erlan")]
+    work = {"items": tasks, "next": None, "counts": {"all": 2, "late": 2, "today": 0, "colleagues": 0}}
+    page = (await open_portal(work=work).get("/work")).text
+    assert page.count('href="/cases/c1"') == 1
+    assert "Aigul, Erlan" in page
+
+
 async def test_overview_opens_on_the_local_month_while_other_services_are_down():
     page = (await open_portal("head chair", work=503, waiting=503, payments=503).get("/")).text
     assert "February 2016: applications received" in page
