@@ -17,7 +17,6 @@ from services.portal.api_types import (
     PathValue,
 )
 from services.portal.visit import PortalRequestContext
-from shared.identity.roles import Role
 
 CaseState = ApplicationStateResponse | ApplicationStateForOfficialResponse | ApplicationResponse
 
@@ -34,7 +33,7 @@ async def fetch_case_state(visit: PortalRequestContext, application: PathValue, 
         if own_state := await none_if_forbidden_or_not_found(own):
             return own_state
     # A refused read would put an innocent member or expert in the security log.
-    if visit.is_official and not {*visit.roles} <= {Role.APPLICANT, Role.MEMBER, Role.CHAIR, Role.INSTITUTE_EXPERT}:
+    if visit.is_official and not {*visit.roles} <= {"applicant", "member", "chair", "institute-expert"}:
         of_office = read("/api/notification/v1/applications/{application}", application=application, after=after)
         if office_state := await none_if_forbidden_or_not_found(of_office):
             return office_state

@@ -44,6 +44,7 @@ _EXAMPLE_COMMAND_RESPONSE: JsonDict = {
     "item": _EXAMPLE_AGENDA_ITEM_ID,
     "step": {
         "title": "Sitting of the commission",
+        "step_title": "Voting",
         "paragraph": "§5.4",
         "due": "2019-12-12T18:30:00+06:00",
         "because": ["Term: 10 working days"],

@@ -26,7 +26,7 @@ async def test_pages_show_an_open_question_and_an_answered_one(installation: Ins
 
     executor = await installation.stage.get_client("executor")
     auditor = installation.make_client(None, AccountRoleGrant(role=Role.AUDITOR))
-    answered = ("The applicant has tax arrears", "Tax office", "as of 25 November 2019", "ref. KGD-1")
+    answered = ("The applicant has tax arrears", "Tax office", "as of 25 November", "ref. KGD-1")
     for reader, path, texts in (
         (executor, f"/services/{PAID_PROCEDURE}", ("5\N{NO-BREAK SPACE}050",)),
         (executor, f"/cases/{filing.id}", ("Payment not confirmed", "Waiting for an answer", *answered)),

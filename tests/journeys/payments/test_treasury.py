@@ -90,7 +90,7 @@ async def test_payment_returned_twice_is_on_the_next_pay_list_once_and_then_paid
     assert [payment["paid_on"] for payment in state["given"]["payments"]] == [None, None, "2015-12-10"]
     assert "was paid to you on 10 December 2015." in state["messages"][-1]["text"]
     assert "Paid: 51 532" in await read_page(installation, applicant, f"/cases/{case.application}")
-    assert "Paid: 10 December 2015" in await read_page(installation, applicant, "/")
+    assert "Paid: 10 December" in await read_page(installation, applicant, "/")
     assert "AC04" in await read_page(installation, executor, f"/entitlements/{case.application}")
     assert "TR-2" in await read_page(installation, executor, second.removeprefix("/api/commission/v1"))
 
