@@ -62,7 +62,9 @@ class TestContractSigning:
         state = await filing.get_cabinet_state()
         assert (state["status"]["code"], state["result"]["event"]) == ("contract", "ContractSigned")
         assert [a["late"] for a in state["actions"] if a["code"] == "contract"] == [True]
-        assert "3 000 000" in state["messages"][-1]["text"].partition("\n\n")[2].replace("\u00a0", " ")
+        # The timer's notice of the delay races with the signature, so it may be the last message.
+        [signed] = [message for message in state["messages"] if message["template"] == "contract-signed"]
+        assert "3 000 000" in signed["text"].partition("\n\n")[2].replace("\u00a0", " ")
         papers = await installation.get("executor", f"/api/commission/v1/applications/{filing.id}/papers")
         assert "contract" in [paper["kind"] for paper in papers]
         contract = await filing.get_contract()
