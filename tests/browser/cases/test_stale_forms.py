@@ -101,7 +101,7 @@ async def open_points(installation: Installation, visitors: Visitors) -> TwoTabs
     return TwoTabs("member-1", address, {f"{application}.need": "1"}, {f"{application}.plan": "2"}, "Now: “1”")
 
 
-FORM_PATTERN = re.compile(r'method="post".*?(?:</form>|\{% endcall)', re.DOTALL)
+FORM_PATTERN = re.compile(r'<form[^>]*method="post".*?</form>|ui\.panel\("form".*?\{% endcall', re.DOTALL)
 INPUT_OR_MACRO_PATTERN = re.compile(r'<input(?! type="hidden")|<select|<textarea|\{\{ (?!t\(|say\.)[\w.]+\(|\{% call')
 SCENARIOS_BY_TEMPLATE = {
     "command.html": (open_roles, open_registration),

@@ -46,7 +46,7 @@ async def test_head_answers_an_objection_while_the_queue_shows_each_stage(
     await official.submit({"ground": "not-resident", "reasons": REASONS})
     assert official.select("#hearing")
     dates = await open_task(official, layout, case, "determine")
-    assert all(day in dates for day in ("10 наурыз", "11 наурыз, 09:00", "13 наурыз"))
+    assert all(day in dates for day in ("10 наурыз, 18:30", "11 наурыз, 09:00", "13 наурыз"))
 
     objector = await visitors.open_plain("objector", "/", "kk")
     assert "10 наурыз" in objector.read(".work .soon")
