@@ -32,7 +32,7 @@ async def fetch_case_state(visit: PortalRequestContext, application: PathValue, 
         own = read("/api/cabinet/v1/applications/{application}", application=application, after=after)
         if own_state := await none_if_forbidden_or_not_found(own):
             return own_state
-    # A refused read would put an innocent member or expert in the security log.
+    # This API refuses members and experts, and each refusal is written to the security log.
     if visit.is_official and not {*visit.roles} <= {"applicant", "member", "chair", "institute-expert"}:
         of_office = read("/api/notification/v1/applications/{application}", application=application, after=after)
         if office_state := await none_if_forbidden_or_not_found(of_office):
