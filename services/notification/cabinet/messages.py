@@ -7,7 +7,6 @@ from collections.abc import Iterable, Mapping
 from datetime import datetime
 from decimal import Decimal
 from typing import Any
-from uuid import uuid5
 
 from services.notification.cabinet.coming_money import describe_coming_grant
 from services.notification.cabinet.complaints import select_complaint_message
@@ -27,6 +26,7 @@ from services.notification.cabinet.titles import get_action_title, get_benefit_s
 from shared.case.annulment import is_annulment_pending_or_done, is_event_about_annulment
 from shared.case.case import Case
 from shared.case.deadlines.applicant_turns import StartedApplicantStep, iter_started_applicant_document_steps
+from shared.case.delivery.requests import derive_document_request_id
 from shared.case.disputes.complaints import is_overpayment_debt_disputed
 from shared.case.events import CaseEvent, get_event_time_sort_key
 from shared.case.money.benefit_texts import describe_benefit
@@ -112,18 +112,18 @@ def build_messages_with_trigger_events(case: Case) -> list[tuple[CaseEvent, dict
 
 
 def _build_document_request_message(case: Case, turn: StartedApplicantStep) -> dict[str, Any]:
-    """Build the message that asks the applicant to bring documents.
-
-    Other messages use the id of the event that they report. No event records this request, so the id is derived from
-    the application id and the step code.
-    """
     at, documents = (
         case.format_local_time(turn.started_by.at),
         join_document_titles(case.procedure, turn.step.documents),
     )
     due = {"due": case.format_local_time(turn.due)} if turn.due else {}
     content = build_message_content(case.procedure, "papers-asked", {"at": at, "documents": documents, **due})
-    return {"id": str(uuid5(case.application, turn.step.code)), "at": at, "event": turn.started_by.name, **content}
+    return {
+        "id": str(derive_document_request_id(case, turn.step.code)),
+        "at": at,
+        "event": turn.started_by.name,
+        **content,
+    }
 
 
 def _find_message_trigger_event(case: Case, event: CaseEvent) -> CaseEvent | None:

@@ -79,6 +79,11 @@ class AnyHearing:
         return self.state == "open"
 
     @property
+    def has_reply(self) -> bool:
+        """Whether the applicant has objected to this very announcement, or waived the hearing."""
+        return bool(self.waiver) or any(one.body.announcement == self.announcement.id for one in self.objections)
+
+    @property
     def earliest_refusal_time(self) -> datetime:
         """The first instant at which the office may refuse: `refuse_from`, or earlier if the applicant waived the hearing."""
         return min(self.refuse_from, self.waiver.happened_at) if self.waiver else self.refuse_from

@@ -107,6 +107,11 @@ ApplicantNotified: {kk: Өтініш берушіге хабарланды, ru: 
 ActionEscalated: {kk: Мерзімнің өткені басшыға хабарланды, ru: Руководителю сообщено о просрочке, en: The head was notified of a missed deadline}
 EscalationWithdrawn: {kk: Мерзім өтті деген хабар қайтарылды, ru: Сообщение о просрочке отозвано, en: The notice of a missed deadline was withdrawn}
 ActionDueSoon: {kk: Мерзім аяқталуға жақын екені ескертілді, ru: Напомнено о близком сроке, en: A deadline reminder was sent}
+NoticeShown: {kk: Хабарлама жеке кабинетте қолжетімді, ru: Уведомление доступно в личном кабинете, en: The notice can be read in the cabinet}
+NoticeHandedOver: {kk: Хабарламаны тапсыру туралы жазба, ru: Запись о вручении уведомления, en: The hand-over of a notice was recorded}
+SmsAccepted: {kk: SMS шлюзге берілді, ru: SMS передано шлюзу, en: The gateway accepted the SMS}
+SmsDelivered: {kk: SMS жеткізілді, ru: SMS доставлено, en: The SMS was delivered}
+SmsNotDelivered: {kk: SMS жеткізілмеді, ru: SMS не доставлено, en: The SMS was not delivered}
 NoticeDelivered: {kk: Хат пошта серверіне берілді, ru: Письмо передано почтовому серверу, en: The e-mail was handed to the mail server}
 NoticeNotDelivered: {kk: Хат жіберілмеді, ru: Письмо не удалось отправить, en: The e-mail couldn't be sent}
 ConvocationDelivered: {kk: Отырысқа шақыру жіберілді, ru: Приглашение на заседание отправлено, en: An e-mail about the sitting was sent}

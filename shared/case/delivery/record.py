@@ -1,0 +1,69 @@
+"""Derives from a case's events whether, how and when a notice reached the applicant."""
+
+from collections.abc import Iterator
+from datetime import datetime
+from typing import Literal, NamedTuple
+from uuid import UUID
+
+from shared.case.case import Case
+from shared.case.events import CaseEvent
+from shared.contracts.delivery import NoticeHandedOver, NoticeShown, SmsDelivered
+from shared.contracts.hearing import AnnouncementDelivered, ApplicantObjected, HearingWaived
+from shared.contracts.notification import ApplicantNotified, NoticeDelivered
+from shared.contracts.result import ResultIssued
+from shared.contracts.revocations import RevocationNoticeDelivered
+
+NoticeWay = Literal[
+    "cabinet", "email", "sms", "paper", "reply", "in-person", "post", "telephone", "refused", "not-found"
+]
+"""`paper` was stated with the notice or its hearing. `reply` means that the applicant answered, and so must have known."""
+
+
+class Delivery(NamedTuple):
+    """`record` is set if an official recorded the delivery, or why there was none."""
+
+    way: NoticeWay
+    at: datetime
+    record: CaseEvent | None = None
+
+
+def find_delivery(case: Case, notice: UUID, sent_at: datetime) -> Delivery | None:
+    """Return the notice's first delivery. That the person was not found counts only while there is no real one."""
+    if case.registered.channel == "portal":
+        return Delivery("cabinet", sent_at)
+    found = (one._replace(at=max(one.at, sent_at)) for one in _iter_deliveries(case, notice))
+    return min(found, key=lambda one: (one.way == "not-found", one.at, one.way), default=None)
+
+
+def find_hand_over(case: Case, notice: UUID) -> Delivery | None:
+    """Return an official's standing record of the notice."""
+    records = [(e, e.body) for e in case.events.values() if type(e.body) is NoticeHandedOver and e.body.message == notice]
+    if not records:
+        return None
+    event, latest = max(records, key=lambda pair: pair[0].version)
+    return None if latest.way == "retracted" else Delivery(latest.way, latest.told_at, event)
+
+
+def _iter_deliveries(case: Case, notice: UUID) -> Iterator[Delivery]:
+    if handed_over := find_hand_over(case, notice):
+        yield handed_over
+    stated = []
+    for event in case.events.values():
+        body = event.body
+        if notice not in (event.id, vars(body).get("message"), vars(body).get("announcement")):
+            continue
+        match body:
+            case NoticeShown():
+                yield Delivery("cabinet", event.at)
+            case NoticeDelivered():
+                yield Delivery("email", event.at)
+            case SmsDelivered():
+                yield Delivery("sms", event.at)
+            case ApplicantNotified(channel="paper") | ResultIssued(channel="paper"):
+                yield Delivery("paper", event.at)
+            case AnnouncementDelivered() | RevocationNoticeDelivered():
+                stated.append(body.told_at)
+            case ApplicantObjected() | HearingWaived():
+                yield Delivery("reply", event.at)
+    if stated:
+        yield Delivery("paper", max(stated))

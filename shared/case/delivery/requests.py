@@ -1,0 +1,79 @@
+"""The open requests that give the applicant a time limit: to correct documents, to bring them, or to sign."""
+
+from dataclasses import dataclass
+from datetime import datetime
+from uuid import UUID, uuid5
+
+from shared.calendar.deadline import compute_applicant_deadline
+from shared.calendar.term import Term
+from shared.case.case import Case
+from shared.case.corrections import find_unanswered_correction_request
+from shared.case.deadlines.total_deadline import BRING_DOCUMENTS_STEP_KIND
+from shared.case.delivery.record import find_delivery
+from shared.case.progress import OpenStep
+from shared.contracts.commission import ContractDrawn
+
+
+@dataclass(frozen=True, slots=True)
+class ApplicantRequest:
+    """`due` is the deadline that the notice states. `term` is None if that is a fixed day."""
+
+    case: Case
+    notice: UUID
+    sent_at: datetime
+    due: datetime | None
+    term: Term | None
+
+    def count_from(self, told_at: datetime) -> datetime | None:
+        """Return the deadline of a person who was told at this time. It is never earlier than the stated one."""
+        calendar = self.case.calendar
+        if self.due is None or calendar.to_local_date(told_at) == calendar.to_local_date(self.sent_at):
+            return self.due
+        days = (calendar.to_local_date(self.due) - calendar.to_local_date(self.sent_at)).days
+        term = self.term or Term(days=max(days, 1))
+        return max(self.due, compute_applicant_deadline(told_at, term, calendar).at)
+
+    @property
+    def told_due(self) -> datetime | None:
+        """The deadline to tell the applicant. Only a hand-over moves it, as its letter says."""
+        delivery = find_delivery(self.case, self.notice, self.sent_at)
+        return self.count_from(delivery.at) if delivery and delivery.record else self.due
+
+
+def derive_document_request_id(case: Case, step: str) -> UUID:
+    """No event records that a step asks for documents, so its message cannot have an event's id."""
+    return uuid5(case.application, step)
+
+
+def find_request_for_corrections(case: Case) -> ApplicantRequest | None:
+    rules = case.procedure.corrections
+    if case.progress.ended or rules is None or not case.progress.get_open_step(rules.during):
+        return None
+    if (pending := find_unanswered_correction_request(case)) is None:
+        return None
+    event, asked = pending
+    return ApplicantRequest(case, event.id, event.at, asked.until, rules.term)
+
+
+def find_request_for_documents(case: Case) -> ApplicantRequest | None:
+    opened = _find_open_step(case, BRING_DOCUMENTS_STEP_KIND)
+    return _build_request(case, opened, derive_document_request_id(case, opened.step.code)) if opened else None
+
+
+def find_invitation_to_sign(case: Case) -> ApplicantRequest | None:
+    """Return None once the applicant has signed, even if other parties have not."""
+    opened = _find_open_step(case, "sign-contract")
+    if opened is None or "applicant" not in opened.missing_parts:
+        return None
+    drawn = [event for event in case.events.values() if isinstance(event.body, ContractDrawn)]
+    return _build_request(case, opened, max(drawn, key=lambda event: event.version).id) if drawn else None
+
+
+def _find_open_step(case: Case, kind: str) -> OpenStep | None:
+    return next((opened for opened in case.progress.open_steps if opened.step.kind == kind), None)
+
+
+def _build_request(case: Case, opened: OpenStep, notice: UUID) -> ApplicantRequest:
+    sent_at = max((event.at for event in opened.dependencies), default=case.registered.happened_at)
+    term = None if opened.until else case.get_time_limit(opened.action)
+    return ApplicantRequest(case, notice, sent_at, case.get_step_deadline(opened.step.code), term)
